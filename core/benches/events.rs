@@ -17,12 +17,12 @@ use std::collections::{BinaryHeap, VecDeque};
 use std::hint::black_box;
 use switchyard::clock::{Duration, Time};
 use switchyard::dist::Sampler;
+use switchyard::event_queue::{EventQueue, EventRank};
 use switchyard::ids::Seq;
-use switchyard::pending::{EventQueue, Rank};
 use switchyard::rng::Rng;
 use switchyard::scenario::{Distribution, Scenario};
 use switchyard::session::EVENTS_MAX;
-use switchyard::stats::{ClassStats, Flow, Sample};
+use switchyard::stats::{ClassStats, TaskFlow, TaskSample};
 use switchyard::trace::Trace;
 use switchyard::world::World;
 
@@ -43,7 +43,7 @@ workload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{exponential: {{
 
 /// Simulates a minimal queue with `servers` servers, as the baseline. Returns the 99th percentile
 /// of the turnaround time.
-/*>>run_baseline*/ fn bare(servers: u64) -> f64 {
+fn run_baseline(servers: u64) -> f64 {
     let mean = |secs: f64| Distribution::Exponential {
         mean: Duration::from_secs_f64(secs).expect("a mean is a length of time"),
     };
@@ -57,7 +57,7 @@ workload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{exponential: {{
     let mut idle = servers;
     let mut remaining = TASKS;
     let mut stats = ClassStats::default();
-    let mut flow = Flow::default();
+    let mut flow = TaskFlow::default();
     heap.push(Reverse((gap.sample(&mut gaps).0, sequence, None)));
     while let Some(Reverse((now, _, done))) = heap.pop() {
         match done {
@@ -76,7 +76,11 @@ workload: [{{arrivals: {{poisson: {{rate: {rate}}}}}, service: {{exponential: {{
                 flow.complete(Time(now));
                 let [work, response, turnaround] =
                     [now - started, started - arrived, now - arrived].map(Duration);
-                stats.record(Sample::new(work, response, turnaround - work, turnaround), 1, None);
+                stats.record(
+                    TaskSample::new(work, response, turnaround - work, turnaround),
+                    1,
+                    None,
+                );
             }
         }
         while idle > 0
@@ -99,7 +103,7 @@ struct Customer {
 }
 
 /// Creates the world for an M/M/`servers` queue at time zero.
-/*>>initial_world*/ fn start(servers: u64) -> World {
+fn initial_world(servers: u64) -> World {
     World::new(&scenario(servers)).expect("the scenario is sound")
 }
 
@@ -151,10 +155,12 @@ fn bare_timers() -> u64 {
 }
 
 /// Runs the workload of `bare_timers` on the simulator's `EventQueue`.
-/*>>event_queue_timers*/ fn pending_timers() -> u64 {
+fn event_queue_timers() -> u64 {
     let mut rng = Rng::stream(1, "timers");
     let mut pending = EventQueue::default();
-    let set = |pending: &mut EventQueue<u32>, at, timer| pending.set(Time(at), Rank::Timer, timer);
+    let set = |pending: &mut EventQueue<u32>, at, timer| {
+        pending.set_timer(Time(at), EventRank::Timer, timer)
+    };
     let mut ids: Vec<_> =
         (0..TIMERS as u32).map(|timer| set(&mut pending, rng.below(1 << 30), timer)).collect();
     let mut now = 0;
@@ -177,8 +183,8 @@ fn bare_timers() -> u64 {
 #[cfg(not(target_arch = "wasm32"))]
 mod native {
     use super::{
-        EVENTS_MAX, TASKS, TIMERS, Trace, bare, bare_timers, black_box, pending_timers, run_traced,
-        run_untraced, start,
+        EVENTS_MAX, TASKS, TIMERS, Trace, bare_timers, black_box, event_queue_timers,
+        initial_world, run_baseline, run_traced, run_untraced,
     };
     use criterion::{Criterion, Throughput, criterion_group};
 
@@ -186,9 +192,9 @@ mod native {
         for servers in [1, 16] {
             let mut group = c.benchmark_group(format!("mm{servers}"));
             group.throughput(Throughput::Elements(TASKS * 2)).sample_size(20);
-            let start = start(servers);
+            let start = initial_world(servers);
             let mut trace = Trace::new(EVENTS_MAX);
-            group.bench_function("bare", |b| b.iter(|| black_box(bare(servers))));
+            group.bench_function("bare", |b| b.iter(|| black_box(run_baseline(servers))));
             group.bench_function("world", |b| b.iter(|| black_box(run_untraced(&start))));
             group
                 .bench_function("traced", |b| b.iter(|| black_box(run_traced(&start, &mut trace))));
@@ -200,7 +206,7 @@ mod native {
         let mut group = c.benchmark_group("timers");
         group.throughput(Throughput::Elements(TIMERS as u64)).sample_size(20);
         group.bench_function("bare", |b| b.iter(|| black_box(bare_timers())));
-        group.bench_function("pending", |b| b.iter(|| black_box(pending_timers())));
+        group.bench_function("pending", |b| b.iter(|| black_box(event_queue_timers())));
         group.finish();
     }
 
@@ -213,8 +219,8 @@ criterion::criterion_main!(native::benches);
 #[cfg(target_arch = "wasm32")]
 mod browser {
     use super::{
-        EVENTS_MAX, Trace, bare, bare_timers, black_box, pending_timers, run_traced, run_untraced,
-        start,
+        EVENTS_MAX, Trace, bare_timers, black_box, event_queue_timers, initial_world, run_baseline,
+        run_traced, run_untraced,
     };
     use wasm_bindgen_test::{Criterion, wasm_bindgen_bench, wasm_bindgen_test_configure};
 
@@ -223,9 +229,11 @@ mod browser {
     #[wasm_bindgen_bench]
     fn all(c: &mut Criterion) {
         for servers in [1, 16] {
-            let start = start(servers);
+            let start = initial_world(servers);
             let mut trace = Trace::new(EVENTS_MAX);
-            c.bench_function(&format!("mm{servers}/bare"), |b| b.iter(|| black_box(bare(servers))));
+            c.bench_function(&format!("mm{servers}/bare"), |b| {
+                b.iter(|| black_box(run_baseline(servers)))
+            });
             c.bench_function(&format!("mm{servers}/world"), |b| {
                 b.iter(|| black_box(run_untraced(&start)))
             });
@@ -234,7 +242,7 @@ mod browser {
             });
         }
         c.bench_function("timers/bare", |b| b.iter(|| black_box(bare_timers())));
-        c.bench_function("timers/pending", |b| b.iter(|| black_box(pending_timers())));
+        c.bench_function("timers/pending", |b| b.iter(|| black_box(event_queue_timers())));
     }
 }
 

@@ -15,7 +15,9 @@ use switchyard::balance::{Context, Key, NodeState, Request};
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard::optimize::min_cost::Node;
-use switchyard::optimize::{Budget, Search, generalized_assignment, min_cost, vector_packing};
+use switchyard::optimize::{
+    Budget, SearchResult, generalized_assignment, min_cost, vector_packing,
+};
 use switchyard::place::PlacePolicy;
 use switchyard::rng::Rng;
 
@@ -28,7 +30,7 @@ type Instance = Box<dyn Fn() -> u64>;
 /// The name of a problem, and a function that generates an instance from a seed.
 type Problem = (&'static str, fn(u64) -> Instance);
 
-/*>>steps_of_proved_search*/ fn steps<T>(search: &Search<T>) -> u64 {
+fn steps_of_proved_search<T>(search: &SearchResult<T>) -> u64 {
     assert!(search.proved, "15 items are decided");
     search.steps
 }
@@ -40,7 +42,7 @@ fn draw(rng: &mut Rng, min: u64, max: u64) -> u64 {
 
 /// Generates a vector packing instance with two resources. An item takes up to 50, 62 or 75 % of a
 /// bin.
-/*>>vector_packing_instance*/ fn vectors(seed: u64) -> Instance {
+fn vector_packing_instance(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "vectors");
     let capacity = [1_000, 4_096];
     let max = |capacity: u64| capacity * [50, 62, 75][seed as usize % 3] / 100;
@@ -48,7 +50,7 @@ fn draw(rng: &mut Rng, min: u64, max: u64) -> u64 {
         .map(|_| capacity.map(|capacity| draw(rng, capacity / 10, max(capacity))).to_vec())
         .collect();
     Box::new(move || {
-        steps(
+        steps_of_proved_search(
             &vector_packing::search(&capacity, &items, Budget::SECONDS)
                 .expect("every item fits a bin"),
         )
@@ -57,7 +59,7 @@ fn draw(rng: &mut Rng, min: u64, max: u64) -> u64 {
 
 /// Generates a minimum-cost instance with ten nodes of random sizes and prices, one large node, and
 /// some pairs of items that must not share a node.
-/*>>min_cost_instance*/ fn nodes(seed: u64) -> Instance {
+fn min_cost_instance(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "nodes");
     let node = |rng: &mut Rng| {
         let capacity = vec![4 << draw(rng, 0, 2), 8 << draw(rng, 0, 3)];
@@ -70,12 +72,14 @@ fn draw(rng: &mut Rng, min: u64, max: u64) -> u64 {
     let items: Vec<Vec<u64>> =
         (0..ITEMS).map(|_| vec![draw(rng, 1, max), draw(rng, 1, 2 * max)]).collect();
     let apart = [(0, 1), (2, 3), (4, 9)];
-    Box::new(move || steps(&min_cost::search(&nodes, &items, &apart, Budget::SECONDS)))
+    Box::new(move || {
+        steps_of_proved_search(&min_cost::search(&nodes, &items, &apart, Budget::SECONDS))
+    })
 }
 
 /// Generates a generalised assignment instance as in Osman (1995), with five agents whose
 /// capacities are 80 to 95 % of an even share.
-/*>>assignment_instance*/ fn agents(seed: u64) -> Instance {
+fn assignment_instance(seed: u64) -> Instance {
     let rng = &mut Rng::stream(seed, "agents");
     let mut table = |min, max| -> Vec<Vec<u64>> {
         (0..5).map(|_| (0..ITEMS).map(|_| draw(rng, min, max)).collect()).collect()
@@ -87,14 +91,22 @@ fn draw(rng: &mut Rng, min: u64, max: u64) -> u64 {
     // The divisor is 5 agents times 100 percent.
     let capacity: Vec<u64> = load.iter().map(|row| row.iter().sum::<u64>() * share / 500).collect();
     Box::new(move || {
-        steps(&generalized_assignment::search(&cost, &load, &capacity, Budget::SECONDS))
+        steps_of_proved_search(&generalized_assignment::search(
+            &cost,
+            &load,
+            &capacity,
+            Budget::SECONDS,
+        ))
     })
 }
 
 /// Returns every problem's name and instances, with the hardest instance first.
 fn problems() -> Vec<(&'static str, Vec<Instance>)> {
-    let problems: [Problem; 3] =
-        [("vector packing", vectors), ("least cost", nodes), ("generalised assignment", agents)];
+    let problems: [Problem; 3] = [
+        ("vector packing", vector_packing_instance),
+        ("least cost", min_cost_instance),
+        ("generalised assignment", assignment_instance),
+    ];
     let with_instances = |(name, generate): Problem| {
         let mut instances: Vec<Instance> = (0..INSTANCES).map(generate).collect();
         instances.sort_by_cached_key(|solve| std::cmp::Reverse(solve()));
@@ -117,8 +129,8 @@ const RULES: [&str; 6] = [
     "min_cost",
 ];
 
-/// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight nodes, some of which
-/// are partly occupied.
+/// Generates decisions for the policy `rule`. In each, 15 tasks wait for eight min_cost_instance,
+/// some of which are partly occupied.
 fn decisions(rule: &'static str) -> Vec<Instance> {
     (0..INSTANCES).map(|seed| decision(rule, seed)).collect()
 }

@@ -20,8 +20,8 @@ use switchyard::scenario::{Input, Scenario};
 use switchyard::session::Session;
 
 const HOUR: u64 = 3_600_000_000;
-/*>>MEMORY_MB_MAX*/ const MB_MAX: f64 = 200.0;
-/*>>SEEK_MS_MAX*/ const MS_MAX: f64 = 100.0;
+const MEMORY_MB_MAX: f64 = 200.0;
+const SEEK_MS_MAX: f64 = 100.0;
 /// The number of random seeks.
 const SEEKS: usize = 300;
 
@@ -42,7 +42,7 @@ workload: [{arrivals: {poisson: {rate: 45}}, service: {exponential: {mean: 1s}}}
 }
 
 /// The measurements of one run.
-/*>>Measurements*/ struct Measured {
+struct Measurements {
     events: u64,
     simulating_ms: f64,
     mean_ms: f64,
@@ -51,7 +51,7 @@ workload: [{arrivals: {poisson: {rate: 45}}, service: {exponential: {mean: 1s}}}
     mb: f64,
 }
 
-fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measured {
+fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measurements {
     let mut session = Session::new(scenario).expect("the scenario is sound");
     let began = clock();
     session.seek(Time(HOUR));
@@ -72,10 +72,10 @@ fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measu
     // Branch off in the middle. The branch shares the earlier history.
     session.seek(Time(HOUR / 2));
     let began = clock();
-    session.act(Input::Crash("w1".to_owned())).expect("w1 is up");
+    session.apply_input(Input::Crash("w1".to_owned())).expect("w1 is up");
     let branch_ms = clock() - began;
     session.seek(Time(HOUR));
-    Measured {
+    Measurements {
         events,
         simulating_ms,
         mean_ms: sum / SEEKS as f64,
@@ -85,18 +85,18 @@ fn measure(scenario: Scenario, clock: fn() -> f64, memory: fn() -> f64) -> Measu
     }
 }
 
-fn describe(name: &str, measured: &Measured) -> String {
-    let Measured { events, simulating_ms, mean_ms, longest_ms, branch_ms, mb } = measured;
+fn describe(name: &str, measured: &Measurements) -> String {
+    let Measurements { events, simulating_ms, mean_ms, longest_ms, branch_ms, mb } = measured;
     format!(
         "{name}: {events} events in {:.1} s; going anywhere takes {mean_ms:.1} ms, {longest_ms:.1} ms at most; a branch {branch_ms:.1} ms; {mb:.0} MB with two branches",
         simulating_ms / 1e3
     )
 }
 
-fn check(measured: &Measured) {
+fn check(measured: &Measurements) {
     assert!(measured.events > 1_000_000, "{} events", measured.events);
-    assert!(measured.mb < MB_MAX, "{} MB", measured.mb);
-    assert!(measured.longest_ms < MS_MAX, "{} ms", measured.longest_ms);
+    assert!(measured.mb < MEMORY_MB_MAX, "{} MB", measured.mb);
+    assert!(measured.longest_ms < SEEK_MS_MAX, "{} ms", measured.longest_ms);
 }
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -134,7 +134,8 @@ mod browser {
     #[wasm_bindgen_test]
     fn hour_long_session_stays_within_limits() {
         for (name, scenario) in super::scenarios() {
-            // WebAssembly memory never shrinks, so the second run includes what the first one allocated. It is counted in pages of 64 KiB, 16 to the MB.
+            // WebAssembly memory never shrinks, so the second run includes what the first one
+            // allocated. It is counted in pages of 64 KiB, 16 to the MB.
             let memory = || core::arch::wasm32::memory_size(0) as f64 / 16.0;
             let measured = super::measure(scenario, js_sys::Date::now, memory);
             console_log!("hour/{}", super::describe(name, &measured));

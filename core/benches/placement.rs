@@ -31,7 +31,7 @@ const UNTAINTED_SCORE: i64 = 300;
 /// CPU in millicores and memory in bytes.
 type CpuAndMemory = [i64; 2];
 
-/*>>node_capacity*/ fn sizes(node: u32) -> CpuAndMemory {
+fn node_capacity(node: u32) -> CpuAndMemory {
     [[4_000, 16 << 30], [8_000, 32 << 30], [16_000, 32 << 30], [32_000, 128 << 30]]
         [node as usize * 7 % 4]
 }
@@ -41,9 +41,9 @@ fn request(kind: usize) -> CpuAndMemory {
     [100 + 170 * kind, (256 + 301 * kind) << 20]
 }
 
-/*>>pod_kind*/ fn kind(pod: usize) -> usize {
+fn pod_kind(pod: usize) -> usize {
     // 7 is coprime to 10, so this cycles through all ten kinds in a mixed order.
-pod * 7 % 10
+    pod * 7 % 10
 }
 
 /// The capacity and usage of one resource on a node.
@@ -56,7 +56,7 @@ struct ResourceUsage {
 /// Places all pods by scanning all nodes. Returns each pod's node.
 fn plain_scan(nodes: &mut [[ResourceUsage; 2]]) -> Vec<u32> {
     let place_pod = |pod| {
-        let requested = request(kind(pod));
+        let requested = request(pod_kind(pod));
         let mut best = -1;
         let mut winner = 0;
         for (id, usages) in nodes.iter().enumerate() {
@@ -94,7 +94,7 @@ fn plain_scan(nodes: &mut [[ResourceUsage; 2]]) -> Vec<u32> {
 
 fn rows() -> Vec<[ResourceUsage; 2]> {
     (0..NODES)
-        .map(|node| sizes(node).map(|allocatable| ResourceUsage { allocatable, taken: 0 }))
+        .map(|node| node_capacity(node).map(|allocatable| ResourceUsage { allocatable, taken: 0 }))
         .collect()
 }
 
@@ -105,14 +105,14 @@ fn scheduler(search: Search, remembered: usize) -> (Scheduler, Vec<TemplateId>) 
         [("cpu".to_owned(), cpu), ("memory".to_owned(), memory)].into()
     };
     for node in 0..NODES {
-        let allocatable = quantities(sizes(node));
+        let allocatable = quantities(node_capacity(node));
         let node = Node { name: format!("node-{node}"), allocatable, ..Node::default() };
         scheduler.add_node(node).expect("the node is sound");
     }
     let template = |kind| {
         let container = Container { requests: quantities(request(kind)), ..Container::default() };
         let pod = PodTemplate { containers: vec![container], ..PodTemplate::default() };
-        scheduler.template(pod).expect("the pod is sound")
+        scheduler.add_template(pod).expect("the pod is sound")
     };
     let templates = (0..10).map(template).collect();
     (scheduler, templates)
@@ -121,7 +121,7 @@ fn scheduler(search: Search, remembered: usize) -> (Scheduler, Vec<TemplateId>) 
 /// Places `pods` pods with `scheduler`. Returns each pod's node.
 fn place_pods(scheduler: &mut Scheduler, templates: &[TemplateId], pods: usize) -> Vec<u32> {
     let place_pod = |pod| {
-        let template = templates[kind(pod) % templates.len()];
+        let template = templates[pod_kind(pod) % templates.len()];
         let NodeId(node) = scheduler.schedule(template).node.expect("there is room for all");
         scheduler.bind(template, NodeId(node), pod as i64).expect("the node is there");
         node
@@ -192,7 +192,7 @@ fn with_selective_pods(search: Search) -> (Scheduler, Vec<TemplateId>) {
         let node_selector = [zone(kind % 3)].into();
         let pod =
             PodTemplate { containers, node_selector, node_affinity, ..PodTemplate::default() };
-        scheduler.template(pod).expect("the pod is sound")
+        scheduler.add_template(pod).expect("the pod is sound")
     };
     let templates = (0..6).map(template).collect();
     (scheduler, templates)
@@ -221,21 +221,26 @@ fn with_anti_affinity() -> (Scheduler, Vec<TemplateId>) {
         let anti_affinity =
             vec![PodTerm { selector, topology_key: "host".into(), ..PodTerm::default() }];
         let labels = [("app".to_owned(), app.to_owned())].into();
-        scheduler.template(PodTemplate { labels, spread, anti_affinity, ..PodTemplate::default() })
+        scheduler.add_template(PodTemplate {
+            labels,
+            spread,
+            anti_affinity,
+            ..PodTemplate::default()
+        })
     };
     let templates =
         ["a", "b", "c"].map(template).map(|template| template.expect("the pod is sound")).to_vec();
     (scheduler, templates)
 }
 
-/*>>constrained_placement*/ fn choices(criterion: &mut Criterion) {
+fn constrained_placement(criterion: &mut Criterion) {
     let mut group = criterion.benchmark_group("choices");
     group.sample_size(10);
     let by_scan = with_selective_pods(Search::Scan);
     let by_index = with_selective_pods(Search::Index);
     let (scan_scheduler, scan_templates) = &by_scan;
-let (index_scheduler, index_templates) = &by_index;
-let expected = place_pods(&mut scan_scheduler.clone(), scan_templates, 1_000);
+    let (index_scheduler, index_templates) = &by_index;
+    let expected = place_pods(&mut scan_scheduler.clone(), scan_templates, 1_000);
     assert_eq!(
         place_pods(&mut index_scheduler.clone(), index_templates, 1_000),
         expected,
@@ -255,5 +260,5 @@ let expected = place_pods(&mut scan_scheduler.clone(), scan_templates, 1_000);
     group.finish();
 }
 
-criterion_group!(benches, placement, choices);
+criterion_group!(benches, placement, constrained_placement);
 criterion_main!(benches);

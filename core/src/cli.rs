@@ -35,7 +35,7 @@ mod sweep;
 mod test;
 mod verify;
 mod wall_clock;
-mod watch;
+mod monitoring;
 
 use anyhow::Result;
 use clap::error::ErrorKind;
@@ -46,7 +46,7 @@ use std::process::ExitCode;
 
 /// The exit code of a negative verdict. It differs from 1 (invalid input) and 2 (usage error), so
 /// that scripts can distinguish them.
-/*>>EXIT_NEGATIVE_VERDICT*/ const EXIT_NO: u8 = 3;
+const EXIT_NEGATIVE_VERDICT: u8 = 3;
 /// The exit code of an undecided verdict.
 const EXIT_UNKNOWN: u8 = 4;
 
@@ -62,8 +62,8 @@ struct Cli {
     command: Command,
     /// Memory limit on top of what the input needs, such as 500MB or 8GB. The size limits of logs
     /// and scenarios grow with it
-    #[arg(long, global = true, value_name = "SIZE", default_value_t = memory::DEFAULT, help_heading = "Limits")]
-    max_memory: memory::Size,
+    #[arg(long, global = true, value_name = "SIZE", default_value_t = memory::DEFAULT_LIMIT, help_heading = "Limits")]
+    max_memory: memory::ByteSize,
 }
 
 // Each variant's doc comment must fit on one line of `switchyard --help`. `help::pages` defines
@@ -79,7 +79,7 @@ enum Command {
     /// Run the same tasks under several policies and compare the results
     Race(race::Options),
     /// Compare many settings over many seeds, on all cores or on a cluster
-    #[command(after_help = manual::SWEEP)]
+    #[command(after_help = manual::SWEEP_HELP)]
     Sweep(sweep::Options),
     /// Convert a workload in another format into a scenario
     Import(import::Options),
@@ -97,26 +97,26 @@ enum Command {
     Draw(lab::Draw),
     /// Test your program as the nodes of a system, as Maelstrom does
     #[cfg(unix)]
-    #[command(after_help = manual::TEST)]
+    #[command(after_help = manual::TEST_HELP)]
     Test(Box<test::Options>),
     /// Run a consensus protocol as a durable key-value node for Maelstrom
-    #[command(after_help = manual::NODE)]
+    #[command(after_help = manual::NODE_HELP)]
     Node(node::Options),
     /// Check a recorded history: is it linearizable, causal, serializable?
-    #[command(after_help = manual::CHECK)]
+    #[command(after_help = manual::CHECK_HELP)]
     Check(check::Options),
     /// Ask why a Kubernetes pod is pending, what a drain does, what fits
-    #[command(after_help = manual::CLUSTER)]
+    #[command(after_help = manual::CLUSTER_HELP)]
     Cluster(cluster::Options),
     /// Solve textbook exercises: JSON in, JSON out
-    #[command(after_help = manual::SOLVE)]
+    #[command(after_help = manual::SOLVE_HELP)]
     Solve {
         /// A file of JSON documents, `-` for standard input
         #[arg(default_value = "-")]
         file: String,
     },
     /// Make a sheet for each student from a table of jobs, with answers
-    #[command(after_help = manual::HOMEWORK)]
+    #[command(after_help = manual::HOMEWORK_HELP)]
     Homework(homework::Options),
     /// Score the scripts, programs or codes handed in for one exercise
     Grade(grade::Options),
@@ -143,7 +143,7 @@ enum Command {
 
 /// Returns the clap definition of the program, with all subcommands, arguments and help texts.
 fn command() -> clap::Command {
-    help::add(Cli::command())
+    help::add_help_pages(Cli::command())
 }
 
 pub fn main() -> ExitCode {
@@ -153,7 +153,7 @@ pub fn main() -> ExitCode {
     let Cli { command, max_memory } =
         Cli::from_arg_matches(&matches).unwrap_or_else(|error| exit_with_clap_error(&error));
     memory::set_limit(max_memory);
-    if command.has_separate_memory_bound() && max_memory == memory::DEFAULT {
+    if command.has_separate_memory_bound() && max_memory == memory::DEFAULT_LIMIT {
         memory::allow_extra_bytes(u64::MAX);
     }
     output::guard::declare_outputs(&matches);
@@ -187,9 +187,9 @@ fn execute(command: Command) -> Result<ExitCode> {
         Command::Grade(options) => grade::grade(&options),
         Command::Homework(options) => homework::homework(&options),
         Command::Schema => schema(),
-        Command::Dashboard => watch::dashboard::print(),
-        Command::Completions { shell } => manual::completions(shell),
-        Command::Man { folder } => manual::pages(folder.as_deref()),
+        Command::Dashboard => monitoring::dashboard::print(),
+        Command::Completions { shell } => manual::print_completions(shell),
+        Command::Man { folder } => manual::write_man_pages(folder.as_deref()),
         Command::List(options) => list::list(&options),
     }
 }
@@ -202,7 +202,7 @@ fn exit_with_clap_error(error: &clap::Error) -> ! {
         let matches = Cli::command().ignore_errors(true).try_get_matches();
         if matches.is_ok_and(|matches| matches.subcommand_name() == Some("test")) {
             let _ = error.print();
-            std::process::exit(test::USAGE.into());
+            std::process::exit(test::EXIT_USAGE.into());
         }
     }
     error.exit()
@@ -229,8 +229,8 @@ impl Command {
 }
 
 fn solve(file: &str) -> Result<ExitCode> {
-    let (answers, notes) = switchyard::solve::solve_with_notes(&input::text(file)?);
-    notes.iter().for_each(|note| output::note(output::escape_controls(&note.to_string())));
+    let (answers, notes) = switchyard::solve::solve_with_notes(&input::read_utf8(file)?);
+    notes.iter().for_each(|note| output::print_note(output::escape_controls(&note.to_string())));
     let mut out = output::open(None)?;
     out.write_all(answers.text.as_bytes())?;
     out.flush()?;
@@ -247,6 +247,6 @@ fn schema() -> Result<ExitCode> {
 }
 
 /// Returns the number of available CPU cores, which is the default number of threads.
-/*>>available_cores*/ fn cores() -> usize {
+fn available_cores() -> usize {
     std::thread::available_parallelism().map_or(1, usize::from)
 }

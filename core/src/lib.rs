@@ -36,7 +36,7 @@
 //!
 //! | crate | modules | contents | must not depend on |
 //! | --- | --- | --- | --- |
-//! | `base` | [`clock`], [`ids`], [`rng`], [`dist`], [`pending`], [`graph`], [`failure`], [`hint`], [`policy`] | time, identifiers, random streams, distributions, the event queue, dependency graphs, YAML with source positions, policy tables | any policy, protocol or scenario |
+//! | `base` | [`clock`], [`ids`], [`rng`], [`dist`], [`event_queue`], [`graph`], [`failure`], [`hint`], [`policy`] | time, identifiers, random streams, distributions, the event queue, dependency graphs, YAML with source positions, policy tables | any policy, protocol or scenario |
 //! | `consensus` | [`consensus`] | Raft, Paxos, Multi-Paxos, Zab, Viewstamped Replication and primary-backup, as pure state machines | a clock, a network, a disk, the scheduler |
 //! | `algorithms` | [`optimize`], [`kube`] | packing, assignment and shop schedules; the rules of the kube-scheduler and the horizontal autoscaler | policies, the passing of time |
 //! | `policies` | [`queue`], [`balance`], [`place`], [`predict`], [`retry`], [`guard`], [`admit`], [`detect`], [`heal`], [`standby`], [`scale`], [`partition`], [`batch`] | the policy families: for each a trait, a table, and one file per policy | traces, scenarios, the world |
@@ -63,17 +63,21 @@
 pub use switchyard_laboratory as lab;
 pub use switchyard_playground::{
     admit, balance, batch, builtin, causality, check, class, clock, cluster, consensus, cost,
-    detect, dist, exercise, expect, export, failure, graph, guard, heal, hint, homework, ids,
-    import, jobs, kube, ledger, link, markup, optimize, partition, pending, place, policy,
+    detect, dist, event_queue, exercise, expect, export, failure, graph, guard, heal, hint,
+    homework, ids, import, jobs, kube, ledger, link, markup, optimize, partition, place, policy,
     predicate, predict, progress, queue, race, retry, rng, scale, scenario, session, standby,
     stats, subject, swarm, trace, view, world,
 };
 pub use switchyard_solve as solve;
 
+/// The older name of [`event_queue`].
+pub use event_queue as pending;
+
 /// Scripted policies. With the feature `script`, a program calls `install` once to run them.
 pub mod script {
     pub use switchyard_playground::script::{
-        Example, Fault, Halt, INDEX, KEY, Name, PrintedLine, Role, Script, Slider, number, sliders,
+        Example, Fault, Halt, INDEX, KEY, Name, PrintedLine, Role, Script, ScriptError,
+        ScriptFailure, ScriptIdentifier, Slider, compile_sliders, number, score_to_number, sliders,
     };
     #[cfg(feature = "script")]
     pub use switchyard_script::install;

@@ -9,7 +9,7 @@ use std::io::{BufReader, Read};
 use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 use std::sync::{Mutex, PoisonError};
 use switchyard::clock::Time;
-use switchyard::import::{self, Incoming};
+use switchyard::import::{self, InputStream};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
@@ -64,14 +64,18 @@ impl<F: Fn(usize) -> String> Read for GeneratedFile<F> {
 
 /// Imports and runs a generated file of `lines` lines, and returns the peak memory use in bytes per
 /// task.
-/*>>peak_bytes_per_task*/ fn run(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
+fn peak_bytes_per_task(name: &str, lines: usize, line: impl Fn(usize) -> String) -> usize {
     let _guard = TEST_LOCK.lock().unwrap_or_else(PoisonError::into_inner);
     let before = CURRENT_BYTES.load(Relaxed);
     PEAK_BYTES.store(before, Relaxed);
-    let incoming =
-        Incoming::new(BufReader::new(GeneratedFile { line, next: 0, lines, buffer: Vec::new() }))
-            .expect("a log begins");
-    let format = incoming.log(None, name).expect("it is a log");
+    let incoming = InputStream::new(BufReader::new(GeneratedFile {
+        line,
+        next: 0,
+        lines,
+        buffer: Vec::new(),
+    }))
+    .expect("a log begins");
+    let format = incoming.log_format(None, name).expect("it is a log");
     let scenario = import::open_log(format, name, incoming).expect("the log is whole").scenario;
     let mut world = World::new(&scenario).expect("the log makes a scenario");
     world.run(Time::NEVER, &mut Fingerprint::default());
@@ -81,7 +85,7 @@ impl<F: Fn(usize) -> String> Read for GeneratedFile<F> {
 
 /// The number of tasks in the large runs. A debug build uses a tenth, which gives the same memory
 /// per task.
-/*>>LARGE_TASK_COUNT*/ const MILLION: usize = if cfg!(debug_assertions) { 100_000 } else { 1_000_000 };
+const LARGE_TASK_COUNT: usize = if cfg!(debug_assertions) { 100_000 } else { 1_000_000 };
 
 #[test]
 fn a_million_jobs_take_memory_in_proportion() {
@@ -98,8 +102,8 @@ fn a_million_jobs_take_memory_in_proportion() {
             )
         }
     };
-    let small_run = run("log.swf", MILLION / 10, job);
-    let large_run = run("log.swf", MILLION, job);
+    let small_run = peak_bytes_per_task("log.swf", LARGE_TASK_COUNT / 10, job);
+    let large_run = peak_bytes_per_task("log.swf", LARGE_TASK_COUNT, job);
     assert!(large_run < 1_000, "{small_run} bytes a job, then {large_run}");
     assert!(large_run < small_run * 5 / 4, "{small_run} bytes a job, then {large_run}");
 }
@@ -110,8 +114,8 @@ fn a_million_rows_take_memory_in_proportion() {
         0 => "process;arrival time;burst time;priority\n".to_owned(),
         _ => format!("P{id};{},{};1,5;{}\n", id * 2, id % 10, id % 7),
     };
-    let small_run = run("tasks.csv", MILLION / 10, row);
-    let large_run = run("tasks.csv", MILLION, row);
+    let small_run = peak_bytes_per_task("tasks.csv", LARGE_TASK_COUNT / 10, row);
+    let large_run = peak_bytes_per_task("tasks.csv", LARGE_TASK_COUNT, row);
     assert!(large_run < 1_200, "{small_run} bytes a task, then {large_run}");
     assert!(large_run < small_run * 5 / 4, "{small_run} bytes a task, then {large_run}");
 }

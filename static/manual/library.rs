@@ -8,7 +8,7 @@ workload:
 ";
 
 fn mean_wait(queue: &str) -> Result<f64, Box<dyn std::error::Error>> {
-    let config = RunConfig::parse(SCENARIO)?.changed(&[("policies.queue", queue)])?;
+    let config = RunConfig::parse(SCENARIO)?.into_overridden(&[("policies.queue", queue)])?;
     let mut world = World::from_config(&config)?;
     world.run(Time::NEVER, &mut Fingerprint::default());
     Ok(world.metrics().all.wait.mean)

@@ -1,12 +1,12 @@
 //! Accessibility checks of the playground with axe-core: in both themes and languages, with each
 //! panel and dialog open.
 
-use crate::harness::{Page, sample_evenly, visit};
+use crate::harness::{Page, sample_evenly, with_page};
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
 use std::fs;
-use xtask::{scope::needed, tools};
+use xtask::{scope::report_if_missing, tools};
 
 /// Scenarios that together cover every panel.
 const SCENARIOS: [&str; 4] = ["playground", "start-order", "graph-heft", "kube-funnel"];
@@ -24,26 +24,27 @@ async fn axe_finds_nothing_in_dark_and_chinese() -> Result<()> {
 }
 
 async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> {
-    let Some(axe) = axe()? else { return Ok(()) };
-    visit(name, async |page| {
+    let Some(axe) = axe_source()? else { return Ok(()) };
+    with_page(name, async |page| {
         let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
-        page.chromium("Emulation.setEmulatedMedia", feature).await?;
+        page.devtools_command("Emulation.setEmulatedMedia", feature).await?;
         page.open("").await?;
         if chinese {
             page.click("language").await?;
         }
         for scenario in sample_evenly(1, SCENARIOS) {
-            page.choose("scenario", scenario).await?;
-            until_something_runs(page).await?;
-            page.play(false).await?;
-            let tabs: Vec<String> = page.evaluate(TABS, Vec::new()).await?;
+            page.select_option("scenario", scenario).await?;
+            wait_for_busy_worker(page).await?;
+            page.set_playing(false).await?;
+            let tabs: Vec<String> = page.evaluate(LIST_TAB_IDS, Vec::new()).await?;
             ensure!(tabs.len() > 3, "{scenario} has the panels {tabs:?}");
             for tab in sample_evenly(3, tabs) {
                 page.click(&tab).await?;
                 check_accessibility(page, &axe, &format!("{scenario}, {tab}")).await?;
             }
             for subject in ["worker-", "control-n"] {
-                let clicked = page.evaluate::<bool>(CLICK, vec![json!(subject)]).await?;
+                let clicked =
+                    page.evaluate::<bool>(CLICK_BY_ID_PREFIX, vec![json!(subject)]).await?;
                 if clicked {
                     check_accessibility(page, &axe, &format!("{scenario}, {subject}")).await?;
                     page.press(&[Key::Escape]).await?;
@@ -63,15 +64,15 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
             })
             .await?;
         }
-        page.choose("scenario", SCENARIOS[0]).await?;
+        page.select_option("scenario", SCENARIOS[0]).await?;
         page.click("open-race").await?;
         for tab in sample_evenly(1, ["race-lanes", "race-sweep"]) {
             page.click(tab).await?;
             check_accessibility(page, &axe, tab).await?;
         }
-        page.choose("scenario", "protocols-slow-clock").await?;
+        page.select_option("scenario", "protocols-slow-clock").await?;
         page.find("protocol-1").await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         for step in sample_evenly(1, ["other-protocols", "rules-raft", "show-vote_twice", "harm"]) {
             page.find(step).await?;
             check_accessibility(page, &axe, &format!("before {step}")).await?;
@@ -83,15 +84,16 @@ async fn check_playground(name: &str, theme: &str, chinese: bool) -> Result<()> 
 }
 
 /// Returns the source code of axe-core, or `None` if it is unavailable.
-/*>>axe_source*/ pub fn axe() -> Result<Option<String>> {
-    let Some(axe) = needed("axe-core", tools::node_file("axe-core/axe.min.js")?) else {
+pub fn axe_source() -> Result<Option<String>> {
+    let Some(axe) = report_if_missing("axe-core", tools::node_module_path("axe-core/axe.min.js")?)
+    else {
         return Ok(None);
     };
     fs::read_to_string(&axe).map(Some).with_context(|| format!("cannot read {}", axe.display()))
 }
 
 /// Waits until a worker is busy, so that there are cards, bars and lines to check.
-/*>>wait_for_busy_worker*/ async fn until_something_runs(page: &Page) -> Result<()> {
+async fn wait_for_busy_worker(page: &Page) -> Result<()> {
     let script = "return document.querySelector('.run, .crate, .pod') !== null";
     page.wait_for("work on a card", async || {
         Ok(page.evaluate::<bool>(script, Vec::new()).await?.then_some(()))
@@ -110,13 +112,13 @@ pub async fn check_accessibility(page: &Page, axe: &str, description: &str) -> R
     Ok(())
 }
 
-/*>>LIST_TAB_IDS*/ const TABS: &str =
+const LIST_TAB_IDS: &str =
     r#"return [...document.querySelectorAll("[role=tab]")].map((tab) => tab.dataset.testid);"#;
 
 const IS_DIALOG_OPEN: &str =
     "return document.querySelector('dialog[open], [role=dialog]') !== null";
 
-/*>>CLICK_BY_ID_PREFIX*/ const CLICK: &str = r#"
+const CLICK_BY_ID_PREFIX: &str = r#"
 const one = document.querySelector(`[data-testid^="${arguments[0]}"]`);
 one?.click();
 return one !== null;"#;

@@ -1,23 +1,23 @@
 //! Tests of the batch view: the stages of jobs, the shares of queues, and a race between batch
 //! scheduler settings.
 
-use crate::harness::visit;
-use crate::resilience::{is_accessible, open_at};
+use crate::harness::with_page;
+use crate::resilience::{expect_accessible, open_at_second};
 use anyhow::Result;
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn jobs_show_their_stages_and_a_race_frees_two_gangs() -> Result<()> {
-    visit("jobs_show_their_stages", async |page| {
+    with_page("jobs_show_their_stages", async |page| {
         page.simulate_first_visit_with_cluster_view().await?;
-        open_at(page, "mapreduce", 210).await?;
+        open_at_second(page, "mapreduce", 210).await?;
         page.expect_text("batch-job", &["map 64 of 64 done", "reduce 12 of 12 done", "done after"])
             .await?;
-        open_at(page, "team-queues", 90).await?;
+        open_at_second(page, "team-queues", 90).await?;
         page.expect_text("batch-queue", &["production", "50 %, guaranteed 50 %"]).await?;
         page.expect_text("batch-preempted", &["12"]).await?;
-        is_accessible(page, "the jobs").await?;
-        open_at(page, "gang-deadlock", 110).await?;
+        expect_accessible(page, "the jobs").await?;
+        open_at_second(page, "gang-deadlock", 110).await?;
         page.expect_text("batch-job", &["holds slots for 4"]).await?;
         page.expect_text(
             "narration",

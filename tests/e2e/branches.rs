@@ -11,24 +11,24 @@ use switchyard::scenario::Input;
 use switchyard::session::{BranchId, Session};
 use switchyard::trace::EventKind;
 
-use crate::harness::{Page, visit};
+use crate::harness::{Page, with_page};
 
 #[tokio::test]
 async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<()> {
-    visit("acting_in_the_past_leaves_two_futures_that_can_be_compared", async |page| {
+    with_page("acting_in_the_past_leaves_two_futures_that_can_be_compared", async |page| {
         page.open_and_pause().await?;
         // Run past the time of the crash and come back, so that the crash is injected in the past.
-        page.scrub(0.03).await?;
-        let start = page.link().await?.at;
+        page.click_timeline(0.03).await?;
+        let start = page.current_link().await?.at;
         page.press_with_shift(Key::Right).await?;
         let later = page
             .wait_for("a later moment", async || {
-                Ok(Some(page.link().await?.at).filter(|at| *at > start))
+                Ok(Some(page.current_link().await?.at).filter(|at| *at > start))
             })
             .await?;
         page.press_with_shift(Key::Left).await?;
         page.wait_for("the moment before", async || {
-            Ok((page.link().await?.at == start).then_some(()))
+            Ok((page.current_link().await?.at == start).then_some(()))
         })
         .await?;
         page.click("worker-w1").await?;
@@ -38,7 +38,7 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         page.press(&[Key::Escape]).await?;
         page.press_with_shift(Key::Right).await?;
         let end = page.wait_for("the same later moment", async || {
-            Ok(Some(page.link().await?).filter(|link| link.at > later))
+            Ok(Some(page.current_link().await?).filter(|link| link.at > later))
         });
         let link = end.await?;
 
@@ -51,7 +51,9 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         let crashed = BranchId(1);
         session.seek(later);
         session.seek(start);
-        session.act(Input::Crash("w1".to_owned())).map_err(|rejected| to_anyhow(rejected.0))?;
+        session
+            .apply_input(Input::Crash("w1".to_owned()))
+            .map_err(|rejected| to_anyhow(rejected.0))?;
         session.seek(link.at);
         session.compare(Some(BranchId(0)));
         ensure!(session.branch() == crashed);
@@ -76,7 +78,7 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
 
         // Both cluster views are drawn with their connecting lines and show the same time, also
         // after seeking.
-        let stages: [Stage; 2] = page.evaluate(STAGES, vec![]).await?;
+        let stages: [RenderedCluster; 2] = page.evaluate(MEASURE_CLUSTERS, vec![]).await?;
         let now = link.at.0.to_string();
         ensure!(
             stages.iter().all(|stage| stage.now == now && stage.nodes == 5 && stage.workers == 8),
@@ -89,26 +91,27 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
         ensure!(stages[0].down == ["w1", "w7"] && stages[1].down == ["w7"], "{stages:?}");
         page.press_with_shift(Key::Left).await?;
         page.wait_for("both stages to go back", async || {
-            let [left, right]: [Stage; 2] = page.evaluate(STAGES, vec![]).await?;
+            let [left, right]: [RenderedCluster; 2] =
+                page.evaluate(MEASURE_CLUSTERS, vec![]).await?;
             Ok((left.now == right.now
                 && left.now != now
-                && left.now == page.link().await?.at.0.to_string())
+                && left.now == page.current_link().await?.at.0.to_string())
             .then_some(()))
         })
         .await?;
         page.press_with_shift(Key::Right).await?;
         page.wait_for("both stages to come again", async || {
-            let stages: [Stage; 2] = page.evaluate(STAGES, vec![]).await?;
+            let stages: [RenderedCluster; 2] = page.evaluate(MEASURE_CLUSTERS, vec![]).await?;
             Ok(stages.iter().all(|stage| stage.now == now).then_some(()))
         })
         .await?;
 
         // Differences are highlighted in both views now, but not before the crash.
-        ensure!(differing(page).await? == [true, true], "w1 is down here and up there");
+        ensure!(w1_difference_marks(page).await? == [true, true], "w1 is down here and up there");
         page.find("figure-differs").await?;
         page.press(&[Key::Home]).await?;
         page.find("no-difference").await?;
-        ensure!(differing(page).await? == [false, false]);
+        ensure!(w1_difference_marks(page).await? == [false, false]);
 
         // Swap the two sides, then leave the comparison.
         page.click("swap").await?;
@@ -123,20 +126,20 @@ async fn acting_in_the_past_leaves_two_futures_that_can_be_compared() -> Result<
 #[tokio::test]
 #[ignore = "with --all"]
 async fn undo_and_redo_cover_inputs_scenarios_and_branches() -> Result<()> {
-    visit("everything_is_undone_and_done_again", async |page| {
+    with_page("everything_is_undone_and_done_again", async |page| {
         page.open_and_pause().await?;
-        page.scrub(0.02).await?;
-        let before = page.link().await?;
+        page.click_timeline(0.02).await?;
+        let before = page.current_link().await?;
         page.click("worker-w1").await?;
         page.click("crash").await?;
         let crashed = page
             .wait_for("the crash", async || {
-                Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1))
+                Ok(Some(page.current_link().await?).filter(|link| link.inputs().len() == 1))
             })
             .await?;
         press_with_control(page, &['z']).await?;
         let undone = page.wait_for("the crash undone", async || {
-            Ok(Some(page.link().await?).filter(|link| link.inputs().is_empty()))
+            Ok(Some(page.current_link().await?).filter(|link| link.inputs().is_empty()))
         });
         let undone = undone.await?;
         ensure!(
@@ -146,7 +149,7 @@ async fn undo_and_redo_cover_inputs_scenarios_and_branches() -> Result<()> {
         page.expect_text("note", &["Undone: crash w1"]).await?;
         press_with_control(page, &[char::from(Key::Shift), 'z']).await?;
         let redone = page.wait_for("the crash again", async || {
-            Ok(Some(page.link().await?).filter(|link| link.inputs().len() == 1))
+            Ok(Some(page.current_link().await?).filter(|link| link.inputs().len() == 1))
         });
         let redone = redone.await?;
         ensure!(
@@ -155,15 +158,15 @@ async fn undo_and_redo_cover_inputs_scenarios_and_branches() -> Result<()> {
         );
 
         // Undoing a change of scenario restores the previous scenario with its inputs.
-        page.choose("scenario", "stale-leader").await?;
-        page.play(false).await?;
+        page.select_option("scenario", "stale-leader").await?;
+        page.set_playing(false).await?;
         page.wait_for("the other scenario", async || {
-            Ok((page.link().await?.scenario != redone.scenario).then_some(()))
+            Ok((page.current_link().await?.scenario != redone.scenario).then_some(()))
         })
         .await?;
         page.click("undo").await?;
         let restored = page.wait_for("the scenario back", async || {
-            Ok(Some(page.link().await?)
+            Ok(Some(page.current_link().await?)
                 .filter(|link| link.scenario == redone.scenario && link.inputs().len() == 1))
         });
         let restored = restored.await?;
@@ -204,7 +207,7 @@ async fn undo_and_redo_cover_inputs_scenarios_and_branches() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn breakpoint_pauses_at_exactly_the_matching_event() -> Result<()> {
-    visit("a_stop_pauses_at_exactly_the_event", async |page| {
+    with_page("a_stop_pauses_at_exactly_the_event", async |page| {
         page.open_and_pause().await?;
         page.press(&[Key::Home]).await?;
         page.type_text("b").await?;
@@ -216,11 +219,11 @@ async fn breakpoint_pauses_at_exactly_the_matching_event() -> Result<()> {
         page.expect_text("stop-0", &["task T7 finished"]).await?;
         page.press(&[Key::Escape]).await?;
         page.set_speed("+", "20×").await?;
-        page.play(true).await?;
+        page.set_playing(true).await?;
         page.wait_for("the stop", async || Ok((!page.snapshot().await?.playing).then_some(())))
             .await?;
         page.expect_text("note", &["task T7 finished", "T7"]).await?;
-        let link = page.link().await?;
+        let link = page.current_link().await?;
 
         // The page pauses right after the completion is recorded, in the same state as a native
         // session.
@@ -234,18 +237,20 @@ async fn breakpoint_pauses_at_exactly_the_matching_event() -> Result<()> {
             .find(|event| done(&event.kind))
             .cloned()
             .context("T7 is done by then")?;
-        session.visit(event.seq);
+        session.seek_to_event(event.seq);
         ensure!(link.at == event.at && link.fingerprint == Some(session.fingerprint().value()));
 
         // Jump forward to the next leader change, then back to the previous completion.
         page.click("open-stops").await?;
         page.click("jump-forward-leader-change").await?;
         let next = page
-            .wait_for("a jump", async || Ok(Some(page.link().await?.at).filter(|at| *at > link.at)))
+            .wait_for("a jump", async || {
+                Ok(Some(page.current_link().await?.at).filter(|at| *at > link.at))
+            })
             .await?;
         page.click("jump-back-completion").await?;
         page.wait_for("a jump back", async || {
-            Ok(Some(page.link().await?.at).filter(|at| *at < next))
+            Ok(Some(page.current_link().await?.at).filter(|at| *at < next))
         })
         .await?;
         Ok(())
@@ -265,7 +270,7 @@ async fn attribute<T: serde::de::DeserializeOwned>(page: &Page, id: &str, name: 
 
 /// Measurements of one rendered cluster view.
 #[derive(Debug, Deserialize)]
-/*>>RenderedCluster*/ struct Stage {
+struct RenderedCluster {
     now: String,
     nodes: usize,
     workers: usize,
@@ -276,7 +281,7 @@ async fn attribute<T: serde::de::DeserializeOwned>(page: &Page, id: &str, name: 
     width: f64,
 }
 
-/*>>MEASURE_CLUSTERS*/ const STAGES: &str = r#"
+const MEASURE_CLUSTERS: &str = r#"
 return [...document.querySelectorAll(".future-column")].map((column) => ({
   now: column.dataset.now,
   nodes: column.querySelectorAll(".seat").length,
@@ -288,7 +293,7 @@ return [...document.querySelectorAll(".future-column")].map((column) => ({
 
 /// Returns, for each cluster view, whether `w1` is marked as different both visually and in its
 /// ARIA label.
-/*>>w1_difference_marks*/ async fn differing(page: &Page) -> Result<Vec<bool>> {
+async fn w1_difference_marks(page: &Page) -> Result<Vec<bool>> {
     let script = "
         return [...document.querySelectorAll('[data-testid=worker-w1]')].map((name) => {
             const marked = getComputedStyle(name.closest('.card'), '::after').content.includes('≠');

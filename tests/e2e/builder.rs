@@ -6,10 +6,10 @@ use fantoccini::actions::{InputSource as _, MOUSE_BUTTON_LEFT, MouseActions, Poi
 use fantoccini::key::Key;
 use std::time::Duration;
 
-use crate::accessibility::{axe, check_accessibility};
-use crate::harness::{Page, visit};
+use crate::accessibility::{axe_source, check_accessibility};
+use crate::harness::{Page, with_page};
 
-/*>>fill_and_submit*/ async fn enter(page: &Page, id: &str, text: &str) -> Result<()> {
+async fn fill_and_submit(page: &Page, id: &str, text: &str) -> Result<()> {
     page.fill(id, text).await?;
     page.press(&[Key::Enter]).await
 }
@@ -22,7 +22,7 @@ async fn wait_for_search(page: &Page) -> Result<()> {
 
 #[tokio::test]
 async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link() -> Result<()> {
-    visit("builder_servers", async |page| {
+    with_page("builder_servers", async |page| {
         page.open_and_pause().await?;
         let add_server = "nodes.0.count-more";
         page.click_all(&[
@@ -34,22 +34,22 @@ async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link()
             "build-clients",
         ])
         .await?;
-        enter(page, "workload.0.arrivals.poisson.rate", "10").await?;
+        fill_and_submit(page, "workload.0.arrivals.poisson.rate", "10").await?;
         page.expect_text("build-tiers", &["10 /s", "server3"]).await?;
         page.expect_text("build-headline", &["server1 is the bottleneck"]).await?;
 
-        enter(page, "goal-max", "900 ms").await?;
+        fill_and_submit(page, "goal-max", "900 ms").await?;
         page.expect_text("build-verdict", &["Not met"]).await?;
         page.click("build-find").await?;
         wait_for_search(page).await?;
         let answer = page
             .expect_text("build-answer", &["The fewest", "5 of 5 seeds", "confidence interval"])
             .await?;
-        if let Some(axe) = axe()? {
+        if let Some(axe) = axe_source()? {
             check_accessibility(page, &axe, "the builder").await?;
         }
         page.click("share").await?;
-        let second_page = page.another().await?;
+        let second_page = page.open_another_browser().await?;
         second_page.client.goto(page.client.current_url().await?.as_str()).await?;
         wait_for_search(&second_page).await?;
         ensure!(second_page.expect_text("build-answer", &["The fewest"]).await? == answer);
@@ -61,12 +61,12 @@ async fn builder_sizes_a_tier_with_a_slow_server_and_shares_the_answer_by_link()
 
 #[tokio::test]
 async fn tiers_and_faults_are_edited_by_mouse_and_keys_and_undone() -> Result<()> {
-    visit("builder_edits", async |page| {
+    with_page("builder_edits", async |page| {
         page.open_and_pause().await?;
         page.click_all(&["new", "template-server", "build-crash", "add-behind-server"]).await?;
-        enter(page, "tier-name", "store").await?;
+        fill_and_submit(page, "tier-name", "store").await?;
         page.find("tier-store").await?;
-        page.choose("add-call", "server").await?;
+        page.select_option("add-call", "server").await?;
         page.expect_text("banner", &["was not made", "cycle"]).await?;
         page.click("dismiss").await?;
 

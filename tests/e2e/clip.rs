@@ -6,8 +6,8 @@ use serde::Deserialize;
 use serde_json::json;
 use switchyard::clock::Time;
 
-use crate::accessibility::{axe, check_accessibility};
-use crate::harness::{Page, visit};
+use crate::accessibility::{axe_source, check_accessibility};
+use crate::harness::{Page, with_page};
 
 /// Script that intercepts a download and stores the file in `window.kept`.
 pub const CAPTURE_DOWNLOAD: &str = "
@@ -27,14 +27,15 @@ struct DecodedClip {
     changed: u32,
 }
 
-/*>>open_clip_export*/ async fn open(page: &Page, seconds: u32) -> Result<()> {
-    // The page's Content Security Policy forbids video, since the page itself plays none. This test does, so it bypasses the policy.
-    page.chromium("Page.setBypassCSP", json!({ "enabled": true })).await?;
+async fn open_clip_export(page: &Page, seconds: u32) -> Result<()> {
+    // The page's Content Security Policy forbids video, since the page itself plays none. This test
+    // does, so it bypasses the policy.
+    page.devtools_command("Page.setBypassCSP", json!({ "enabled": true })).await?;
     page.open_at("leader-crash", Time(12_000_000)).await?;
-    page.chromium("Page.setBypassCSP", json!({ "enabled": false })).await?;
+    page.devtools_command("Page.setBypassCSP", json!({ "enabled": false })).await?;
     page.evaluate::<()>(CAPTURE_DOWNLOAD, vec![]).await?;
     page.type_text("w").await?;
-    page.choose("clip-length", &seconds.to_string()).await
+    page.select_option("clip-length", &seconds.to_string()).await
 }
 
 async fn save_and_play(page: &Page, extension: &str, seconds: u32) -> Result<()> {
@@ -62,8 +63,8 @@ async fn save_and_play(page: &Page, extension: &str, seconds: u32) -> Result<()>
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_clip_is_cancelled_or_saved_and_plays() -> Result<()> {
-    visit("clip", async |page| {
-        open(page, 30).await?;
+    with_page("clip", async |page| {
+        open_clip_export(page, 30).await?;
         page.click("save-gif").await?;
         page.find("clip-progress").await?;
         page.click("save-gif").await?;
@@ -75,13 +76,13 @@ async fn a_clip_is_cancelled_or_saved_and_plays() -> Result<()> {
             page.evaluate::<bool>("return !window.kept", vec![]).await?,
             "a cancelled clip was saved"
         );
-        page.choose("clip-length", "2").await?;
+        page.select_option("clip-length", "2").await?;
         save_and_play(page, "webm", 2).await?;
         save_and_play(page, "gif", 2).await?;
         page.fill("clip-to", "1").await?;
         page.click("save-webm").await?;
         page.expect_text("clip-problem", &["the end must be after the start"]).await?;
-        let Some(axe) = axe()? else { return Ok(()) };
+        let Some(axe) = axe_source()? else { return Ok(()) };
         check_accessibility(page, &axe, "the export sheet").await
     })
     .await
@@ -90,8 +91,8 @@ async fn a_clip_is_cancelled_or_saved_and_plays() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn ten_seconds_at_640_pixels_weigh_under_2_mb_and_play() -> Result<()> {
-    visit("clip_of_ten_seconds", async |page| {
-        open(page, 10).await?;
+    with_page("clip_of_ten_seconds", async |page| {
+        open_clip_export(page, 10).await?;
         save_and_play(page, "webm", 10).await?;
         save_and_play(page, "gif", 10).await
     })

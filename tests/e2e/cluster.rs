@@ -9,9 +9,9 @@ use serde_json::json;
 use switchyard::cluster::from_link;
 
 use crate::{
-    accessibility::{axe, check_accessibility},
+    accessibility::{axe_source, check_accessibility},
     files::open_file,
-    harness::{Page, scratch, visit},
+    harness::{Page, scratch_dir, with_page},
 };
 
 const NODES: &str = "\
@@ -24,7 +24,7 @@ const PODS: &str = r#"{"apiVersion": "v1", "kind": "PodList", "items": [
   {"metadata": {"name": "acme-web", "resourceVersion": "1"}, "spec": {"nodeName": "acme-1", "containers": [{"image": "acme", "resources": {"requests": {"cpu": 3}}}]}},
   {"metadata": {"name": "acme-<b>"}, "spec": {"containers": [{"image": "acme", "resources": {"requests": {"cpu": 3}}}]}}]}"#;
 
-/*>>DROP_FILES*/ const DROP: &str = "
+const DROP_FILES: &str = "
 const data = new DataTransfer();
 for (const [name, text] of arguments) data.items.add(new File([text], name));
 document.querySelector('.page').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer: data }));";
@@ -40,7 +40,7 @@ async fn expect_answer(page: &Page, expected: &str) -> Result<()> {
         !page.evaluate::<bool>(SCROLLS_SIDEWAYS, Vec::new()).await?,
         "{expected}: it scrolls sideways"
     );
-    match axe()? {
+    match axe_source()? {
         Some(axe) => check_accessibility(page, &axe, expected).await,
         None => Ok(()),
     }
@@ -48,7 +48,7 @@ async fn expect_answer(page: &Page, expected: &str) -> Result<()> {
 
 #[tokio::test]
 async fn the_example_answers_its_four_questions() -> Result<()> {
-    visit("the_example_answers_its_four_questions", async |page| {
+    with_page("the_example_answers_its_four_questions", async |page| {
         page.open("").await?;
         page.click("menu").await?;
         page.click("open-cluster").await?;
@@ -57,17 +57,17 @@ async fn the_example_answers_its_four_questions() -> Result<()> {
         page.click("cluster-why").await?;
         page.press(&[Key::Right]).await?;
         page.expect_focus("cluster-what-if").await?;
-        page.choose("cluster-nodes", "pool=gpu").await?;
+        page.select_option("cluster-nodes", "pool=gpu").await?;
         expect_answer(page, "2 pods stay pending.").await?;
 
         page.set_viewport(320, 640).await?;
         page.click("theme").await?;
         page.click("theme").await?;
         page.click("language").await?;
-        page.choose("cluster-nodes", "a1").await?;
+        page.select_option("cluster-nodes", "a1").await?;
         expect_answer(page, "3 个 Pod 迁移。").await?;
         page.click("cluster-fits").await?;
-        page.choose("cluster-like", "").await?;
+        page.select_option("cluster-like", "").await?;
         page.fill(
             "cluster-manifest",
             "kind: Pod\nmetadata: {name: x}\nspec: {containers: [{resources: {requests: {cpu: 5}}}]}",
@@ -87,10 +87,13 @@ async fn the_example_answers_its_four_questions() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn dropped_files_stay_local_and_are_anonymised_in_links() -> Result<()> {
-    visit("dropped_files_stay_here", async |page| {
+    with_page("dropped_files_stay_here", async |page| {
         page.open("").await?;
-        page.evaluate::<()>(DROP, vec![json!(["pods.json", PODS]), json!(["nodes.yaml", NODES])])
-            .await?;
+        page.evaluate::<()>(
+            DROP_FILES,
+            vec![json!(["pods.json", PODS]), json!(["nodes.yaml", NODES])],
+        )
+        .await?;
         page.expect_text(
             "cluster-origin",
             &["2 nodes, 1 pod, 1 pending", "Nothing leaves this machine"],
@@ -121,13 +124,13 @@ async fn dropped_files_stay_local_and_are_anonymised_in_links() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Result<()> {
-    visit("a_folder_is_read", async |page| {
+    with_page("a_folder_is_read", async |page| {
         page.open("").await?;
         open_file(page, "bad-dump.yaml", NODES.replace("cpu: 2", "cpu: 2x").as_bytes()).await?;
         page.expect_text("cluster-error", &["bad-dump.yaml", "line 4", "status.allocatable.cpu"])
             .await?;
 
-        let folder = scratch()?.join("cluster-folder");
+        let folder = scratch_dir()?.join("cluster-folder");
         fs::create_dir_all(folder.join("inner"))?;
         for (name, text) in [("nodes.yaml", NODES), ("inner/pods.json", PODS), ("notes.txt", "{")] {
             fs::write(folder.join(name), text)?;
@@ -135,7 +138,7 @@ async fn a_folder_is_read_a_bad_dump_is_refused_and_a_dump_still_runs() -> Resul
         let path = folder.to_str().context("a path in Unicode")?;
         for kind in ["dragEnter", "dragOver", "drop"] {
             let data = json!({ "items": [], "files": [path], "dragOperationsMask": 1 });
-            page.chromium(
+            page.devtools_command(
                 "Input.dispatchDragEvent",
                 json!({ "type": kind, "x": 400, "y": 400, "data": data }),
             )

@@ -8,7 +8,7 @@ use fantoccini::key::Key;
 
 use crate::{
     files::open_file,
-    harness::{Page, visit},
+    harness::{Page, with_page},
 };
 
 const COMPOSE: &str = "
@@ -36,7 +36,7 @@ async fn wait_for_state(page: &Page, service: &str, expected: &str) -> Result<()
 
 #[tokio::test]
 async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
-    visit("a_compose_file_starts_its_services_in_order", async |page| {
+    with_page("a_compose_file_starts_its_services_in_order", async |page| {
         page.open("").await?;
         open_file(page, "compose.yaml", COMPOSE.as_bytes()).await?;
         page.expect_text("banner", &["compose.yaml was opened", "ports of a service"]).await?;
@@ -54,7 +54,7 @@ async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
         page.expect_text("inspector", &["api-3"]).await?;
         page.click("container-api-1").await?;
         page.expect_text("inspector", &["api-1", "ready", "is placed on"]).await?;
-        let events = page.events("starts on").await?;
+        let events = page.events_containing("starts on").await?;
         let order: Vec<_> = ["db-1", "api-1", "web-1"]
             .iter()
             .map(|name| events.iter().position(|line| line.starts_with(name)))
@@ -68,7 +68,7 @@ async fn a_compose_file_starts_its_services_in_order() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn drain_shows_what_blocks_it() -> Result<()> {
-    visit("a_drain_says_what_holds_it_up", async |page| {
+    with_page("a_drain_says_what_holds_it_up", async |page| {
         page.open("").await?;
         open_file(page, "drain.yaml", DRAIN.as_bytes()).await?;
         wait_for_state(page, "db", "ready").await?;
@@ -81,10 +81,10 @@ async fn drain_shows_what_blocks_it() -> Result<()> {
         .await?;
         page.click("service-db").await?;
         page.click("scale-up").await?;
-        page.event("node1 is drained").await?;
+        page.wait_for_event("node1 is drained").await?;
         page.click("worker-node1").await?;
         page.click("uncordon").await?;
-        page.event("node1 is uncordoned").await?;
+        page.wait_for_event("node1 is uncordoned").await?;
         Ok(())
     })
     .await
@@ -115,7 +115,7 @@ spec: {nodeSelector: {zone: nowhere}, containers: [{image: x}]}
 ";
 
 /// Invalid CPU requests, each with the expected position, path and part of the error message.
-/*>>INVALID_CPU_REQUESTS*/ const BAD: &[(&str, [&str; 3])] = &[
+const INVALID_CPU_REQUESTS: &[(&str, [&str; 3])] = &[
     (
         "cpu: 100x",
         [
@@ -132,7 +132,7 @@ spec: {nodeSelector: {zone: nowhere}, containers: [{image: x}]}
 #[tokio::test]
 #[ignore = "with --all"]
 async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
-    visit("a_manifest_runs_and_what_cannot_be_placed_says_why", async |page| {
+    with_page("a_manifest_runs_and_what_cannot_be_placed_says_why", async |page| {
         page.open("").await?;
         open_file(page, "shop.k8s.yaml", MANIFEST.as_bytes()).await?;
         for (service, expected) in [("front", "ready"), ("huge", "starts"), ("elsewhere", "starts")]
@@ -158,7 +158,7 @@ async fn manifest_runs_and_unschedulable_pods_show_the_reason() -> Result<()> {
 #[ignore = "with --all"]
 async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_unchanged() -> Result<()>
 {
-    visit("a_bad_manifest_is_refused_at_its_place", async |page| {
+    with_page("a_bad_manifest_is_refused_at_its_place", async |page| {
         page.open_and_pause().await?;
         let before = page.snapshot().await?;
         let mut alias_bomb = String::from("kind: Pod\na0: &a0 [x]\n");
@@ -167,7 +167,7 @@ async fn invalid_manifest_is_rejected_with_its_position_and_leaves_the_run_uncha
         }
         let cycle =
             "services:\n  a: {image: x, depends_on: [b]}\n  b: {image: x, depends_on: [a]}\n";
-        let bad = BAD.iter().map(|(cpu, expected)| {
+        let bad = INVALID_CPU_REQUESTS.iter().map(|(cpu, expected)| {
             ("bad.k8s.yaml", MANIFEST.replace("cpu: 100m", cpu), expected.to_vec())
         });
         let other_cases = [

@@ -15,14 +15,14 @@ use switchyard_picture::embed::{
     snippet::{Snippet, SnippetForm},
 };
 use xtask::{
-    scope::{missing, needed},
+    scope::{report_if_missing, report_missing_program},
     server::Server,
-    step::on_path,
+    step::find_on_path,
     tools,
 };
 
-use crate::embed::Host;
-use crate::harness::{Page, root, visit};
+use crate::embed::ThirdPartySite;
+use crate::harness::{Page, with_page, workspace_root};
 
 /// Returns a Markdown lesson that contains the embed snippet.
 fn lesson(site: &str) -> Result<String> {
@@ -38,7 +38,7 @@ fn lesson(site: &str) -> Result<String> {
         height: None,
         site,
         title: "\"Five\" nodes & a <crash>",
-        picture: &format!("{site}embed/stills/leader-crash.svg"),
+        picture_url: &format!("{site}embed/stills/leader-crash.svg"),
         playground_url: &format!("{site}play/"),
         start_label: "Start it in a frame",
     };
@@ -47,10 +47,10 @@ fn lesson(site: &str) -> Result<String> {
 
 /// Pipes `text` through `command` and returns the output, or `None` if the program is not
 /// installed.
-/*>>pipe_through*/ fn converted(text: &str, command: &mut Command) -> Result<Option<String>> {
+fn pipe_through(text: &str, command: &mut Command) -> Result<Option<String>> {
     let name = command.get_program().to_string_lossy().into_owned();
-    if on_path(&name).is_none() {
-        missing(&name);
+    if find_on_path(&name).is_none() {
+        report_missing_program(&name);
         return Ok(None);
     }
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).spawn()?;
@@ -61,32 +61,33 @@ fn lesson(site: &str) -> Result<String> {
 }
 
 /// Returns the HTML that each available converter produces from `text`, by converter name.
-/*>>convert_with_each_tool*/ fn outputs(text: &str, packages: Option<&Path>) -> Result<BTreeMap<String, String>> {
+fn convert_with_each_tool(text: &str, packages: Option<&Path>) -> Result<BTreeMap<String, String>> {
     let mut html_by_converter = BTreeMap::new();
     if let Some(packages) = packages {
-        let script = root()?.join("tests/e2e/converters/convert.mjs");
-        if let Some(stdout) = converted(text, Command::new("node").arg(script).arg(packages))? {
+        let script = workspace_root()?.join("tests/e2e/converters/convert.mjs");
+        if let Some(stdout) = pipe_through(text, Command::new("node").arg(script).arg(packages))? {
             html_by_converter.extend(serde_json::from_str::<BTreeMap<String, String>>(&stdout)?);
         }
     }
-    if let Some(folder) = needed("Python-Markdown", tools::python_markdown()?) {
+    if let Some(folder) = report_if_missing("Python-Markdown", tools::python_markdown()?) {
         let mut python = Command::new("python3");
         python.args(["-m", "markdown", "-x", "extra", "-x", "smarty"]).env("PYTHONPATH", folder);
-        html_by_converter
-            .extend(converted(text, &mut python)?.map(|html| ("Python-Markdown".to_owned(), html)));
+        html_by_converter.extend(
+            pipe_through(text, &mut python)?.map(|html| ("Python-Markdown".to_owned(), html)),
+        );
     }
     for format in ["markdown", "commonmark_x"] {
-        let html = converted(text, Command::new("pandoc").args(["-f", format, "-t", "html5"]))?;
+        let html = pipe_through(text, Command::new("pandoc").args(["-f", format, "-t", "html5"]))?;
         html_by_converter.extend(html.map(|html| (format!("pandoc {format}"), html)));
     }
     Ok(html_by_converter)
 }
 
 /// Returns `html` after a round trip through TinyMCE, configured as in Moodle.
-/*>>round_trip_through_tinymce*/ async fn edited(page: &Page, packages: &Path, html: &str) -> Result<String> {
+async fn round_trip_through_tinymce(page: &Page, packages: &Path, html: &str) -> Result<String> {
     let editor = Server::start(&packages.join("node_modules/tinymce"), 0)?;
     let head = format!("<script src=\"{}tinymce.min.js\"></script>", editor.address());
-    let host = Host::serve("editor", &head, "<textarea></textarea>")?;
+    let host = ThirdPartySite::serve("editor", &head, "<textarea></textarea>")?;
     page.client.goto(&host.server.address()).await?;
     let script = "const [html, base, done] = arguments;
         tinymce.init({ target: document.querySelector('textarea'), license_key: 'gpl', base_url: base, suffix: '.min', convert_urls: false,
@@ -103,17 +104,17 @@ fn lesson(site: &str) -> Result<String> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn snippet_works_after_converters_and_editors() -> Result<()> {
-    visit("a_snippet_lives_after_converters", async |page| {
+    with_page("a_snippet_lives_after_converters", async |page| {
         let text = lesson(&page.address)?;
-        let packages = needed("npm", tools::node_modules()?.and_then(|modules| Some(modules.parent()?.to_owned())));
-        let mut outputs = outputs(&text, packages.as_deref())?;
+        let packages = report_if_missing("npm", tools::node_modules()?.and_then(|modules| Some(modules.parent()?.to_owned())));
+        let mut outputs = convert_with_each_tool(&text, packages.as_deref())?;
         if let Some(packages) = &packages {
             let (_, block) = text.split_once("\n\n<div").context("the snippet is a block")?;
             let (block, _) = block.split_once("\n\n").unwrap_or((block, ""));
-            outputs.insert("TinyMCE".to_owned(), edited(page, packages, &format!("<div{block}")).await?);
+            outputs.insert("TinyMCE".to_owned(), round_trip_through_tinymce(page, packages, &format!("<div{block}")).await?);
         }
         let sections = outputs.iter().map(|(name, html)| format!("<section title=\"{name}\">{html}</section>"));
-        let host = Host::serve("converters", "", &sections.collect::<String>())?;
+        let host = ThirdPartySite::serve("converters", "", &sections.collect::<String>())?;
         page.client.goto(&host.server.address()).await?;
         // Start the figures one at a time, because each loads the whole application.
         let start = "const done = arguments[0]; (async () => {

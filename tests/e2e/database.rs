@@ -3,29 +3,29 @@
 
 use anyhow::{Context, Result, anyhow, ensure};
 use switchyard::clock::Time;
-use switchyard::export::database::APPLICATION;
+use switchyard::export::database::APPLICATION_ID;
 use switchyard::{builtin, link};
-use switchyard_database::save;
+use switchyard_database::save_run;
 use switchyard_database::sqlite::Value::{Integer, Null, Real, Text};
 use switchyard_database::sqlite::Writer;
 
 use crate::export::{RECORD_DOWNLOADS, download};
 use crate::files::open_file;
-use crate::harness::visit;
+use crate::harness::with_page;
 
 const DESIGN: &str = r#"{"title":"<b>two</b>","version":"0.1.0","settings":[{"name":"fcfs","sets":[]},{"name":"sjf","sets":[]}],
     "figures":["wait_mean"],"first_seed":"1","seeds":9,"stop":null}"#;
 
 #[tokio::test]
 async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
-    visit("a_run_is_saved_as_a_database_and_opened_from_it", async |page| {
+    with_page("a_run_is_saved_as_a_database_and_opened_from_it", async |page| {
         let scenario = builtin::scenario("leader-crash").context("it is built in")?;
         let at = Time(4_000_000);
         page.open(&format!("#{}", link::encode(&scenario, &[], at, None))).await?;
         let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
         page.type_text("w").await?;
         let (name, _, size, text) = download(page, "save-db").await?;
-        let file = save("leader-crash", &scenario.clone().into(), at)
+        let file = save_run("leader-crash", &scenario.clone().into(), at)
             .map_err(|error| anyhow!("{error:?}"))?;
         ensure!(
             size as usize == file.len() && text == String::from_utf8_lossy(&file),
@@ -48,7 +48,7 @@ async fn a_run_is_saved_as_a_database_and_opened_from_it() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_sweep_is_shown_with_its_intervals_and_its_winner() -> Result<()> {
-    visit("a_sweep_is_shown_with_its_intervals_and_its_winner", async |page| {
+    with_page("a_sweep_is_shown_with_its_intervals_and_its_winner", async |page| {
         let estimate = |setting, mean: f64, difference: [_; 3], wins| {
             let leading_columns = [Integer(1), Text("wait_mean"), Text(setting), Integer(9)];
             let interval = [mean, mean - 0.5, mean + 0.5].map(Real);
@@ -58,13 +58,13 @@ async fn a_sweep_is_shown_with_its_intervals_and_its_winner() -> Result<()> {
         // The page ignores the tables' SQL definitions, so they can be empty.
         let mut writer = Writer::default();
         for empty in ["runs", "documents", "claims", "trial_rows"] {
-            writer.table(empty, "", &[], &[]);
+            writer.add_table(empty, "", &[], &[]);
         }
-        writer.table("sweeps", "", &[], &[vec![Null, Text("key"), Text(DESIGN), Text("")]]);
-        writer.table_without_rowid("estimates", "", 3, estimates);
+        writer.add_table("sweeps", "", &[], &[vec![Null, Text("key"), Text(DESIGN), Text("")]]);
+        writer.add_table_without_rowid("estimates", "", 3, estimates);
 
         page.open("").await?;
-        open_file(page, "plan.db", &writer.finish((APPLICATION, 1)).context("it is small")?).await?;
+        open_file(page, "plan.db", &writer.finish((APPLICATION_ID, 1)).context("it is small")?).await?;
         page.expect_text("database-sweep-1", &["<b>two</b>", "2 settings"]).await?;
         page.expect_text("chart-wait_mean", &["sjf is best", "4.00 ± 0.50", "2.00 ± 0.25"]).await?;
         let dots = "return [...document.querySelectorAll('.db-plot circle')].map((dot) => dot.getAttribute('cx'))";

@@ -1,15 +1,15 @@
 //! Tests of the autoscaler charts, and of the Pareto frontier in a race between autoscaler
 //! settings.
 
-use crate::harness::visit;
-use crate::resilience::{is_accessible, open_at};
+use crate::harness::with_page;
+use crate::resilience::{expect_accessible, open_at_second};
 use anyhow::{Result, ensure};
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn node_pools_have_their_charts_and_their_frontier() -> Result<()> {
-    visit("node_pools", async |page| {
-        open_at(page, "node-pools", 600).await?;
+    with_page("node_pools", async |page| {
+        open_at_second(page, "node-pools", 600).await?;
         page.expect_text("elastic", &["bill so far", "Containers", "Nodes in service"]).await?;
         page.type_text("v").await?;
         page.expect_text("lane-1-name", &["target: 40"]).await?;
@@ -17,7 +17,7 @@ async fn node_pools_have_their_charts_and_their_frontier() -> Result<()> {
         let count_positions =
             "return new Set([...document.querySelectorAll('.frontier .letter')].map(dot => dot.style.left)).size";
         ensure!(page.evaluate::<u32>(count_positions, Vec::new()).await? > 2, "the lanes have the same bill");
-        is_accessible(page, "the frontier").await
+        expect_accessible(page, "the frontier").await
     })
     .await
 }

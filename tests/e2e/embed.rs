@@ -7,21 +7,21 @@ use std::{fs, path::PathBuf};
 use switchyard::exercise;
 use xtask::server::Server;
 
-use crate::harness::{Page, scratch, visit};
+use crate::harness::{Page, scratch_dir, with_page};
 
 /// One way to solve the exercise on partitions.
 const SOLUTION: [&str; 4] = ["seek('4s')", "act('isolate: n1')", "seek('8s')", "act('heal: all')"];
 
 /// A third-party page, on a port of its own.
-/*>>ThirdPartySite*/ pub struct Host {
+pub struct ThirdPartySite {
     pub server: Server,
     folder: PathBuf,
 }
 
-impl Host {
+impl ThirdPartySite {
     /// Serves an HTML page with the given `head` and `body`.
     pub fn serve(name: &str, head: &str, body: &str) -> Result<Self> {
-        let folder = scratch()?.join(format!("host-{name}"));
+        let folder = scratch_dir()?.join(format!("host-{name}"));
         fs::create_dir_all(&folder)?;
         let page = format!(
             "<!doctype html><html lang=\"en\"><head><meta charset=\"utf-8\"><title>A course</title><link rel=\"icon\" href=\"data:,\">{head}</head><body>{body}</body></html>"
@@ -31,7 +31,7 @@ impl Host {
     }
 }
 
-impl Drop for Host {
+impl Drop for ThirdPartySite {
     fn drop(&mut self) {
         // Leftover files would interfere with the next run.
         let _ = fs::remove_dir_all(&self.folder);
@@ -49,7 +49,7 @@ pub async fn call_figure(page: &Page, call: &str) -> Result<Value> {
     Ok(page.client.execute_async(&script, Vec::new()).await?)
 }
 
-/*>>figure_element_html*/ fn element(page: &Page, attributes: &str) -> String {
+fn figure_element_html(page: &Page, attributes: &str) -> String {
     let script = format!("<script type=\"module\" src=\"{}figure.js\"></script>", page.address);
     let listeners = "<script>window.heard = {}; for (const name of ['ready', 'event', 'solved', 'error'])
         addEventListener(name, (event) => { if (event.detail) (heard[name] ??= []).push(event.detail); }, true);</script>";
@@ -60,8 +60,8 @@ pub async fn call_figure(page: &Page, call: &str) -> Result<Value> {
 
 #[tokio::test]
 async fn cross_origin_page_shows_and_controls_a_figure_and_receives_its_events() -> Result<()> {
-    visit("a_page_of_another_origin_shows_a_figure", async |page| {
-        let host = Host::serve("element", "", &element(page, "scenario=\"leader-crash\" views=\"stage,events\" at=\"1s\""))?;
+    with_page("a_page_of_another_origin_shows_a_figure", async |page| {
+        let host = ThirdPartySite::serve("element", "", &figure_element_html(page, "scenario=\"leader-crash\" views=\"stage,events\" at=\"1s\""))?;
         page.client.goto(&host.server.address()).await?;
         page.wait_for("the element", async || Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))).await?;
         // No application code is fetched before the figure is started.
@@ -95,10 +95,10 @@ async fn cross_origin_page_shows_and_controls_a_figure_and_receives_its_events()
 #[tokio::test]
 #[ignore = "with --all"]
 async fn iframe_takes_options_from_its_url_and_reports_its_height() -> Result<()> {
-    visit("a_frame_takes_the_same_as_parameters", async |page| {
+    with_page("a_frame_takes_the_same_as_parameters", async |page| {
         let frame = format!("{}embed/?scenario=three-nodes-fcfs&views=gantt&controls=no&theme=dark&language=zh", page.address);
         let body = format!("<script>window.heard = []; addEventListener('message', (event) => heard.push(event.data))</script><iframe src=\"{frame}\" title=\"figure\" width=\"700\"></iframe>");
-        let host = Host::serve("frame", "", &body)?;
+        let host = ThirdPartySite::serve("frame", "", &body)?;
         page.client.goto(&host.server.address()).await?;
         let height = page
             .wait_for("its height", async || {
@@ -124,9 +124,9 @@ async fn iframe_takes_options_from_its_url_and_reports_its_height() -> Result<()
 #[ignore = "with --all"]
 async fn figure_keeps_its_still_picture_and_shows_the_reason_when_frames_are_forbidden()
 -> Result<()> {
-    visit("where_frames_are_forbidden", async |page| {
+    with_page("where_frames_are_forbidden", async |page| {
         let policy = "<meta http-equiv=\"Content-Security-Policy\" content=\"frame-src 'none'\">";
-        let host = Host::serve("forbidden", policy, &element(page, "scenario=\"leader-crash\""))?;
+        let host = ThirdPartySite::serve("forbidden", policy, &figure_element_html(page, "scenario=\"leader-crash\""))?;
         page.client.goto(&host.server.address()).await?;
         page.wait_for("the element", async || Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))).await?;
         page.evaluate::<()>("document.querySelector('switchyard-figure').shadowRoot.querySelector('button').click()", vec![]).await?;
@@ -147,10 +147,10 @@ async fn figure_keeps_its_still_picture_and_shows_the_reason_when_frames_are_for
 #[tokio::test]
 #[ignore = "with --all"]
 async fn an_old_browser_gets_a_sentence_and_the_still_picture() -> Result<()> {
-    visit("an_old_browser", async |page| {
+    with_page("an_old_browser", async |page| {
         // Imitate a browser that lacks the CSS features that the pages need.
         let old = json!({ "source": "CSS.supports = () => false" });
-        page.chromium("Page.addScriptToEvaluateOnNewDocument", old).await?;
+        page.devtools_command("Page.addScriptToEvaluateOnNewDocument", old).await?;
         page.client.goto(&format!("{}embed/#scenario=leader-crash", page.address)).await?;
         let shown = "const box = document.getElementById('failed'); const image = box?.querySelector('img');
             return image?.naturalWidth > 400 && box.checkVisibility() ? box.innerText : null";
@@ -165,8 +165,8 @@ async fn an_old_browser_gets_a_sentence_and_the_still_picture() -> Result<()> {
 
 #[tokio::test]
 async fn an_exercise_that_is_solved_in_a_figure_gives_a_code_that_replays() -> Result<()> {
-    visit("an_exercise_that_is_solved_gives_a_code", async |page| {
-        let host = Host::serve("exercise", "", &element(page, "exercise=\"partition\" student=\"s 1\""))?;
+    with_page("an_exercise_that_is_solved_gives_a_code", async |page| {
+        let host = ThirdPartySite::serve("exercise", "", &figure_element_html(page, "exercise=\"partition\" student=\"s 1\""))?;
         page.client.goto(&host.server.address()).await?;
         page.wait_for("the element", async || {
             Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))
@@ -184,7 +184,7 @@ async fn an_exercise_that_is_solved_in_a_figure_gives_a_code_that_replays() -> R
             })
             .await?;
         let solved = exercise::verify(&code).ok().context("the code replays")?;
-        ensure!(solved.exercise.key == "partition" && exercise::student_in(&code).as_deref() == Some("s 1"), "{code}");
+        ensure!(solved.exercise.key == "partition" && exercise::student_id_in_code(&code).as_deref() == Some("s 1"), "{code}");
         let allowed = "return document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe').allow";
         ensure!(page.evaluate::<String>(allowed, vec![]).await? == "clipboard-write");
         Ok(())
@@ -195,13 +195,13 @@ async fn an_exercise_that_is_solved_in_a_figure_gives_a_code_that_replays() -> R
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_figure_fits_its_slide_passes_its_keys_on_and_follows_a_dark_switch() -> Result<()> {
-    visit("a_figure_on_a_slide", async |page| {
+    with_page("a_figure_on_a_slide", async |page| {
         let head = "<style>.slides { height: 600px } .dark { color: #eee }</style>
             <script>addEventListener('keydown', (event) => { window.turned = event.keyCode })</script>";
-        let shown = element(page, "scenario=\"leader-crash\" views=\"stage,lanes\"");
+        let shown = figure_element_html(page, "scenario=\"leader-crash\" views=\"stage,lanes\"");
         let body =
             format!("<div class=\"reveal\"><div class=\"slides\"><section><h2>Raft</h2>{shown}</section></div></div>");
-        let host = Host::serve("slide", head, &body)?;
+        let host = ThirdPartySite::serve("slide", head, &body)?;
         page.client.goto(&host.server.address()).await?;
         page.wait_for_js("the element", "customElements.get('switchyard-figure')").await?;
         call_figure(page, "state()").await?;
@@ -230,13 +230,13 @@ page.wait_for_js("the key", "window.turned === 34").await?;
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_figure_whose_frame_stays_silent_fails_with_an_error_event() -> Result<()> {
-    visit("a_silent_frame", async |page| {
+    with_page("a_silent_frame", async |page| {
         // A sandboxed frame without scripts sends no messages, just like one blocked by
         // `X-Frame-Options`. The 20 s timeout is shortened.
         let head = "<script>const wait = setTimeout, make = document.createElement.bind(document);
             setTimeout = (work, ms) => wait(work, Math.min(ms, 300));
             document.createElement = (name) => Object.assign(make(name), name === 'iframe' ? { sandbox: '' } : {})</script>";
-        let host = Host::serve("silent", head, &element(page, "scenario=\"leader-crash\" autoplay"))?;
+        let host = ThirdPartySite::serve("silent", head, &figure_element_html(page, "scenario=\"leader-crash\" autoplay"))?;
         page.client.goto(&host.server.address()).await?;
         page.wait_for_js("the error", "heard.error?.[0].message.includes('X-Frame-Options') && one('#still').checkVisibility()").await?;
         page.console_problems().await.map(drop)
@@ -247,8 +247,12 @@ async fn a_figure_whose_frame_stays_silent_fails_with_an_error_event() -> Result
 #[tokio::test]
 #[ignore = "with --all"]
 async fn figure_emits_events_during_playback() -> Result<()> {
-    visit("events_while_playing", async |page| {
-        let host = Host::serve("playing", "", &element(page, "scenario=\"leader-crash\""))?;
+    with_page("events_while_playing", async |page| {
+        let host = ThirdPartySite::serve(
+            "playing",
+            "",
+            &figure_element_html(page, "scenario=\"leader-crash\""),
+        )?;
         page.client.goto(&host.server.address()).await?;
         page.wait_for_js("the element", "customElements.get('switchyard-figure')").await?;
         call_figure(page, "play()").await?;

@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use switchyard::exercise;
 use tokio::time::sleep;
 
-use crate::harness::{Page, sample_evenly, visit};
+use crate::harness::{Page, sample_evenly, with_page};
 
 /// One solution per exercise. Each step is a time to seek to (`5s`), a selection (`id=value`) or
 /// the test ID of a button.
@@ -104,14 +104,14 @@ impl Pointer {
                 for kind in ["mouseMoved", "mousePressed", "mouseReleased"] {
                     let event =
                         json!({ "type": kind, "x": x, "y": y, "button": "left", "clickCount": 1 });
-                    page.chromium("Input.dispatchMouseEvent", event).await?;
+                    page.devtools_command("Input.dispatchMouseEvent", event).await?;
                 }
             }
             Self::Finger => {
                 for (kind, points) in
                     [("touchStart", json!([{ "x": x, "y": y }])), ("touchEnd", json!([]))]
                 {
-                    page.chromium(
+                    page.devtools_command(
                         "Input.dispatchTouchEvent",
                         json!({ "type": kind, "touchPoints": points }),
                     )
@@ -159,13 +159,13 @@ async fn perform_step(page: &Page, pointer: Pointer, step: &str) -> Result<()> {
     page.wait_for(step, has_arrived).await
 }
 
-/*>>wait_for_completion_code*/ async fn code(page: &Page) -> Result<String> {
+async fn wait_for_completion_code(page: &Page) -> Result<String> {
     let code = format!("{FIGURE_PRELUDE} return one('code')?.textContent ?? null");
     page.wait_for("the code", async || page.evaluate::<Option<String>>(&code, vec![]).await).await
 }
 
 /// Performs the `steps` of a solution with the mouse.
-/*>>perform_steps_with_mouse*/ pub async fn with_mouse(page: &Page, steps: &[&str]) -> Result<()> {
+pub async fn perform_steps_with_mouse(page: &Page, steps: &[&str]) -> Result<()> {
     for step in steps {
         perform_step(page, Pointer::Mouse, step).await.with_context(|| format!("at {step}"))?;
     }
@@ -174,8 +174,8 @@ async fn perform_step(page: &Page, pointer: Pointer, step: &str) -> Result<()> {
 
 /// Runs to the end and returns the completion code.
 pub async fn finish_exercise(page: &Page) -> Result<String> {
-    with_mouse(page, &["task-finish"]).await?;
-    code(page).await
+    perform_steps_with_mouse(page, &["task-finish"]).await?;
+    wait_for_completion_code(page).await
 }
 
 async fn solve(
@@ -221,7 +221,7 @@ async fn solve(
         "the end is still to be seen: {marks:?}"
     );
     pointer.press(page, "task-finish", 0.5).await?;
-    let code = code(page).await?;
+    let code = wait_for_completion_code(page).await?;
     let solved = exercise::verify(&code).map_err(|refused| anyhow::anyhow!("{code}: {refused}"))?;
     ensure!(solved.exercise.key == key, "{code}");
     let after: Vec<String> = page.evaluate(&goals, vec![]).await?;
@@ -240,14 +240,14 @@ async fn solve(
 }
 
 async fn solve_all(page_kind: PageKind) -> Result<()> {
-    visit(&format!("exercises_{page_kind:?}").to_lowercase(), async |page| {
+    with_page(&format!("exercises_{page_kind:?}").to_lowercase(), async |page| {
         let solutions = sample_evenly(3, SOLUTIONS);
         let reduced_motion =
             json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
-        page.chromium("Emulation.setEmulatedMedia", reduced_motion).await?;
+        page.devtools_command("Emulation.setEmulatedMedia", reduced_motion).await?;
         for pointer in [Pointer::Mouse, Pointer::Finger] {
             let finger = pointer == Pointer::Finger;
-            page.chromium(
+            page.devtools_command(
                 "Emulation.setTouchEmulationEnabled",
                 json!({ "enabled": finger, "maxTouchPoints": 5 }),
             )
@@ -255,7 +255,7 @@ async fn solve_all(page_kind: PageKind) -> Result<()> {
             if finger {
                 let phone =
                     json!({ "width": 390, "height": 844, "deviceScaleFactor": 1, "mobile": true });
-                page.chromium("Emulation.setDeviceMetricsOverride", phone).await?;
+                page.devtools_command("Emulation.setDeviceMetricsOverride", phone).await?;
             }
             for (key, solution) in &sample_evenly(if finger { 1 } else { 3 }, SOLUTIONS) {
                 solve(page, page_kind, pointer, key, solution)
@@ -295,18 +295,18 @@ async fn every_exercise_is_solved_by_pointers_on_the_playground() -> Result<()> 
 
 #[tokio::test]
 async fn task_picture_and_play_share_a_frame_and_a_policy_may_be_tried_again() -> Result<()> {
-    visit("exercises_screen", async |page| {
+    with_page("exercises_screen", async |page| {
         page.set_viewport(720, 600).await?;
         let fits = "['.say', '.goals', '.stage', '.deeds', '[data-testid=play]'].map((css) => one(css)?.getBoundingClientRect())
             .every((box) => box?.height > 0 && box.top >= 0 && box.bottom <= 600) && one('.stage').offsetHeight >= 280";
-        for (key, _) in exercise::EXERCISES.iter().step_by(switchyard_support::scope::cases(12, 1)) {
+        for (key, _) in exercise::EXERCISES.iter().step_by(switchyard_support::scope::quick_or_full(12, 1)) {
             page.client.goto(&format!("{}embed/?exercise={key}&views=subject", page.address)).await?;
             page.wait_for_js(&format!("{key} on one screen"), fits).await?;
         }
         page.client.goto(&format!("{}embed/?exercise=shortest&views=subject", page.address)).await?;
-        with_mouse(page, &["task-queue-policy=lifo", "task-apply", "task-finish"]).await?;
+        perform_steps_with_mouse(page, &["task-queue-policy=lifo", "task-apply", "task-finish"]).await?;
         page.wait_for_js("a missed goal with its value", "one('.picture') && one('.goals .missed small')").await?;
-        with_mouse(page, &["task-queue-policy=srtf", "task-apply"]).await?;
+        perform_steps_with_mouse(page, &["task-queue-policy=srtf", "task-apply"]).await?;
         ensure!(exercise::verify(&finish_exercise(page).await?).is_ok());
         Ok(())
     })
@@ -315,16 +315,16 @@ async fn task_picture_and_play_share_a_frame_and_a_policy_may_be_tried_again() -
 
 #[tokio::test]
 async fn apply_stays_in_place_and_in_sight_while_the_values_of_the_goals_change() -> Result<()> {
-    visit("exercises_steady", async |page| {
+    with_page("exercises_steady", async |page| {
         page.simulate_first_visit().await?;
         page.set_viewport(1366, 650).await?;
         page.load("play/?exercise=starvation").await?;
         page.find("task-apply").await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         let bottom = format!("{FIGURE_PRELUDE} return one('task-apply').getBoundingClientRect().bottom");
         let mut bottoms = Vec::new();
         for fraction in [0.001, 0.05, 0.15, 0.4] {
-            page.scrub(fraction).await?;
+            page.click_timeline(fraction).await?;
             bottoms.push(page.evaluate::<f64>(&bottom, vec![]).await?);
         }
         ensure!(bottoms.iter().all(|position| *position == bottoms[0]), "it moved: {bottoms:?}");
@@ -338,7 +338,7 @@ async fn apply_stays_in_place_and_in_sight_while_the_values_of_the_goals_change(
 
 #[tokio::test]
 async fn completion_code_includes_the_student_id_and_is_hidden_from_other_students() -> Result<()> {
-    visit("exercises_student", async |page| {
+    with_page("exercises_student", async |page| {
         let open = async |student: &str| {
             page.client.goto("about:blank").await?;
             page.client
@@ -350,9 +350,10 @@ async fn completion_code_includes_the_student_id_and_is_hidden_from_other_studen
         for step in ["task-place-policy=first_fit", "task-apply", "task-finish"] {
             perform_step(page, Pointer::Mouse, step).await?;
         }
-        let code = code(page).await?;
+        let code = wait_for_completion_code(page).await?;
         ensure!(
-            exercise::verify(&code).is_ok() && exercise::student_in(&code).as_deref() == Some("s1"),
+            exercise::verify(&code).is_ok()
+                && exercise::student_id_in_code(&code).as_deref() == Some("s1"),
             "{code}"
         );
         open("").await?;

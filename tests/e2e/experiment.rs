@@ -1,14 +1,14 @@
 //! Tests of the controls around a visualisation: the precomputed run, the knob that compares
 //! settings, the side drawer, and the causes of a violation.
 
-use crate::harness::visit;
-use crate::resilience::is_accessible;
+use crate::harness::with_page;
+use crate::resilience::expect_accessible;
 use anyhow::{Result, ensure};
 use switchyard::clock::Time;
 
 #[tokio::test]
 async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> Result<()> {
-    visit("knob_compares", async |page| {
+    with_page("knob_compares", async |page| {
         page.simulate_first_visit().await?;
         page.set_viewport(1366, 650).await?;
         page.open_at("metastable", Time(1_000_000)).await?;
@@ -20,13 +20,13 @@ async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> 
         page.click("next").await?;
         page.expect_text("next", &["Breaker"]).await?;
         page.wait_for("its link", async || {
-            Ok(page.link().await?.view.contains_key("knob").then_some(()))
+            Ok(page.current_link().await?.view.contains_key("knob").then_some(()))
         })
         .await?;
         page.client.refresh().await?;
         page.expect_text("lead", &["Retry budget: outage 7", "instead of", "456", "2400"]).await?;
         page.expect_text("picture", &["earlier run"]).await?;
-        is_accessible(page, "a turned knob").await
+        expect_accessible(page, "a turned knob").await
     })
     .await
 }
@@ -34,7 +34,7 @@ async fn a_turned_knob_is_compared_with_the_scenario_and_survives_a_reload() -> 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn short_window_shows_a_drawer_next_to_a_legible_picture() -> Result<()> {
-    visit("drawer", async |page| {
+    with_page("drawer", async |page| {
         page.simulate_first_visit().await?;
         page.set_viewport(1366, 650).await?;
         page.open_at("lying-disk", Time(6_400_000)).await?;
@@ -45,7 +45,7 @@ async fn short_window_shows_a_drawer_next_to_a_legible_picture() -> Result<()> {
         )
         .await?;
         page.wait_for_js("a high picture", "one('.picture').clientHeight > 340").await?;
-        is_accessible(page, "the drawer").await?;
+        expect_accessible(page, "the drawer").await?;
         page.click("tab-log").await?;
         page.wait_for_js(
             "a panel in the drawer",
@@ -64,7 +64,7 @@ async fn short_window_shows_a_drawer_next_to_a_legible_picture() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_cause_of_a_violation_may_be_a_mistake() -> Result<()> {
-    visit("why_mistake", async |page| {
+    with_page("why_mistake", async |page| {
         page.simulate_first_visit().await?;
         page.open_at("figure-8", Time(200_000)).await?;
         page.client.find(fantoccini::Locator::Css("[data-testid=knob-1]")).await?.click().await?;
@@ -78,7 +78,7 @@ async fn the_cause_of_a_violation_may_be_a_mistake() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn manual_policy_change_replaces_the_headline_and_hides_the_knob() -> Result<()> {
-    visit("policy_by_hand", async |page| {
+    with_page("policy_by_hand", async |page| {
         page.simulate_first_visit().await?;
         let scenario = switchyard::builtin::scenario("two-choices").expect("it is built in");
         let inputs: Vec<_> =

@@ -7,7 +7,7 @@ use switchyard::clock::Time;
 use switchyard::session::Session;
 use switchyard::{builtin, link};
 
-use crate::harness::{Page, visit};
+use crate::harness::{Page, with_page};
 
 /// Script that records downloads in `window.saved` instead of saving them.
 pub const RECORD_DOWNLOADS: &str = "
@@ -35,7 +35,7 @@ pub async fn download(page: &Page, button: &str) -> Result<(String, String, f64,
 
 #[tokio::test]
 async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
-    visit("a_saved_figure_is_the_one_that_is_drawn_natively", async |page| {
+    with_page("a_saved_figure_is_the_one_that_is_drawn_natively", async |page| {
         let scenario = builtin::scenario("playground").context("it comes with the program")?;
         let mut session = Session::new(scenario)?;
         session.seek(Time(22_500_000));
@@ -52,7 +52,7 @@ async fn a_saved_figure_is_the_one_that_is_drawn_natively() -> Result<()> {
             ("lanes", "playground.lanes.svg"),
             ("log", "playground.log.svg"),
         ] {
-            page.choose("export-kind", kind).await?;
+            page.select_option("export-kind", kind).await?;
             wait_for_preview(page).await?;
             let (file, media, _, text) = download(page, "save-svg").await?;
             ensure!(

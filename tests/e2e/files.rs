@@ -9,8 +9,8 @@ use serde_json::json;
 use switchyard::{clock::Time, import, rng::Rng, session::Session};
 
 use crate::{
-    harness::{Page, sample_evenly, scratch, visit},
-    opening::tasks_finish,
+    harness::{Page, sample_evenly, scratch_dir, with_page},
+    opening::wait_for_task_completions,
 };
 
 /// Number of jobs in the generated log, equal to that of the real log that other tests compare the
@@ -18,7 +18,7 @@ use crate::{
 const JOBS: usize = 228;
 
 /// Invalid scenario texts, each with the expected position, path and part of the error message.
-/*>>INVALID_SCENARIOS*/ const BAD: &[(&str, [&str; 3])] = &[
+const INVALID_SCENARIOS: &[(&str, [&str; 3])] = &[
     (
         "version: 1\nnodes: [{count: 2, cpu: 1}]\npolicies:\n  queue: fcsf\n",
         ["line 4, column 10", "policies.queue", "fcfs"],
@@ -41,7 +41,7 @@ const JOBS: usize = 228;
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> Result<()> {
-    visit("a_setting_without_effect_is_named", async |page| {
+    with_page("a_setting_without_effect_is_named", async |page| {
         const NOTE: [&str; 2] = ["policies.place", "backfilling chooses the node"];
         page.open("").await?;
         page.click("edit").await?;
@@ -62,15 +62,15 @@ async fn a_setting_without_effect_is_named_in_the_editor_and_above_the_run() -> 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn invalid_text_is_rejected_with_its_position_while_the_run_continues() -> Result<()> {
-    visit("a_bad_text_is_refused_at_its_place", async |page| {
+    with_page("a_bad_text_is_refused_at_its_place", async |page| {
         page.open("").await?;
         page.click("edit").await?;
         page.expect_text("editor-error", &["Valid"]).await?;
-        for (text, expected) in sample_evenly(2, BAD) {
+        for (text, expected) in sample_evenly(2, INVALID_SCENARIOS) {
             page.fill("editor-text", text).await?;
             page.expect_text("editor-error", expected).await?;
             ensure!(!page.find("apply").await?.is_enabled().await?, "{text:?} can be applied");
-            tasks_finish(page).await?;
+            wait_for_task_completions(page).await?;
         }
         page.fill(
             "editor-text",
@@ -93,14 +93,14 @@ async fn invalid_text_is_rejected_with_its_position_while_the_run_continues() ->
 #[tokio::test]
 #[ignore = "with --all"]
 async fn invalid_file_is_rejected_with_its_position_and_leaves_the_run_unchanged() -> Result<()> {
-    visit("a_bad_file_is_refused_at_its_place", async |page| {
+    with_page("a_bad_file_is_refused_at_its_place", async |page| {
         page.open_and_pause().await?;
-        let before = page.scrub(0.05).await?;
-        let log = workload();
+        let before = page.click_timeline(0.05).await?;
+        let log = generate_swf_log();
         let truncated = &log[..log.trim_end().len() - 20];
         let last = format!("line {}, column ", truncated.lines().count());
         let mut rng = Rng::stream(1, "garbage");
-        let garbage: Vec<u8> = (0..1_250_000).flat_map(|_| rng.bits().to_le_bytes()).collect();
+        let garbage: Vec<u8> = (0..1_250_000).flat_map(|_| rng.next_u64().to_le_bytes()).collect();
         let files: [(&str, &[u8], &[&str]); 4] = [
             ("cut.swf", truncated.as_bytes(), &["cut.swf was not opened", &last, "of 18 columns"]),
             ("garbage.swf", &garbage, &["garbage.swf was not opened", "binary"]),
@@ -117,8 +117,8 @@ async fn invalid_file_is_rejected_with_its_position_and_leaves_the_run_unchanged
             ensure!(page.snapshot().await? == before, "{name} touched the run");
             page.click("dismiss").await?;
         }
-        page.play(true).await?;
-        tasks_finish(page).await
+        page.set_playing(true).await?;
+        wait_for_task_completions(page).await
     })
     .await
 }
@@ -128,7 +128,7 @@ async fn invalid_file_is_rejected_with_its_position_and_leaves_the_run_unchanged
 async fn both_pages_read_a_workbook_and_name_a_foreign_file() -> Result<()> {
     const WORKBOOK: &[u8] = include_bytes!("../../core/tests/tables.xlsx");
     const TRACE: &[u8] = include_bytes!("../../core/import/tests/foreign/zipkin.json");
-    visit("both_pages_read_a_workbook", async |page| {
+    with_page("both_pages_read_a_workbook", async |page| {
         page.open_and_pause().await?;
         open_file(page, "tables.xlsx", WORKBOOK).await?;
         page.expect_text("banner", &["tables.xlsx was opened", "the sheet \"Jobs\""]).await?;
@@ -147,8 +147,8 @@ async fn both_pages_read_a_workbook_and_name_a_foreign_file() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
-    visit("a_workload_from_a_file_runs_as_it_does_natively", async |page| {
-        let log = workload();
+    with_page("a_workload_from_a_file_runs_as_it_does_natively", async |page| {
+        let log = generate_swf_log();
         let scenario =
             import::open("log.swf", log.as_bytes()).map_err(|error| anyhow!("{error}"))?.scenario;
         let mut native = Session::new(scenario.clone()).map_err(|problem| anyhow!("{problem}"))?;
@@ -161,10 +161,10 @@ async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
         page.set_speed("+", "5000×").await?;
         page.expect_text("narration", &["228 of 228 tasks done"]).await?;
         let end = page.snapshot().await?;
-        ensure!(end.count("completed")? as usize == JOBS && !end.playing, "{end:?}");
+        ensure!(end.task_count("completed")? as usize == JOBS && !end.playing, "{end:?}");
         page.press(&[Key::Escape]).await?;
         page.click("share").await?;
-        let link = page.link().await?;
+        let link = page.current_link().await?;
         ensure!(link.scenario == scenario, "the page read another scenario");
         let hash = native.fingerprint().value();
         ensure!(
@@ -179,7 +179,7 @@ async fn a_workload_from_a_file_runs_as_it_does_natively() -> Result<()> {
 
 #[tokio::test]
 async fn a_dropped_file_is_opened() -> Result<()> {
-    visit("a_dropped_file_is_opened", async |page| {
+    with_page("a_dropped_file_is_opened", async |page| {
         page.open("").await?;
         let drop = "
             const data = new DataTransfer();
@@ -200,7 +200,7 @@ async fn a_dropped_file_is_opened() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
-    visit("the_reader_says_which_heading_is_which", async |page| {
+    with_page("the_reader_says_which_heading_is_which", async |page| {
         page.open("").await?;
         open_file(page, "orders.csv", b"Tilaus,Saapui,Kesto,Huom\nA,0,2,x\nB,1,4,y\n").await?;
         page.expect_text("columns-sheet", &["Kesto (first row: 2)"]).await?;
@@ -209,12 +209,12 @@ async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
             "a table without a length can be opened"
         );
         // A wrong mapping is rejected with the position of the bad cell, and can be corrected.
-        page.choose("column-length", "4").await?;
+        page.select_option("column-length", "4").await?;
         page.click("apply-columns").await?;
         page.expect_text("banner", &["orders.csv was not opened", "line 2, column 4"]).await?;
         page.click("choose-columns").await?;
-        page.choose("column-length", "3").await?;
-        page.choose("column-arrival", "2").await?;
+        page.select_option("column-length", "3").await?;
+        page.select_option("column-arrival", "2").await?;
         page.click("apply-columns").await?;
         page.expect_text("banner", &["orders.csv was opened", "\"Huom\" is not used"]).await?;
         page.click("dismiss").await?;
@@ -222,7 +222,7 @@ async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
         page.expect_text("narration", &["2 of 2 tasks done"]).await?;
         page.press(&[Key::Escape]).await?;
         page.click("share").await?;
-        let tasks = page.link().await?.scenario.workload.swap_remove(0).tasks;
+        let tasks = page.current_link().await?.scenario.workload.swap_remove(0).tasks;
         let times: Vec<_> =
             tasks.iter().map(|task| format!("{} {}", task.arrival, task.work)).collect();
         ensure!(times == ["0s 2s", "1s 4s"], "{times:?}");
@@ -233,7 +233,7 @@ async fn user_maps_unrecognised_csv_headings_to_columns() -> Result<()> {
 
 /// Writes `bytes` to a scratch file called `name` and opens it through the page's file picker.
 pub async fn open_file(page: &Page, name: &str, bytes: &[u8]) -> Result<()> {
-    let path: PathBuf = scratch()?.join(name);
+    let path: PathBuf = scratch_dir()?.join(name);
     fs::write(&path, bytes)?;
     let input = page.find("open").await?;
     input.send_keys(path.to_str().context("a path in Unicode")?).await?;
@@ -242,15 +242,15 @@ pub async fn open_file(page: &Page, name: &str, bytes: &[u8]) -> Result<()> {
 
 /// Generates a parallel machine's log in the Standard Workload Format, with jobs of all sizes, many
 /// of which must queue.
-/*>>generate_swf_log*/ fn workload() -> String {
+fn generate_swf_log() -> String {
     let mut rng = Rng::stream(1, "log");
     let mut log = String::from("; Version: 2.2\n; Computer: Test machine\n; MaxProcs: 64\n");
     let mut submit = 0;
     for job in 1..=JOBS {
-        submit += rng.bits() % 90;
-        let run = 1 + rng.bits() % 600;
-        let size = 1 << (rng.bits() % 7);
-        let user = rng.bits() % 9;
+        submit += rng.next_u64() % 90;
+        let run = 1 + rng.next_u64() % 600;
+        let size = 1 << (rng.next_u64() % 7);
+        let user = rng.next_u64() % 9;
         let line =
             format!("{job} {submit} -1 {run} {size} -1 -1 {size} -1 -1 1 {user} 1 -1 -1 -1 -1 -1");
         writeln!(log, "{line}").expect("a string takes every line");

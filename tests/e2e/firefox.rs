@@ -8,21 +8,23 @@ use fantoccini::ClientBuilder;
 use hyper_util::client::legacy::connect::HttpConnector;
 use serde_json::json;
 use switchyard::{builtin, clock::Time, session::Session};
-use xtask::{scope::needed, server::Server, site, step::on_path};
+use xtask::{scope::report_if_missing, server::Server, site, step::find_on_path};
 
 use crate::{
-    harness::{Background, Page, free_port, root},
-    leader::leader,
-    sharing::fingerprint,
+    harness::{BackgroundProcess, Page, free_port, workspace_root},
+    leader::wait_for_leader,
+    sharing::displayed_fingerprint,
 };
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn in_firefox_the_leader_is_crashed_and_a_link_leads_to_the_same_moment() -> Result<()> {
-    let Some(driver) = needed("geckodriver", on_path("geckodriver")) else { return Ok(()) };
+    let Some(driver) = report_if_missing("geckodriver", find_on_path("geckodriver")) else {
+        return Ok(());
+    };
     let port = free_port()?;
     let mut driver =
-        Background::start(std::process::Command::new(driver).arg(format!("--port={port}")))?;
+        BackgroundProcess::start(std::process::Command::new(driver).arg(format!("--port={port}")))?;
     driver
         .wait_until_ready(Duration::from_secs(30), || {
             TcpStream::connect(("127.0.0.1", port)).is_ok()
@@ -34,7 +36,7 @@ async fn in_firefox_the_leader_is_crashed_and_a_link_leads_to_the_same_moment() 
         .capabilities(capabilities)
         .connect(&format!("http://127.0.0.1:{port}"))
         .await?;
-    let server = Server::start(&site::dist(&root()?), 0)?;
+    let server = Server::start(&site::dist_dir(&workspace_root()?), 0)?;
     let page = Page::new(client, server.address());
     let outcome = run_checks(&page).await;
     // Close the browser explicitly, because killing the driver would leave it running.
@@ -44,9 +46,9 @@ async fn in_firefox_the_leader_is_crashed_and_a_link_leads_to_the_same_moment() 
 
 async fn run_checks(page: &Page) -> Result<()> {
     page.open("").await?;
-    let first = leader(page, None).await?;
+    let first = wait_for_leader(page, None).await?;
     page.click("lead-do").await?;
-    let second = leader(page, Some(&first)).await?;
+    let second = wait_for_leader(page, Some(&first)).await?;
     page.expect_text("lead", &[&second.name, "no task was lost"]).await?;
     page.type_text("?").await?;
     page.find("help-sheet").await?;
@@ -55,7 +57,7 @@ async fn run_checks(page: &Page) -> Result<()> {
     page.open_at("leader-crash", Time(12_000_000)).await?;
     let mut native = Session::new(builtin::scenario("leader-crash").context("it is built in")?)?;
     native.seek(Time(12_000_000));
-    let shown = fingerprint(page).await?;
+    let shown = displayed_fingerprint(page).await?;
     let native = native.fingerprint().to_string();
     ensure!(shown == native, "Firefox comes to {shown}, natively it is {native}");
     Ok(())

@@ -4,7 +4,7 @@
 use anyhow::{Context, Result, bail, ensure};
 use fantoccini::key::Key;
 
-use crate::harness::{Page, visit};
+use crate::harness::{Page, with_page};
 
 /// Upper bound on the number of tab stops on the page.
 const MAX_TAB_STOPS: usize = 80;
@@ -12,15 +12,15 @@ const MAX_TAB_STOPS: usize = 80;
 #[tokio::test]
 #[ignore = "with --all"]
 async fn arrows_go_from_bar_to_bar() -> Result<()> {
-    visit("arrows_go_from_bar_to_bar", async |page| {
+    with_page("arrows_go_from_bar_to_bar", async |page| {
         page.open_and_pause().await?;
-        page.scrub(0.15).await?;
+        page.click_timeline(0.15).await?;
         page.click("tab-gantt").await?;
-        let first = bar_by_tab(page).await?;
+        let first = tab_to_bar(page).await?;
         page.press(&[Key::Tab]).await?;
-        ensure!(bar(page).await?.is_none(), "a second bar is a stop of the tab key");
+        ensure!(focused_bar(page).await?.is_none(), "a second bar is a stop of the tab key");
         page.press_with_shift(Key::Tab).await?;
-        ensure!(bar(page).await?.as_ref() == Some(&first));
+        ensure!(focused_bar(page).await?.as_ref() == Some(&first));
 
         // Move to the start of the row, along it, and to the adjacent row.
         let snapshot = page.snapshot().await?;
@@ -49,7 +49,11 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
         });
         ensure!(after_seek.await?.time == adjacent.start_time(), "{adjacent:?}");
         page.expect_text("inspector", &[adjacent.task()]).await?;
-        ensure!(bar(page).await?.as_ref() == Some(&adjacent), "{:?}", bar(page).await?);
+        ensure!(
+            focused_bar(page).await?.as_ref() == Some(&adjacent),
+            "{:?}",
+            focused_bar(page).await?
+        );
         Ok(())
     })
     .await
@@ -58,25 +62,26 @@ async fn arrows_go_from_bar_to_bar() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_chooser_keeps_the_focus_of_the_keyboard() -> Result<()> {
-    visit("a_chooser_keeps_the_focus_of_the_keyboard", async |page| {
+    with_page("a_chooser_keeps_the_focus_of_the_keyboard", async |page| {
         page.open("").await?;
         // Both this scenario and the next in the list have tasks. The policy selectors are only
         // shown when there are tasks.
-        page.choose("scenario", "convoy-fcfs").await?;
-        page.play(false).await?;
+        page.select_option("scenario", "convoy-fcfs").await?;
+        page.set_playing(false).await?;
         // The selectors are listed in tab order.
         for test_id in ["scenario", "queue-policy", "balance-policy"] {
             tab_to(page, test_id).await?;
-            let before: String = page.evaluate(VALUE, Vec::new()).await?;
+            let before: String = page.evaluate(READ_FOCUSED_VALUE, Vec::new()).await?;
             page.press(&[Key::Down]).await?;
             let changed = async || {
-                Ok((page.evaluate::<String>(VALUE, Vec::new()).await? != before).then_some(()))
+                Ok((page.evaluate::<String>(READ_FOCUSED_VALUE, Vec::new()).await? != before)
+                    .then_some(()))
             };
             page.wait_for(&format!("{test_id} to change"), changed).await?;
             ensure!(
-                focused(page).await? == test_id,
+                focused_test_id(page).await? == test_id,
                 "the focus went from {test_id} to {:?}",
-                focused(page).await?
+                focused_test_id(page).await?
             );
         }
         Ok(())
@@ -103,7 +108,7 @@ impl Bar {
 }
 
 /// Returns the bar that has the focus, if any.
-/*>>focused_bar*/ async fn bar(page: &Page) -> Result<Option<Bar>> {
+async fn focused_bar(page: &Page) -> Result<Option<Bar>> {
     let script = "
         const focused = document.activeElement;
         return focused?.dataset.testid === 'span' ? focused.getAttribute('aria-label') : null";
@@ -112,26 +117,29 @@ impl Bar {
 
 /// Waits until another bar has the focus.
 async fn wait_for_other_bar(page: &Page, previous: &Bar) -> Result<Bar> {
-    page.wait_for("another bar", async || Ok(bar(page).await?.filter(|bar| bar != previous))).await
+    page.wait_for("another bar", async || {
+        Ok(focused_bar(page).await?.filter(|bar| bar != previous))
+    })
+    .await
 }
 
-/*>>tab_to_bar*/ async fn bar_by_tab(page: &Page) -> Result<Bar> {
+async fn tab_to_bar(page: &Page) -> Result<Bar> {
     tab_to(page, "span").await?;
-    bar(page).await?.context("a bar has the focus")
+    focused_bar(page).await?.context("a bar has the focus")
 }
 
 async fn tab_to(page: &Page, test_id: &str) -> Result<()> {
     for _ in 0..MAX_TAB_STOPS {
         page.press(&[Key::Tab]).await?;
-        if focused(page).await? == test_id {
+        if focused_test_id(page).await? == test_id {
             return Ok(());
         }
     }
     bail!("tab does not lead to {test_id}")
 }
 
-/*>>focused_test_id*/ async fn focused(page: &Page) -> Result<String> {
+async fn focused_test_id(page: &Page) -> Result<String> {
     page.evaluate("return document.activeElement?.dataset.testid ?? ''", Vec::new()).await
 }
 
-/*>>READ_FOCUSED_VALUE*/ const VALUE: &str = "return document.activeElement.value ?? ''";
+const READ_FOCUSED_VALUE: &str = "return document.activeElement.value ?? ''";

@@ -6,7 +6,7 @@ use serde_json::json;
 
 use crate::{
     files::open_file,
-    harness::{Page, visit},
+    harness::{Page, with_page},
 };
 
 /// Returns the texts of all elements in the first funnel that match `selector`.
@@ -20,11 +20,11 @@ async fn texts(page: &Page, selector: &str) -> Result<Vec<String>> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn funnel_explains_placed_and_pending_containers() -> Result<()> {
-    visit("a_container_says_why_it_is_where_it_is", async |page| {
+    with_page("a_container_says_why_it_is_where_it_is", async |page| {
         page.open_and_pause().await?;
-        page.choose("scenario", "kube-funnel").await?;
-        page.play(false).await?;
-        page.scrub(0.9).await?;
+        page.select_option("scenario", "kube-funnel").await?;
+        page.set_playing(false).await?;
+        page.click_timeline(0.9).await?;
         page.click("service-web").await?;
         page.click("container-web-4").await?;
         page.expect_text("funnel", &["Nodes", "Taints", "Spread", "Chosen", "3 ruled out"]).await?;
@@ -62,11 +62,11 @@ workload: [{tasks: [{name: one, cpu: 3, work: 9s}, {name: two, cpu: 2, work: 9s}
 #[tokio::test]
 #[ignore = "with --all"]
 async fn waiting_task_shows_what_each_node_lacks() -> Result<()> {
-    visit("a_task_that_waits_says_what_each_node_lacks", async |page| {
+    with_page("a_task_that_waits_says_what_each_node_lacks", async |page| {
         page.open_and_pause().await?;
         open_file(page, "tasks.yaml", TASKS.as_bytes()).await?;
-        page.play(false).await?;
-        page.scrub(0.2).await?;
+        page.set_playing(false).await?;
+        page.click_timeline(0.2).await?;
         page.evaluate::<Option<bool>>(
             "document.querySelector('.central .slots button, .queue button').click()",
             Vec::new(),
@@ -81,7 +81,7 @@ async fn waiting_task_shows_what_each_node_lacks() -> Result<()> {
             ],
         )
         .await?;
-        page.scrub(0.95).await?;
+        page.click_timeline(0.95).await?;
         page.expect_text("inspector", &["three", "was assigned to large", "Chosen"]).await?;
         ensure!(page.text("prospect").await?.is_none(), "it waits no more");
         Ok(())

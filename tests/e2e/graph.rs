@@ -9,7 +9,7 @@ use serde_json::json;
 
 use crate::{
     files::open_file,
-    harness::{Page, visit},
+    harness::{Page, with_page},
 };
 
 const BUILD: &str = "
@@ -20,7 +20,7 @@ digraph build {
 ";
 
 /// Returns the number of tasks in the graph that are in `state`.
-/*>>count_tasks_in_state*/ async fn count(page: &Page, state: &str) -> Result<usize> {
+async fn count_tasks_in_state(page: &Page, state: &str) -> Result<usize> {
     page.evaluate(
         "return document.querySelectorAll(`.vertex.${arguments[0]}`).length",
         vec![json!(state)],
@@ -29,7 +29,7 @@ digraph build {
 }
 
 /// Returns the state of the task `name`.
-/*>>task_state*/ async fn state(page: &Page, name: &str) -> Result<Option<String>> {
+async fn task_state(page: &Page, name: &str) -> Result<Option<String>> {
     let script = "return document.querySelector(`[data-testid='vertex-${arguments[0]}']`)?.dataset.state ?? null";
     page.evaluate(script, vec![json!(name)]).await
 }
@@ -37,11 +37,11 @@ digraph build {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
-    visit("a_graph_lights_up", async |page| {
+    with_page("a_graph_lights_up", async |page| {
         page.open_and_pause().await?;
         open_file(page, "build.dot", BUILD.as_bytes()).await?;
         page.expect_text("inspector", &["build"]).await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         // The critical path has 7 s of work. Tasks run one or two at a time, and only `fetch` can
         // run at first.
         page.expect_text("graph-says", &["5 tasks", "4 levels", "critical path, 7 s of work"])
@@ -51,7 +51,7 @@ async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
             for (name, expected_state) in
                 ["fetch", "compile", "docs", "link", "test"].iter().zip(expected)
             {
-                let actual = state(page, name).await?;
+                let actual = task_state(page, name).await?;
                 ensure!(
                     actual.as_deref() == Some(expected_state),
                     "{name} is {actual:?} at {time}, not {expected_state}"
@@ -68,7 +68,7 @@ async fn a_graph_lights_up_as_its_tasks_start_and_finish() -> Result<()> {
         page.expect_text("inspector", &["fetch", "2 s"]).await?;
         page.press(&[Key::Right, Key::Enter]).await?;
         page.expect_text("inspector", &["compile", "3 s"]).await?;
-        ensure!(count(page, "chosen").await? == 1);
+        ensure!(count_tasks_in_state(page, "chosen").await? == 1);
         Ok(())
     })
     .await
@@ -85,7 +85,7 @@ async fn seek(page: &Page, time: &str) -> Result<()> {
         .await?
         .context("a slider has an end")?
         .parse()?;
-    page.scrub(seconds * 1e3 / duration_ms).await.map(drop)
+    page.click_timeline(seconds * 1e3 / duration_ms).await.map(drop)
 }
 
 /// Generates a WfCommons workflow: one task, `width` tasks that depend on it, and two that depend
@@ -114,7 +114,7 @@ fn workflow(width: usize) -> String {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
-    visit("a_workflow_from_a_file_runs_to_its_end", async |page| {
+    with_page("a_workflow_from_a_file_runs_to_its_end", async |page| {
         page.open("").await?;
         open_file(page, "search.json", workflow(40).as_bytes()).await?;
         page.expect_text("inspector", &["search"]).await?;
@@ -122,7 +122,7 @@ async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
             .await?;
         page.set_speed("+", "50×").await?;
         page.expect_text("narration", &["43 of 43 tasks done"]).await?;
-        ensure!(count(page, "done").await? == 43);
+        ensure!(count_tasks_in_state(page, "done").await? == 43);
         // Every middle task has a processor, so the makespan equals the critical path.
         page.click("vertex-report").await?;
         page.expect_text("inspector", &["report", "done", "0:10.140"]).await.map(drop)
@@ -133,7 +133,7 @@ async fn a_workflow_from_a_file_runs_to_its_end() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_large_graph_is_drawn_as_squares_and_each_leads_to_its_task() -> Result<()> {
-    visit("a_large_graph_is_drawn_as_squares", async |page| {
+    with_page("a_large_graph_is_drawn_as_squares", async |page| {
         page.open("").await?;
         let mut dot = String::from("digraph wide { node [work=2]\n");
         for number in 0..300 {
@@ -142,14 +142,14 @@ async fn a_large_graph_is_drawn_as_squares_and_each_leads_to_its_task() -> Resul
         dot.push('}');
         open_file(page, "wide.dot", dot.as_bytes()).await?;
         page.expect_text("graph-says", &["302 tasks", "3 levels"]).await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         seek(page, "0:01").await?;
         page.expect_text("graph-says", &["1 running"]).await?;
-        ensure!(count(page, "held").await? == 0, "there are no boxes");
+        ensure!(count_tasks_in_state(page, "held").await? == 0, "there are no boxes");
         page.click("graph-squares").await?;
         page.expect_text("inspector", &["middle"]).await?;
         page.set_speed("+", "200×").await?;
-        page.play(true).await?;
+        page.set_playing(true).await?;
         page.expect_text("narration", &["302 of 302 tasks done"]).await.map(drop)
     })
     .await

@@ -1,7 +1,7 @@
 //! Tests of the job table, which shows the waiting times of typed or pasted jobs under every queue
 //! discipline.
 
-use crate::harness::visit;
+use crate::harness::with_page;
 use anyhow::{Result, ensure};
 use serde_json::json;
 use switchyard::link;
@@ -15,7 +15,7 @@ return document.activeElement.dispatchEvent(new ClipboardEvent('paste', { clipbo
 
 #[tokio::test]
 async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<()> {
-    visit("five_pasted_jobs", async |page| {
+    with_page("five_pasted_jobs", async |page| {
         page.client.goto("about:blank").await?;
         page.client.goto(&format!("{}play/#jobs", page.address)).await?;
         page.click("jobs-clear").await?;
@@ -49,7 +49,7 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
             Ok(shown.then_some(address))
         });
         let link = link.await?;
-        let other = page.another().await?;
+        let other = page.open_another_browser().await?;
         other.client.goto(link.as_str()).await?;
         other.expect_text("jobs-waiting", &["8.2"]).await?;
         other.expect_text("jobs-rr", &["14.6"]).await?;
@@ -63,19 +63,22 @@ async fn five_pasted_jobs_show_what_they_wait_under_each_discipline() -> Result<
 
 #[tokio::test]
 async fn practice_reports_the_first_wrong_slot_and_accepts_the_right_chart() -> Result<()> {
-    use switchyard::jobs::practice::{Slots, table};
-    use switchyard::jobs::{Discipline, JobSet, Method, Settings, table::read_with_io};
-    visit("practice", async |page| {
+    use switchyard::jobs::practice::{GanttSlots, generate_table};
+    use switchyard::jobs::{
+        Discipline, JobSet, SchedulingMethod, Settings, table::parse_jobs_with_io,
+    };
+    with_page("practice", async |page| {
         page.load("play/#practice=srtf").await?;
         page.click("practice-io").await?;
         page.expect_text("practice-table", &["(disk"]).await?;
-        let method = Method::Basic(Discipline::Srtf);
-        let (reading, io) = read_with_io(&table(1, true, method));
+        let method = SchedulingMethod::Basic(Discipline::Srtf);
+        let (reading, io) = parse_jobs_with_io(&generate_table(1, true, method));
         let jobs = reading.jobs.into_iter().map(|(_, job)| job).collect();
-        let solution = JobSet { jobs, io, settings: Settings::from_link_word("") }.solve(method)?;
+        let solution =
+            JobSet { jobs, io, settings: Settings::from_link_value("") }.solve(method)?;
         let slots = solution
             .as_ref()
-            .and_then(Slots::from_solution)
+            .and_then(GanttSlots::from_solution)
             .map(|slots| slots.jobs)
             .unwrap_or_default();
         page.click("fill-c-3").await?;

@@ -6,8 +6,8 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 
 use crate::{
-    harness::{Page, visit},
-    leader::{control_nodes, leader},
+    harness::{Page, with_page},
+    leader::{control_nodes, wait_for_leader},
 };
 
 /// Upper bound on the number of tab stops on the page.
@@ -15,9 +15,9 @@ const MAX_TAB_STOPS: usize = 110;
 
 #[tokio::test]
 async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
-    visit("keys_alone_lead_to_a_crashed_leader", async |page| {
+    with_page("keys_alone_lead_to_a_crashed_leader", async |page| {
         page.open_without_faults().await?;
-        let first = leader(page, None).await?;
+        let first = wait_for_leader(page, None).await?;
         page.press(&[Key::Tab]).await?;
         let skip = page.expect_focus("skip").await?;
         ensure!(skip.name.contains("stage"), "{skip:?}");
@@ -40,7 +40,7 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
         .await?;
         // The crash button has disappeared, but the focus stays in the inspector.
         page.expect_focus("subject").await?;
-        let second = leader(page, Some(&first)).await?;
+        let second = wait_for_leader(page, Some(&first)).await?;
         ensure!(second.name != first.name && second.term > first.term);
         page.wait_for("the news aloud", async || {
             let announcement = page.text("aloud").await?.unwrap_or_default();
@@ -54,9 +54,9 @@ async fn keys_alone_lead_from_load_to_a_crashed_leader() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
-    visit("arrows_go_from_node_to_node", async |page| {
+    with_page("arrows_go_from_node_to_node", async |page| {
         page.open("").await?;
-        leader(page, None).await?;
+        wait_for_leader(page, None).await?;
         page.type_text("k").await?;
         page.wait_for("time to stand still", async || {
             Ok((!page.snapshot().await?.playing).then_some(()))
@@ -110,7 +110,7 @@ async fn arrows_go_from_node_to_node_and_escape_comes_back() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn arrow_keys_step_through_time_after_a_click() -> Result<()> {
-    visit("after_a_click_the_arrows_belong_to_time", async |page| {
+    with_page("after_a_click_the_arrows_belong_to_time", async |page| {
         page.open_and_pause().await?;
         page.click("worker-w1").await?;
         let before = page.snapshot().await?.time;
@@ -126,9 +126,9 @@ async fn arrow_keys_step_through_time_after_a_click() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
-    visit("every_stop_of_the_tab_key", async |page| {
+    with_page("every_stop_of_the_tab_key", async |page| {
         page.open("").await?;
-        leader(page, None).await?;
+        wait_for_leader(page, None).await?;
         page.type_text("k").await?;
         let mut visited: Vec<String> = Vec::new();
         for _ in 0..MAX_TAB_STOPS {
@@ -166,7 +166,7 @@ async fn every_stop_of_the_tab_key_has_a_name_and_can_be_seen() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn closing_a_dialog_restores_the_focus() -> Result<()> {
-    visit("a_sheet_gives_the_focus_back", async |page: &Page| {
+    with_page("a_sheet_gives_the_focus_back", async |page: &Page| {
         page.open_without_faults().await?;
         page.press(&[Key::Tab, Key::Enter]).await?;
         let node = page.focus().await?.context("a node has the focus")?;

@@ -6,14 +6,15 @@ use fantoccini::key::Key;
 use serde_json::json;
 
 use crate::{
-    accessibility::{axe, check_accessibility},
-    embed::{Host, call_figure},
-    harness::{Page, visit},
+    accessibility::{axe_source, check_accessibility},
+    embed::{ThirdPartySite, call_figure},
+    harness::{Page, with_page},
 };
 
-/*>>STALE_READ_HISTORY*/ const STALE: &str = "<b>A,write,x,1,0,10\n<b>A,write,x,2,20,30\n<img src=x>,read,x,1,40,50\n";
+const STALE_READ_HISTORY: &str =
+    "<b>A,write,x,1,0,10\n<b>A,write,x,2,20,30\n<img src=x>,read,x,1,40,50\n";
 
-/*>>DROP_FILE*/ const DROP: &str = "
+const DROP_FILE: &str = "
 const data = new DataTransfer();
 data.items.add(new File([arguments[1]], arguments[0]));
 document.querySelector('main').dispatchEvent(new DragEvent('drop', { bubbles: true, cancelable: true, dataTransfer: data }));";
@@ -47,7 +48,7 @@ async fn count(page: &Page, selector: &str) -> Result<usize> {
 
 /// Returns the CPU time, in milliseconds, that the page's main thread has spent in scripts.
 async fn script_ms(page: &Page) -> Result<f64> {
-    let answer = page.chromium("Performance.getMetrics", json!({})).await?;
+    let answer = page.devtools_command("Performance.getMetrics", json!({})).await?;
     let metric = answer["metrics"]
         .as_array()
         .into_iter()
@@ -67,7 +68,7 @@ async fn check_layout_and_accessibility(page: &Page, description: &str) -> Resul
         page.evaluate::<i32>(HORIZONTAL_OVERFLOW, Vec::new()).await? <= 0,
         "{description}: it scrolls sideways"
     );
-    match axe()? {
+    match axe_source()? {
         Some(axe) => check_accessibility(page, &axe, description).await,
         None => Ok(()),
     }
@@ -75,7 +76,7 @@ async fn check_layout_and_accessibility(page: &Page, description: &str) -> Resul
 
 #[tokio::test]
 async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
-    visit("lab_lock", async |page| {
+    with_page("lab_lock", async |page| {
         open(page, "").await?;
         ensure!(
             page.client.current_url().await?.fragment() == Some("lock-without-fencing"),
@@ -83,7 +84,7 @@ async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
         );
         ensure!(count(page, "#headline .bad").await? == 1, "{:?}", page.text("headline").await?);
         check_layout_and_accessibility(page, "the lock").await?;
-        page.choose("scenario", "lock-with-fencing").await?;
+        page.select_option("scenario", "lock-with-fencing").await?;
         page.wait_for("another verdict", async || {
             Ok((count(page, "#headline .good").await? == 1).then_some(()))
         })
@@ -105,9 +106,9 @@ async fn the_lock_fails_without_fencing_and_holds_with_it() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Result<()> {
-    visit("lab_history", async |page| {
+    with_page("lab_history", async |page| {
         open(page, "").await?;
-        page.evaluate::<()>(DROP, vec![json!("stale.csv"), json!(STALE)]).await?;
+        page.evaluate::<()>(DROP_FILE, vec![json!("stale.csv"), json!(STALE_READ_HISTORY)]).await?;
         page.expect_text("headline", &["Not linearizable", "<img src=x>"]).await?;
         ensure!(count(page, "main img, main b").await? == 0, "a name became markup");
 
@@ -121,7 +122,7 @@ async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Res
         click(page, "picture-words").await?;
         page.expect_text("picture-list", &[&first, &last]).await?;
 
-        page.choose("consistency", "sequential").await?;
+        page.select_option("consistency", "sequential").await?;
         let verdict = page.expect_text("headline", &["Sequentially consistent"]).await?;
         let address = page.client.current_url().await?;
         page.client.goto("about:blank").await?;
@@ -129,7 +130,7 @@ async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Res
         page.expect_text("headline", &[&verdict]).await?;
 
         click(page, "edit").await?;
-        page.fill("editor", &STALE.replace("20,30", "soon,30")).await?;
+        page.fill("editor", &STALE_READ_HISTORY.replace("20,30", "soon,30")).await?;
         click(page, "run").await?;
         page.expect_text("editor-error", &["line 2"]).await?;
         page.expect_text("wrong-line", &["2"]).await?;
@@ -142,12 +143,12 @@ async fn a_dropped_history_is_judged_read_by_keyboard_edited_and_shared() -> Res
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
-    visit("lab_pages", async |page| {
+    with_page("lab_pages", async |page| {
         // A page has 80 events at any width.
         let log: String =
             (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
         open(page, "").await?;
-        page.evaluate::<()>(DROP, vec![json!("long.log"), json!(log)]).await?;
+        page.evaluate::<()>(DROP_FILE, vec![json!("long.log"), json!(log)]).await?;
         page.expect_text("picture", &["event-1-"]).await?;
         page.expect_text("page-status", &["Page 1 of 4"]).await?;
 
@@ -176,11 +177,11 @@ async fn a_long_trace_is_paged_through_by_keyboard() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn seed_search_blocks_no_frame_can_be_cancelled_and_shows_its_counterexample() -> Result<()> {
-    visit("lab_hunt", async |page| {
+    with_page("lab_hunt", async |page| {
         open(page, "#lock-with-fencing").await?;
         page.fill("seeds", "1000000000").await?;
         page.evaluate::<()>(WATCH_FRAMES, Vec::new()).await?;
-        page.chromium("Performance.enable", json!({ "timeDomain": "threadTicks" })).await?;
+        page.devtools_command("Performance.enable", json!({ "timeDomain": "threadTicks" })).await?;
         let mut cpu_samples = vec![script_ms(page).await?];
         click(page, "hunt").await?;
         let read_progress = "return document.querySelector('#lab progress')?.value ?? 0";
@@ -198,7 +199,7 @@ async fn seed_search_blocks_no_frame_can_be_cancelled_and_shows_its_counterexamp
         let is_busy = cpu_samples.windows(2).any(|pair| pair[1] - pair[0] > 50.0);
         ensure!(!is_busy || blocked.iter().all(|ms| *ms <= 50.0), "scripts ran for {blocked:?} ms");
 
-        page.choose("scenario", "dynamo").await?;
+        page.select_option("scenario", "dynamo").await?;
         page.wait_for("another hunt", async || {
             Ok(page.text("hunt-result").await?.filter(String::is_empty))
         })
@@ -218,7 +219,7 @@ async fn seed_search_blocks_no_frame_can_be_cancelled_and_shows_its_counterexamp
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_explorer_counts_states_and_its_counterexample_opens_as_a_run() -> Result<()> {
-    visit("lab_explore", async |page| {
+    with_page("lab_explore", async |page| {
         open(page, "#two-phase-commit").await?;
         click(page, "explore").await?;
         page.expect_text("explore-result", &["Every state was visited", "8,832"]).await?;
@@ -237,7 +238,7 @@ async fn the_explorer_counts_states_and_its_counterexample_opens_as_a_run() -> R
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_busy_register_is_drawn_for_a_phone() -> Result<()> {
-    visit("lab_phone", async |page| {
+    with_page("lab_phone", async |page| {
         page.set_viewport(390, 800).await?;
         open(page, "#busy-register").await?;
         check_layout_and_accessibility(page, "390 px").await?;
@@ -268,11 +269,11 @@ async fn a_busy_register_is_drawn_for_a_phone() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_snippet_and_the_lesson_show_the_laboratorys_figure() -> Result<()> {
-    visit("lab_embed", async |page| {
+    with_page("lab_embed", async |page| {
         open(page, "#lock-without-fencing").await?;
         let headline = page.text("headline").await?;
         let snippet = page.find("snippet").await?.prop("value").await?.unwrap_or_default();
-        let host = Host::serve("lab", "", &snippet)?;
+        let host = ThirdPartySite::serve("lab", "", &snippet)?;
         page.client.goto(&host.server.address()).await?;
         let is_attached = "return !!document.querySelector('div[data-switchyard]').figure";
         page.wait_for("the element", async || Ok(page.evaluate::<bool>(is_attached, Vec::new()).await?.then_some(())))

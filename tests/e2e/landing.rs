@@ -4,24 +4,26 @@
 use anyhow::{Context, Result, ensure};
 use serde_json::json;
 
-use crate::accessibility::{axe, check_accessibility};
-use crate::harness::{Page, visit, visit_under};
+use crate::accessibility::{axe_source, check_accessibility};
+use crate::harness::{Page, with_page, with_page_under};
 
 const HORIZONTAL_OVERFLOW: &str =
     "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 const PATH: &str = "return location.pathname + location.hash";
 
-/*>>emulate_media*/ async fn media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
+async fn emulate_media(page: &Page, features: &[(&str, &str)]) -> Result<()> {
     let features: Vec<_> =
         features.iter().map(|(name, value)| json!({ "name": name, "value": value })).collect();
-    page.chromium("Emulation.setEmulatedMedia", json!({ "features": features })).await.map(drop)
+    page.devtools_command("Emulation.setEmulatedMedia", json!({ "features": features }))
+        .await
+        .map(drop)
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn landing_page_is_readable_without_javascript() -> Result<()> {
-    visit_under("first_page_unscripted", "switchyard/", async |page| {
-        page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
+    with_page_under("first_page_unscripted", "switchyard/", async |page| {
+        page.devtools_command("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
         for path in ["", "zh/"] {
             page.load(path).await?;
             let read_text = "return document.querySelector('main').innerText";
@@ -42,16 +44,16 @@ async fn landing_page_is_readable_without_javascript() -> Result<()> {
 
 #[tokio::test]
 async fn hero_figure_plays_on_a_wide_screen_unless_motion_is_reduced() -> Result<()> {
-    visit("first_page_hero", async |page| {
+    with_page("first_page_hero", async |page| {
         let running = "return document.querySelector('.hero switchyard-figure').matches('[running]:state(running)')";
         let frames = "return document.querySelector('.hero switchyard-figure').shadowRoot.querySelectorAll('iframe').length";
-        media(page, &[("prefers-reduced-motion", "reduce")]).await?;
+        emulate_media(page, &[("prefers-reduced-motion", "reduce")]).await?;
         page.load("").await?;
         let loaded = "return document.readyState === 'complete' && !!customElements.get('switchyard-figure')";
         page.wait_for("the page", async || Ok(page.evaluate::<bool>(loaded, Vec::new()).await?.then_some(()))).await?;
         tokio::time::sleep(std::time::Duration::from_millis(600)).await;
         ensure!(page.evaluate::<usize>(frames, Vec::new()).await? == 0, "nothing moves for those who asked for calm");
-        media(page, &[]).await?;
+        emulate_media(page, &[]).await?;
         page.load("").await?;
         page.wait_for("the live figure", async || Ok(page.evaluate::<bool>(running, Vec::new()).await?.then_some(()))).await?;
         let time = "const done = arguments[arguments.length - 1];
@@ -66,7 +68,7 @@ async fn hero_figure_plays_on_a_wide_screen_unless_motion_is_reduced() -> Result
 #[tokio::test]
 #[ignore = "with --all"]
 async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> Result<()> {
-    visit_under("first_page_leads", "switchyard/", async |page| {
+    with_page_under("first_page_leads", "switchyard/", async |page| {
         let wait_for_path = async |expected: &str| {
             let has_arrived = async || {
                 Ok(page
@@ -78,7 +80,7 @@ async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> R
             page.wait_for(expected, has_arrived).await
         };
         page.open_and_pause().await?;
-        page.link().await?;
+        page.current_link().await?;
         let address = page.client.current_url().await?;
         let fragment = address.fragment().unwrap_or_default().to_owned();
         let snapshot = page.snapshot().await?;
@@ -111,11 +113,14 @@ async fn landing_page_redirects_old_links_and_follows_the_chosen_language() -> R
 #[tokio::test]
 #[ignore = "with --all"]
 async fn landing_page_fits_every_screen_and_is_accessible() -> Result<()> {
-    let Some(axe) = axe()? else { return Ok(()) };
-    visit("first_page_fits", async |page| {
+    let Some(axe) = axe_source()? else { return Ok(()) };
+    with_page("first_page_fits", async |page| {
         for (path, scheme) in [("", "light"), ("zh/", "dark")] {
-            media(page, &[("prefers-color-scheme", scheme), ("prefers-reduced-motion", "reduce")])
-                .await?;
+            emulate_media(
+                page,
+                &[("prefers-color-scheme", scheme), ("prefers-reduced-motion", "reduce")],
+            )
+            .await?;
             for width in [1440, 1024, 768, 390, 320] {
                 page.set_viewport(width, 800).await?;
                 page.load(path).await?;

@@ -5,8 +5,8 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 use crate::{
-    harness::{Page, sample_evenly, visit},
-    shots::eventful_link,
+    harness::{Page, sample_evenly, with_page},
+    screenshots::busy_cluster_link,
 };
 
 const SIZES: [(u32, u32); 6] =
@@ -15,19 +15,23 @@ const SIZES: [(u32, u32); 6] =
 #[tokio::test]
 #[ignore = "with --all"]
 async fn nothing_scrolls_sideways_in_light() -> Result<()> {
-    visit("nothing_scrolls_sideways_in_light", async |page| every_size(page, "light").await).await
+    with_page("nothing_scrolls_sideways_in_light", async |page| {
+        check_every_size(page, "light").await
+    })
+    .await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn nothing_scrolls_sideways_in_dark() -> Result<()> {
-    visit("nothing_scrolls_sideways_in_dark", async |page| every_size(page, "dark").await).await
+    with_page("nothing_scrolls_sideways_in_dark", async |page| check_every_size(page, "dark").await)
+        .await
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn stored_layout_applies_at_the_first_paint() -> Result<()> {
-    visit("division_at_the_first_paint", async |page| {
+    with_page("division_at_the_first_paint", async |page| {
         // An animation frame can fire before the parser has reached the page's elements.
         let watch = "requestAnimationFrame(function look() {
             const page = document.querySelector('.page:has(.transport)');
@@ -37,8 +41,11 @@ async fn stored_layout_applies_at_the_first_paint() -> Result<()> {
             if newcomer {
                 page.simulate_first_visit().await?;
             }
-            page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": watch }))
-                .await?;
+            page.devtools_command(
+                "Page.addScriptToEvaluateOnNewDocument",
+                json!({ "source": watch }),
+            )
+            .await?;
             page.open("").await?;
             let painted: String = page
                 .wait_for("a frame", async || page.evaluate("return window.painted", vec![]).await)
@@ -50,10 +57,10 @@ async fn stored_layout_applies_at_the_first_paint() -> Result<()> {
     .await
 }
 
-/*>>check_every_size*/ async fn every_size(page: &Page, theme: &str) -> Result<()> {
+async fn check_every_size(page: &Page, theme: &str) -> Result<()> {
     let feature = json!({ "features": [{ "name": "prefers-color-scheme", "value": theme }] });
-    page.chromium("Emulation.setEmulatedMedia", feature).await?;
-    page.open(&format!("#{}", eventful_link()?)).await?;
+    page.devtools_command("Emulation.setEmulatedMedia", feature).await?;
+    page.open(&format!("#{}", busy_cluster_link()?)).await?;
     for (width, height) in sample_evenly(2, SIZES) {
         page.set_viewport(width, height).await?;
         page.click("tab-gantt").await?;
@@ -74,7 +81,7 @@ async fn stored_layout_applies_at_the_first_paint() -> Result<()> {
             .await?;
             check_fits_window(page, sheet).await?;
             // U+E00C is WebDriver's Escape key.
-page.type_text("\u{e00c}").await?;
+            page.type_text("\u{e00c}").await?;
             page.wait_for("no sheet", async || {
                 Ok((!page.evaluate::<bool>(IS_DIALOG_OPEN, Vec::new()).await?).then_some(()))
             })

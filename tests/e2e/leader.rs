@@ -1,7 +1,7 @@
 //! Tests the control plane from the user's side: the leader is crashed by a click while tasks are
 //! running.
 
-use crate::harness::{Page, visit};
+use crate::harness::{Page, with_page};
 use anyhow::{Context, Result, ensure};
 use fantoccini::key::Key;
 use serde::Deserialize;
@@ -41,7 +41,7 @@ pub async fn control_nodes(page: &Page) -> Result<Vec<ControlNode>> {
 
 /// Waits for a live leader and returns it. If `previous` is given, the leader must be another node
 /// in a later term.
-/*>>wait_for_leader*/ pub async fn leader(page: &Page, previous: Option<&ControlNode>) -> Result<ControlNode> {
+pub async fn wait_for_leader(page: &Page, previous: Option<&ControlNode>) -> Result<ControlNode> {
     page.wait_for("a leader", async || {
         let nodes = control_nodes(page).await?;
         let is_new_leader = |node: &&ControlNode| {
@@ -57,9 +57,9 @@ pub async fn control_nodes(page: &Page) -> Result<Vec<ControlNode>> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Result<()> {
-    visit("the_leader_is_crashed", async |page| {
+    with_page("the_leader_is_crashed", async |page| {
         page.open_without_faults().await?;
-        let first = leader(page, None).await?;
+        let first = wait_for_leader(page, None).await?;
         let before = page
             .wait_for("tasks on their way", async || {
                 let snapshot = page.snapshot().await?;
@@ -86,10 +86,14 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
                 .then_some(()))
         })
         .await?;
-        let second = leader(page, Some(&first)).await?;
-        page.event(&format!("{} becomes a candidate in term {}", second.name, second.term)).await?;
-        page.event(&format!("{} is elected in term {}", second.name, second.term)).await?;
-        page.event(&format!(
+        let second = wait_for_leader(page, Some(&first)).await?;
+        page.wait_for_event(&format!(
+            "{} becomes a candidate in term {}",
+            second.name, second.term
+        ))
+        .await?;
+        page.wait_for_event(&format!("{} is elected in term {}", second.name, second.term)).await?;
+        page.wait_for_event(&format!(
             "{} starts to schedule as the leader of term {}",
             second.name, second.term
         ))
@@ -97,15 +101,15 @@ async fn the_leader_is_crashed_by_a_click_and_every_task_finishes_once() -> Resu
         page.evaluate::<()>("document.activeElement.blur()", Vec::new()).await?;
         page.set_speed("+", "5×").await?;
         for task in &tasks {
-            page.event(&format!("{task} is done, ")).await?;
+            page.wait_for_event(&format!("{task} is done, ")).await?;
         }
         page.press(&[Key::Escape]).await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         for task in &tasks {
-            let done = page.events(&format!("{task} is done, ")).await?;
+            let done = page.events_containing(&format!("{task} is done, ")).await?;
             ensure!(done.len() == 1, "{task} was not done once: {done:?}");
         }
-        ensure!(page.snapshot().await?.count("rejected")? == 0, "a task was turned away");
+        ensure!(page.snapshot().await?.task_count("rejected")? == 0, "a task was turned away");
 
         page.click("tab-terms").await?;
         let intervals: Vec<RoleInterval> =

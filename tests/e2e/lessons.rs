@@ -5,8 +5,8 @@ use anyhow::{Result, ensure};
 use fantoccini::{Locator, key::Key};
 use serde_json::json;
 
-use crate::accessibility::{axe, check_accessibility};
-use crate::harness::{Page, sample_evenly, visit, visit_under};
+use crate::accessibility::{axe_source, check_accessibility};
+use crate::harness::{Page, sample_evenly, with_page, with_page_under};
 
 /// Returns the names of the index page and of every lesson.
 fn pages() -> Vec<&'static str> {
@@ -18,7 +18,8 @@ fn pages() -> Vec<&'static str> {
 const FIRST_FIGURE_PRELUDE: &str = "const inner = document.querySelector('switchyard-figure').shadowRoot.querySelector('iframe')?.contentDocument;";
 
 /// Script that returns the URLs of all resources that the page has loaded.
-/*>>LIST_LOADED_URLS*/ const LOADED: &str = "return performance.getEntriesByType('resource').map(entry => entry.name)";
+const LIST_LOADED_URLS: &str =
+    "return performance.getEntriesByType('resource').map(entry => entry.name)";
 const HORIZONTAL_OVERFLOW: &str =
     "return document.documentElement.scrollWidth - document.documentElement.clientWidth";
 
@@ -31,14 +32,16 @@ async fn open(page: &Page, path: &str) -> Result<()> {
 async fn set_preferences(page: &Page, theme: &str, motion: &str) -> Result<()> {
     let features = [("prefers-color-scheme", theme), ("prefers-reduced-motion", motion)];
     let features = features.map(|(name, value)| json!({ "name": name, "value": value }));
-    page.chromium("Emulation.setEmulatedMedia", json!({ "features": features })).await.map(drop)
+    page.devtools_command("Emulation.setEmulatedMedia", json!({ "features": features }))
+        .await
+        .map(drop)
 }
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn axe_finds_nothing_on_any_lesson() -> Result<()> {
-    let Some(axe) = axe()? else { return Ok(()) };
-    visit("axe_on_lessons", async |page| {
+    let Some(axe) = axe_source()? else { return Ok(()) };
+    with_page("axe_on_lessons", async |page| {
         for (folder, scheme) in [("en", "light"), ("zh", "dark")] {
             set_preferences(page, scheme, "reduce").await?;
             for name in pages() {
@@ -57,7 +60,7 @@ async fn axe_finds_nothing_on_any_lesson() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
-    visit("lessons_fit", async |page| {
+    with_page("lessons_fit", async |page| {
         set_preferences(page, "light", "reduce").await?;
         for name in sample_evenly(2, pages()) {
             for (width, folder) in [(1440, "en"), (768, "zh"), (390, "en"), (320, "zh")] {
@@ -65,7 +68,7 @@ async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
                 open(page, &format!("{folder}/{name}.html")).await?;
                 let overflow = page.evaluate::<i32>(HORIZONTAL_OVERFLOW, Vec::new()).await?;
                 ensure!(overflow <= 0, "{folder}/{name} is {overflow} px wider than {width}");
-                let loaded = page.evaluate::<Vec<String>>(LOADED, Vec::new()).await?;
+                let loaded = page.evaluate::<Vec<String>>(LIST_LOADED_URLS, Vec::new()).await?;
                 ensure!(
                     loaded.iter().all(|file| !file.contains(".wasm")),
                     "{folder}/{name} loads {loaded:?}"
@@ -80,8 +83,8 @@ async fn lessons_fit_every_screen_and_load_no_wasm() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn first_figure_autoplays_unless_motion_is_reduced() -> Result<()> {
-    visit("lesson_opens", async |page| {
-        page.virtual_clock(100).await?;
+    with_page("lesson_opens", async |page| {
+        page.install_virtual_clock(100).await?;
         set_preferences(page, "light", "reduce").await?;
         open(page, "en/shortest.html").await?;
         ensure!(!page.evaluate::<bool>("return !!document.querySelector('[autoplay]')", Vec::new()).await?);
@@ -96,7 +99,7 @@ async fn first_figure_autoplays_unless_motion_is_reduced() -> Result<()> {
 
 #[tokio::test]
 async fn a_slider_shows_another_run_and_a_guess_is_kept() -> Result<()> {
-    visit_under("lesson_guess", "switchyard/", async |page| {
+    with_page_under("lesson_guess", "switchyard/", async |page| {
         set_preferences(page, "light", "reduce").await?;
         open(page, "en/queues.html").await?;
         let shown = "return document.querySelector('[data-slider]').innerText";
@@ -144,7 +147,7 @@ async fn a_slider_shows_another_run_and_a_guess_is_kept() -> Result<()> {
 
 #[tokio::test]
 async fn a_slider_acts_on_the_figure_that_runs() -> Result<()> {
-    visit("lesson_varies", async |page| {
+    with_page("lesson_varies", async |page| {
         set_preferences(page, "light", "reduce").await?;
         open(page, "en/turns.html").await?;
         let change_variant = "const [done] = arguments, box = document.querySelector('[data-slider]');
@@ -168,8 +171,8 @@ async fn a_slider_acts_on_the_figure_that_runs() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn after_a_prediction_the_figure_runs_on_to_the_answer() -> Result<()> {
-    visit("lesson_runs_on", async |page| {
-        page.virtual_clock(100).await?;
+    with_page("lesson_runs_on", async |page| {
+        page.install_virtual_clock(100).await?;
         set_preferences(page, "light", "reduce").await?;
         open(page, "en/partition.html").await?;
         let guess = "document.querySelector('.question input[value=\"0\"]').click();
@@ -200,7 +203,7 @@ ensure!(last_time > first_time, "{first:?} {last:?}");
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_lessons_open_in_the_language_that_was_chosen() -> Result<()> {
-    visit("lesson_language", async |page| {
+    with_page("lesson_language", async |page| {
         let wait_for_path = async |path: &str| {
             let script = "return location.pathname";
             let has_arrived = async || {

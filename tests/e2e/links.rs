@@ -15,9 +15,9 @@ use anyhow::{Context, Result, ensure};
 use switchyard::{builtin, lab::LabInput, link};
 use switchyard_picture::embed::EmbedOptions;
 use url::Url;
-use xtask::{files::files, site};
+use xtask::{files::list_files, site};
 
-use crate::harness::{root, scratch};
+use crate::harness::{scratch_dir, workspace_root};
 use extract::{FileLinks, LinkKind};
 
 /// The pretend base URL of the site. No link may lead above it.
@@ -29,8 +29,8 @@ struct Site(BTreeMap<String, FileLinks>);
 impl Site {
     fn read(folder: &Path) -> Result<Self> {
         let mut by_path = BTreeMap::new();
-        for file in files(folder)? {
-            if file.starts_with(folder.join(site::SHOTS)) {
+        for file in list_files(folder)? {
+            if file.starts_with(folder.join(site::SCREENSHOTS_FOLDER)) {
                 continue;
             }
             let name = file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/");
@@ -76,23 +76,23 @@ impl Site {
         let fragment = percent_encoding::percent_decode_str(target.fragment().unwrap_or_default())
             .decode_utf8()?;
         switchyard_script::install();
-        match file.program {
-            Some(extract::Program::Playground)
+        match file.application {
+            Some(extract::Application::Playground)
                 if matches!(&*fragment, "jobs" | "cluster" | "write") => {}
-            Some(extract::Program::Playground)
+            Some(extract::Application::Playground)
                 if fragment
                     .strip_prefix("practice=")
-                    .and_then(switchyard::jobs::Method::from_key)
+                    .and_then(switchyard::jobs::SchedulingMethod::from_key)
                     .is_some() => {}
-            Some(extract::Program::Playground)
+            Some(extract::Application::Playground)
                 if builtin::SCENARIOS.iter().any(|(key, _)| *key == fragment) => {}
-            Some(extract::Program::Playground) if link::is_link(&fragment) => {
+            Some(extract::Application::Playground) if link::is_link(&fragment) => {
                 drop(link::RunLink::decode(&fragment)?)
             }
-            Some(extract::Program::Laboratory) if !fragment.is_empty() => {
+            Some(extract::Application::Laboratory) if !fragment.is_empty() => {
                 LabInput::open(&fragment).map_err(anyhow::Error::msg)?;
             }
-            Some(extract::Program::Embed) => {
+            Some(extract::Application::Embed) => {
                 let parameters = [target.fragment(), target.query()]
                     .map(|text| text.unwrap_or_default().as_bytes());
                 let value = |key: &str| {
@@ -150,7 +150,7 @@ fn check_external(target: &Url) -> Result<()> {
 
 #[test]
 fn no_link_is_dead_under_a_base_path() -> Result<()> {
-    let folder = site::dist(&root()?);
+    let folder = site::dist_dir(&workspace_root()?);
     ensure!(
         folder.join("index.html").is_file(),
         "there is no site to test: `cargo xtask build` makes it"
@@ -161,7 +161,7 @@ fn no_link_is_dead_under_a_base_path() -> Result<()> {
         .iter()
         .filter(|(target, _)| target.scheme() != "data")
         .map(|(target, from)| format!("{target}  {from}\n"));
-    fs::write(scratch()?.join("outside.txt"), lines.collect::<String>())?;
+    fs::write(scratch_dir()?.join("outside.txt"), lines.collect::<String>())?;
     ensure!(dead.is_empty(), "{} links lead nowhere:\n{}", dead.len(), dead.join("\n"));
     let links: usize = site.0.values().map(|file| file.links.len()).sum();
     ensure!(
@@ -174,7 +174,7 @@ fn no_link_is_dead_under_a_base_path() -> Result<()> {
 
 #[test]
 fn each_kind_of_dead_link_is_found() -> Result<()> {
-    let folder = scratch()?.join("links");
+    let folder = scratch_dir()?.join("links");
     let files = [
         (
             "index.html",

@@ -8,11 +8,11 @@ use fantoccini::Locator;
 use serde_json::json;
 use switchyard::{builtin, clock::Time, link};
 use switchyard_picture::text::{Lang, scenario_headline};
-use xtask::{files::files, server::Server, site};
+use xtask::{files::list_files, server::Server, site};
 
 use crate::files::open_file;
-use crate::harness::{Page, copy_under, root, visit, visit_at};
-use crate::leader::{control_nodes, leader};
+use crate::harness::{Page, copy_site_under, with_page, with_page_at, workspace_root};
+use crate::leader::{control_nodes, wait_for_leader};
 
 /// Script that stalls the wasm download at 40 % until `release` is called, and counts the downloads
 /// in the top window.
@@ -44,13 +44,13 @@ async fn wait_for_text(page: &Page, selector: &str, expected: &str) -> Result<()
     .map(drop)
 }
 
-/*>>load_with_stalled_download*/ async fn hold_and_load(page: &Page, path: &str) -> Result<()> {
+async fn load_with_stalled_download(page: &Page, path: &str) -> Result<()> {
     page.simulate_first_visit().await?;
     page.add_init_script(STALL_DOWNLOAD).await?;
     page.load(path).await
 }
 
-/*>>resume_download*/ async fn release(page: &Page) -> Result<()> {
+async fn resume_download(page: &Page) -> Result<()> {
     page.evaluate("release()", Vec::new()).await
 }
 
@@ -62,8 +62,8 @@ async fn wait_for_crash(page: &Page) -> Result<()> {
 
 #[tokio::test]
 async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click() -> Result<()> {
-    visit("loading_click", async |page| {
-        hold_and_load(page, "play/").await?;
+    with_page("loading_click", async |page| {
+        load_with_stalled_download(page, "play/").await?;
         wait_for_text(page, ".waiting .lead p", scenario_headline(Lang::En, "playground").context("it has one")?)
             .await?;
         // Progress counts decompressed bytes, and the compression ratio varies within the module.
@@ -73,7 +73,7 @@ async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click()
         page.wait_for("the still", async || page.evaluate::<Option<u32>>(still, Vec::new()).await).await?;
         page.client.find(Locator::Css(".waiting .lead-do")).await?.click().await?;
         wait_for_text(page, ".waiting .loading", "follows when it runs").await?;
-        release(page).await?;
+        resume_download(page).await?;
         wait_for_crash(page).await?;
         // A second visit downloads nothing.
         let is_cached =
@@ -90,9 +90,9 @@ async fn loading_screen_shows_headline_poster_and_progress_and_replays_a_click()
 #[tokio::test]
 #[ignore = "with --all"]
 async fn loading_screen_is_translated_for_scenarios_and_links_and_replays_a_key() -> Result<()> {
-    visit("loading_key", async |page| {
+    with_page("loading_key", async |page| {
         page.add_init_script("localStorage['switchyard.lang'] = 'zh-CN'").await?;
-        hold_and_load(page, "play/#metastable").await?;
+        load_with_stalled_download(page, "play/#metastable").await?;
         wait_for_text(
             page,
             ".waiting .lead p",
@@ -104,7 +104,7 @@ async fn loading_screen_is_translated_for_scenarios_and_links_and_replays_a_key(
             .await?;
         wait_for_text(page, ".waiting .lead p", "分享").await?;
         page.type_text("x").await?;
-        release(page).await?;
+        resume_download(page).await?;
         wait_for_crash(page).await
     })
     .await
@@ -113,8 +113,8 @@ async fn loading_screen_is_translated_for_scenarios_and_links_and_replays_a_key(
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_figures_of_a_lesson_share_one_download() -> Result<()> {
-    visit("loading_figures", async |page| {
-        hold_and_load(page, "learn/en/queues.html").await?;
+    with_page("loading_figures", async |page| {
+        load_with_stalled_download(page, "learn/en/queues.html").await?;
         let start = "window.figures = [...document.querySelectorAll('switchyard-figure')].slice(0, 2);
             figures.forEach((figure) => figure.start())";
         page.evaluate::<()>(start, Vec::new()).await?;
@@ -122,7 +122,7 @@ async fn the_figures_of_a_lesson_share_one_download() -> Result<()> {
             "return figures.filter((it) => it.shadowRoot.querySelector('button').textContent.includes('%')).length";
         page.wait_for("progress", async || Ok((page.evaluate::<u32>(wait, Vec::new()).await? > 0).then_some(())))
             .await?;
-        release(page).await?;
+        resume_download(page).await?;
         let started =
             "return Promise.all(figures.map((figure) => figure.start())).then((all) => [all.length, downloads])";
         let counts: [u32; 2] = page.evaluate(started, Vec::new()).await?;
@@ -135,14 +135,14 @@ async fn the_figures_of_a_lesson_share_one_download() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_failed_load_offers_retry() -> Result<()> {
-    visit("loading_retry", async |page| {
-        page.chromium("Network.enable", json!({})).await?;
-        page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm*"] })).await?;
+    with_page("loading_retry", async |page| {
+        page.devtools_command("Network.enable", json!({})).await?;
+        page.devtools_command("Network.setBlockedURLs", json!({ "urls": ["*.wasm*"] })).await?;
         page.load("play/#leader-crash").await?;
         wait_for_text(page, "#failed", "network is down").await?;
-        page.chromium("Network.setBlockedURLs", json!({ "urls": [] })).await?;
+        page.devtools_command("Network.setBlockedURLs", json!({ "urls": [] })).await?;
         page.client.find(Locator::Css("#failed button")).await?.click().await?;
-        leader(page, None).await?;
+        wait_for_leader(page, None).await?;
         ensure!(page.client.current_url().await?.fragment() == Some("leader-crash"));
         page.console_problems().await.map(drop)
     })
@@ -152,11 +152,11 @@ async fn a_failed_load_offers_retry() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn uncompressed_wasm_is_loaded_if_the_compressed_one_is_blocked() -> Result<()> {
-    visit("loading_plain", async |page| {
-        page.chromium("Network.enable", json!({})).await?;
-        page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.lzma2"] })).await?;
+    with_page("loading_plain", async |page| {
+        page.devtools_command("Network.enable", json!({})).await?;
+        page.devtools_command("Network.setBlockedURLs", json!({ "urls": ["*.lzma2"] })).await?;
         page.load("play/#leader-crash").await?;
-        leader(page, None).await?;
+        wait_for_leader(page, None).await?;
         page.console_problems().await.map(drop)
     })
     .await
@@ -165,15 +165,15 @@ async fn uncompressed_wasm_is_loaded_if_the_compressed_one_is_blocked() -> Resul
 #[tokio::test]
 #[ignore = "with --all"]
 async fn after_a_new_deployment_the_page_offers_to_reload_and_keeps_its_run() -> Result<()> {
-    let folder = copy_under(&site::dist(&root()?), "deployment", "")?;
+    let folder = copy_site_under(&site::dist_dir(&workspace_root()?), "deployment", "")?;
     let server = Server::start(&folder, 0)?;
-    visit_at("loading_deployment", server.address(), async |page| {
+    with_page_at("loading_deployment", server.address(), async |page| {
         page.open_without_faults().await?;
         page.type_text("x").await?;
         wait_for_crash(page).await?;
         let is_engine =
             |file: &&std::path::PathBuf| file.to_string_lossy().contains("switchyard-engine-");
-        files(&folder)?.iter().filter(is_engine).try_for_each(fs::remove_file)?;
+        list_files(&folder)?.iter().filter(is_engine).try_for_each(fs::remove_file)?;
         open_file(page, "graph.dot", b"digraph { a -> b }").await?;
         page.wait_for("the offer", async || crate::offline::update_prompt(page).await).await?;
         page.evaluate::<()>("window.before = true", Vec::new()).await?;
@@ -195,7 +195,7 @@ async fn after_a_new_deployment_the_page_offers_to_reload_and_keeps_its_run() ->
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_link_with_a_script_blocks_on_no_request() -> Result<()> {
-    visit("loading_script", async |page| {
+    with_page("loading_script", async |page| {
         switchyard_script::install();
         let text =
             "{version: 1, nodes: [{}], policies: {queue: {script: {source: 'fn key(task, now) { task.work }'}}}}";
@@ -210,19 +210,22 @@ async fn a_link_with_a_script_blocks_on_no_request() -> Result<()> {
 }
 
 /// Script that strips the content type from every `fetch` response.
-/*>>STRIP_CONTENT_TYPE*/ const UNTYPED: &str = "
+const STRIP_CONTENT_TYPE: &str = "
     const typed = fetch;
     fetch = async (...asked) => new Response(await (await typed(...asked)).arrayBuffer());";
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm() -> Result<()> {
-    visit("the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm", async |page| {
+    with_page("the_page_runs_on_a_host_that_does_not_know_the_type_of_wasm", async |page| {
         page.simulate_first_visit().await?;
-        page.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": UNTYPED }))
-            .await?;
+        page.devtools_command(
+            "Page.addScriptToEvaluateOnNewDocument",
+            json!({ "source": STRIP_CONTENT_TYPE }),
+        )
+        .await?;
         page.open("").await?;
-        leader(page, None).await?;
+        wait_for_leader(page, None).await?;
         page.click("lead-do").await?;
         page.expect_text("lead", &["Who leads next?"]).await?;
         Ok(())

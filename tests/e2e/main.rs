@@ -6,7 +6,8 @@
 //!
 //! Simulated time keeps passing while a test acts, and tests are slow on a busy machine. A test
 //! that depends on timing therefore opens a link to a fixed time (`open_at`), uses a scenario
-//! without scripted faults (`open_without_faults`), or controls the clock (`virtual_clock`).
+//! without scripted faults (`open_without_faults`), or controls the clock
+//! (`install_virtual_clock`).
 //!
 //! Only the main user journeys run by default. `cargo xtask test --all` uses the published build,
 //! and adds the tests marked `#[ignore = "with --all"]` and every width, theme and page that is
@@ -15,18 +16,18 @@
 mod newcomer;
 mod pictures;
 mod experiment;
-mod legible;
-mod present;
+mod legibility;
+mod presentation_mode;
 mod jobs;
 mod opening;
 mod loading;
 mod crash;
 mod leader;
-mod plane;
-mod time;
+mod control_plane;
+mod playback;
 mod batch;
 mod branches;
-mod verbs;
+mod user_actions;
 mod views;
 mod sharing;
 mod resilience;
@@ -35,14 +36,14 @@ mod export;
 mod builder;
 mod clip;
 mod scorm;
-mod shipped;
+mod site_artifacts;
 mod database;
 mod elastic;
 mod embed;
 mod snippet;
 mod converters;
 mod exercises;
-mod maker;
+mod exercise_maker;
 mod script;
 mod puzzles;
 mod widths;
@@ -52,7 +53,7 @@ mod files;
 mod containers;
 mod cluster;
 mod lab;
-mod served;
+mod serve_command;
 mod funnel;
 mod graph;
 mod focus;
@@ -71,7 +72,7 @@ mod teaching;
 mod links;
 mod offline;
 mod site;
-mod shots;
+mod screenshots;
 mod firefox;
 mod trunk;
 

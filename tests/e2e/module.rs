@@ -11,10 +11,12 @@ use std::{
 use switchyard::script::{Role, Script};
 use switchyard::{builtin, clock::Time, trace::Fingerprint, world::World};
 use switchyard_bundle::module::FOLDER;
-use xtask::{scope::needed, site, step::on_path, tools};
+use xtask::{scope::report_if_missing, site, step::find_on_path, tools};
 
-use crate::accessibility::{axe, check_accessibility};
-use crate::harness::{Background, Page, free_port, root, scratch, visit_at, visit_under};
+use crate::accessibility::{axe_source, check_accessibility};
+use crate::harness::{
+    BackgroundProcess, Page, free_port, scratch_dir, with_page_at, with_page_under, workspace_root,
+};
 
 /// Scenarios that together cover every part of the simulator.
 const RUNS: [&str; 6] =
@@ -23,7 +25,7 @@ const RUNS: [&str; 6] =
 const EXAMPLE: &str = "module/examples/page.html";
 
 /// Runs `script` in the example page, with the ES module bound to `module`, and returns its result.
-/*>>run_with_module*/ async fn script(page: &Page, script: &str) -> Result<Value> {
+async fn run_with_module(page: &Page, script: &str) -> Result<Value> {
     let script = format!(
         "const done = arguments[0];
          (async () => {{ const module = await import('../switchyard.js'); await module.default(); {script} }})()
@@ -37,7 +39,7 @@ const EXAMPLE: &str = "module/examples/page.html";
 /// Both a `Session` and a plain `run` in the page produce the same events as native code.
 #[tokio::test]
 async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
-    visit_under("module_runs", "switchyard/", async |page| {
+    with_page_under("module_runs", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
         for key in RUNS {
             let mut world = World::new(&builtin::scenario(key).context("it comes with the program")?)
@@ -49,7 +51,7 @@ async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
                 "const session = new module.Session('{key}'); session.seek(session.until / 3);
                  return [module.run('{key}'), session.run()].map((end) => [end.fingerprint, end.events, end.over && end.met]);"
             );
-            let in_page = script(page, &code).await?;
+            let in_page = run_with_module(page, &code).await?;
             ensure!(in_page == json!([native, native]), "{key}: {native} natively, and {in_page} in the page");
         }
         Ok(())
@@ -63,7 +65,7 @@ async fn runs_in_a_page_are_those_of_the_command_line() -> Result<()> {
 #[ignore = "with --all"]
 async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
     switchyard_script::install();
-    visit_under("module_scripts", "switchyard/", async |page| {
+    with_page_under("module_scripts", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
         let shuffle = Role::Queue
             .examples()
@@ -76,7 +78,7 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
         ] {
             let scenario = builtin::scenario("convoy-fcfs")
                 .context("it is built in")?
-                .scripted(Role::Queue, Script::new(source));
+                .with_script(Role::Queue, Script::new(source));
             let mut world = World::new(&scenario)?;
             let mut fingerprint = Fingerprint::default();
             world.run(Time::NEVER, &mut fingerprint);
@@ -89,7 +91,7 @@ async fn scripts_in_a_page_run_and_stop_as_on_the_command_line() -> Result<()> {
                 json!(scenario.to_yaml())
             );
             let native = json!([fingerprint.to_string(), halt, halt]);
-            let in_page = script(page, &code).await?;
+            let in_page = run_with_module(page, &code).await?;
             ensure!(native == in_page, "{native} natively, and {in_page} in the page");
         }
         Ok(())
@@ -125,7 +127,7 @@ const CLAIMS: [(&str, &str); 10] = [
 ];
 
 /// Calls that must throw, each with the start of the expected error.
-/*>>THROWING_CALLS*/ const THROWN: [(&str, &str); 9] = [
+const THROWING_CALLS: [(&str, &str); 9] = [
     (
         "new Session('version: 1\\nnodes: [{cpu: -2}]')",
         "ScenarioError nodes.0.cpu 2 15 -2 is out of range: expected 0.001 to 4000000",
@@ -167,27 +169,27 @@ const CLAIMS: [(&str, &str); 10] = [
 #[tokio::test]
 #[ignore = "with --all"]
 async fn session_seeks_and_branches_and_throws_descriptive_errors() -> Result<()> {
-    visit_under("module_session", "switchyard/", async |page| {
+    with_page_under("module_session", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
         for (claim, code) in CLAIMS {
-            let result = script(page, &format!("const {{ Session }} = module; {code}")).await?;
+            let result = run_with_module(page, &format!("const {{ Session }} = module; {code}")).await?;
             ensure!(result == json!(true), "not so: {claim}: {result}");
         }
-        for (call, expected) in THROWN {
+        for (call, expected) in THROWING_CALLS {
             let code = format!(
                 "const {{ Session }} = module; try {{ {call}; return 'nothing' }} catch (error) {{
                  const {{ name, path, line, column, reason, message }} = error;
                  if (!(error instanceof Error) || reason && !message.endsWith(reason)) return String(error);
                  return [name, path, line, column, reason].map(String).join(' ') + (reason ? '' : ' ' + message) }}"
             );
-            let result = script(page, &code).await?;
+            let result = run_with_module(page, &code).await?;
             ensure!(result.as_str().is_some_and(|message| message.starts_with(expected)), "{call}: {result}");
         }
         // After a panic the module throws `BrokenError` and refuses to run anything.
         let code = "const names = []; for (const call of [() => module.breakOnPurpose(), () => module.version(), () => module.run('bursts')]) {
             try { call(); names.push('fine') } catch (error) { names.push(error.name); names.seed ??= [error.seed, error.calls.at(-1), error.message] } }
             return [names, names.seed]";
-        let result = script(page, code).await?;
+        let result = run_with_module(page, code).await?;
         ensure!(result[0] == json!(["BrokenError", "fine", "BrokenError"]), "{result}");
         ensure!(result[1][0].is_number() && result[1][1] == json!("breakOnPurpose"), "{result}");
         ensure!(result[1][2].as_str().is_some_and(|message| message.contains("this was on purpose")), "{result}");
@@ -199,10 +201,10 @@ async fn session_seeks_and_branches_and_throws_descriptive_errors() -> Result<()
 #[tokio::test]
 #[ignore = "with --all"]
 async fn example_page_crashes_the_leader_and_logs_the_election() -> Result<()> {
-    visit_under("module_example", "switchyard/", async |page| {
+    with_page_under("module_example", "switchyard/", async |page| {
         page.client.goto(&format!("{}{EXAMPLE}", page.address)).await?;
         wait_for_leader_text(page, "leads term 1.").await?;
-        let axe = axe()?;
+        let axe = axe_source()?;
         if let Some(axe) = &axe {
             check_accessibility(page, axe, "the example").await?;
         }
@@ -242,8 +244,8 @@ async fn press(page: &Page, id: &str) -> Result<()> {
 }
 
 /// Returns the folder of the built module.
-/*>>module_folder*/ fn folder() -> Result<PathBuf> {
-    let folder = site::dist(&root()?).join(FOLDER);
+fn module_folder() -> Result<PathBuf> {
+    let folder = site::dist_dir(&workspace_root()?).join(FOLDER);
     ensure!(
         folder.join("node.js").is_file(),
         "there is no module to test: `cargo xtask build` makes it"
@@ -253,18 +255,18 @@ async fn press(page: &Page, id: &str) -> Result<()> {
 
 /// Copies `files` of the module to a scratch folder and returns it, so that tests do not modify the
 /// site.
-/*>>copy_module_files*/ fn copied(name: &str, files: &[&str]) -> Result<PathBuf> {
-    let copy = scratch()?.join(name);
+fn copy_module_files(name: &str, files: &[&str]) -> Result<PathBuf> {
+    let copy = scratch_dir()?.join(name);
     fs::create_dir_all(copy.join("examples"))?;
     for file in files {
-        fs::copy(folder()?.join(file), copy.join(file))?;
+        fs::copy(module_folder()?.join(file), copy.join(file))?;
     }
     Ok(copy)
 }
 
 /// Runs Node in `folder` and returns its output, or `None` if Node is not installed.
-/*>>run_node*/ fn node(folder: &Path, arguments: &[&str]) -> Result<Option<String>> {
-    let Some(node) = needed("Node", on_path("node")) else { return Ok(None) };
+fn run_node(folder: &Path, arguments: &[&str]) -> Result<Option<String>> {
+    let Some(node) = report_if_missing("Node", find_on_path("node")) else { return Ok(None) };
     let output = Command::new(node).args(arguments).current_dir(folder).output()?;
     let [stdout, stderr] =
         [output.stdout, output.stderr].map(|text| String::from_utf8_lossy(&text).into_owned());
@@ -276,7 +278,7 @@ async fn press(page: &Page, id: &str) -> Result<()> {
 /// times the mean service time.
 #[test]
 fn the_example_for_node_sweeps_the_load_under_two_disciplines() -> Result<()> {
-    let Some(stdout) = node(&folder()?, &["examples/node.mjs"])? else { return Ok(()) };
+    let Some(stdout) = run_node(&module_folder()?, &["examples/node.mjs"])? else { return Ok(()) };
     let rows: Vec<Vec<f64>> = stdout
         .lines()
         .skip(1)
@@ -299,20 +301,22 @@ fn the_example_for_node_sweeps_the_load_under_two_disciplines() -> Result<()> {
 #[test]
 #[ignore = "with --all"]
 fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {
-    let expected = fs::read_to_string(root()?.join("tests/golden/fingerprints.txt"))?;
+    let expected = fs::read_to_string(workspace_root()?.join("tests/golden/fingerprints.txt"))?;
     let expected = expected
         .lines()
         .find_map(|line| line.strip_prefix("leader-crash "))
         .context("it has a golden fingerprint")?;
     let run = "const { fingerprint, events } = run('leader-crash'); console.log(`${fingerprint} of ${events} events`);";
-    let copy =
-        copied("module-node", &["package.json", "node.js", "switchyard.js", "switchyard_bg.wasm"])?;
+    let copy = copy_module_files(
+        "module-node",
+        &["package.json", "node.js", "switchyard.js", "switchyard_bg.wasm"],
+    )?;
     for entry in [
         "import init, { run } from 'switchyard'; await init();",
         "import { initSync, run } from './switchyard.js'; import { readFileSync } from 'node:fs'; initSync({ module: readFileSync('switchyard_bg.wasm') });",
     ] {
         fs::write(copy.join("check.mjs"), format!("{entry}\n{run}"))?;
-        let Some(stdout) = node(&copy, &["check.mjs"])? else { return Ok(()) };
+        let Some(stdout) = run_node(&copy, &["check.mjs"])? else { return Ok(()) };
         ensure!(stdout.trim() == expected, "{stdout} instead of {expected}");
     }
     Ok(())
@@ -322,12 +326,13 @@ fn node_runs_the_same_with_and_without_its_own_entry() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
-    let Some((vite, npm)) =
-        needed("Vite", tools::node_file("vite/bin/vite.js")?.zip(on_path("npm")))
-    else {
+    let Some((vite, npm)) = report_if_missing(
+        "Vite",
+        tools::node_module_path("vite/bin/vite.js")?.zip(find_on_path("npm")),
+    ) else {
         return Ok(());
     };
-    let project = scratch()?.join("vite");
+    let project = scratch_dir()?.join("vite");
     if project.is_dir() {
         fs::remove_dir_all(&project)?;
     }
@@ -343,7 +348,7 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
         Ok(())
     };
     fs::write(project.join("package.json"), "{ \"private\": true, \"type\": \"module\" }")?;
-    npm(&["pack", "--silent", &folder()?.to_string_lossy()])?;
+    npm(&["pack", "--silent", &module_folder()?.to_string_lossy()])?;
     let packed =
         fs::read_dir(&project)?.filter_map(|file| file.ok()?.file_name().into_string().ok());
     let packed =
@@ -361,13 +366,13 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
         "--strictPort".to_owned(),
         format!("--port={port}"),
     ];
-    let _server = Background::start(Command::new("node").args(serve).current_dir(&project))?;
-    visit_at("module_vite", format!("http://127.0.0.1:{port}/"), async |page| {
+    let _server = BackgroundProcess::start(Command::new("node").args(serve).current_dir(&project))?;
+    with_page_at("module_vite", format!("http://127.0.0.1:{port}/"), async |page| {
         page.wait_for("the dev server", async || Ok(page.client.goto(&page.address).await.ok()))
             .await?;
         let title = async || Ok(page.client.title().await.ok().filter(|title| title.len() == 16));
         let title = page.wait_for("the run", title).await?;
-        let expected = fs::read_to_string(root()?.join("tests/golden/fingerprints.txt"))?;
+        let expected = fs::read_to_string(workspace_root()?.join("tests/golden/fingerprints.txt"))?;
         ensure!(expected.contains(&format!("leader-crash {title} ")), "{title}");
         // Discard the console errors from before the server started and from its own reloads.
         page.console_problems().await.map(drop)
@@ -378,12 +383,15 @@ async fn a_bundlers_dev_server_finds_the_packed_module() -> Result<()> {
 #[test]
 #[ignore = "with --all"]
 fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result<()> {
-    let Some(compiler) = needed("TypeScript", tools::node_file(tools::TYPESCRIPT)?) else {
+    let Some(compiler) =
+        report_if_missing("TypeScript", tools::node_module_path(tools::TYPESCRIPT)?)
+    else {
         return Ok(());
     };
-    let shapes = root()?.join("tests/e2e/module/shapes.mjs");
-    let entry = folder()?.join("node.js");
-    let Some(source) = node(&folder()?, &[&shapes.to_string_lossy(), &entry.to_string_lossy()])?
+    let shapes = workspace_root()?.join("tests/e2e/module/shapes.mjs");
+    let entry = module_folder()?.join("node.js");
+    let Some(source) =
+        run_node(&module_folder()?, &[&shapes.to_string_lossy(), &entry.to_string_lossy()])?
     else {
         return Ok(());
     };
@@ -392,7 +400,7 @@ fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result
         "of so many built-in scenarios more was to be seen: {}",
         source.lines().count()
     );
-    let copy = copied(
+    let copy = copy_module_files(
         "module-types",
         &["package.json", "switchyard.d.ts", "switchyard.js", "examples/typed.ts"],
     )?;
@@ -408,15 +416,15 @@ fn types_fit_the_example_and_everything_that_built_in_scenarios_show() -> Result
         "examples/shapes.ts",
     ];
     let compiler = compiler.to_string_lossy();
-    node(&copy, &[&[&*compiler], &strict[..]].concat())?;
+    run_node(&copy, &[&[&*compiler], &strict[..]].concat())?;
     Ok(())
 }
 
 /// Changes to the module's API must be reviewed. `BLESS=1` rewrites `tests/golden/module.d.ts`.
 #[test]
 fn module_api_matches_the_golden_declarations() -> Result<()> {
-    let declared = fs::read_to_string(folder()?.join("switchyard.d.ts"))?;
-    let types = fs::read_to_string(root()?.join("web/module/types.d.ts"))?;
+    let declared = fs::read_to_string(module_folder()?.join("switchyard.d.ts"))?;
+    let types = fs::read_to_string(workspace_root()?.join("web/module/types.d.ts"))?;
     // Ignore indentation, which wasm-bindgen changes.
     let [lines, types] =
         [&declared, &types].map(|text| text.lines().map(str::trim).collect::<Vec<_>>());
@@ -431,7 +439,7 @@ fn module_api_matches_the_golden_declarations() -> Result<()> {
         .map(|(_, line)| format!("{line}\n"))
         .collect();
     ensure!(!calls.contains(": any"), "something is of no type");
-    let golden = root()?.join("tests/golden/module.d.ts");
+    let golden = workspace_root()?.join("tests/golden/module.d.ts");
     if std::env::var_os("BLESS").is_some() {
         fs::write(&golden, &calls)?;
     }

@@ -5,9 +5,9 @@ use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 use serde_json::json;
 
-use crate::accessibility::{axe, check_accessibility};
+use crate::accessibility::{axe_source, check_accessibility};
 use crate::files::open_file;
-use crate::harness::{Page, sample_evenly, visit, visit_under};
+use crate::harness::{Page, sample_evenly, with_page, with_page_under};
 
 /// A page of each kind.
 const PAGES: [&str; 7] = [
@@ -38,7 +38,7 @@ async fn wait_for_result(page: &Page, script: &str, expected: &str) -> Result<()
 
 /// Searches for `query` from the header, and waits until the first result links to `first`. The
 /// dialog stays open.
-/*>>search_and_expect_first*/ pub async fn search(page: &Page, query: &str, first: &str) -> Result<()> {
+pub async fn search_and_expect_first(page: &Page, query: &str, first: &str) -> Result<()> {
     if !page.evaluate::<bool>("return !!document.querySelector('.search')", Vec::new()).await? {
         wait_for_result(
             page,
@@ -58,7 +58,7 @@ async fn wait_for_result(page: &Page, script: &str, expected: &str) -> Result<()
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_search_finds_the_right_page_first() -> Result<()> {
-    visit_under("search_first", "switchyard/", async |page| {
+    with_page_under("search_first", "switchyard/", async |page| {
         page.load("scenarios/en/").await?;
         page.client.find(fantoccini::Locator::Id("filter")).await?.send_keys("ketama ring").await?;
         let shown = "return `(${[...document.querySelectorAll('.cards h3 a')].filter((it) => it.checkVisibility()).map((it) => it.hash)})`";
@@ -76,7 +76,7 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
             ("kubcetl", "play/#cluster"),
             ("kubectl", "play/#cluster"),
         ] {
-            search(page, query, first).await?;
+            search_and_expect_first(page, query, first).await?;
         }
         page.press(&[Key::Enter]).await?;
         wait_for_result(page, "return document.querySelector('.kube-head')?.id", "cluster").await?;
@@ -93,7 +93,7 @@ async fn the_search_finds_the_right_page_first() -> Result<()> {
 
 #[tokio::test]
 async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> {
-    visit("gallery", async |page| {
+    with_page("gallery", async |page| {
         page.load("scenarios/en/").await?;
         let cards = page
             .evaluate::<usize>(
@@ -118,7 +118,7 @@ async fn the_gallery_leads_to_a_scenario_and_that_to_its_lesson() -> Result<()> 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_editor_links_to_the_field_of_an_error_and_of_the_caret() -> Result<()> {
-    visit_under("field_links", "switchyard/", async |page| {
+    with_page_under("field_links", "switchyard/", async |page| {
         page.open_without_faults().await?;
         open_file(page, "wrong.yaml", b"version: 1\nnodes: [{count: many}]").await?;
         page.expect_text("error-field", &["nodes.0.count"]).await?;
@@ -147,7 +147,7 @@ async fn the_editor_links_to_the_field_of_an_error_and_of_the_caret() -> Result<
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_file_goes_to_the_program_that_reads_it() -> Result<()> {
-    visit_under("handover", "switchyard/", async |page| {
+    with_page_under("handover", "switchyard/", async |page| {
         page.open_without_faults().await?;
         wait_for_result(page, "return typeof switchyardSite", "object").await?;
         let history =
@@ -174,8 +174,8 @@ async fn a_file_goes_to_the_program_that_reads_it() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
-    let axe = axe()?;
-    visit("header", async |page| {
+    let axe = axe_source()?;
+    with_page("header", async |page| {
         page.set_viewport(320, 700).await?;
         for path in sample_evenly(3, PAGES) {
             page.load(path).await?;
@@ -184,7 +184,7 @@ async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
                 .filter(one => one.getBoundingClientRect().right <= innerWidth).map(one => one.innerText).join(', ')";
             wait_for_result(page, links, "Playground, Scenarios, Laboratory, Lessons, Reference, Manual, For teachers")
                 .await?;
-            search(page, "raft", "consensus-raft").await?;
+            search_and_expect_first(page, "raft", "consensus-raft").await?;
             if let Some(axe) = &axe {
                 check_accessibility(page, axe, &format!("the search on {path:?}")).await?;
             }
@@ -197,8 +197,8 @@ async fn every_page_has_the_same_header_also_on_a_phone() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn axe_finds_nothing_in_the_gallery() -> Result<()> {
-    let Some(axe) = axe()? else { return Ok(()) };
-    visit("gallery_axe", async |page| {
+    let Some(axe) = axe_source()? else { return Ok(()) };
+    with_page("gallery_axe", async |page| {
         for (width, path) in [(1440, "scenarios/en/"), (320, "scenarios/zh/")] {
             page.set_viewport(width, 800).await?;
             page.load(path).await?;

@@ -1,8 +1,8 @@
 //! Tests a new visitor's first ninety seconds: one headline, one button, an election slow enough to
 //! follow, and a summary of the outcome.
 
-use crate::harness::{Page, sample_evenly, visit};
-use crate::leader::{control_nodes, leader};
+use crate::harness::{Page, sample_evenly, with_page};
+use crate::leader::{control_nodes, wait_for_leader};
 use anyhow::{Result, ensure};
 
 /// Time on the page's clock between two polls.
@@ -19,7 +19,7 @@ return [...arguments].every((id) => {
 
 /// Advances the page's clock until the element `id` contains all of `words`, and returns the
 /// elapsed milliseconds.
-/*>>advance_until_text*/ async fn pass_until(page: &Page, id: &str, words: &[&str], timeout_ms: u32) -> Result<u32> {
+async fn advance_until_text(page: &Page, id: &str, words: &[&str], timeout_ms: u32) -> Result<u32> {
     let mut elapsed_ms = 0;
     loop {
         let text = page.text(id).await?.unwrap_or_default();
@@ -37,26 +37,26 @@ return [...arguments].every((id) => {
 
 #[tokio::test]
 async fn one_click_crashes_the_leader_and_the_page_reports_the_outcome() -> Result<()> {
-    visit("one_click_crashes_the_leader", async |page| {
+    with_page("one_click_crashes_the_leader", async |page| {
         page.simulate_first_visit().await?;
         // Measure the election on a virtual clock, because a busy machine would inflate real time.
-        page.virtual_clock(50).await?;
+        page.install_virtual_clock(50).await?;
         for (width, height) in sample_evenly(2, [(1440, 900), (768, 1024), (390, 844)]) {
             page.set_viewport(width, height).await?;
             page.open("").await?;
             page.advance_time(2_000).await?;
-            let first = leader(page, None).await?;
+            let first = wait_for_leader(page, None).await?;
             let parts = ["lead", "lead-do", "ring", "narration", "play"].map(Into::into);
             ensure!(
                 page.evaluate::<bool>(IN_SIGHT, parts.to_vec()).await?,
                 "{width} px: something is out of sight"
             );
-            pass_until(page, "narration", &[&first.name, "leads"], CAPTION_MS).await?;
+            advance_until_text(page, "narration", &[&first.name, "leads"], CAPTION_MS).await?;
 
             let top = async || {
-let (_, y, _, _) = page.find("lead-do").await?.rectangle().await?;
-anyhow::Ok(y)
-};
+                let (_, y, _, _) = page.find("lead-do").await?.rectangle().await?;
+                anyhow::Ok(y)
+            };
             let before = top().await?;
             page.click("lead-do").await?;
             page.advance_time(STEP_MS).await?;
@@ -67,11 +67,16 @@ anyhow::Ok(y)
             );
             let slow = page.expect_text("speed", &["1/"]).await?;
             let elapsed_ms =
-                STEP_MS + pass_until(page, "lead", &["no task was lost"], 29_000).await?;
+                STEP_MS + advance_until_text(page, "lead", &["no task was lost"], 29_000).await?;
             ensure!(elapsed_ms > 1_000, "{elapsed_ms} ms at {slow}");
-            let second = leader(page, Some(&first)).await?;
-            pass_until(page, "narration", &[&second.name, "leads", "voted for it"], CAPTION_MS)
-                .await?;
+            let second = wait_for_leader(page, Some(&first)).await?;
+            advance_until_text(
+                page,
+                "narration",
+                &[&second.name, "leads", "voted for it"],
+                CAPTION_MS,
+            )
+            .await?;
             page.expect_text("lead", &[&second.name, "no task was lost"]).await?;
             ensure!(
                 control_nodes(page)

@@ -9,7 +9,7 @@ use switchyard_bundle::offline;
 use tokio::time::sleep;
 use xtask::{server::Server, site};
 
-use crate::harness::{Page, copy_under, root, visit_at};
+use crate::harness::{Page, copy_site_under, with_page_at, workspace_root};
 
 const BASE: &str = "switchyard/";
 /// Script that returns, for each cached version, its number of files and whether they include those
@@ -33,13 +33,15 @@ struct Host {
 
 impl Host {
     fn new(name: &str) -> Result<Self> {
-        let folder = copy_under(&site::dist(&root()?), &format!("offline-{name}"), BASE)?;
+        let folder =
+            copy_site_under(&site::dist_dir(&workspace_root()?), &format!("offline-{name}"), BASE)?;
         Ok(Self { server: Server::static_host(&folder, 0)?, folder })
     }
 
     /// Creates a host that redirects page URLs to shorter ones.
-    /*>>with_clean_urls*/ fn with_short_names(name: &str) -> Result<Self> {
-        let folder = copy_under(&site::dist(&root()?), &format!("offline-{name}"), BASE)?;
+    fn with_clean_urls(name: &str) -> Result<Self> {
+        let folder =
+            copy_site_under(&site::dist_dir(&workspace_root()?), &format!("offline-{name}"), BASE)?;
         Ok(Self { server: Server::with_clean_urls(&folder, 0)?, folder })
     }
 
@@ -49,18 +51,18 @@ impl Host {
 
     /// Replaces `from` with `to` in the file `name` and regenerates the service worker, as a new
     /// deployment would.
-    /*>>deploy_change*/ fn change(&self, name: &str, from: &str, to: &str) -> Result<()> {
+    fn deploy_change(&self, name: &str, from: &str, to: &str) -> Result<()> {
         let site = self.folder.join(BASE);
         let text = fs::read_to_string(site.join(name))?;
         ensure!(text.contains(from), "{name} has no {from:?}");
         fs::write(site.join(name), text.replace(from, to))?;
-        offline::write_worker(&root()?, &site)
+        offline::write_worker(&workspace_root()?, &site)
     }
 }
 
 /// Returns, for each cached version, its number of files and whether they include those that the
 /// tests read.
-/*>>cached_versions*/ async fn versions(page: &Page) -> Result<Vec<(usize, bool)>> {
+async fn cached_versions(page: &Page) -> Result<Vec<(usize, bool)>> {
     Ok(serde_json::from_value(page.client.execute_async(READ_CACHES, Vec::new()).await?)?)
 }
 
@@ -70,7 +72,7 @@ async fn cache_whole_site(page: &Page) -> Result<usize> {
     let mut before = 0;
     page.wait_for("the site in the browser", async || {
         page.evaluate::<()>("dispatchEvent(new Event('appinstalled'))", Vec::new()).await?;
-        let counts = versions(page).await?;
+        let counts = cached_versions(page).await?;
         sleep(Duration::from_millis(700)).await;
         let count = counts
             .last()
@@ -88,7 +90,8 @@ pub async fn update_prompt(page: &Page) -> Result<Option<String>> {
     page.evaluate(script, Vec::new()).await
 }
 
-/// Presses a button of the update prompt: 0 reloads with the new version, and 1 dismisses the prompt.
+/// Presses a button of the update prompt: 0 reloads with the new version, and 1 dismisses the
+/// prompt.
 pub async fn press_prompt_button(page: &Page, button: usize) -> Result<()> {
     let script = "document.querySelector('.new-version').shadowRoot.querySelectorAll('button')[arguments[0]].click()";
     page.client.execute(script, vec![json!(button)]).await?;
@@ -102,7 +105,7 @@ async fn title(page: &Page) -> Result<String> {
 #[tokio::test]
 async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -> Result<()> {
     let host = Host::new("visited")?;
-    visit_at("offline_visited", host.address(), async |page| {
+    with_page_at("offline_visited", host.address(), async |page| {
         // Disable the long timer after which the rest of the site would be cached.
         page.add_init_script(
             "const set = setTimeout; setTimeout = (run, ms, ...rest) => ms >= 30_000 ? 0 : set(run, ms, ...rest)",
@@ -118,7 +121,7 @@ async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -
         wait_until_cached("play/index.html").await?;
         page.load("learn/en/queues.html").await?;
         wait_until_cached("learn/en/queues.html").await?;
-        let counts = versions(page).await?;
+        let counts = cached_versions(page).await?;
         ensure!(counts.len() == 1 && counts[0].0 < 50, "{counts:?} files are kept");
         drop(host);
         page.open("").await?;
@@ -135,7 +138,7 @@ async fn what_was_visited_works_without_a_network_and_little_else_is_fetched() -
 #[ignore = "with --all"]
 async fn idle_page_caches_the_rest_of_its_language() -> Result<()> {
     let host = Host::new("idle")?;
-    visit_at("offline_idle", host.address(), async |page| {
+    with_page_at("offline_idle", host.address(), async |page| {
         page.load("learn/en/queues.html").await?;
         let script = "return caches.match('once.html').then(Boolean)";
         page.wait_for("another lesson", async || {
@@ -150,13 +153,13 @@ async fn idle_page_caches_the_rest_of_its_language() -> Result<()> {
 #[ignore = "with --all"]
 async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Result<()> {
     let host = Host::new("reload")?;
-    visit_at("offline_reload", host.address(), async |page| {
+    with_page_at("offline_reload", host.address(), async |page| {
         page.open("").await?;
         let count = cache_whole_site(page).await?;
         ensure!(count > 60, "only {count} files are kept");
-        let errors = page.chromium("Page.getInstallabilityErrors", json!({})).await?;
+        let errors = page.devtools_command("Page.getInstallabilityErrors", json!({})).await?;
         ensure!(errors["installabilityErrors"] == json!([]), "it cannot be installed: {errors}");
-        let manifest = page.chromium("Page.getAppManifest", json!({})).await?;
+        let manifest = page.devtools_command("Page.getAppManifest", json!({})).await?;
         ensure!(
             manifest["errors"] == json!([]) && manifest["url"].is_string(),
             "the manifest: {manifest}"
@@ -171,7 +174,7 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
             })
             .await?;
         }
-        page.play(true).await?;
+        page.set_playing(true).await?;
         let before = page.snapshot().await?.seconds();
         page.wait_for("time to pass", async || {
             Ok((page.snapshot().await?.seconds() > before + 0.5).then_some(()))
@@ -190,7 +193,8 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
         .await?;
 
         page.client.goto(&format!("{}learn/en/queues.html", page.address)).await?;
-        crate::navigation::search(page, "Little's law", "learn/en/queues.html").await?;
+        crate::navigation::search_and_expect_first(page, "Little's law", "learn/en/queues.html")
+            .await?;
         let figure =
             "const done = arguments[0]; const figure = document.querySelector('switchyard-figure');
             figure.start().then(() => figure.state()).then(done, (error) => done(String(error)))";
@@ -215,8 +219,8 @@ async fn after_one_visit_playground_and_lessons_work_without_a_network() -> Resu
 #[tokio::test]
 #[ignore = "with --all"]
 async fn site_is_cached_from_a_host_that_redirects() -> Result<()> {
-    let host = Host::with_short_names("redirects")?;
-    visit_at("offline_redirects", host.address(), async |page| {
+    let host = Host::with_clean_urls("redirects")?;
+    with_page_at("offline_redirects", host.address(), async |page| {
         page.open("").await?;
         cache_whole_site(page).await?;
         drop(host);
@@ -246,13 +250,17 @@ async fn site_is_cached_from_a_host_that_redirects() -> Result<()> {
 #[ignore = "with --all"]
 async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()> {
     let host = Host::new("update")?;
-    visit_at("offline_update", host.address(), async |page| {
+    with_page_at("offline_update", host.address(), async |page| {
         let lesson = format!("{}learn/en/queues.html", page.address);
         page.open("").await?;
         cache_whole_site(page).await?;
         page.client.goto(&lesson).await?;
         let old = title(page).await?;
-        host.change("learn/en/queues.html", &format!("{old}</a></h1>"), "Another title</a></h1>")?;
+        host.deploy_change(
+            "learn/en/queues.html",
+            &format!("{old}</a></h1>"),
+            "Another title</a></h1>",
+        )?;
 
         // A plain reload shows only the old version, and offers the new one.
         page.client.refresh().await?;
@@ -274,10 +282,10 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
             Ok(page.text("time").await?.filter(|time| !time.is_empty()))
         })
         .await?;
-        page.play(false).await?;
-        page.scrub(0.5).await?;
+        page.set_playing(false).await?;
+        page.click_timeline(0.5).await?;
         let snapshot = page.snapshot().await?;
-        let link = page.link().await?;
+        let link = page.current_link().await?;
         let prompt = page.wait_for("the offer", async || update_prompt(page).await).await?;
         ensure!(prompt == "新版本已就绪。", "{prompt}");
         page.client.execute("window.before = true", Vec::new()).await?;
@@ -288,7 +296,7 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
         })
         .await?;
         ensure!(
-            page.snapshot().await?.time == snapshot.time && page.link().await? == link,
+            page.snapshot().await?.time == snapshot.time && page.current_link().await? == link,
             "it is another moment"
         );
         // Wait until the old version's cache has been deleted.
@@ -305,14 +313,18 @@ async fn a_new_version_is_offered_and_comes_when_it_is_asked_for() -> Result<()>
 #[ignore = "with --all"]
 async fn corrupt_site_is_not_cached_and_the_next_visit_retries() -> Result<()> {
     let host = Host::new("broken")?;
-    visit_at("offline_broken", host.address(), async |page| {
+    with_page_at("offline_broken", host.address(), async |page| {
         let file = host.folder.join(BASE).join("figure.js");
         let original = fs::read(&file)?;
         // Imitate an unfinished upload or a login page.
         fs::write(&file, b"<p>Please log in")?;
         page.open("").await?;
         let is_partly_cached = async || {
-            Ok(versions(page).await?.last().map(|(count, _)| *count).filter(|count| *count > 5))
+            Ok(cached_versions(page)
+                .await?
+                .last()
+                .map(|(count, _)| *count)
+                .filter(|count| *count > 5))
         };
         page.wait_for("some of the files", is_partly_cached).await?;
         let registered = async || page.client.execute_async(REGISTERED, Vec::new()).await;
@@ -339,7 +351,7 @@ async fn corrupt_site_is_not_cached_and_the_next_visit_retries() -> Result<()> {
 #[ignore = "with --all"]
 async fn a_link_with_a_script_opens_without_a_network_once_a_script_has_run() -> Result<()> {
     let host = Host::new("script")?;
-    visit_at("offline_script", host.address(), async |page| {
+    with_page_at("offline_script", host.address(), async |page| {
         page.open("#write").await?;
         page.expect_text("rival-0-0", &["10.3 s"]).await?;
         page.click("share").await?;
@@ -353,7 +365,7 @@ async fn a_link_with_a_script_opens_without_a_network_once_a_script_has_run() ->
         .await?;
         cache_whole_site(page).await?;
         drop(host);
-        page.chromium("Network.clearBrowserCache", json!({})).await?;
+        page.devtools_command("Network.clearBrowserCache", json!({})).await?;
         page.client.goto("about:blank").await?;
         page.client.goto(link.as_str()).await?;
         page.expect_text("rival-0-0", &["10.3 s"]).await.map(drop)

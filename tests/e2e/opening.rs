@@ -6,14 +6,14 @@ use fantoccini::Locator;
 use serde::Deserialize;
 use serde_json::json;
 
-use crate::harness::{Page, visit, visit_under};
+use crate::harness::{Page, with_page, with_page_under};
 
 #[tokio::test]
 async fn work_flows_when_the_page_opens() -> Result<()> {
-    visit("work_flows_when_the_page_opens", async |page| {
+    with_page("work_flows_when_the_page_opens", async |page| {
         page.open("").await?;
         ensure!(page.client.find(Locator::Css("h1")).await?.text().await? == "Switchyard");
-        tasks_finish(page).await
+        wait_for_task_completions(page).await
     })
     .await
 }
@@ -21,26 +21,26 @@ async fn work_flows_when_the_page_opens() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_site_works_under_any_path() -> Result<()> {
-    visit_under("the_site_works_under_any_path", "switchyard/", async |page| {
+    with_page_under("the_site_works_under_any_path", "switchyard/", async |page| {
         page.open("").await?;
         ensure!(page.client.current_url().await?.path() == "/switchyard/play/");
-        tasks_finish(page).await
+        wait_for_task_completions(page).await
     })
     .await
 }
 
 #[tokio::test]
 async fn the_policy_lets_no_inline_script_run() -> Result<()> {
-    visit("the_policy_lets_no_inline_script_run", async |page| {
+    with_page("the_policy_lets_no_inline_script_run", async |page| {
         page.open("").await?;
-        let policy: String = page.evaluate(POLICY, Vec::new()).await?;
+        let policy: String = page.evaluate(READ_SECURITY_POLICY, Vec::new()).await?;
         let scripts = policy.split(';').map(str::trim).find(|part| part.starts_with("script-src"));
         let scripts: Vec<_> =
             scripts.context("the policy says which scripts may run")?.split_whitespace().collect();
         ensure!(scripts == ["script-src", "'self'", "'wasm-unsafe-eval'"], "{scripts:?}");
         ensure!(policy.starts_with("default-src 'none'"), "{policy}");
 
-        let ran = page.evaluate::<bool>(INJECT, Vec::new()).await?;
+        let ran = page.evaluate::<bool>(INJECT_SCRIPT, Vec::new()).await?;
         ensure!(!ran, "a script written into the page ran");
         let console_errors = page.console_problems().await?;
         ensure!(
@@ -55,10 +55,10 @@ async fn the_policy_lets_no_inline_script_run() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Result<()> {
-    visit("no_page_has_or_allows_an_inline_style", async |page| {
+    with_page("no_page_has_or_allows_an_inline_style", async |page| {
         for path in ["", "lab/", "embed/?scenario=leader-crash", "play/"] {
             page.client.goto(&format!("{}{path}", page.address)).await?;
-            let policy: String = page.evaluate(POLICY, Vec::new()).await?;
+            let policy: String = page.evaluate(READ_SECURITY_POLICY, Vec::new()).await?;
             ensure!(
                 policy.starts_with("default-src 'none'") && !policy.contains("'unsafe-"),
                 "{path}: {policy}"
@@ -68,7 +68,7 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
                 "{policy}"
             );
             ensure!(
-                !page.evaluate::<bool>(STYLE, Vec::new()).await?,
+                !page.evaluate::<bool>(INJECT_STYLE, Vec::new()).await?,
                 "{path}: a style written into the page holds"
             );
             let console_errors = page.console_problems().await?;
@@ -78,7 +78,8 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
                 .count();
             ensure!((refused, console_errors.len()) == (2, 2), "{path}: {console_errors:?}");
         }
-        let (headers, source): (String, String) = page.evaluate(SOURCE, Vec::new()).await?;
+        let (headers, source): (String, String) =
+            page.evaluate(FETCH_HEADERS_AND_SOURCE, Vec::new()).await?;
         for header in [
             "x-content-type-options: nosniff",
             "referrer-policy: strict-origin",
@@ -101,7 +102,7 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
 
 /// Script that tries to hide a paragraph with a `<style>` element and a `style` attribute, and
 /// returns whether either worked.
-/*>>INJECT_STYLE*/ const STYLE: &str = "
+const INJECT_STYLE: &str = "
     const [sheet, victim] = [document.createElement('style'), document.createElement('p')];
     sheet.textContent = 'p { display: none }';
     victim.setAttribute('style', 'display: none');
@@ -109,16 +110,16 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
     return getComputedStyle(victim).display === 'none'";
 
 /// Script that returns the page's response headers and source.
-/*>>FETCH_HEADERS_AND_SOURCE*/ const SOURCE: &str = "
+const FETCH_HEADERS_AND_SOURCE: &str = "
     const request = new XMLHttpRequest();
     request.open('GET', location.pathname, false);
     request.send();
     return [request.getAllResponseHeaders(), request.responseText]";
 
-/*>>READ_SECURITY_POLICY*/ const POLICY: &str =
+const READ_SECURITY_POLICY: &str =
     "return document.querySelector('meta[http-equiv=Content-Security-Policy]').content";
 
-/*>>INJECT_SCRIPT*/ const INJECT: &str = "
+const INJECT_SCRIPT: &str = "
     const script = document.createElement('script');
     script.textContent = 'window.injected = true';
     script.nonce = document.querySelector('script').nonce;
@@ -128,10 +129,10 @@ async fn no_page_has_or_allows_an_inline_style_and_the_headers_are_sent() -> Res
 #[tokio::test]
 #[ignore = "with --all"]
 async fn page_layout_is_painted_without_the_wasm_module() -> Result<()> {
-    visit("the_frame_is_painted_without_the_program", async |page| {
+    with_page("the_frame_is_painted_without_the_program", async |page| {
         page.simulate_first_visit().await?;
-        page.chromium("Network.enable", json!({})).await?;
-        page.chromium("Network.setBlockedURLs", json!({ "urls": ["*.wasm*"] })).await?;
+        page.devtools_command("Network.enable", json!({})).await?;
+        page.devtools_command("Network.setBlockedURLs", json!({ "urls": ["*.wasm*"] })).await?;
         page.client.goto(&format!("{}play/", page.address)).await?;
         let error_text = page
             .wait_for("a sentence", async || {
@@ -140,7 +141,9 @@ async fn page_layout_is_painted_without_the_wasm_module() -> Result<()> {
             .await?;
         ensure!(error_text.contains("Switchyard could not start"), "the page says {error_text:?}");
         let frame = page
-            .wait_for("paint", async || page.evaluate::<Option<Frame>>(FRAME, Vec::new()).await)
+            .wait_for("paint", async || {
+                page.evaluate::<Option<PageLayout>>(MEASURE_LAYOUT, Vec::new()).await
+            })
             .await?;
         ensure!(frame.top.width > 1_000.0 && frame.top.y == 0.0, "{frame:?}");
         ensure!(frame.stage.height > 300.0 && frame.lead.height > 60.0, "{frame:?}");
@@ -156,9 +159,9 @@ async fn page_layout_is_painted_without_the_wasm_module() -> Result<()> {
             "{console_errors:?}"
         );
 
-        page.chromium("Network.setBlockedURLs", json!({ "urls": [] })).await?;
+        page.devtools_command("Network.setBlockedURLs", json!({ "urls": [] })).await?;
         page.open("").await?;
-        let later: Frame = page.evaluate(FRAME, Vec::new()).await?;
+        let later: PageLayout = page.evaluate(MEASURE_LAYOUT, Vec::new()).await?;
         ensure!(frame == later, "the program moves the frame: {frame:?} becomes {later:?}");
         Ok(())
     })
@@ -169,7 +172,7 @@ const READ_ERROR: &str = "
     const box = document.getElementById('failed');
     return box && box.checkVisibility() ? box.textContent : null";
 
-/*>>MEASURE_LAYOUT*/ const FRAME: &str = "
+const MEASURE_LAYOUT: &str = "
     if (!performance.getEntriesByName('first-contentful-paint').length) return null;
     const place = (what) => {
       const { x, y, width, height } = document.querySelector(what).getBoundingClientRect();
@@ -180,7 +183,7 @@ const READ_ERROR: &str = "
 /// Bounding boxes of the top bar, the cluster view (`stage`), the headline (`lead`) and the
 /// playback controls (`transport`).
 #[derive(Debug, PartialEq, Deserialize)]
-/*>>PageLayout*/ struct Frame {
+struct PageLayout {
     top: Rect,
     stage: Rect,
     lead: Rect,
@@ -196,8 +199,8 @@ struct Rect {
 }
 
 /// Waits until five more tasks have completed.
-/*>>wait_for_task_completions*/ pub async fn tasks_finish(page: &Page) -> Result<()> {
-    let completed = async || page.snapshot().await?.count("completed");
+pub async fn wait_for_task_completions(page: &Page) -> Result<()> {
+    let completed = async || page.snapshot().await?.task_count("completed");
     let before = completed().await?;
     page.wait_for("tasks to finish", async || Ok((completed().await? >= before + 5).then_some(())))
         .await

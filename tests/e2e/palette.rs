@@ -6,8 +6,8 @@ use fantoccini::key::Key;
 use serde::Deserialize;
 
 use crate::{
-    harness::{Page, visit},
-    leader::{control_nodes, leader},
+    harness::{Page, with_page},
+    leader::{control_nodes, wait_for_leader},
 };
 
 /// An entry of the palette.
@@ -30,7 +30,7 @@ return [...document.querySelectorAll("[data-testid=entry]")].map((entry) => {
 
 const READ_COMMANDS: &str = r#"return [...document.querySelectorAll("[data-testid=help-sheet] dt")].map((one) => one.textContent);"#;
 
-/*>>search_palette*/ async fn open(page: &Page, query: &str) -> Result<Vec<Entry>> {
+async fn search_palette(page: &Page, query: &str) -> Result<Vec<Entry>> {
     page.press_with_control('k').await?;
     page.expect_focus("palette-words").await?;
     page.type_text(query).await?;
@@ -50,9 +50,9 @@ async fn wait_until_closed(page: &Page) -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn palette_lists_every_command_of_the_help_dialog_and_runs_the_selected_one() -> Result<()> {
-    visit("the_palette_has_every_verb", async |page| {
+    with_page("the_palette_has_every_verb", async |page| {
         page.open_without_faults().await?;
-        let first = leader(page, None).await?;
+        let first = wait_for_leader(page, None).await?;
         page.type_text("?").await?;
         page.find("help-sheet").await?;
         let commands: Vec<String> = page.evaluate(READ_COMMANDS, Vec::new()).await?;
@@ -63,7 +63,7 @@ async fn palette_lists_every_command_of_the_help_dialog_and_runs_the_selected_on
         })
         .await?;
 
-        let all_entries = open(page, "").await?;
+        let all_entries = search_palette(page, "").await?;
         for command in commands.iter().filter(|command| *command != "Command palette") {
             ensure!(
                 all_entries.iter().any(|entry| entry.label == *command),
@@ -115,9 +115,9 @@ async fn palette_lists_every_command_of_the_help_dialog_and_runs_the_selected_on
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result<()> {
-    visit("the_palette_goes_to_places", async |page| {
+    with_page("the_palette_goes_to_places", async |page| {
         page.open("").await?;
-        leader(page, None).await?;
+        wait_for_leader(page, None).await?;
         let task = page
             .wait_for("a task that waits", async || {
                 let snapshot = page.snapshot().await?;
@@ -128,7 +128,7 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
             })
             .await?;
         page.type_text("k").await?;
-        let found = open(page, "w3").await?;
+        let found = search_palette(page, "w3").await?;
         ensure!(found[0].marked && found[0].label == "w3", "{found:?}");
         page.press(&[Key::Enter]).await?;
         page.expect_text("inspector", &["w3"]).await?;
@@ -136,20 +136,20 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
 
         // Up wraps from the first entry to the last, and Down wraps back. Escape restores the
         // focus.
-        let found = open(page, "events").await?;
+        let found = search_palette(page, "events").await?;
         ensure!(found[0].marked && found[0].kind == "panel", "{found:?}");
         page.press(&[Key::Up]).await?;
         page.press(&[Key::Down]).await?;
         page.press(&[Key::Enter]).await?;
         wait_until_closed(page).await?;
         page.expect_focus("tab-events").await?;
-        open(page, "qzxqzx").await?;
+        search_palette(page, "qzxqzx").await?;
         page.press(&[Key::Enter]).await?;
         page.press(&[Key::Escape]).await?;
         wait_until_closed(page).await?;
         page.expect_focus("tab-events").await?;
 
-        let found = open(page, &task.to_lowercase()).await?;
+        let found = search_palette(page, &task.to_lowercase()).await?;
         if let Some(index) = found.iter().position(|entry| entry.label == task) {
             for _ in 0..index {
                 page.press(&[Key::Down]).await?;
@@ -164,14 +164,14 @@ async fn the_palette_goes_to_nodes_tasks_panels_scenarios_and_themes() -> Result
             wait_until_closed(page).await?;
         }
 
-        open(page, "projector").await?;
+        search_palette(page, "projector").await?;
         page.press(&[Key::Enter]).await?;
         let theme = "return document.documentElement.dataset.theme ?? ''";
         page.wait_for("the theme", async || {
             Ok((page.evaluate::<String>(theme, Vec::new()).await? == "projector").then_some(()))
         })
         .await?;
-        open(page, "convoy").await?;
+        search_palette(page, "convoy").await?;
         page.press(&[Key::Enter]).await?;
         page.expect_text("inspector", &["onvoy"]).await?;
         // The theme persists across visits.

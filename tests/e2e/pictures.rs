@@ -1,8 +1,8 @@
 //! Tests of the topic-specific visualisations (pictures) in the playground, in presentation mode
 //! and in an embed, and of scenario URLs. A picture's knob is a control that varies one setting.
 
-use crate::harness::{Page, visit};
-use crate::resilience::is_accessible;
+use crate::harness::{Page, with_page};
+use crate::resilience::expect_accessible;
 use anyhow::{Context, Result, ensure};
 use fantoccini::{Locator, key::Key};
 use serde_json::json;
@@ -43,7 +43,7 @@ async fn wait_for_picture(page: &Page, subject: &str) -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn each_knob_runs_the_same_seed_again() -> Result<()> {
-    visit("each_knob_runs_the_same_seed_again", async |page| {
+    with_page("each_knob_runs_the_same_seed_again", async |page| {
         page.simulate_first_visit().await?;
         page.open("").await?;
         for (key, millis) in CASES {
@@ -81,7 +81,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
             }
             page.expect_text("knob-value", &[knob.choices[index].short_label()]).await?;
             page.expect_text("description", &[&after]).await?;
-            is_accessible(page, key).await?;
+            expect_accessible(page, key).await?;
         }
         Ok(())
     })
@@ -91,7 +91,7 @@ async fn each_knob_runs_the_same_seed_again() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()> {
-    visit("knob_keeps_focus", async |page| {
+    with_page("knob_keeps_focus", async |page| {
         page.simulate_first_visit().await?;
         for key in ["feedback", "metastable"] {
             page.open(&format!("#{key}")).await?;
@@ -117,7 +117,7 @@ async fn a_knob_keeps_the_focus_from_its_first_value_to_its_last() -> Result<()>
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_result_is_one_click_away_and_the_run_can_be_replayed() -> Result<()> {
-    visit("result_and_replay", async |page| {
+    with_page("result_and_replay", async |page| {
         page.simulate_first_visit().await?;
         page.open("#metastable").await?;
         page.click("end").await?;
@@ -135,7 +135,7 @@ async fn the_result_is_one_click_away_and_the_run_can_be_replayed() -> Result<()
 #[ignore = "with --all"]
 async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster_view() -> Result<()>
 {
-    visit("a_picture_is_touched", async |page| {
+    with_page("a_picture_is_touched", async |page| {
         page.simulate_first_visit().await?;
         page.open_at("two-choices", Time(20_000_000)).await?;
         wait_for_picture(page, "balance").await?;
@@ -177,13 +177,13 @@ async fn picture_can_be_inspected_presented_embedded_and_switched_to_the_cluster
 
 #[tokio::test]
 async fn the_address_of_a_scenario_survives_a_reload_and_the_back_button() -> Result<()> {
-    visit("the_address_of_a_scenario", async |page| {
+    with_page("the_address_of_a_scenario", async |page| {
         page.simulate_first_visit().await?;
         // Freeze the clock, so that no run pauses and writes its link to the URL.
-        page.virtual_clock(50).await?;
+        page.install_virtual_clock(50).await?;
         page.open("#shard-join").await?;
         wait_for_picture(page, "ring").await?;
-        page.choose("scenario", "convoy-fcfs").await?;
+        page.select_option("scenario", "convoy-fcfs").await?;
         wait_for_picture(page, "queue").await?;
         ensure!(
             page.client.current_url().await?.fragment() == Some("convoy-fcfs"),

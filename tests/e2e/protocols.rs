@@ -4,7 +4,7 @@
 use anyhow::{Context, Result, ensure};
 use switchyard::{builtin, clock::Time, link};
 
-use crate::harness::{Page, visit};
+use crate::harness::{Page, with_page};
 
 /// Returns the numbers in the row `label` of the comparison table.
 async fn row(page: &Page, label: &str) -> Result<Vec<f64>> {
@@ -21,7 +21,7 @@ async fn count(page: &Page, selector: &str) -> Result<usize> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently() -> Result<()> {
-    visit("three_protocols", async |page| {
+    with_page("three_protocols", async |page| {
         let mut scenario = builtin::scenario("protocols-crash").context("it is built in")?;
         scenario.script.truncate(1);
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(602_000), None))).await?;
@@ -31,10 +31,10 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
         page.click("lead-do").await?;
         page.expect_text("lead", &["The leader is gone"]).await?;
         ensure!(count(page, "[data-testid=control-n1].crashed").await? == 3);
-        page.play(true).await?;
+        page.set_playing(true).await?;
         page.expect_text("lead", &["Not yet: Zab"]).await?;
         page.expect_text("lead", &["All answer again", "Zab only after"]).await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         for (lane, election) in
             [["Term 2", "votes"], ["Ballot 2.", "promises"], ["Epoch 2", "histories"]].iter().enumerate()
         {
@@ -47,7 +47,7 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
         ensure!(row(page, "Acknowledged writes lost").await? == [0.0; 3]);
 
         // The URL records all compared protocols and the crash.
-        page.wait_for("the crash in the address", async || Ok((page.link().await?.at > Time(800_000)).then_some(())))
+        page.wait_for("the crash in the address", async || Ok((page.current_link().await?.at > Time(800_000)).then_some(())))
             .await?;
         page.client.refresh().await?;
         page.expect_text("lead", &["All answer again"]).await?;
@@ -73,7 +73,7 @@ async fn one_click_crashes_three_leaders_and_the_protocols_recover_differently()
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> {
-    visit("a_broken_rule", async |page| {
+    with_page("a_broken_rule", async |page| {
         page.open_and_pause().await?;
         for id in ["menu", "open-protocols", "rules-zab", "break-two_epochs", "run-protocols"] {
             page.click(id).await?;
@@ -88,7 +88,7 @@ async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> 
         page.click("harm").await?;
         page.expect_text("inspector", &["safety violated", "votes for"]).await?;
         page.wait_for("the run in the address", async || {
-            Ok(page.link().await?.scenario.title.contains("vote").then_some(()))
+            Ok(page.current_link().await?.scenario.title.contains("vote").then_some(()))
         })
         .await?;
         page.client.refresh().await?;
@@ -100,7 +100,7 @@ async fn a_broken_rule_is_chosen_named_and_traced_to_its_causes() -> Result<()> 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_ring_without_workers_fills_the_stage_and_its_log_has_small_marks() -> Result<()> {
-    visit("a_ring_without_workers", async |page| {
+    with_page("a_ring_without_workers", async |page| {
         let scenario = builtin::scenario("paxos-lock").context("it is built in")?;
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(100_000), None))).await?;
         page.expect_text("control-n1", &["lock holder"]).await?;
@@ -123,7 +123,7 @@ async fn a_ring_without_workers_fills_the_stage_and_its_log_has_small_marks() ->
 #[tokio::test]
 #[ignore = "with --all"]
 async fn an_embedded_comparison_has_all_its_lanes() -> Result<()> {
-    visit("an_embedded_comparison", async |page| {
+    with_page("an_embedded_comparison", async |page| {
         page.open("").await?;
         let address = page.client.current_url().await?.join("../embed/?scenario=protocols-order&at=900ms")?;
         page.client.goto(address.as_str()).await?;

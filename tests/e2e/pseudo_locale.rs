@@ -4,8 +4,8 @@
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 
-use crate::harness::{Page, sample_evenly, visit};
-use crate::shots::eventful_link;
+use crate::harness::{Page, sample_evenly, with_page};
+use crate::screenshots::busy_cluster_link;
 
 const SIZES: [(u32, u32); 4] = [(1440, 900), (768, 1024), (390, 844), (320, 640)];
 /// The names of the panel tabs to check.
@@ -16,7 +16,7 @@ const DIALOG_KEYS: [&str; 5] = ["e", "?", "p", "b", "w"];
 #[tokio::test]
 #[ignore = "with --all"]
 async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
-    visit("stretched", async |page| {
+    with_page("stretched", async |page| {
         page.open("").await?;
         page.client
             .execute("localStorage.setItem('switchyard.lang', 'x-pseudo')", Vec::new())
@@ -24,8 +24,8 @@ async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
         let mut all_problems = Vec::new();
         for (width, height) in sample_evenly(1, SIZES.into_iter().rev()) {
             page.set_viewport(width, height).await?;
-            page.open(&format!("#{}", eventful_link()?)).await?;
-            walk(page, width, &mut all_problems).await?;
+            page.open(&format!("#{}", busy_cluster_link()?)).await?;
+            collect_layout_problems(page, width, &mut all_problems).await?;
         }
         ensure!(
             all_problems.is_empty(),
@@ -38,7 +38,11 @@ async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
     .await
 }
 
-/*>>collect_layout_problems*/ async fn walk(page: &Page, width: u32, all_problems: &mut Vec<String>) -> Result<()> {
+async fn collect_layout_problems(
+    page: &Page,
+    width: u32,
+    all_problems: &mut Vec<String>,
+) -> Result<()> {
     let mut check = async |part: &str| -> Result<()> {
         let problems: Vec<String> = page.evaluate(FIND_CLIPPED_TEXT, Vec::new()).await?;
         all_problems
@@ -46,7 +50,7 @@ async fn words_that_are_two_fifths_longer_fit_everywhere() -> Result<()> {
         Ok(())
     };
     // The phone layout has tabs of its own for the cluster view and the details.
-if width < 700 {
+    if width < 700 {
         page.click("tab-stage").await?;
         check("the stage").await?;
         page.click("tab-details").await?;

@@ -4,12 +4,12 @@ use anyhow::{Result, ensure};
 use fantoccini::Locator;
 use switchyard::exercise::puzzle;
 
-use crate::harness::visit;
+use crate::harness::with_page;
 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_picture_steps_and_a_puzzle_is_solved_by_mouse() -> Result<()> {
-    visit("puzzle", async |page| {
+    with_page("puzzle", async |page| {
         page.client.goto(&format!("{}learn/en/quorums.html", page.address)).await?;
         page.client.find(Locator::Css(".stepper input")).await?.click().await?;
         let faded = page

@@ -7,22 +7,22 @@ use switchyard::{
     builtin,
     clock::Time,
     link,
-    race::{Measure, Setting, Sweep, axis, loads, product},
+    race::{Setting, Sweep, TurnaroundStatistic, combine_axes, parse_axis, parse_loads},
     scenario::Scenario,
 };
 
-use crate::harness::{Page, visit};
+use crate::harness::{Page, with_page};
 
 #[tokio::test]
 async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<()> {
-    visit("lanes_race_on_one_clock", async |page| {
+    with_page("lanes_race_on_one_clock", async |page| {
         let scenario = builtin::scenario("convoy-fcfs").context("the convoy is built in")?;
         page.open(&format!("#{}", link::encode(&scenario, &[], Time::ZERO, None))).await?;
         page.type_text("v").await?;
         page.find("lane-2").await?;
         ensure!(page.text("stage").await?.is_none(), "the race stands where the stage stood");
         page.set_speed("+", "20×").await?;
-        page.play(true).await?;
+        page.set_playing(true).await?;
         page.expect_text("race-verdict", &["B", "is ahead", "13 s", "27 s of lane A"]).await?;
         page.expect_text(
             "parted-1",
@@ -50,7 +50,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         page.expect_text("lane-0-completed", &["0"]).await?;
 
         // Change a policy, add a lane, and remove it again.
-        page.choose("lane-1-queue-policy", "fcfs").await?;
+        page.select_option("lane-1-queue-policy", "fcfs").await?;
         page.expect_text("parted-1", &["No difference from A"]).await?;
         page.click("add-lane").await?;
         page.find("lane-3").await?;
@@ -70,7 +70,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
                 .map(|_| address))
         });
         let address = address.await?;
-        let other = page.another().await?;
+        let other = page.open_another_browser().await?;
         other.client.goto(address.as_str()).await?;
         other.expect_text("parted-1", &["No difference from A"]).await?;
         ensure!(other.snapshot().await?.time == page.snapshot().await?.time);
@@ -80,7 +80,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
         page.type_text("\u{e00c}").await?;
         page.find("worker-cpu").await?;
         ensure!(page.text("race-view").await?.is_none());
-        page.play(true).await?;
+        page.set_playing(true).await?;
         page.expect_text("tally-completed", &["3"]).await.map(drop)
     })
     .await
@@ -89,7 +89,7 @@ async fn lanes_race_on_one_clock_and_their_policies_can_be_changed() -> Result<(
 #[tokio::test]
 #[ignore = "with --all"]
 async fn race_compares_predicted_with_true_task_lengths() -> Result<()> {
-    visit("what_a_prediction_cost", async |page| {
+    with_page("what_a_prediction_cost", async |page| {
         let scenario =
             builtin::scenario("wrong-estimates").context("wrong estimates are built in")?;
         page.open(&format!("#{}", link::encode(&scenario, &[], Time(30_000_000), None))).await?;
@@ -116,23 +116,23 @@ async fn expect_no_dom_writes(page: &Page) -> Result<()> {
 }
 
 /// Returns a scenario with a single server and few tasks.
-/*>>small_scenario*/ fn small() -> Result<Scenario> {
+fn small_scenario() -> Result<Scenario> {
     let single = builtin::scenario("single-queue").context("M/M/1 is built in")?;
     Ok(single.with(&[("workload.0.limit", "400"), ("expect", "{}")])?)
 }
 
 fn lanes() -> Result<Vec<Setting>> {
-    let axes = [axis("queue=fcfs,srtf").map_err(anyhow::Error::msg)?];
-    product(&axes).map_err(anyhow::Error::msg)
+    let axes = [parse_axis("queue=fcfs,srtf").map_err(anyhow::Error::msg)?];
+    combine_axes(&axes).map_err(anyhow::Error::msg)
 }
 
 #[tokio::test]
 async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result<()> {
-    visit("a_sweep_in_the_background", async |page| {
-        page.open(&format!("#{}", link::encode(&small()?, &[], Time::ZERO, None))).await?;
-        page.play(false).await?;
+    with_page("a_sweep_in_the_background", async |page| {
+        page.open(&format!("#{}", link::encode(&small_scenario()?, &[], Time::ZERO, None))).await?;
+        page.set_playing(false).await?;
         page.click("open-race").await?;
-        page.choose("lane-1-queue-policy", "srtf").await?;
+        page.select_option("lane-1-queue-policy", "srtf").await?;
         page.click("race-sweep").await?;
         for (field, value) in [("low", "0.2"), ("high", "0.8"), ("points", "4"), ("seeds", "3")] {
             let field = format!("sweep-{field}");
@@ -143,16 +143,24 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
         page.expect_text("crossings-mean", &["B is best at every load"]).await?;
         page.find("sweep-start").await?;
 
-        let mut sweep =
-            Sweep::new(&small()?, &lanes()?, loads("0.2..0.8/4").map_err(anyhow::Error::msg)?, 3)?;
+        let mut sweep = Sweep::new(
+            &small_scenario()?,
+            &lanes()?,
+            parse_loads("0.2..0.8/4").map_err(anyhow::Error::msg)?,
+            3,
+        )?;
         while !sweep.advance(u64::MAX)? {}
         let native = sweep.curves();
-        let shown: Vec<Vec<String>> = page.evaluate(NUMBERS, Vec::new()).await?;
+        let shown: Vec<Vec<String>> = page.evaluate(READ_RESULT_ROWS, Vec::new()).await?;
         ensure!(shown.len() == 4, "{shown:?}");
         for (row, point) in shown.iter().zip(&native.points) {
             ensure!(row[0] == point.rho.to_string(), "{row:?} is not at {}", point.rho);
-            let columns =
-                [(Measure::Mean, 0), (Measure::Mean, 1), (Measure::P99, 0), (Measure::P99, 1)];
+            let columns = [
+                (TurnaroundStatistic::Mean, 0),
+                (TurnaroundStatistic::Mean, 1),
+                (TurnaroundStatistic::P99, 0),
+                (TurnaroundStatistic::P99, 1),
+            ];
             for (cell, (measure, lane)) in row[1..].iter().zip(columns) {
                 let expected = point.lanes[lane].estimate(measure).context("tasks were done")?.mean;
                 let seconds = read_seconds(cell).with_context(|| format!("{cell:?} is a time"))?;
@@ -169,7 +177,7 @@ async fn a_sweep_in_the_background_gives_the_same_curves_as_natively() -> Result
 }
 
 /// Script that returns the rows of the results table.
-/*>>READ_RESULT_ROWS*/ const NUMBERS: &str = r#"
+const READ_RESULT_ROWS: &str = r#"
 return [...document.querySelectorAll(".numbers-table tbody tr")].map((row) =>
   [...row.cells].map((cell) => cell.firstChild.textContent.trim()));"#;
 
@@ -189,7 +197,7 @@ fn read_seconds(text: &str) -> Option<f64> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
-    visit("a_long_sweep_can_be_cancelled", async |page| {
+    with_page("a_long_sweep_can_be_cancelled", async |page| {
         page.open("").await?;
         page.type_text("v").await?;
         page.click("race-sweep").await?;
@@ -215,12 +223,12 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
         ensure!(progress().await?.is_none(), "nothing is swept any more");
 
         // A workload without an arrival rate cannot be swept, and the page explains why.
-        page.choose("scenario", "convoy-fcfs").await?;
+        page.select_option("scenario", "convoy-fcfs").await?;
         page.click("race-sweep").await?;
         page.expect_text("sweep-problem", &["workload.0", "written out"]).await?;
         // The page also explains when a scenario has nothing to race.
         page.type_text("\u{e00c}").await?;
-        page.choose("scenario", "first-election").await?;
+        page.select_option("scenario", "first-election").await?;
         page.evaluate::<()>("document.activeElement.blur()", Vec::new()).await?;
         page.type_text("v").await?;
         page.expect_text("note", &["no tasks and workers to race"]).await?;
@@ -232,7 +240,7 @@ async fn a_long_sweep_shows_how_far_it_is_and_can_be_cancelled() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn sweep_reports_a_web_worker_that_fails_to_load() -> Result<()> {
-    visit("a_worker_that_cannot_be_loaded", async |page| {
+    with_page("a_worker_that_cannot_be_loaded", async |page| {
         page.open("").await?;
         let script =
             "document.querySelector('meta[name=switchyard-worker]').content = './missing.js'";

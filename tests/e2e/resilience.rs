@@ -1,17 +1,17 @@
 //! Resilience: an outage is caused and cured, failures have reasons, and detectors, alerts and
 //! spares have metrics.
 
-use crate::accessibility::{axe, check_accessibility};
-use crate::harness::{Page, sample_evenly, visit};
+use crate::accessibility::{axe_source, check_accessibility};
+use crate::harness::{Page, sample_evenly, with_page};
 use anyhow::{Result, ensure};
 use fantoccini::key::Key;
 use switchyard::clock::Time;
 
-/*>>open_at_second*/ pub async fn open_at(page: &Page, key: &str, seconds: u64) -> Result<()> {
+pub async fn open_at_second(page: &Page, key: &str, seconds: u64) -> Result<()> {
     page.open_at(key, Time(seconds * 1_000_000)).await
 }
 
-/*>>wait_for_number*/ async fn until_number(page: &Page, id: &str, predicate: fn(f64) -> bool) -> Result<()> {
+async fn wait_for_number(page: &Page, id: &str, predicate: fn(f64) -> bool) -> Result<()> {
     page.wait_for(id, async || {
         Ok(page
             .text(id)
@@ -23,26 +23,27 @@ use switchyard::clock::Time;
     .await
 }
 
-/// Fails if axe-core reports a violation on the current page. Does nothing if axe-core is unavailable.
-/*>>expect_accessible*/ pub async fn is_accessible(page: &Page, description: &str) -> Result<()> {
-    let Some(axe) = axe()? else { return Ok(()) };
+/// Fails if axe-core reports a violation on the current page. Does nothing if axe-core is
+/// unavailable.
+pub async fn expect_accessible(page: &Page, description: &str) -> Result<()> {
+    let Some(axe) = axe_source()? else { return Ok(()) };
     check_accessibility(page, &axe, description).await
 }
 
 #[tokio::test]
 async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
-    visit("three_clicks", async |page| {
+    with_page("three_clicks", async |page| {
         page.simulate_first_visit_with_cluster_view().await?;
         for (width, height) in sample_evenly(1, [(1440, 900), (390, 844)]) {
             page.set_viewport(width, height).await?;
             page.open("").await?;
-            page.choose("scenario", "retry-storm").await?;
-            until_number(page, "goodput", |rate| rate > 40.0).await?;
+            page.select_option("scenario", "retry-storm").await?;
+            wait_for_number(page, "goodput", |rate| rate > 40.0).await?;
             page.expect_text("lead-do", &["Stall w1 for 1"]).await?;
             page.click("lead-do").await?;
             page.expect_text("lead", &["the outage is not"]).await?;
-            until_number(page, "goodput", |rate| rate == 0.0).await?;
-            until_number(page, "served", |rate| rate > 80.0).await?;
+            wait_for_number(page, "goodput", |rate| rate == 0.0).await?;
+            wait_for_number(page, "served", |rate| rate > 80.0).await?;
             ensure!(
                 page.evaluate::<bool>(
                     "return !!document.querySelector('.card .chip.age-3')",
@@ -54,7 +55,7 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
             page.expect_text("lead-do", &["Last in, first out"]).await?;
             page.click("lead-do").await?;
             page.expect_text("lead", &["in time again"]).await?;
-            until_number(page, "goodput", |rate| rate > 50.0).await?;
+            wait_for_number(page, "goodput", |rate| rate > 50.0).await?;
             let in_sight =
                 "const box = document.querySelector('.board .chart').getBoundingClientRect();
                 return box.top > 0 && box.bottom < innerHeight - 60 && box.right < innerWidth";
@@ -63,10 +64,10 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
                 "{width} px: the chart is out of sight"
             );
         }
-        page.play(false).await?;
+        page.set_playing(false).await?;
         page.find("stall-length").await?.send_keys(&Key::Home).await?;
         page.expect_text("stall", &["100 ms"]).await?;
-        is_accessible(page, "the board").await
+        expect_accessible(page, "the board").await
     })
     .await
 }
@@ -74,8 +75,8 @@ async fn three_clicks_make_an_outage_and_cure_it() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn six_lanes_show_which_cures_work() -> Result<()> {
-    visit("six_lanes", async |page| {
-        open_at(page, "metastable", 25).await?;
+    with_page("six_lanes", async |page| {
+        open_at_second(page, "metastable", 25).await?;
         page.type_text("v").await?;
         for (lane, name) in
             ["As it is", "jitter", "budget", "breaker", "Short queue", "Last in"].into_iter().enumerate()
@@ -92,7 +93,7 @@ async fn six_lanes_show_which_cures_work() -> Result<()> {
             .await?;
         }
         page.expect_text("race-verdict", &["Fewest failed"]).await?;
-        is_accessible(page, "the race").await
+        expect_accessible(page, "the race").await
     })
     .await
 }
@@ -100,8 +101,8 @@ async fn six_lanes_show_which_cures_work() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn failed_request_distinguishes_an_open_breaker_from_a_dead_server() -> Result<()> {
-    visit("a_failed_request", async |page| {
-        open_at(page, "breaker-or-outage", 7).await?;
+    with_page("a_failed_request", async |page| {
+        open_at_second(page, "breaker-or-outage", 7).await?;
         page.expect_text("patience", &["gave up", "breaker open"]).await?;
         page.click("tab-resilience").await?;
         page.click("failure").await?;
@@ -112,7 +113,7 @@ async fn failed_request_distinguishes_an_open_breaker_from_a_dead_server() -> Re
         )
         .await?;
         page.expect_text("why-chain", &["no server can be reached"]).await?;
-        is_accessible(page, "the panel").await
+        expect_accessible(page, "the panel").await
     })
     .await
 }
@@ -120,30 +121,30 @@ async fn failed_request_distinguishes_an_open_breaker_from_a_dead_server() -> Re
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_detector_is_changed_in_a_run_and_alarms_and_spares_are_shown() -> Result<()> {
-    visit("a_detector", async |page| {
-        open_at(page, "detect-timeout", 19).await?;
+    with_page("a_detector", async |page| {
+        open_at_second(page, "detect-timeout", 19).await?;
         page.set_speed("+", "5×").await?;
         page.click("tab-resilience").await?;
         page.expect_text("detector-messages", &["1.0"]).await?;
-        page.choose("detect-0", "swim").await?;
-        page.choose("heal-0", "restart").await?;
-        page.play(true).await?;
+        page.select_option("detect-0", "swim").await?;
+        page.select_option("heal-0", "restart").await?;
+        page.set_playing(true).await?;
         page.expect_text("healing", &["restarted × 1"]).await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         page.find("suspicion").await?;
-        is_accessible(page, "detection").await?;
+        expect_accessible(page, "detection").await?;
         page.click("tab-events").await?;
-        page.event("suspects w3").await?;
+        page.wait_for_event("suspects w3").await?;
         let others = [
             ("alarms", 15, "alarm", "firing"),
             ("cold-standby", 9_000_000, "formula", "99.68"),
             ("retry-layers", 9, "layers", "database ×"),
         ];
         for (key, seconds, id, expected) in sample_evenly(1, others) {
-            open_at(page, key, seconds).await?;
+            open_at_second(page, key, seconds).await?;
             page.click("tab-resilience").await?;
             page.expect_text(id, &[expected]).await?;
-            is_accessible(page, key).await?;
+            expect_accessible(page, key).await?;
         }
         Ok(())
     })

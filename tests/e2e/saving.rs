@@ -9,19 +9,19 @@ use switchyard::link;
 
 use crate::{
     files::open_file,
-    harness::{Page, scratch, visit},
+    harness::{Page, scratch_dir, with_page},
     page::PageSnapshot,
-    sharing::fingerprint,
+    sharing::displayed_fingerprint,
 };
 
 #[tokio::test]
 async fn a_saved_run_survives_a_reload() -> Result<()> {
-    visit("a_saved_run_survives_a_reload", async |page| {
+    with_page("a_saved_run_survives_a_reload", async |page| {
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
         page.click("tab-metrics").await?;
         // The URL is updated after a short delay.
         let has_tab = async || {
-            Ok(Some(page.link().await?)
+            Ok(Some(page.current_link().await?)
                 .filter(|link| link.view.values().any(|value| value == "metrics")))
         };
         let saved_link = page.wait_for("the tab in the address", has_tab).await?;
@@ -29,7 +29,7 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         page.expect_text("note", &["Saved: "]).await?;
 
         page.open("").await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         open_saved_runs(page).await?;
         page.expect_text("saved-list", &["1 thing done by hand", &shown.time]).await?;
         page.fill("run-name", "Mine <b>").await?;
@@ -37,9 +37,9 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
         page.expect_text("saved-said", &["Renamed: Mine <b>"]).await?;
 
         page.open("").await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         open_saved_runs(page).await?;
-        ensure!(names(page).await? == ["Mine <b>"], "{:?}", names(page).await?);
+        ensure!(saved_run_names(page).await? == ["Mine <b>"], "{:?}", saved_run_names(page).await?);
         page.click("open-run").await?;
         wait_for_snapshot(page, &shown, &hash).await?;
         ensure!(
@@ -47,7 +47,7 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
             "the sheet lies over the run that it opened"
         );
         page.wait_for("what was looked at", async || {
-            Ok((page.link().await? == saved_link).then_some(()))
+            Ok((page.current_link().await? == saved_link).then_some(()))
         })
         .await?;
         // A second save derives its name from the first.
@@ -61,8 +61,8 @@ async fn a_saved_run_survives_a_reload() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn saved_runs_are_exported_and_imported() -> Result<()> {
-    visit("saved_runs_leave_as_files_and_come_back", async |page| {
-        let folder = downloads(page, "saved_runs_leave_as_files").await?;
+    with_page("saved_runs_leave_as_files_and_come_back", async |page| {
+        let folder = set_download_folder(page, "saved_runs_leave_as_files").await?;
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
         open_saved_runs(page).await?;
         page.expect_text("saved-none", &["Nothing is saved yet"]).await?;
@@ -71,28 +71,36 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
             page.press(&[Key::Enter]).await?;
             page.expect_text("saved-said", &["Saved", name]).await?;
         }
-        ensure!(names(page).await? == ["Second", "First"], "{:?}", names(page).await?);
+        ensure!(
+            saved_run_names(page).await? == ["Second", "First"],
+            "{:?}",
+            saved_run_names(page).await?
+        );
 
         page.click("export-run").await?;
-        let single_run = downloaded(page, &folder, "Second.switchyard").await?;
+        let single_run = wait_for_download(page, &folder, "Second.switchyard").await?;
         ensure!(link::decode(&single_run)?.inputs().len() == 1, "the file is not the run's link");
         page.click("export-runs").await?;
         let status = page.expect_text("saved-said", &["switchyard-"]).await?;
         let bundle_name = status.split_whitespace().last().context("the file has a name")?;
-        downloaded(page, &folder, bundle_name).await?;
+        wait_for_download(page, &folder, bundle_name).await?;
 
         // Delete a run, restore it, and then delete both runs.
         page.click("delete-run").await?;
         page.expect_text("saved-said", &["Deleted: Second"]).await?;
-        page.wait_for("one run", async || Ok((names(page).await? == ["First"]).then_some(())))
-            .await?;
+        page.wait_for("one run", async || {
+            Ok((saved_run_names(page).await? == ["First"]).then_some(()))
+        })
+        .await?;
         page.click("restore").await?;
-        page.wait_for("both runs", async || Ok((names(page).await?.len() == 2).then_some(())))
-            .await?;
+        page.wait_for("both runs", async || {
+            Ok((saved_run_names(page).await?.len() == 2).then_some(()))
+        })
+        .await?;
         for remaining in [1, 0] {
             page.click("delete-run").await?;
             page.wait_for("a run less", async || {
-                Ok((names(page).await?.len() == remaining).then_some(()))
+                Ok((saved_run_names(page).await?.len() == remaining).then_some(()))
             })
             .await?;
         }
@@ -103,14 +111,14 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
         input.send_keys(path.to_str().context("a path in Unicode")?).await?;
         page.expect_text("saved-said", &["2 runs imported"]).await?;
         page.wait_for("both runs", async || {
-            Ok((names(page).await? == ["Second", "First"]).then_some(()))
+            Ok((saved_run_names(page).await? == ["Second", "First"]).then_some(()))
         })
         .await?;
         input.send_keys(path.to_str().context("a path in Unicode")?).await?;
         page.expect_text("saved-said", &["0 runs imported", "2 were there already"]).await?;
 
         // An exported run opens like any other file, even in a fresh browser profile.
-        let other = page.another().await?;
+        let other = page.open_another_browser().await?;
         other.open("").await?;
         open_file(&other, "Second.switchyard", single_run.as_bytes()).await?;
         wait_for_snapshot(&other, &shown, &hash).await?;
@@ -123,10 +131,10 @@ async fn saved_runs_are_exported_and_imported() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
-    visit("a_crashed_tab_offers_what_it_held", async |page| {
+    with_page("a_crashed_tab_offers_what_it_held", async |page| {
         let spare = page.client.new_window(true).await?.handle;
         let (shown, hash) = run_with_a_crash(page, 0.09).await?;
-        until_autosaved(page, &shown).await?;
+        wait_for_autosave(page, &shown).await?;
         // Crash the tab, and ignore the driver's error about it.
         let _ = page.client.goto("chrome://crash").await;
         page.client.switch_to_window(spare.clone()).await?;
@@ -152,7 +160,7 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
         page.type_text("k").await?;
         page.wait_for("no offer", async || Ok(page.text("offer").await?.is_none().then_some(())))
             .await?;
-        until_declined(page).await?;
+        wait_for_declined_recovery(page).await?;
         page.open("").await?;
         open_saved_runs(page).await?;
         page.expect_text("left-list", &[&shown.time]).await?;
@@ -166,18 +174,18 @@ async fn crashed_tab_offers_to_restore_its_run() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn reload_during_playback_offers_to_restore_inputs_missing_from_the_url() -> Result<()> {
-    visit("a_reload_in_the_middle_of_a_run", async |page| {
+    with_page("a_reload_in_the_middle_of_a_run", async |page| {
         let (shown, _) = run_with_a_crash(page, 0.05).await?;
-        page.link().await?;
+        page.current_link().await?;
         page.set_speed("-", "1/10×").await?;
-        page.play(true).await?;
+        page.set_playing(true).await?;
         page.click("crash-leader").await?;
-        until_autosaved_at(page, |at| at >= shown.seconds(), 2).await?;
+        wait_for_autosave_at(page, |at| at >= shown.seconds(), 2).await?;
         page.client.refresh().await?;
         page.expect_text("offer", &["Continue where you left"]).await?;
         page.click("take-offer").await?;
         page.wait_for("both deeds", async || {
-            Ok((page.link().await?.inputs().len() == 2).then_some(()))
+            Ok((page.current_link().await?.inputs().len() == 2).then_some(()))
         })
         .await?;
 
@@ -203,23 +211,24 @@ async fn reload_during_playback_offers_to_restore_inputs_missing_from_the_url() 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn viewing_a_shared_or_embedded_run_stores_nothing() -> Result<()> {
-    visit("who_only_looks_on_leaves_nothing", async |page| {
+    with_page("who_only_looks_on_leaves_nothing", async |page| {
         run_with_a_crash(page, 0.05).await?;
-        page.link().await?;
+        page.current_link().await?;
         let shared = page.client.current_url().await?;
         // Use another profile, because this one has already stored the run.
-        let other = page.another().await?;
+        let other = page.open_another_browser().await?;
         other
             .open(&format!("#{}", shared.fragment().context("the address carries the run")?))
             .await?;
-        other.play(true).await?;
-        other.scrub(0.07).await?;
+        other.set_playing(true).await?;
+        other.click_timeline(0.07).await?;
         other.client.goto(&format!("{}embed/?scenario=leader-crash&at=3s", other.address)).await?;
         other.find("stage").await?;
         other.type_text("x").await?;
         other
             .wait_for("the leader to be gone", async || {
-                Ok((other.evaluate::<usize>(CRASHED, Vec::new()).await? > 0).then_some(()))
+                Ok((other.evaluate::<usize>(COUNT_CRASHED_CONTROL_NODES, Vec::new()).await? > 0)
+                    .then_some(()))
             })
             .await?;
         other.open("").await?;
@@ -235,25 +244,26 @@ async fn viewing_a_shared_or_embedded_run_stores_nothing() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
-    visit("a_run_too_long_for_a_link_is_saved_as_a_file", async |page| {
-        let folder = downloads(page, "a_run_too_long_for_a_link").await?;
+    with_page("a_run_too_long_for_a_link_is_saved_as_a_file", async |page| {
+        let folder = set_download_folder(page, "a_run_too_long_for_a_link").await?;
         let mut rng = switchyard::rng::Rng::stream(1, "long");
-        let rows = (0..9_000).map(|row| format!("{row},{}\n", 1 + rng.bits() % 1_000_000));
+        let rows = (0..9_000).map(|row| format!("{row},{}\n", 1 + rng.next_u64() % 1_000_000));
         let table = format!("arrival,length\n{}", rows.collect::<String>());
         page.open("").await?;
         open_file(page, "many.csv", table.as_bytes()).await?;
         page.expect_text("inspector", &["many.csv"]).await?;
-        page.play(false).await?;
-        page.scrub(0.01).await?;
+        page.set_playing(false).await?;
+        page.click_timeline(0.01).await?;
         let shown = page.snapshot().await?;
-        let hash = fingerprint(page).await?;
+        let hash = displayed_fingerprint(page).await?;
         page.click("share").await?;
         page.expect_text("offer", &["Nothing was copied", " characters", "32000"]).await?;
         page.click("take-offer").await?;
         let note = page.expect_text("note", &["Saved as the file"]).await?;
-        let text = downloaded(page, &folder, note.trim_start_matches("Saved as the file ")).await?;
+        let text =
+            wait_for_download(page, &folder, note.trim_start_matches("Saved as the file ")).await?;
         ensure!(text.len() > 32_000, "{} characters", text.len());
-        let other = page.another().await?;
+        let other = page.open_another_browser().await?;
         other.open("").await?;
         open_file(&other, "many.switchyard", text.as_bytes()).await?;
         wait_for_snapshot(&other, &shown, &hash).await?;
@@ -265,17 +275,17 @@ async fn a_run_too_long_for_a_link_is_saved_as_a_file() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn blocked_storage_is_reported_and_a_file_is_offered() -> Result<()> {
-    visit("a_browser_that_keeps_nothing_says_so", async |page| {
-        let folder = downloads(page, "a_browser_that_keeps_nothing").await?;
+    with_page("a_browser_that_keeps_nothing_says_so", async |page| {
+        let folder = set_download_folder(page, "a_browser_that_keeps_nothing").await?;
         let refuse =
             json!({ "source": "IDBFactory.prototype.open = () => { throw new DOMException('no', 'SecurityError') }" });
-        page.chromium("Page.addScriptToEvaluateOnNewDocument", refuse).await?;
+        page.devtools_command("Page.addScriptToEvaluateOnNewDocument", refuse).await?;
         run_with_a_crash(page, 0.05).await?;
         page.press_with_control('s').await?;
         page.expect_text("offer", &["Not saved", "does not let the page keep anything"]).await?;
         page.click("take-offer").await?;
         let note = page.expect_text("note", &["Saved as the file"]).await?;
-        let text = downloaded(page, &folder, note.trim_start_matches("Saved as the file ")).await?;
+        let text = wait_for_download(page, &folder, note.trim_start_matches("Saved as the file ")).await?;
         ensure!(link::decode(&text)?.inputs().len() == 1);
         open_saved_runs(page).await?;
         page.expect_text("saved-said", &["does not let the page keep anything", "Save as a file"]).await?;
@@ -287,11 +297,11 @@ async fn blocked_storage_is_reported_and_a_file_is_offered() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn exceeded_storage_quota_is_reported() -> Result<()> {
-    visit("a_full_browser_says_so", async |page| {
+    with_page("a_full_browser_says_so", async |page| {
         // Set the quota before the page first stores its state, because Chromium caches the free
         // space that it finds then.
         let origin = page.address.trim_end_matches('/');
-        page.chromium(
+        page.devtools_command(
             "Storage.overrideQuotaForOrigin",
             json!({ "origin": origin, "quotaSize": 1 }),
         )
@@ -299,7 +309,8 @@ async fn exceeded_storage_quota_is_reported() -> Result<()> {
         run_with_a_crash(page, 0.05).await?;
         page.press_with_control('s').await?;
         page.expect_text("offer", &["Not saved", "no room left"]).await?;
-        page.chromium("Storage.overrideQuotaForOrigin", json!({ "origin": origin })).await?;
+        page.devtools_command("Storage.overrideQuotaForOrigin", json!({ "origin": origin }))
+            .await?;
         page.press_with_control('s').await?;
         page.expect_text("note", &["Saved: "]).await?;
         Ok(())
@@ -311,12 +322,12 @@ async fn exceeded_storage_quota_is_reported() -> Result<()> {
 /// page's state and fingerprint.
 async fn run_with_a_crash(page: &Page, fraction: f64) -> Result<(PageSnapshot, String)> {
     page.open_and_pause().await?;
-    page.scrub(0.03).await?;
+    page.click_timeline(0.03).await?;
     page.click("worker-w2").await?;
     page.click("crash").await?;
     page.press(&[Key::Escape]).await?;
-    page.scrub(fraction).await?;
-    Ok((page.snapshot().await?, fingerprint(page).await?))
+    page.click_timeline(fraction).await?;
+    Ok((page.snapshot().await?, displayed_fingerprint(page).await?))
 }
 
 /// Opens the dialog of saved runs, and waits until its list has loaded.
@@ -332,7 +343,7 @@ async fn open_saved_runs(page: &Page) -> Result<()> {
 }
 
 /// Returns the names of the saved runs.
-/*>>saved_run_names*/ async fn names(page: &Page) -> Result<Vec<String>> {
+async fn saved_run_names(page: &Page) -> Result<Vec<String>> {
     page.evaluate(
         "return [...document.querySelectorAll('[data-testid=run-name]')].map((field) => field.value)",
         Vec::new(),
@@ -349,7 +360,7 @@ async fn wait_for_snapshot(page: &Page, expected: &PageSnapshot, hash: &str) -> 
         "expected {expected:?}, and the page shows {:?}",
         page.snapshot().await?
     );
-    ensure!(fingerprint(page).await? == hash, "the fingerprints differ");
+    ensure!(displayed_fingerprint(page).await? == hash, "the fingerprints differ");
     ensure!(page.text("banner").await?.is_none(), "{:?}", page.text("banner").await?);
     Ok(())
 }
@@ -360,13 +371,13 @@ async fn stored_entries(page: &Page) -> Result<Vec<String>> {
     Ok(serde_json::from_value(found)?)
 }
 
-/*>>wait_for_autosave*/ async fn until_autosaved(page: &Page, shown: &PageSnapshot) -> Result<()> {
-    until_autosaved_at(page, |at| (at - shown.seconds()).abs() < 0.001, 1).await
+async fn wait_for_autosave(page: &Page, shown: &PageSnapshot) -> Result<()> {
+    wait_for_autosave_at(page, |at| (at - shown.seconds()).abs() < 0.001, 1).await
 }
 
 /// Waits for an autosave with `action_count` user actions whose time, in seconds, satisfies
 /// `is_expected_time`.
-/*>>wait_for_autosave_at*/ async fn until_autosaved_at(
+async fn wait_for_autosave_at(
     page: &Page,
     is_expected_time: impl Fn(f64) -> bool,
     action_count: u64,
@@ -387,7 +398,7 @@ async fn stored_entries(page: &Page) -> Result<Vec<String>> {
     .await
 }
 
-/*>>wait_for_declined_recovery*/ async fn until_declined(page: &Page) -> Result<()> {
+async fn wait_for_declined_recovery(page: &Page) -> Result<()> {
     page.wait_for("the state to be declined", async || {
         Ok(stored_entries(page)
             .await?
@@ -399,19 +410,19 @@ async fn stored_entries(page: &Page) -> Result<Vec<String>> {
 }
 
 /// Directs the browser's downloads to an empty folder, and returns that folder.
-/*>>set_download_folder*/ async fn downloads(page: &Page, name: &str) -> Result<PathBuf> {
-    let folder = scratch()?.join(name);
+async fn set_download_folder(page: &Page, name: &str) -> Result<PathBuf> {
+    let folder = scratch_dir()?.join(name);
     if folder.is_dir() {
         fs::remove_dir_all(&folder)?;
     }
     fs::create_dir_all(&folder)?;
     let behavior = json!({ "behavior": "allow", "downloadPath": folder.to_str().context("a path in Unicode")? });
-    page.chromium("Browser.setDownloadBehavior", behavior).await?;
+    page.devtools_command("Browser.setDownloadBehavior", behavior).await?;
     Ok(folder)
 }
 
 /// Waits for the download `name` and returns its text.
-/*>>wait_for_download*/ async fn downloaded(page: &Page, folder: &PathBuf, name: &str) -> Result<String> {
+async fn wait_for_download(page: &Page, folder: &PathBuf, name: &str) -> Result<String> {
     let file = folder.join(name);
     let read = async || Ok(fs::read_to_string(&file).ok().filter(|text| !text.is_empty()));
     let text = page.wait_for(name, read).await;
@@ -423,7 +434,7 @@ async fn stored_entries(page: &Page) -> Result<Vec<String>> {
     })
 }
 
-/*>>COUNT_CRASHED_CONTROL_NODES*/ const CRASHED: &str =
+const COUNT_CRASHED_CONTROL_NODES: &str =
     "return document.querySelectorAll('[data-testid^=control-][data-health=crashed]').length";
 
 const READ_STORE: &str = r#"

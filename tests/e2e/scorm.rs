@@ -10,15 +10,15 @@ use anyhow::{Error, Result, ensure};
 use base64::{Engine as _, prelude::BASE64_STANDARD};
 use serde_json::{Value, json};
 use switchyard::exercise::{self, Assignment};
-use xtask::{scope::needed, server::Server, tools};
+use xtask::{scope::report_if_missing, server::Server, tools};
 
-use crate::accessibility::{axe, check_accessibility};
+use crate::accessibility::{axe_source, check_accessibility};
 use crate::clip::CAPTURE_DOWNLOAD;
-use crate::harness::{Page, root, scratch, visit};
+use crate::harness::{Page, scratch_dir, with_page, workspace_root};
 
 const GUIDE: &str = "embed/guide/en/scorm.html";
 
-/// A custom exercise that [`solve`] also solves.
+/// A custom exercise that [`solve_queues_exercise`] also solves.
 const CUSTOM_EXERCISE: &str =
     "{title: Pile up, task: Let 5 tasks wait., scenario: single-queue, set: [until=60s, 'expect={}'],
     may: [pause, resume], inputs_max: 2, reach: [{when: queue of server >= 5, say: 5 tasks wait}]}";
@@ -41,10 +41,10 @@ async fn pack_and_serve(page: &Page, tools: &Path, name: &str) -> Result<Server>
     page.expect_text("scorm-status", &["Saved"]).await?;
     let read = "const reader = new FileReader(); reader.readAsDataURL(window.kept);
         return new Promise((done) => reader.onload = () => done(reader.result.split(',')[1]))";
-    let folder = scratch()?.join(name);
+    let folder = scratch_dir()?.join(name);
     let zip = folder.with_extension("zip");
     fs::write(&zip, BASE64_STANDARD.decode(page.evaluate::<String>(read, vec![]).await?)?)?;
-    let script = root()?.join("tests/e2e/scorm/unpack.mjs");
+    let script = workspace_root()?.join("tests/e2e/scorm/unpack.mjs");
     let unpacked = Command::new("node").args([&script, tools, &zip, &folder]).output()?;
     ensure!(unpacked.status.success(), "{}", String::from_utf8_lossy(&unpacked.stderr));
     Server::start(&folder, 0)
@@ -73,7 +73,7 @@ async fn wait_for_commit(page: &Page, status: &str, score: u32) -> Result<Value>
 }
 
 /// Answers every prediction of the lesson correctly.
-/*>>answer_predictions*/ async fn predict(page: &Page) -> Result<()> {
+async fn answer_predictions(page: &Page) -> Result<()> {
     let script = format!(
         "{LESSON_PRELUDE} for (const question of lesson.querySelectorAll('.question')) {{
             const answer = question.querySelector('details[data-right]');
@@ -107,7 +107,7 @@ async fn type_source(page: &Page, source: &str) -> Result<()> {
 }
 
 /// Solves the exercise of the `queues` lesson in the packaged simulator.
-/*>>solve_queues_exercise*/ async fn solve(page: &Page) -> Result<()> {
+async fn solve_queues_exercise(page: &Page) -> Result<()> {
     let script = format!(
         "{LESSON_PRELUDE} figure.scrollIntoView(); return (async () => {{
             await figure.pause(); await figure.seek(5); await figure.act('pause: server');
@@ -119,17 +119,19 @@ async fn type_source(page: &Page, source: &str) -> Result<()> {
 
 #[tokio::test]
 async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
-    let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
-    visit("scorm", async |page| {
+    let Some(tools) = report_if_missing("scorm-again", tools::node_modules()?) else {
+        return Ok(());
+    };
+    with_page("scorm", async |page| {
         page.load(GUIDE).await?;
-        page.choose("scorm-lesson", "queues").await?;
+        page.select_option("scorm-lesson", "queues").await?;
         let course = pack_and_serve(page, &tools, "scorm-lesson").await?;
-        if let Some(axe) = axe()? {
+        if let Some(axe) = axe_source()? {
             check_accessibility(page, &axe, GUIDE).await?;
         }
         launch(page, &course, &json!({})).await?;
         wait_for_commit(page, "incomplete", 0).await?;
-        predict(page).await?;
+        answer_predictions(page).await?;
         let halfway = wait_for_commit(page, "incomplete", 50).await?;
 
         // Progress belongs to the LMS record: another student in the same browser starts from
@@ -137,7 +139,7 @@ async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
         launch(page, &course, &json!({})).await?;
         wait_for_commit(page, "incomplete", 0).await?;
         launch(page, &course, &json!({ "suspend_data": halfway["suspend_data"] })).await?;
-        solve(page).await?;
+        solve_queues_exercise(page).await?;
         let record = wait_for_commit(page, "completed", 100).await?;
         let stored: Value =
             serde_json::from_str(record["suspend_data"].as_str().unwrap_or_default())?;
@@ -155,12 +157,14 @@ async fn a_packed_lesson_validates_and_reports_its_score() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn an_exercise_is_packed_alone_or_from_its_link() -> Result<()> {
-    let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
-    visit("scorm_exercise", async |page| {
+    let Some(tools) = report_if_missing("scorm-again", tools::node_modules()?) else {
+        return Ok(());
+    };
+    with_page("scorm_exercise", async |page| {
         for kind in ["exercise", "own"] {
             page.load(GUIDE).await?;
-            page.choose("scorm-lesson", "queues").await?;
-            page.choose("scorm-kind", kind).await?;
+            page.select_option("scorm-lesson", "queues").await?;
+            page.select_option("scorm-kind", kind).await?;
             if kind == "own" {
                 page.fill("scorm-title", "<b>Queues</b> & \"$&\"").await?;
                 page.fill("scorm-link", "https://example.org/").await?;
@@ -178,7 +182,7 @@ async fn an_exercise_is_packed_alone_or_from_its_link() -> Result<()> {
             wait_for_commit(page, "incomplete", 0).await?;
             let others = format!("{LESSON_PRELUDE} return lesson.querySelectorAll('.question, h1 b').length");
             ensure!(page.evaluate::<u32>(&others, vec![]).await? == 0, "{kind}: there is more than the exercise");
-            solve(page).await?;
+            solve_queues_exercise(page).await?;
             wait_for_commit(page, "completed", 100).await?;
         }
         Ok(())
@@ -189,10 +193,12 @@ async fn an_exercise_is_packed_alone_or_from_its_link() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_packed_lesson_brings_the_laboratory_along() -> Result<()> {
-    let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
-    visit("scorm_laboratory", async |page| {
+    let Some(tools) = report_if_missing("scorm-again", tools::node_modules()?) else {
+        return Ok(());
+    };
+    with_page("scorm_laboratory", async |page| {
         page.load(GUIDE).await?;
-        page.choose("scorm-lesson", "linearizable").await?;
+        page.select_option("scorm-lesson", "linearizable").await?;
         let course = pack_and_serve(page, &tools, "scorm-laboratory").await?;
         launch(page, &course, &json!({})).await?;
         let start =
@@ -205,7 +211,7 @@ async fn a_packed_lesson_brings_the_laboratory_along() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_code_too_long_for_the_record_is_left_out_and_the_score_stays() -> Result<()> {
-    visit("scorm_record", async |page| {
+    with_page("scorm_record", async |page| {
         page.load(GUIDE).await?;
         let script = "return import(arguments[0]).then(({ read, written }) => [4000, 4096].map((length) => {
             const text = written({ version: 1, guesses: { q: 1 }, solved: true, code: 'x'.repeat(length) });
@@ -221,12 +227,14 @@ async fn a_code_too_long_for_the_record_is_left_out_and_the_score_stays() -> Res
 #[tokio::test]
 #[ignore = "with --all"]
 async fn code_exercise_records_its_script_and_hides_it_from_the_next_student() -> Result<()> {
-    let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
+    let Some(tools) = report_if_missing("scorm-again", tools::node_modules()?) else {
+        return Ok(());
+    };
     let solution = include_str!("../solutions/write-shortest.rhai");
-    visit("scorm_coding", async |page| {
+    with_page("scorm_coding", async |page| {
         page.load(GUIDE).await?;
-        page.choose("scorm-kind", "coding").await?;
-        page.choose("scorm-coding", "write-shortest").await?;
+        page.select_option("scorm-kind", "coding").await?;
+        page.select_option("scorm-coding", "write-shortest").await?;
         let course = pack_and_serve(page, &tools, "scorm-coding").await?;
         let source = async |student: &str| {
             launch(page, &course, &json!({ "core": { "student_id": student } })).await?;

@@ -8,14 +8,14 @@ use switchyard::clock::Time;
 use switchyard::link::Link;
 use switchyard::script::{Role, Script};
 
-use crate::accessibility::{axe, check_accessibility};
-use crate::harness::{Page, visit};
+use crate::accessibility::{axe_source, check_accessibility};
+use crate::harness::{Page, with_page};
 
 const SJF: &str = "fn key(task, now) {\n    task.work\n}";
 
 /// Waits until the editor contains `source`. The text area is filled only after it has been
 /// rendered.
-/*>>wait_for_source*/ async fn has_source(page: &Page, source: &str) -> Result<()> {
+async fn wait_for_source(page: &Page, source: &str) -> Result<()> {
     page.wait_for(source, async || {
         Ok(page.find("script").await?.prop("value").await?.filter(|text| text == source))
     })
@@ -30,7 +30,7 @@ async fn has_fetched_the_interpreter(page: &Page) -> Result<bool> {
 
 #[tokio::test]
 async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_link() -> Result<()> {
-    visit("script_typed", async |page| {
+    with_page("script_typed", async |page| {
         page.open("").await?;
         page.click("menu").await?;
         page.find("write").await?;
@@ -52,12 +52,12 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         page.type_text("}").await?;
         page.expect_text("script-fault", &["Line 2", "wrok"]).await?;
         page.expect_text("rival-0-0", &["10.3 s"]).await?;
-        if let Some(axe) = axe()? {
+        if let Some(axe) = axe_source()? {
             check_accessibility(page, &axe, "the script editor").await?;
         }
         page.click("script-fix").await?;
         page.expect_text("rival-0-0", &["5.6 s"]).await?;
-        has_source(page, SJF).await?;
+        wait_for_source(page, SJF).await?;
         page.press(&[Key::Escape, Key::Tab]).await?;
         ensure!(
             page.evaluate::<bool>("return document.activeElement.id != 'script'", Vec::new())
@@ -66,10 +66,10 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
         );
 
         page.click("share").await?;
-        let second_page = page.another().await?;
+        let second_page = page.open_another_browser().await?;
         second_page.client.goto(page.client.current_url().await?.as_str()).await?;
         second_page.expect_text("rivals-verdict", &["same figures", "Shortest job first"]).await?;
-        has_source(&second_page, SJF).await?;
+        wait_for_source(&second_page, SJF).await?;
         second_page.expect_text("time", &["0:12.000"]).await.map(drop)
     })
     .await
@@ -78,13 +78,16 @@ async fn shortest_job_first_is_typed_lowers_the_mean_wait_and_opens_from_its_lin
 #[tokio::test]
 #[ignore = "with --all"]
 async fn an_endless_loop_from_a_link_stops_at_its_line_and_the_page_answers() -> Result<()> {
-    visit("script_endless", async |page| {
+    with_page("script_endless", async |page| {
         let endless = Script::new("fn key(task, now) {\n    let n = 0;\n    loop { n += 1; }\n}");
         let scenario = builtin::scenario("convoy-fcfs")
             .expect("it is built in")
-            .scripted(Role::Queue, endless);
-        page.open(&format!("#{}", Link { at: Time(20_000_000), ..Link::to(scenario) }.encode()))
-            .await?;
+            .with_script(Role::Queue, endless);
+        page.open(&format!(
+            "#{}",
+            Link { at: Time(20_000_000), ..Link::from_scenario(scenario) }.encode()
+        ))
+        .await?;
         page.expect_text("script-fault", &["stopped the run", "Line 3"]).await?;
         page.click("close-script").await?;
         page.expect_text("halt", &["Line 3"]).await.map(drop)
@@ -95,7 +98,7 @@ async fn an_endless_loop_from_a_link_stops_at_its_line_and_the_page_answers() ->
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_code_exercise_is_made_from_a_script_and_solved_by_its_tests() -> Result<()> {
-    visit("script_exercise", async |page| {
+    with_page("script_exercise", async |page| {
         page.open("#write").await?;
         page.expect_text("rival-0-0", &["10.3 s"]).await?;
         for id in ["menu", "make", "make-code", "make-try"] {
@@ -118,24 +121,24 @@ async fn a_code_exercise_is_made_from_a_script_and_solved_by_its_tests() -> Resu
 #[ignore = "with --all"]
 async fn script_draft_survives_an_example_a_reload_and_a_change_of_role() -> Result<()> {
     const WRONG: &str = "fn key(task, now) { task.wrok }";
-    visit("script_draft", async |page| {
+    with_page("script_draft", async |page| {
         page.open("#write").await?;
         page.expect_text("rival-0-0", &["10.3 s"]).await?;
         page.fill("script", WRONG).await?;
         page.expect_text("script-fault", &["wrok"]).await?;
         page.client.refresh().await?;
-        has_source(page, WRONG).await?;
+        wait_for_source(page, WRONG).await?;
         for example in Role::Queue.examples().skip(1).take(2) {
-            page.choose("script-examples", example.key).await?;
-            has_source(page, example.source).await?;
+            page.select_option("script-examples", example.key).await?;
+            wait_for_source(page, example.source).await?;
         }
         page.click("script-restore").await?;
-        has_source(page, WRONG).await?;
-        page.choose("script-role", Role::Balance.key()).await?;
-        has_source(page, Role::Balance.examples().next().map_or("", |example| example.source))
+        wait_for_source(page, WRONG).await?;
+        page.select_option("script-role", Role::Balance.key()).await?;
+        wait_for_source(page, Role::Balance.examples().next().map_or("", |example| example.source))
             .await?;
-        page.choose("script-role", Role::Queue.key()).await?;
-        has_source(page, WRONG).await
+        page.select_option("script-role", Role::Queue.key()).await?;
+        wait_for_source(page, WRONG).await
     })
     .await
 }
@@ -143,7 +146,7 @@ async fn script_draft_survives_an_example_a_reload_and_a_change_of_role() -> Res
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_scenario_with_an_error_is_kept_until_it_is_discarded() -> Result<()> {
-    visit("scenario_draft", async |page| {
+    with_page("scenario_draft", async |page| {
         page.open("#convoy-fcfs").await?;
         page.type_text("e").await?;
         page.fill("editor-text", "{version: 1, nodez: []}").await?;

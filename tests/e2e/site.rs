@@ -5,18 +5,18 @@ use std::collections::BTreeMap;
 use anyhow::{Result, ensure};
 use serde::Deserialize;
 use serde_json::json;
-use xtask::{files::files, site};
+use xtask::{files::list_files, site};
 
-use crate::accessibility::{axe, check_accessibility};
-use crate::harness::{Page, root, sample_evenly, visit};
+use crate::accessibility::{axe_source, check_accessibility};
+use crate::harness::{Page, sample_evenly, with_page, workspace_root};
 
 /// Pages that a wasm application renders, and that only show a notice if it cannot run.
-/*>>APPLICATION_PAGES*/ const PROGRAMS: [&str; 3] = ["play/index.html", "embed/index.html", "lab/index.html"];
+const APPLICATION_PAGES: [&str; 3] = ["play/index.html", "embed/index.html", "lab/index.html"];
 
 /// Returns the path of every static page in the site.
 fn pages() -> Result<Vec<String>> {
-    let dist = site::dist(&root()?);
-    let files = files(&dist)?
+    let dist = site::dist_dir(&workspace_root()?);
+    let files = list_files(&dist)?
         .into_iter()
         .filter(|file| file.extension().is_some_and(|extension| extension == "html"));
     let paths =
@@ -24,7 +24,10 @@ fn pages() -> Result<Vec<String>> {
     let paths: Vec<_> = paths.collect::<Result<_>>()?;
     Ok(paths
         .into_iter()
-        .filter(|path| !PROGRAMS.contains(&path.as_str()) && !path.starts_with(site::SHOTS))
+        .filter(|path| {
+            !APPLICATION_PAGES.contains(&path.as_str())
+                && !path.starts_with(site::SCREENSHOTS_FOLDER)
+        })
         .collect())
 }
 
@@ -63,8 +66,9 @@ return {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn every_page_reads_without_a_script() -> Result<()> {
-    visit("pages_unscripted", async |page| {
-        page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
+    with_page("pages_unscripted", async |page| {
+        page.devtools_command("Emulation.setScriptExecutionDisabled", json!({ "value": true }))
+            .await?;
         page.set_viewport(390, 800).await?;
         let pages = pages()?;
         ensure!(pages.len() > 150, "the site has {} pages", pages.len());
@@ -103,14 +107,15 @@ async fn axe_finds_nothing_on_any_kind_of_page_in_dark() -> Result<()> {
 }
 
 async fn check_pages(name: &str, theme: &str) -> Result<()> {
-    let Some(axe) = axe()? else { return Ok(()) };
-    visit(name, async |page| {
+    let Some(axe) = axe_source()? else { return Ok(()) };
+    with_page(name, async |page| {
         let preferences = [("prefers-color-scheme", theme), ("prefers-reduced-motion", "reduce")];
         let features: Vec<_> = preferences
             .iter()
             .map(|(name, value)| json!({ "name": name, "value": value }))
             .collect();
-        page.chromium("Emulation.setEmulatedMedia", json!({ "features": features })).await?;
+        page.devtools_command("Emulation.setEmulatedMedia", json!({ "features": features }))
+            .await?;
         let pages = pages()?;
         for path in sample_evenly(5, one_of_each_kind(&pages)) {
             open(page, path).await?;

@@ -9,19 +9,21 @@ use switchyard::{clock::Time, link, scenario::Input, session::Session};
 use tokio::time::sleep;
 
 use crate::{
-    embed::{Host, call_figure},
+    embed::{ThirdPartySite, call_figure},
     export::{RECORD_DOWNLOADS, download},
-    harness::{Page, scratch, visit, visit_under},
+    harness::{Page, scratch_dir, with_page, with_page_under},
 };
 
 /// Returns a link to a run with a manual crash, and the run's fingerprints at the linked time and
 /// at `LATER`.
-/*>>link_and_fingerprints*/ fn run() -> Result<(String, [String; 2])> {
+fn link_and_fingerprints() -> Result<(String, [String; 2])> {
     let scenario =
         switchyard::builtin::scenario("leader-crash").context("it comes with the program")?;
     let mut session = Session::new(scenario)?;
     session.seek(Time(2_000_000));
-    session.act(Input::Crash("w1".to_owned())).map_err(|refused| anyhow::anyhow!(refused.0))?;
+    session
+        .apply_input(Input::Crash("w1".to_owned()))
+        .map_err(|refused| anyhow::anyhow!(refused.0))?;
     session.seek(Time(4_000_000));
     let start_fingerprint = session.fingerprint();
     let run = link::encode(
@@ -37,7 +39,7 @@ use crate::{
 const LATER: Time = Time(7_000_000);
 
 /// Opens the embed dialog and waits for its preview.
-/*>>open_embed_dialog*/ async fn dialog(page: &Page) -> Result<()> {
+async fn open_embed_dialog(page: &Page) -> Result<()> {
     page.type_text("q").await?;
     page.find("embed-sheet").await?;
     wait_for_preview(page).await
@@ -59,12 +61,12 @@ async fn snippet(page: &Page) -> Result<String> {
 
 #[tokio::test]
 async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Result<()> {
-    visit("a_snippet_out_of_the_dialog_runs", async |page| {
-        let (run, [start_fingerprint, later_fingerprint]) = run()?;
+    with_page("a_snippet_out_of_the_dialog_runs", async |page| {
+        let (run, [start_fingerprint, later_fingerprint]) = link_and_fingerprints()?;
         page.open(&format!("#{run}")).await?;
-        dialog(page).await?;
-        page.choose("embed-panel", "lanes").await?;
-        page.choose("embed-theme", "dark").await?;
+        open_embed_dialog(page).await?;
+        page.select_option("embed-panel", "lanes").await?;
+        page.select_option("embed-theme", "dark").await?;
         wait_for_preview(page).await?;
         // The dialog offers a live preview with the same options, served from this site.
         page.click("embed-run").await?;
@@ -76,20 +78,20 @@ async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Resul
         // The sizes that the dialog displays are correct.
         let text = snippet(page).await?;
         page.expect_text("embed-length", &[&text.chars().count().to_string()]).await?;
-        let script = fs::metadata(xtask::site::dist(&crate::harness::root()?).join("embed.js"))?.len() as f64;
+        let script = fs::metadata(xtask::site::dist_dir(&crate::harness::workspace_root()?).join("embed.js"))?.len() as f64;
         let before = page.expect_text("embed-before", &["kB"]).await?;
         let displayed_kb: f64 = before.trim_end_matches(" kB").parse()?;
         ensure!(displayed_kb > 1.0 && displayed_kb * 1e3 < script, "{before} of {script}");
 
         let permissions = json!({ "permissions": ["clipboardReadWrite", "clipboardSanitizedWrite"] });
-        page.chromium("Browser.grantPermissions", permissions).await?;
+        page.devtools_command("Browser.grantPermissions", permissions).await?;
         page.click("embed-copy").await?;
         page.expect_text("embed-copied", &["Copied"]).await?;
         let read = "const done = arguments[0]; navigator.clipboard.readText().then(done, (error) => done(String(error)))";
         let copied = page.client.execute_async(read, Vec::new()).await?;
         ensure!(copied == json!(text), "{copied}");
 
-        let host = Host::serve("snippet", "", &text)?;
+        let host = ThirdPartySite::serve("snippet", "", &text)?;
         page.client.goto(&host.server.address()).await?;
         page.wait_for("the element", async || {
             Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))
@@ -114,12 +116,12 @@ async fn a_snippet_out_of_the_dialog_runs_in_a_page_of_another_origin() -> Resul
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_snippet_degrades_to_a_frame_and_to_a_picture() -> Result<()> {
-    visit("a_snippet_degrades", async |page| {
-        let (run_link, _) = run()?;
+    with_page("a_snippet_degrades", async |page| {
+        let (run_link, _) = link_and_fingerprints()?;
 page.open(&format!("#{run_link}")).await?;
-        dialog(page).await?;
+        open_embed_dialog(page).await?;
         // Inline the picture, so that the host page needs no other file.
-        page.choose("embed-picture", "inline").await?;
+        page.select_option("embed-picture", "inline").await?;
         let text = snippet(page).await?;
         let has_picture = "const image = document.querySelector('[data-switchyard] img');
             return image.checkVisibility() && image.naturalWidth === 960 && image.alt.length > 3";
@@ -129,7 +131,7 @@ page.open(&format!("#{run_link}")).await?;
 
         // If the embed script is blocked, the picture is shown, with a control below it that opens
         // the iframe.
-        let host = Host::serve("degrades", &policy_tag("script-src 'none'"), &text)?;
+        let host = ThirdPartySite::serve("degrades", &policy_tag("script-src 'none'"), &text)?;
         page.client.goto(&host.server.address()).await?;
         ensure!(page.evaluate::<bool>(has_picture, vec![]).await?, "no picture");
         let href: String = page.evaluate("return document.querySelector('[data-switchyard] a').href", vec![]).await?;
@@ -142,14 +144,14 @@ page.open(&format!("#{run_link}")).await?;
         page.client.clone().enter_parent_frame().await?;
 
         // If iframes are blocked too, the picture stays.
-        let host = Host::serve("degrades-more", &policy_tag("script-src 'none'; frame-src 'none'"), &text)?;
+        let host = ThirdPartySite::serve("degrades-more", &policy_tag("script-src 'none'; frame-src 'none'"), &text)?;
         page.client.goto(&host.server.address()).await?;
         page.client.find(Locator::Css("summary")).await?.click().await?;
         ensure!(page.evaluate::<bool>(has_picture, vec![]).await?, "no picture");
 
         // If JavaScript is disabled, the iframe explains that it needs it.
-        page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
-        let host = Host::serve("degrades-most", "", &text)?;
+        page.devtools_command("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
+        let host = ThirdPartySite::serve("degrades-most", "", &text)?;
         page.client.goto(&host.server.address()).await?;
         ensure!(page.evaluate::<bool>(has_picture, vec![]).await?, "no picture");
         page.client.find(Locator::Css("summary")).await?.click().await?;
@@ -160,7 +162,7 @@ page.open(&format!("#{run_link}")).await?;
         })
         .await?;
         page.client.clone().enter_parent_frame().await?;
-        page.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": false })).await?;
+        page.devtools_command("Emulation.setScriptExecutionDisabled", json!({ "value": false })).await?;
         // The browser's console errors about the blocked content are expected.
         page.console_problems().await.map(drop)
     })
@@ -170,11 +172,11 @@ page.open(&format!("#{run_link}")).await?;
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
-    visit("a_figure_in_one_file", async |page| {
-        let (run, [start_fingerprint, later_fingerprint]) = run()?;
+    with_page("a_figure_in_one_file", async |page| {
+        let (run, [start_fingerprint, later_fingerprint]) = link_and_fingerprints()?;
         page.open(&format!("#{run}")).await?;
-        dialog(page).await?;
-        page.choose("embed-panel", "gantt").await?;
+        open_embed_dialog(page).await?;
+        page.select_option("embed-panel", "gantt").await?;
         wait_for_preview(page).await?;
         let _: bool = page.evaluate(RECORD_DOWNLOADS, vec![]).await?;
         let (name, media, _, text) = download(page, "save-html").await?;
@@ -183,7 +185,7 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
         let label = page.text("save-html").await?.unwrap_or_default();
         ensure!(label.contains("MB"), "{label}");
 
-        let folder = scratch()?.join("one-file");
+        let folder = scratch_dir()?.join("one-file");
         fs::create_dir_all(&folder)?;
         fs::write(folder.join("figure.html"), &text)?;
         // Add a host page that queries the figure's state. The figure answers any host.
@@ -192,10 +194,10 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
             window.order = (what, text) => document.querySelector('iframe').contentWindow.postMessage({ switchyard: 1, id: 1, do: what, with: text }, '*');
             </script>";
         fs::write(folder.join("beside.html"), host_html)?;
-        let other = page.another().await?;
+        let other = page.open_another_browser().await?;
         let offline = json!({ "offline": true, "latency": 0, "downloadThroughput": 0, "uploadThroughput": 0 });
-        other.chromium("Network.enable", json!({})).await?;
-        other.chromium("Network.emulateNetworkConditions", offline).await?;
+        other.devtools_command("Network.enable", json!({})).await?;
+        other.devtools_command("Network.emulateNetworkConditions", offline).await?;
         let file = |name: &str| format!("file://{}", folder.join(name).display());
 
         // Opened directly, the file plays and links back to the site that produced it.
@@ -223,7 +225,7 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
 
         // The file falls back to a picture and its description when JavaScript is disabled.
         other.client.goto("about:blank").await?;
-        other.chromium("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
+        other.devtools_command("Emulation.setScriptExecutionDisabled", json!({ "value": true })).await?;
         other.client.goto(&file("figure.html")).await?;
         let (width, visible_text): (f64, String) = other
             .evaluate("const main = document.querySelector('main'); return [main.querySelector('img').naturalWidth, main.innerText]", vec![])
@@ -237,7 +239,7 @@ async fn a_figure_in_one_file_plays_without_a_network() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
-    visit("the_dialog_is_used_by_keys_alone", async |page| {
+    with_page("the_dialog_is_used_by_keys_alone", async |page| {
         page.open("#").await?;
         page.type_text("q").await?;
         page.find("embed-sheet").await?;
@@ -289,9 +291,9 @@ async fn the_dialog_is_used_by_keys_alone() -> Result<()> {
 async fn where_wasm_is_forbidden_element_and_frame_show_a_still_picture_and_say_why() -> Result<()>
 {
     let name = "where_wasm_is_forbidden";
-    visit_under(name, "s/", async |page| {
+    with_page_under(name, "s/", async |page| {
         // Imitate a host that serves the site with a stricter Content Security Policy.
-        let file = scratch()?.join(name).join("s/embed/index.html");
+        let file = scratch_dir()?.join(name).join("s/embed/index.html");
         let strict = fs::read_to_string(&file)?.replace(" 'wasm-unsafe-eval'", "");
         fs::write(file, strict)?;
         let body = format!(
@@ -299,7 +301,7 @@ async fn where_wasm_is_forbidden_element_and_frame_show_a_still_picture_and_say_
              <iframe id=\"plain\" title=\"figure\" width=\"900\" height=\"700\" src=\"{0}embed/#scenario=leader-crash\"></iframe>",
             page.address
         );
-        let host = Host::serve("no-wasm", "", &body)?;
+        let host = ThirdPartySite::serve("no-wasm", "", &body)?;
         page.client.goto(&host.server.address()).await?;
         page.wait_for("the element", async || {
             Ok(page.evaluate::<bool>("return !!customElements.get('switchyard-figure')", vec![]).await?.then_some(()))

@@ -1,7 +1,7 @@
 //! The teacher's tools in the guide: homework sheets from the table of jobs, and the class table.
 
-use crate::accessibility::{axe, check_accessibility};
-use crate::harness::{Page, scratch, visit};
+use crate::accessibility::{axe_source, check_accessibility};
+use crate::harness::{Page, scratch_dir, with_page};
 use anyhow::{Result, ensure};
 use serde_json::json;
 use switchyard::exercise::Assignment;
@@ -11,9 +11,10 @@ use switchyard::scenario::{Step, from_text};
 const CUSTOM_EXERCISE: &str = "title: Mine\ntask: Fill the queue.\nscenario: single-queue\nset: [until=60s, 'expect={}']\n\
                    may: [pause]\ninputs_max: 1\nreach: [{when: queue of server >= 10, say: Full}]";
 
-/// Checks that the page has no accessibility violations, if axe is available, and that it fits a phone. Leaves the viewport at a phone's size.
-/*>>check_accessible_and_fits_phone*/ async fn is_usable(page: &Page, description: &str) -> Result<()> {
-    if let Some(axe) = axe()? {
+/// Checks that the page has no accessibility violations, if axe is available, and that it fits a
+/// phone. Leaves the viewport at a phone's size.
+async fn check_accessible_and_fits_phone(page: &Page, description: &str) -> Result<()> {
+    if let Some(axe) = axe_source()? {
         check_accessibility(page, &axe, description).await?;
     }
     page.set_viewport(320, 800).await?;
@@ -28,7 +29,7 @@ const CUSTOM_EXERCISE: &str = "title: Mine\ntask: Fill the queue.\nscenario: sin
 
 #[tokio::test]
 async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
-    visit("homework_sheets", async |page| {
+    with_page("homework_sheets", async |page| {
         page.load("play/#jobs").await?;
         let link = page.find("jobs-homework").await?.prop("href").await?.unwrap_or_default();
         page.client.goto(&link).await?;
@@ -51,16 +52,16 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
             let printed: String = page.evaluate("return window.printed", Vec::new()).await?;
             ensure!(printed == pages.iter().map(ToString::to_string).collect::<String>(), "{button}: {printed}");
         }
-        is_usable(page, "homework").await?;
+        check_accessible_and_fits_phone(page, "homework").await?;
 
-        page.chromium("Emulation.setEmulatedMedia", json!({ "media": "print" })).await?;
+        page.devtools_command("Emulation.setEmulatedMedia", json!({ "media": "print" })).await?;
         let count_visible =
             "return [...document.querySelectorAll('h1, .paper')].filter(one => one.checkVisibility()).length";
         ensure!(
             page.evaluate::<usize>(count_visible, Vec::new()).await? == 3,
             "paper has the 3 pages and nothing of the guide"
         );
-        page.chromium("Emulation.setEmulatedMedia", json!({ "media": "" })).await.map(drop)
+        page.devtools_command("Emulation.setEmulatedMedia", json!({ "media": "" })).await.map(drop)
     })
     .await
 }
@@ -68,10 +69,11 @@ async fn typed_jobs_become_sheets_and_answers_that_print_apart() -> Result<()> {
 #[tokio::test]
 async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
     let assignment = Assignment::parse(CUSTOM_EXERCISE).map_err(anyhow::Error::msg)?;
-    let custom_code = assignment.code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]")?)?;
+    let custom_code =
+        assignment.completion_code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]")?)?;
     // A released completion code of the exercise `log`.
     let log_code = include_str!("../released/1/codes.txt").lines().nth(4).unwrap_or_default();
-    visit("class_table", async |page| {
+    with_page("class_table", async |page| {
         page.load("embed/guide/en/class.html").await?;
         page.fill(
             "class-text",
@@ -96,11 +98,11 @@ async fn pasted_codes_become_a_table_and_a_gradebook() -> Result<()> {
 
         // "姓名,完成码" and "甲," in GBK.
         let bytes = [b"\xd0\xd5\xc3\xfb,\xcd\xea\xb3\xc9\xc2\xeb\n\xbc\xd7,", log_code.as_bytes()].concat();
-        let file = scratch()?.join("class.csv");
+        let file = scratch_dir()?.join("class.csv");
         std::fs::write(&file, bytes)?;
         page.find("class-export").await?.send_keys(&file.to_string_lossy()).await?;
         page.expect_text("class-table", &["甲", "solved"]).await?;
-        is_usable(page, "class").await
+        check_accessible_and_fits_phone(page, "class").await
     })
     .await
 }

@@ -5,15 +5,15 @@ use std::{env, fs, net::TcpStream, process::Command, time::Duration};
 
 use anyhow::{Result, ensure};
 use xtask::{
-    programs::tool,
-    scope::needed,
+    programs::build_tool,
+    scope::report_if_missing,
     server::Server,
-    step::{on_path, run},
+    step::{find_on_path, run},
 };
 
 use crate::{
-    harness::{Background, Page, free_port, root, scratch, visit_at},
-    leader::leader,
+    harness::{BackgroundProcess, Page, free_port, scratch_dir, with_page_at, workspace_root},
+    leader::wait_for_leader,
 };
 
 /// Timeout for `trunk serve`, which only starts listening after its first build.
@@ -23,13 +23,13 @@ const BUILD_TIMEOUT: Duration = Duration::from_secs(1_200);
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Result<()> {
-    let Some(program) = needed("trunk", on_path("trunk")) else { return Ok(()) };
-    let root = root()?;
-    let dist = scratch()?.join("trunk");
+    let Some(program) = report_if_missing("trunk", find_on_path("trunk")) else { return Ok(()) };
+    let root = workspace_root()?;
+    let dist = scratch_dir()?.join("trunk");
     let tools = dist.with_file_name("trunk-tools");
     fs::create_dir_all(&tools)?;
     fs::copy(
-        tool(&root, "switchyard-bindgen")?,
+        build_tool(&root, "switchyard-bindgen")?,
         tools.join("wasm-bindgen").with_extension(env::consts::EXE_EXTENSION),
     )?;
     let path = env::join_paths(
@@ -46,8 +46,8 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
     };
     run(&mut trunk("build"))?;
     let server = Server::start(&dist, 0)?;
-    visit_at("trunk_build", server.address(), async |page| {
-        starts(page).await?;
+    with_page_at("trunk_build", server.address(), async |page| {
+        check_page_starts(page).await?;
         // Only Trunk's server fills in the CSP nonce. The unfilled placeholder is an invalid source
         // and allows nothing.
         let console_errors = page.console_problems().await?;
@@ -57,14 +57,14 @@ async fn the_page_starts_when_trunk_builds_it_and_when_trunk_serves_it() -> Resu
     .await?;
 
     let port = free_port()?;
-    let mut server = Background::start(trunk("serve").arg(format!("--port={port}")))?;
+    let mut server = BackgroundProcess::start(trunk("serve").arg(format!("--port={port}")))?;
     server
         .wait_until_ready(BUILD_TIMEOUT, || TcpStream::connect(("127.0.0.1", port)).is_ok())
         .await?;
-    visit_at("trunk_serve", format!("http://127.0.0.1:{port}/"), starts).await
+    with_page_at("trunk_serve", format!("http://127.0.0.1:{port}/"), check_page_starts).await
 }
 
-/*>>check_page_starts*/ async fn starts(page: &Page) -> Result<()> {
+async fn check_page_starts(page: &Page) -> Result<()> {
     page.client.goto(&page.address).await?;
-    leader(page, None).await.map(drop)
+    wait_for_leader(page, None).await.map(drop)
 }

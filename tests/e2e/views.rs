@@ -7,7 +7,7 @@ use serde::Deserialize;
 use serde_json::json;
 use switchyard::{builtin, clock::Time, link};
 
-use crate::harness::{Page, visit};
+use crate::harness::{Page, with_page};
 
 /// Returns the URL fragment for the built-in scenario `key` at `at` microseconds.
 fn fragment_at(key: &str, at: u64) -> Result<String> {
@@ -17,13 +17,13 @@ fn fragment_at(key: &str, at: u64) -> Result<String> {
 
 /// Counts of the elements that represent one task, node or event.
 #[derive(Debug, Deserialize)]
-/*>>SelectionCounts*/ struct Marks {
+struct SelectionCounts {
     /// Number of elements that are styled as selected.
     marked: usize,
     all: usize,
 }
 
-/*>>COUNT_SELECTED_SCRIPT*/ const MARKS: &str = r#"
+const COUNT_SELECTED_SCRIPT: &str = r#"
 const [word, where] = arguments;
 const found = [...document.querySelectorAll(`${where} [data-about~="${word}"]:not(.span-stop)`)];
 const looks = (one) => {
@@ -35,18 +35,20 @@ return { all: found.length, marked: found.filter(looks).length };"#;
 
 /// Waits until `container` has elements with `token` in their `data-about` attribute, and either
 /// all or none of them look `selected`.
-/*>>expect_selection*/ async fn check_marks(page: &Page, container: &str, token: &str, selected: bool) -> Result<()> {
+async fn expect_selection(page: &Page, container: &str, token: &str, selected: bool) -> Result<()> {
     let description =
         format!("{token} to be {} in {container}", if selected { "selected" } else { "as others" });
     let poll = async || {
-        let marks: Marks = page.evaluate(MARKS, vec![json!(token), json!(container)]).await?;
+        let marks: SelectionCounts =
+            page.evaluate(COUNT_SELECTED_SCRIPT, vec![json!(token), json!(container)]).await?;
         Ok((marks.all > 0 && marks.marked == if selected { marks.all } else { 0 }).then_some(()))
     };
     let waited = page.wait_for(&description, poll).await;
     match waited {
         Ok(()) => Ok(()),
         Err(error) => {
-            let marks: Marks = page.evaluate(MARKS, vec![json!(token), json!(container)]).await?;
+            let marks: SelectionCounts =
+                page.evaluate(COUNT_SELECTED_SCRIPT, vec![json!(token), json!(container)]).await?;
             Err(error.context(format!("{marks:?}")))
         }
     }
@@ -60,24 +62,24 @@ fn task_token(tokens: &str) -> Result<String> {
 
 #[tokio::test]
 async fn selection_in_one_view_applies_to_all() -> Result<()> {
-    visit("what_is_selected_in_one_view_is_selected_in_all", async |page| {
+    with_page("what_is_selected_in_one_view_is_selected_in_all", async |page| {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
 
         // A waiting task selected in the cluster view is also selected in its queue, the events and
         // the log.
         let tokens = page.attribute(".stage [data-testid=slot]", "data-about").await?.context("a task waits")?;
         let task = task_token(&tokens)?;
-        check_marks(page, ".stage", &task, false).await?;
+        expect_selection(page, ".stage", &task, false).await?;
         page.dispatch_click(&format!(".stage [data-testid=slot][data-about='{tokens}']")).await?;
-        check_marks(page, ".stage", &task, true).await?;
+        expect_selection(page, ".stage", &task, true).await?;
         page.click("tab-queues").await?;
-        check_marks(page, ".queues", &task, true).await?;
+        expect_selection(page, ".queues", &task, true).await?;
         page.click("tab-log").await?;
-        check_marks(page, ".log", &task, true).await?;
+        expect_selection(page, ".log", &task, true).await?;
         page.click("tab-events").await?;
-        page.choose("event-place", "selected").await?;
-        check_marks(page, ".event-list", &task, true).await?;
+        page.select_option("event-place", "selected").await?;
+        expect_selection(page, ".event-list", &task, true).await?;
         let event_tokens: Vec<String> =
             page.evaluate("return [...document.querySelectorAll('.event')].map((one) => one.dataset.about)", vec![]).await?;
         ensure!(event_tokens.iter().all(|tokens| tokens.split(' ').any(|token| token == task)), "{event_tokens:?} is not all about {task}");
@@ -90,32 +92,32 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
         // The chart has its bars once it is laid out.
         let tokens: String = page.wait_for("the bar of a running task", async || page.evaluate(find_running_bar, vec![]).await).await?;
         let running = task_token(&tokens)?;
-        check_marks(page, ".stage", &task, true).await?;
+        expect_selection(page, ".stage", &task, true).await?;
         page.dispatch_click(&format!(".span[data-about='{tokens}']")).await?;
-        check_marks(page, ".gantt", &running, true).await?;
+        expect_selection(page, ".gantt", &running, true).await?;
         let event = tokens.split(' ').find(|token| token.starts_with("event-")).context("a bar has its event")?.to_owned();
         page.click("tab-events").await?;
-        page.choose("event-place", "selected").await?;
-        check_marks(page, ".event-list", &event, true).await?;
+        page.select_option("event-place", "selected").await?;
+        expect_selection(page, ".event-list", &event, true).await?;
 
         // An entry of the log.
         page.click("tab-log").await?;
         let tokens = page.attribute(".log .cell[data-about^=task]", "data-about").await?.context("entries about tasks")?;
         page.dispatch_click(&format!(".log .cell[data-about='{tokens}']")).await?;
-        check_marks(page, ".log", &task_token(&tokens)?, true).await?;
+        expect_selection(page, ".log", &task_token(&tokens)?, true).await?;
 
         // A control node is selected in the terms panel and the space-time diagram, and a worker in
         // that diagram and the queues.
         page.click("control-n2").await?;
         page.click("tab-terms").await?;
-        check_marks(page, ".lanes", "control-1", true).await?;
+        expect_selection(page, ".lanes", "control-1", true).await?;
         page.click("tab-lanes").await?;
-        check_marks(page, ".spacetime-names", "control-1", true).await?;
-        check_marks(page, ".spacetime-names", "worker-2", false).await?;
+        expect_selection(page, ".spacetime-names", "control-1", true).await?;
+        expect_selection(page, ".spacetime-names", "worker-2", false).await?;
         page.click("worker-w3").await?;
-        check_marks(page, ".spacetime-names", "worker-2", true).await?;
+        expect_selection(page, ".spacetime-names", "worker-2", true).await?;
         page.click("tab-queues").await?;
-        check_marks(page, ".queues", "worker-2", true).await
+        expect_selection(page, ".queues", "worker-2", true).await
     })
     .await
 }
@@ -123,9 +125,9 @@ async fn selection_in_one_view_applies_to_all() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn hovering_over_a_task_shows_an_explanation() -> Result<()> {
-    visit("what_the_pointer_rests_on_says_why", async |page| {
+    with_page("what_the_pointer_rests_on_says_why", async |page| {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         let script = "
             const found = document.querySelector('.stage [data-testid=run]');
             const box = found.getBoundingClientRect();
@@ -152,10 +154,10 @@ async fn causes(page: &Page) -> Result<Vec<String>> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
-    visit("a_placed_task_leads_back_to_its_arrival", async |page| {
+    with_page("a_placed_task_leads_back_to_its_arrival", async |page| {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
-        page.play(false).await?;
-        let placed = page.event("is assigned to").await?;
+        page.set_playing(false).await?;
+        let placed = page.wait_for_event("is assigned to").await?;
         let task = placed.split(' ').next().context("it begins with the task")?.to_owned();
         page.dispatch_click(".event:not(.future):last-child button").await?;
         let explanation = page.expect_text("why-chain", &["was assigned to", "Least connections", "chosen"]).await?;
@@ -182,10 +184,10 @@ async fn a_placed_task_leads_back_to_its_arrival() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
-    visit("a_lost_vote_leads_back_to_the_script", async |page| {
+    with_page("a_lost_vote_leads_back_to_the_script", async |page| {
         page.open(&fragment_at("split-vote", 1_500_000)?).await?;
-        page.play(false).await?;
-        page.event("the connection is cut").await?;
+        page.set_playing(false).await?;
+        page.wait_for_event("the connection is cut").await?;
         page.dispatch_click(".event:not(.future) button").await?;
         let explanation =
             page.expect_text("why-chain", &["blocked by", "From the scenario's script"]).await?;
@@ -196,7 +198,7 @@ async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
         );
 
         // A refused vote leads back to the input that started the election.
-        page.event("refuses").await?;
+        page.wait_for_event("refuses").await?;
         page.dispatch_click(".event:not(.future) button").await?;
         let links = page
             .wait_for("the causes", async || {
@@ -216,9 +218,9 @@ async fn a_lost_vote_leads_back_to_the_script() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
-    visit("lanes_are_painted_and_reached_by_keyboard", async |page| {
+    with_page("lanes_are_painted_and_reached_by_keyboard", async |page| {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         page.click("tab-lanes").await?;
         let count_colours = "
             const canvas = document.querySelector('.spacetime canvas');
@@ -267,9 +269,9 @@ async fn lanes_are_painted_and_reached_by_keyboard() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
-    visit("two_panels_stand_side_by_side_and_sizes_stay", async |page| {
+    with_page("two_panels_stand_side_by_side_and_sizes_stay", async |page| {
         page.open(&fragment_at("playground", 12_000_000)?).await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         page.click("tab-lanes").await?;
         page.click("pin").await?;
         page.find("panel-beside").await?;
@@ -313,15 +315,15 @@ async fn pinned_panel_and_panel_sizes_persist() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn charts_keep_their_data_after_rewinding() -> Result<()> {
-    visit("charts_keep_what_was_seen_after_going_back", async |page| {
+    with_page("charts_keep_what_was_seen_after_going_back", async |page| {
         page.open(&fragment_at("playground", 30_000_000)?).await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         page.click("tab-metrics").await?;
         let lines = "return [...document.querySelectorAll('[data-testid=chart] path')].map((path) => path.getAttribute('d').length)";
         let seen: Vec<usize> = page.wait_for("charts", async || Ok(Some(page.evaluate::<Vec<usize>>(lines, vec![]).await?).filter(|lengths| lengths.len() == 7))).await?;
         ensure!(seen.iter().all(|length| *length > 40), "{seen:?}");
         page.find("histogram").await?;
-        page.scrub(0.04).await?;
+        page.click_timeline(0.04).await?;
         let back: Vec<usize> = page.evaluate(lines, vec![]).await?;
         ensure!(back == seen, "{back:?} after {seen:?}");
         let is_dimmed: bool = page.evaluate("const veil = document.querySelector('.veil'); return veil.getBBox().width > 0.4 * veil.ownerSVGElement.clientWidth", vec![]).await?;
@@ -334,7 +336,7 @@ async fn charts_keep_their_data_after_rewinding() -> Result<()> {
 #[tokio::test]
 #[ignore = "with --all"]
 async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
-    visit("the_default_scenario_goes_to_five_thousand_workers", async |page| {
+    with_page("the_default_scenario_goes_to_five_thousand_workers", async |page| {
         page.open_and_pause().await?;
         ensure!(page.text("field").await?.is_none(), "eight workers are cards");
         let set_slider = "
@@ -350,7 +352,7 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
                 .filter(|count| count == "100"))
         })
         .await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         page.expect_text("scale", &["100 workers"]).await?;
 
         // Move between tiles by keyboard, and open a worker's inspector.
@@ -388,7 +390,7 @@ async fn the_default_scenario_goes_to_five_thousand_workers() -> Result<()> {
                 .filter(|count| count == "5000"))
         })
         .await?;
-        page.play(false).await?;
+        page.set_playing(false).await?;
         // The cost curve is measured only once its section is expanded.
         page.evaluate::<Option<bool>>(
             "document.querySelector('[data-testid=cost]').click()",

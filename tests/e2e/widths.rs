@@ -5,8 +5,8 @@ use anyhow::{Context, Result, ensure};
 use fantoccini::Locator;
 use serde_json::json;
 
-use crate::embed::Host;
-use crate::harness::{Page, sample_evenly, save_screenshot, visit};
+use crate::embed::ThirdPartySite;
+use crate::harness::{Page, sample_evenly, save_screenshot, with_page};
 
 /// Values of the `views` parameter, each with a scenario that supports it.
 const VIEWS: [(&str, &str); 12] = [
@@ -65,7 +65,7 @@ async fn resize_frame(page: &Page, width: u32, height: Option<u32>) -> Result<()
 #[tokio::test]
 #[ignore = "with --all"]
 async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
-    visit("every_view_is_there_at_every_width", async |page| {
+    with_page("every_view_is_there_at_every_width", async |page| {
         page.set_viewport(1140, 1000).await?;
         let body = "<iframe id=\"frame\" title=\"figure\" style=\"border: 0; display: block\"></iframe><script>
             window.heard = []; window.ready = 0;
@@ -73,7 +73,7 @@ async fn every_view_is_there_at_every_width_and_in_low_frames() -> Result<()> {
               if (data.event === 'ready') ready += 1;
               if (data.event === 'height') { heard.push(data.height); if (frame.dataset.free) frame.style.height = `${data.height}px`; }
             });</script>";
-        let host = Host::serve("widths", "<style>body { margin: 0 }</style>", body)?;
+        let host = ThirdPartySite::serve("widths", "<style>body { margin: 0 }</style>", body)?;
         page.client.goto(&host.server.address()).await?;
         let mut problems = Vec::new();
         for (views, scenario) in sample_evenly(4, VIEWS) {

@@ -6,8 +6,8 @@ use serde_json::json;
 use switchyard::clock::Time;
 
 use crate::{
-    harness::{Page, sample_evenly, save_screenshot, visit},
-    leader::leader,
+    harness::{Page, sample_evenly, save_screenshot, with_page},
+    leader::wait_for_leader,
 };
 
 /// Viewport sizes: a 1440 by 900 window at 200 % zoom, and the narrowest supported phone.
@@ -16,9 +16,9 @@ const SIZES: [(u32, u32); 2] = [(720, 450), (320, 640)];
 #[tokio::test]
 #[ignore = "with --all"]
 async fn at_twice_the_size_and_at_320_pixels_nothing_is_cut_off() -> Result<()> {
-    visit("at_twice_the_size_and_at_320_pixels", async |page| {
+    with_page("at_twice_the_size_and_at_320_pixels", async |page| {
         for size in SIZES {
-            check_at_size(page, size, "zoom", CUT_OFF).await?;
+            check_at_size(page, size, "zoom", FIND_CLIPPED_SCRIPT).await?;
         }
         Ok(())
     })
@@ -28,19 +28,19 @@ async fn at_twice_the_size_and_at_320_pixels_nothing_is_cut_off() -> Result<()> 
 #[tokio::test]
 #[ignore = "with --all"]
 async fn touch_targets_are_at_least_44_pixels_square() -> Result<()> {
-    visit("what_a_finger_presses", async |page| {
+    with_page("what_a_finger_presses", async |page| {
         let touch = json!({ "enabled": true, "maxTouchPoints": 5 });
-        page.chromium("Emulation.setTouchEmulationEnabled", touch).await?;
+        page.devtools_command("Emulation.setTouchEmulationEnabled", touch).await?;
         for (width, height) in sample_evenly(1, [(320, 640), (390, 844), (844, 390), (768, 1024)]) {
             let metrics =
                 json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": true });
-            page.chromium("Emulation.setDeviceMetricsOverride", metrics).await?;
+            page.devtools_command("Emulation.setDeviceMetricsOverride", metrics).await?;
             page.open("").await?;
             let coarse: bool =
                 page.evaluate("return matchMedia('(pointer: coarse)').matches", Vec::new()).await?;
             ensure!(coarse, "the browser does not play a finger");
-            check_every_part(page, &format!("touch-{width}"), TARGETS).await?;
-            check_every_part(page, &format!("touch-{width}"), CUT_OFF).await?;
+            check_every_part(page, &format!("touch-{width}"), FIND_SMALL_TARGETS_SCRIPT).await?;
+            check_every_part(page, &format!("touch-{width}"), FIND_CLIPPED_SCRIPT).await?;
         }
         Ok(())
     })
@@ -60,8 +60,8 @@ async fn check_at_size(
 
 /// Opens each part of the page, runs `script`, and fails if it returns any problems.
 async fn check_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
-    leader(page, None).await?;
-    page.play(false).await?;
+    wait_for_leader(page, None).await?;
+    page.set_playing(false).await?;
     let check = async |part: &str| -> Result<()> {
         save_screenshot(page, &format!("{name}-{part}")).await?;
         let problems: Vec<String> = page.evaluate(script, Vec::new()).await?;
@@ -91,8 +91,9 @@ async fn check_every_part(page: &Page, name: &str, script: &str) -> Result<()> {
         .await
 }
 
-/// Script that lists controls and headings that overflow the window, buttons with clipped text, and a page or cluster view that does not fit. Scrolling strips, charts and tables are exempt.
-/*>>FIND_CLIPPED_SCRIPT*/ const CUT_OFF: &str = r#"
+/// Script that lists controls and headings that overflow the window, buttons with clipped text, and
+/// a page or cluster view that does not fit. Scrolling strips, charts and tables are exempt.
+const FIND_CLIPPED_SCRIPT: &str = r#"
 const found = [];
 const tell = (one) => `${one.dataset.testid ?? one.className} ${one.textContent.trim().slice(0, 30)}`;
 if (document.documentElement.scrollWidth > innerWidth) found.push(`the page is ${document.documentElement.scrollWidth} px wide`);
@@ -115,7 +116,7 @@ return found;"#;
 /// Script that lists touch targets under 44 by 44 pixels, measuring the enclosing label or card
 /// where there is one. Chart marks are exempt, because their size represents data and adjacent
 /// lists offer the same items.
-/*>>FIND_SMALL_TARGETS_SCRIPT*/ const TARGETS: &str = r#"
+const FIND_SMALL_TARGETS_SCRIPT: &str = r#"
 const found = [];
 const over = document.querySelector("dialog");
 for (const one of (over ?? document).querySelectorAll("button, a[href], select, input, summary, [role=slider], [role=option]")) {
@@ -133,17 +134,20 @@ return found;"#;
 #[tokio::test]
 #[ignore = "with --all"]
 async fn reduced_motion_stops_message_animation() -> Result<()> {
-    visit("where_motion_is_unwelcome", async |page| {
+    with_page("where_motion_is_unwelcome", async |page| {
         // The distance that a message mark moves per frame depends on the size of the cluster view.
         page.simulate_first_visit().await?;
         // Use a virtual clock, because late frames also increase that distance, and the number of
         // messages in flight varies over time.
-        page.virtual_clock(16).await?;
-        let (small_steps, marks) = steps(page, "no-preference").await?;
-        ensure!(marks > 200 && 2 * small_steps > marks, "{small_steps} small steps of {marks} marks");
+        page.install_virtual_clock(16).await?;
+        let (small_steps, marks) = count_small_steps(page, "no-preference").await?;
+        ensure!(
+            marks > 200 && 2 * small_steps > marks,
+            "{small_steps} small steps of {marks} marks"
+        );
         // Allow a few small steps, because a mark reused for another message on the same route may
         // land near its old position.
-        let (small_steps, marks) = steps(page, "reduce").await?;
+        let (small_steps, marks) = count_small_steps(page, "reduce").await?;
         ensure!(
             marks > 200 && 50 * small_steps < marks,
             "{small_steps} small steps of {marks} marks"
@@ -155,19 +159,19 @@ async fn reduced_motion_stops_message_animation() -> Result<()> {
 
 /// Returns how often a message mark moved slightly between two frames, and how many marks were
 /// observed.
-/*>>count_small_steps*/ async fn steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
+async fn count_small_steps(page: &Page, motion: &str) -> Result<(u32, u32)> {
     let features = json!({ "features": [{ "name": "prefers-reduced-motion", "value": motion }] });
-    page.chromium("Emulation.setEmulatedMedia", features).await?;
+    page.devtools_command("Emulation.setEmulatedMedia", features).await?;
     page.open_at("playground", Time(2_000_000)).await?;
     page.set_speed("-", "1/20×").await?;
-    page.play(true).await?;
-    let counted = page.client.execute_async(STEPS, Vec::new()).await?;
+    page.set_playing(true).await?;
+    let counted = page.client.execute_async(COUNT_SMALL_STEPS_SCRIPT, Vec::new()).await?;
     Ok(serde_json::from_value(counted)?)
 }
 
 /// Script that counts small steps, in which a mark keeps its class and moves a few pixels. A mark
 /// reused for another message jumps further.
-/*>>COUNT_SMALL_STEPS_SCRIPT*/ const STEPS: &str = r##"
+const COUNT_SMALL_STEPS_SCRIPT: &str = r##"
 const done = arguments[arguments.length - 1];
 const last = new Map();
 let [steps, marks, frames] = [0, 0, 0];

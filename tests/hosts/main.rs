@@ -25,7 +25,7 @@ wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_dedicated_worker);
 #[wasm_bindgen_test(unsupported = test)]
 fn random_stream_has_the_same_bits_on_every_host() {
     let mut rng = Rng::stream(1, "arrivals");
-    assert_eq!([rng.bits(), rng.bits()], [0x6906_a3ab_d9ba_c918, 0x3333_aa27_57be_1db7]);
+    assert_eq!([rng.next_u64(), rng.next_u64()], [0x6906_a3ab_d9ba_c918, 0x3333_aa27_57be_1db7]);
 }
 
 /// Both hosts compare with one file, written natively with

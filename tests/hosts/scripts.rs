@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
-use switchyard::script::{Role, Script, sliders};
+use switchyard::script::{Role, Script, compile_sliders};
 use switchyard::session::Session;
 use wasm_bindgen_test::wasm_bindgen_test;
 
@@ -11,7 +11,7 @@ const SCENARIO: &str = "version: 1
 nodes: [{count: 3}]
 workload: [{arrivals: {poisson: {rate: 4}}, service: {exponential: {mean: 1s}}, limit: 60}]";
 
-/*>>STATEFUL_BALANCER*/ const STATEFUL: &str = "let heat = #{};
+const STATEFUL_BALANCER: &str = "let heat = #{};
 fn pick(task, nodes) {
     let rated = [];
     for node in nodes { rated.push([(heat[node.name] ?? 0.0) + ln(1.0 + random()), node]); }
@@ -22,7 +22,7 @@ fn pick(task, nodes) {
 
 /// Faulty statements for line 4 of a queue policy's script, which is reached from the task with ID
 /// 5 on.
-/*>>FAULTY_STATEMENTS*/ const MISTAKES: [&str; 21] = [
+const FAULTY_STATEMENTS: [&str; 21] = [
     "loop {}",
     "let n = 0; while n >= 0 { n += 1; }",
     "key(task, now)",
@@ -46,16 +46,16 @@ fn pick(task, nodes) {
     r#"import "file" as file;"#,
 ];
 
-/*>>scenario_with_script*/ fn scripted(role: Role, source: &str) -> Scenario {
+fn scenario_with_script(role: Role, source: &str) -> Scenario {
     switchyard_script::install();
-    Scenario::parse(SCENARIO).expect("it is sound").scripted(role, Script::new(source))
+    Scenario::parse(SCENARIO).expect("it is sound").with_script(role, Script::new(source))
 }
 
 /// Returns the error of a script. A runtime error is prefixed with the number of the event before
 /// which it stopped the run.
-/*>>script_error*/ fn error(role: Role, source: &str) -> String {
-    let mut session = Session::new(scripted(role, source)).expect("it is sound");
-    if let Err(fault) = sliders(role, &Script::new(source)) {
+fn script_error(role: Role, source: &str) -> String {
+    let mut session = Session::new(scenario_with_script(role, source)).expect("it is sound");
+    if let Err(fault) = compile_sliders(role, &Script::new(source)) {
         return fault.to_string();
     }
     session.seek(Time::NEVER);
@@ -70,9 +70,11 @@ fn stateful_random_scripts_give_the_same_trace_after_rewinding() {
         .find(|example| example.key == "shuffle")
         .expect("it is an example")
         .source;
-    let mut session =
-        Session::new(scripted(Role::Balance, STATEFUL).scripted(Role::Queue, Script::new(shuffle)))
-            .expect("it is sound");
+    let mut session = Session::new(
+        scenario_with_script(Role::Balance, STATEFUL_BALANCER)
+            .with_script(Role::Queue, Script::new(shuffle)),
+    )
+    .expect("it is sound");
     session.seek(Time::NEVER);
     assert_eq!(session.world().script_fault(), None);
     assert_eq!(session.world().tally().completed, 60);
@@ -87,12 +89,12 @@ fn stateful_random_scripts_give_the_same_trace_after_rewinding() {
 /// Both hosts compare with one file, written natively with `BLESS=1`.
 #[wasm_bindgen_test(unsupported = test)]
 fn a_mistake_stops_the_run_at_the_same_event_and_names_its_line() {
-    let queue = MISTAKES.map(|line| (Role::Queue, "key(task, now)", "0", line));
+    let queue = FAULTY_STATEMENTS.map(|line| (Role::Queue, "key(task, now)", "0", line));
     let balance =
         [r#""w9""#, "nodes[7]"].map(|line| (Role::Balance, "pick(task, nodes)", "nodes[0]", line));
     let mut actual = String::new();
     for (role, function, valid_result, line) in queue.into_iter().chain(balance) {
-        let message = error(
+        let message = script_error(
             role,
             &format!(
                 "let count = 0;\nfn {function} {{\nif task.id < 5 {{ return {valid_result}; }}\n{line}\n}}"

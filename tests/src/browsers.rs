@@ -28,7 +28,7 @@ const NO_SPARE_PROCESSES: &str =
 static IDLE: Mutex<Vec<PooledBrowser>> = Mutex::new(Vec::new());
 
 /// The runtime for the connections to the drivers, which outlive the runtime of any one test.
-/*>>DRIVER_RUNTIME*/ static CONNECTIONS: LazyLock<Runtime> = LazyLock::new(|| {
+static DRIVER_RUNTIME: LazyLock<Runtime> = LazyLock::new(|| {
     Builder::new_multi_thread().worker_threads(1).enable_all().build().expect("a thread starts")
 });
 
@@ -45,7 +45,7 @@ impl PooledBrowser {
         let idle = IDLE.lock().expect("no holder panics").pop();
         match idle {
             Some(idle) => Ok(idle),
-            None => CONNECTIONS.spawn(Self::start()).await?,
+            None => DRIVER_RUNTIME.spawn(Self::start()).await?,
         }
     }
 
@@ -71,7 +71,7 @@ impl PooledBrowser {
 
     /// Closes every tab, and with it the emulations and scripts that were set for it, and returns
     /// the browser to the pool.
-    /*>>return_to_pool*/ pub async fn give_back(self) -> Result<()> {
+    pub async fn return_to_pool(self) -> Result<()> {
         let used = self.client.windows().await?;
         let blank = self.client.new_window(true).await?.handle;
         for tab in used {

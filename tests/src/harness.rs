@@ -15,7 +15,7 @@ use anyhow::{Context, Result, bail, ensure};
 use fantoccini::{Client, wd::WebDriverCompatibleCommand};
 use serde_json::{Value, json};
 use tokio::time::{Instant, sleep};
-use xtask::{files::files, scope::is_all, server::Server, site};
+use xtask::{files::list_files, scope::is_full_run, server::Server, site};
 
 use crate::browsers::PooledBrowser;
 
@@ -34,39 +34,40 @@ pub struct Page {
     /// The site's base URL, with a trailing slash.
     pub address: String,
     /// The browsers that go back to the pool when the test has passed: this one, and those of
-    /// [`Page::another`].
+    /// [`Page::open_another_browser`].
     borrowed: RefCell<Vec<PooledBrowser>>,
 }
 
 /// Serves the site and runs `test` in a pooled browser. Errors or warnings in the browser's console
 /// fail the test. On failure, a screenshot is saved as `target/e2e/<name>.png`.
-/*>>with_page*/ pub async fn visit(name: &str, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
-    visit_under(name, "", test).await
+pub async fn with_page(name: &str, test: impl AsyncFnOnce(&Page) -> Result<()>) -> Result<()> {
+    with_page_under(name, "", test).await
 }
 
-/// Runs `test` like [`visit`], with the site served under the path `base`, such as `switchyard/`.
-/*>>with_page_under*/ pub async fn visit_under(
+/// Runs `test` like [`with_page`], with the site served under the path `base`, such as
+/// `switchyard/`.
+pub async fn with_page_under(
     name: &str,
     base: &str,
     test: impl AsyncFnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
-    let dist = site::dist(&root()?);
+    let dist = site::dist_dir(&workspace_root()?);
     ensure!(
         dist.join("index.html").is_file(),
         "there is no site to test: `cargo xtask build` makes it"
     );
-    let folder = if base.is_empty() { dist } else { copy_under(&dist, name, base)? };
+    let folder = if base.is_empty() { dist } else { copy_site_under(&dist, name, base)? };
     let server = Server::start(&folder, 0)?;
-    visit_at(name, format!("{}{base}", server.address()), test).await
+    with_page_at(name, format!("{}{base}", server.address()), test).await
 }
 
-/// Runs `test` like [`visit`], against a site that is already served at `address`.
-/*>>with_page_at*/ pub async fn visit_at(
+/// Runs `test` like [`with_page`], against a site that is already served at `address`.
+pub async fn with_page_at(
     name: &str,
     address: String,
     test: impl AsyncFnOnce(&Page) -> Result<()>,
 ) -> Result<()> {
-    let page = Page::fresh(address).await?;
+    let page = Page::from_pool(address).await?;
     let outcome = match test(&page).await {
         Ok(()) => page.console_problems().await.and_then(|problems| {
             ensure!(problems.is_empty(), "the browser complained:\n{}", problems.join("\n"));
@@ -74,7 +75,7 @@ pub struct Page {
         }),
         Err(error) => Err(error),
     };
-    let screenshot_path = scratch()?.join(format!("{name}.png"));
+    let screenshot_path = scratch_dir()?.join(format!("{name}.png"));
     if outcome.is_err()
         && let Ok(bytes) = page.client.screenshot().await
     {
@@ -83,7 +84,7 @@ pub struct Page {
     outcome?;
     for browser in page.borrowed.take() {
         // A browser that cannot be reset, for example after a tab has crashed, is dropped instead.
-        let _ = browser.give_back().await;
+        let _ = browser.return_to_pool().await;
     }
     Ok(())
 }
@@ -96,22 +97,23 @@ impl Page {
 
     /// Takes a browser from the pool and clears its data for `address`, because an earlier test's
     /// server may have used the same port.
-    /*>>from_pool*/ async fn fresh(address: String) -> Result<Self> {
+    async fn from_pool(address: String) -> Result<Self> {
         let browser = PooledBrowser::take().await?;
         let origin = url::Url::parse(&address)?.origin().ascii_serialization();
         let page = Self::new(browser.client.clone(), address);
         page.borrowed.borrow_mut().push(browser);
-        page.chromium(
+        page.devtools_command(
             "Storage.clearDataForOrigin",
             json!({ "origin": origin, "storageTypes": "all" }),
         )
         .await?;
-        page.chromium("Network.clearBrowserCache", json!({})).await?;
-        page.chromium("Browser.resetPermissions", json!({})).await?;
-        page.chromium("Browser.setDownloadBehavior", json!({ "behavior": "default" })).await?;
+        page.devtools_command("Network.clearBrowserCache", json!({})).await?;
+        page.devtools_command("Browser.resetPermissions", json!({})).await?;
+        page.devtools_command("Browser.setDownloadBehavior", json!({ "behavior": "default" }))
+            .await?;
         page.console_problems().await?;
         page.set_viewport(1440, 900).await?;
-        if !is_all() && !IS_BENCH.load(Relaxed) {
+        if !is_full_run() && !IS_BENCH.load(Relaxed) {
             page.add_init_script(include_str!("harness/throttle.js")).await?;
         }
         // Most tests need the detailed view of the whole cluster and rely on timing, so they start
@@ -140,21 +142,21 @@ impl Page {
     /// unavailable storage, are ignored.
     pub async fn add_init_script(&self, script: &str) -> Result<()> {
         let source = format!("try {{ {script} }} catch {{}}");
-        self.chromium("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }))
+        self.devtools_command("Page.addScriptToEvaluateOnNewDocument", json!({ "source": source }))
             .await
             .map(drop)
     }
 
     /// Opens another browser on the same site, with separate storage.
-    /*>>open_another_browser*/ pub async fn another(&self) -> Result<Self> {
-        let other = Self::fresh(self.address.clone()).await?;
+    pub async fn open_another_browser(&self) -> Result<Self> {
+        let other = Self::from_pool(self.address.clone()).await?;
         self.borrowed.borrow_mut().append(&mut other.borrowed.borrow_mut());
         Ok(other)
     }
 
     /// Installs a virtual clock in pages opened from now on. Each animation frame advances it by
     /// `step_ms`, up to the time that [`Page::grant_time`] allows.
-    /*>>install_virtual_clock*/ pub async fn virtual_clock(&self, step_ms: u32) -> Result<()> {
+    pub async fn install_virtual_clock(&self, step_ms: u32) -> Result<()> {
         self.add_init_script(&format!(
             "const STEP = {step_ms};\n{}",
             include_str!("harness/clock.js")
@@ -162,7 +164,7 @@ impl Page {
         .await
     }
 
-    /// Allows the [`Page::virtual_clock`] to advance by another `ms` milliseconds.
+    /// Allows the [`Page::install_virtual_clock`] to advance by another `ms` milliseconds.
     pub async fn grant_time(&self, ms: u32) -> Result<()> {
         self.evaluate("granted = Math.max(granted, 0) + arguments[0]", vec![json!(ms)]).await
     }
@@ -222,11 +224,11 @@ impl Page {
     pub async fn set_viewport(&self, width: u32, height: u32) -> Result<()> {
         let metrics =
             json!({ "width": width, "height": height, "deviceScaleFactor": 1, "mobile": false });
-        self.chromium("Emulation.setDeviceMetricsOverride", metrics).await.map(drop)
+        self.devtools_command("Emulation.setDeviceMetricsOverride", metrics).await.map(drop)
     }
 
     /// Sends a Chrome DevTools Protocol command.
-    /*>>devtools_command*/ pub async fn chromium(&self, command: &str, parameters: Value) -> Result<Value> {
+    pub async fn devtools_command(&self, command: &str, parameters: Value) -> Result<Value> {
         let body = json!({ "cmd": command, "params": parameters });
         Ok(self.client.issue_cmd(VendorCommand { path: "goog/cdp/execute", body }).await?)
     }
@@ -272,8 +274,9 @@ impl WebDriverCompatibleCommand for VendorCommand {
 pub fn sample_evenly<T>(count: usize, items: impl IntoIterator<Item = T>) -> Vec<T> {
     let items = Vec::from_iter(items);
     let last = items.len().saturating_sub(1);
-    let is_taken =
-        |index: usize| is_all() || (0..count).any(|nth| nth * last / (count - 1).max(1) == index);
+    let is_taken = |index: usize| {
+        is_full_run() || (0..count).any(|nth| nth * last / (count - 1).max(1) == index)
+    };
     items
         .into_iter()
         .enumerate()
@@ -284,8 +287,8 @@ pub fn sample_evenly<T>(count: usize, items: impl IntoIterator<Item = T>) -> Vec
 
 /// Saves a screenshot in `target/shots/` for manual review, if the tests run with `--all`.
 pub async fn save_screenshot(page: &Page, name: &str) -> Result<()> {
-    if is_all() {
-        let shots = root()?.join("target/shots");
+    if is_full_run() {
+        let shots = workspace_root()?.join("target/shots");
         fs::create_dir_all(&shots)?;
         fs::write(shots.join(format!("{name}.png")), page.client.screenshot().await?)?;
     }
@@ -298,9 +301,9 @@ pub fn free_port() -> Result<u16> {
 }
 
 /// A child process that runs during a test and is killed on drop.
-/*>>BackgroundProcess*/ pub struct Background(Child);
+pub struct BackgroundProcess(Child);
 
-impl Background {
+impl BackgroundProcess {
     /// Starts the command without waiting for it.
     pub fn start(command: &mut Command) -> Result<Self> {
         Ok(Self(command.stdin(Stdio::null()).stdout(Stdio::null()).spawn()?))
@@ -322,7 +325,7 @@ impl Background {
     }
 }
 
-impl Drop for Background {
+impl Drop for BackgroundProcess {
     fn drop(&mut self) {
         // The process may have exited already.
         let _ = self.0.kill();
@@ -331,27 +334,27 @@ impl Drop for Background {
 }
 
 /// Returns the workspace's root directory.
-/*>>workspace_root*/ pub fn root() -> Result<PathBuf> {
+pub fn workspace_root() -> Result<PathBuf> {
     let tests = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
     Ok(tests.parent().context("the tests lie in the workspace")?.to_owned())
 }
 
 /// Creates and returns `target/e2e`, the folder for the tests' temporary files.
-/*>>scratch_dir*/ pub fn scratch() -> Result<PathBuf> {
-    let folder = root()?.join("target/e2e");
+pub fn scratch_dir() -> Result<PathBuf> {
+    let folder = workspace_root()?.join("target/e2e");
     fs::create_dir_all(&folder)?;
     Ok(folder)
 }
 
 /// Copies the site `dist` to the path `base` inside the scratch folder `name`, and returns that
 /// folder.
-/*>>copy_site_under*/ pub fn copy_under(dist: &Path, name: &str, base: &str) -> Result<PathBuf> {
-    let folder = scratch()?.join(name);
+pub fn copy_site_under(dist: &Path, name: &str, base: &str) -> Result<PathBuf> {
+    let folder = scratch_dir()?.join(name);
     let inner = folder.join(base);
     if folder.is_dir() {
         fs::remove_dir_all(&folder)?;
     }
-    for file in files(dist)? {
+    for file in list_files(dist)? {
         let copy = inner.join(file.strip_prefix(dist)?);
         fs::create_dir_all(copy.parent().context("a file is in a folder")?)?;
         fs::copy(&file, copy)?;

@@ -30,12 +30,12 @@ pub struct PageSnapshot {
     /// The task counts by state that the inspector panel shows.
     pub tally: BTreeMap<String, u32>,
     /// The displayed worker cards.
-    pub workers: Vec<Worker>,
+    pub workers: Vec<WorkerCard>,
 }
 
 /// A worker's card.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
-/*>>WorkerCard*/ pub struct Worker {
+pub struct WorkerCard {
     /// The worker's name, such as `w1`.
     pub name: String,
     /// The worker's health, such as `crashed`.
@@ -111,7 +111,7 @@ impl PageSnapshot {
     }
 
     /// Returns the number of tasks in `state`, or an error if it is not displayed.
-    /*>>task_count*/ pub fn count(&self, state: &str) -> Result<u32> {
+    pub fn task_count(&self, state: &str) -> Result<u32> {
         self.tally
             .get(state)
             .copied()
@@ -119,7 +119,7 @@ impl PageSnapshot {
     }
 
     /// Returns the card of the worker `name`, or an error if there is none.
-    pub fn worker(&self, name: &str) -> Result<&Worker> {
+    pub fn worker(&self, name: &str) -> Result<&WorkerCard> {
         self.workers
             .iter()
             .find(|worker| worker.name == name)
@@ -194,11 +194,11 @@ impl Page {
     /// Opens the playground and pauses it.
     pub async fn open_and_pause(&self) -> Result<()> {
         self.open("").await?;
-        self.play(false).await
+        self.set_playing(false).await
     }
 
     /// Starts or pauses playback. A short run may end before the test sees it play.
-    /*>>set_playing*/ pub async fn play(&self, playing: bool) -> Result<()> {
+    pub async fn set_playing(&self, playing: bool) -> Result<()> {
         let before = self.snapshot().await?;
         if before.playing != playing {
             self.click("play").await?;
@@ -313,9 +313,9 @@ impl Page {
         let Some(mut focus) = found else { return Ok(None) };
         // Get the accessible name that the browser computes for screen readers.
         let expression = json!({ "expression": "document.activeElement" });
-        let element = self.chromium("Runtime.evaluate", expression).await?;
+        let element = self.devtools_command("Runtime.evaluate", expression).await?;
         let query = json!({ "objectId": element["result"]["objectId"], "fetchRelatives": false });
-        let tree = self.chromium("Accessibility.getPartialAXTree", query).await?;
+        let tree = self.devtools_command("Accessibility.getPartialAXTree", query).await?;
         focus.name =
             tree["nodes"][0]["name"]["value"].as_str().unwrap_or_default().trim().to_owned();
         Ok(Some(focus))
@@ -356,7 +356,7 @@ impl Page {
 
     /// Clicks the timeline at the fraction `share` of its width, and waits until the page shows
     /// that time.
-    /*>>click_timeline*/ pub async fn scrub(&self, share: f64) -> Result<PageSnapshot> {
+    pub async fn click_timeline(&self, share: f64) -> Result<PageSnapshot> {
         let scrubber = self.find("scrubber").await?;
         let (left, _, width, _) = scrubber.rectangle().await?;
         let max_ms: f64 =
@@ -375,12 +375,14 @@ impl Page {
             "a click at {} of {width} pixels from {left} to lead to {wanted} s",
             width * share
         );
-        let near = |snapshot: &PageSnapshot| (snapshot.seconds() - wanted).abs() <= 2.0 * seconds_per_pixel;
+        let near = |snapshot: &PageSnapshot| {
+            (snapshot.seconds() - wanted).abs() <= 2.0 * seconds_per_pixel
+        };
         self.wait_for(&description, async || Ok(Some(self.snapshot().await?).filter(near))).await
     }
 
     /// Selects the option `value` in the `<select>` with the test id `id`.
-    /*>>select_option*/ pub async fn choose(&self, id: &str, value: &str) -> Result<()> {
+    pub async fn select_option(&self, id: &str, value: &str) -> Result<()> {
         let chosen = async || Ok(self.find(id).await?.select_by_value(value).await.ok());
         self.wait_for(&format!("{id} to take {value}"), chosen).await
     }
@@ -401,7 +403,7 @@ impl Page {
     }
 
     /// Returns the past events in the events panel whose text contains `phrase`.
-    /*>>events_containing*/ pub async fn events(&self, phrase: &str) -> Result<Vec<String>> {
+    pub async fn events_containing(&self, phrase: &str) -> Result<Vec<String>> {
         if self.text("event-filter").await?.is_none() {
             self.click("tab-events").await?;
         }
@@ -415,15 +417,15 @@ impl Page {
     }
 
     /// Waits for an event whose text contains `phrase`.
-    /*>>wait_for_event*/ pub async fn event(&self, phrase: &str) -> Result<String> {
+    pub async fn wait_for_event(&self, phrase: &str) -> Result<String> {
         self.wait_for(&format!("the event {phrase:?}"), async || {
-            Ok(self.events(phrase).await?.pop())
+            Ok(self.events_containing(phrase).await?.pop())
         })
         .await
     }
 
     /// Waits until the URL encodes the displayed time, and returns the decoded link.
-    /*>>current_link*/ pub async fn link(&self) -> Result<Link> {
+    pub async fn current_link(&self) -> Result<Link> {
         self.wait_for("the address to be about this moment", async || {
             let address = self.client.current_url().await?;
             let Ok(link) = link::decode(address.as_str()) else { return Ok(None) };

@@ -11,20 +11,20 @@ mod load;
 pub mod progress;
 pub mod resilience;
 mod storm;
-mod witness;
+mod coverage;
 
+use coverage::CoverageTracker;
 use std::collections::BTreeMap;
 use std::num::NonZero;
 use std::ops::Range;
 use std::{panic, thread};
 use switchyard::clock::{Duration, Time};
-use switchyard::consensus::{Consensus, ControlPolicy, MISTAKE, profile};
+use switchyard::consensus::{Consensus, ControlPolicy, MISTAKE_PARAM_KEY, profile};
 use switchyard::policy::Family;
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 use switchyard::trace::Invariant;
 use switchyard::world::World;
-use witness::CoverageTracker;
 
 /// The number of tasks in a run under load.
 pub const TASKS: u64 = 50;
@@ -89,7 +89,7 @@ impl Trial {
 
     /// Returns the control plane's configuration as YAML, with those of `params` that the protocol
     /// supports.
-    /*>>control_yaml*/ fn control(self, params: &[(&str, &str)]) -> String {
+    fn control_yaml(self, params: &[(&str, &str)]) -> String {
         let supported =
             ControlPolicy::new(self.protocol).expect("trials come from the table").entry().params;
         // Faults make a clock wrong by up to a quarter, and a lease has to allow for that.
@@ -97,7 +97,7 @@ impl Trial {
             .iter()
             .copied()
             .chain([("drift", "0.25")])
-            .chain(self.mistake.map(|(key, _)| (MISTAKE, key)));
+            .chain(self.mistake.map(|(key, _)| (MISTAKE_PARAM_KEY, key)));
         let settings =
             candidates.filter(|(key, _)| supported.iter().any(|param| param.key == *key));
         let settings: Vec<_> = settings.map(|(key, value)| format!("{key}: {value}")).collect();
@@ -111,10 +111,10 @@ impl Trial {
 
     /// Runs one seed. `prepare` may modify the load scenario's world before it starts.
     pub fn run(self, seed: u64, prepare: impl FnOnce(&mut World)) -> Outcome {
-        let [mut load, mut storm] = self.scenarios(seed).each_ref().map(world);
+        let [mut load, mut storm] = self.scenarios(seed).each_ref().map(build_world);
         prepare(&mut load);
         let mut coverage = CoverageTracker::default();
-        while load.tally().completed < TASKS && load.now() < load.until() {
+        while load.tally().completed < TASKS && load.now() < load.end_time() {
             load.run(load.now() + Duration::SECOND, &mut coverage);
         }
         load.run(load.now() + Duration::SECOND, &mut coverage);
@@ -132,10 +132,10 @@ impl Trial {
     pub fn run_all(self, seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
         let run =
             |seed| (self.run(seed, |_| {}), liveness::Case::draw(self.protocol, seed).run(|_| {}));
-        let outcomes = each_seed(seeds, run, on_seed_done);
+        let outcomes = run_seeds_in_parallel(seeds, run, on_seed_done);
         let mut report = Report {
             failures: Vec::new(),
-            coverage: witness::coverage_goals(self.protocol).map(|goal| (goal, 0)).collect(),
+            coverage: coverage::coverage_goals(self.protocol).map(|goal| (goal, 0)).collect(),
         };
         for (seed, outcome) in outcomes {
             let (outcome, liveness) = outcome.unwrap_or((Outcome::default(), Ok(())));
@@ -164,19 +164,19 @@ impl Trial {
     /// Returns the first invariant that `scenario` violates and the time, if the deliberate bug is
     /// known to violate it.
     pub fn expected_violation(self, scenario: &Scenario) -> Option<(Invariant, Time)> {
-        let mut world = world(scenario);
+        let mut world = build_world(scenario);
         while world.violation().is_none() && world.step(&mut ()) {}
         let violation = world.violation()?.invariant;
         let (_, expected) = self.mistake?;
-expected.contains(&violation).then_some((violation, world.now()))
+        expected.contains(&violation).then_some((violation, world.now()))
     }
 
     /// Returns the first seed whose storm exposes the deliberate bug, with the violated invariant.
     pub fn find_violating_seed(self, mut seeds: Range<u64>) -> Option<(u64, Invariant)> {
-        seeds
-            .find_map(|seed| {
-let (invariant, _) = self.expected_violation(&storm::scenario(self, seed))?;
-Some((seed, invariant)) })
+        seeds.find_map(|seed| {
+            let (invariant, _) = self.expected_violation(&storm::scenario(self, seed))?;
+            Some((seed, invariant))
+        })
     }
 
     /// Returns the storm of `seed` without the steps that are not needed to expose the deliberate
@@ -209,7 +209,7 @@ Some((seed, invariant)) })
 }
 
 /// Runs `seeds` on all cores. The result is `None` for a seed that panics.
-/*>>run_seeds_in_parallel*/ fn each_seed<T: Send>(
+fn run_seeds_in_parallel<T: Send>(
     seeds: Range<u64>,
     run: impl Fn(u64) -> T + Sync + panic::RefUnwindSafe,
     on_seed_done: impl Fn() + Sync,
@@ -234,7 +234,7 @@ Some((seed, invariant)) })
 
 /// Runs `seeds`, each of which returns the coverage goals it reached or an error. Each of `goals`
 /// must be reached by some seed.
-/*>>run_and_report*/ fn report(
+fn run_and_report(
     seeds: Range<u64>,
     goals: &[&'static str],
     run: fn(u64) -> Result<Vec<&'static str>, String>,
@@ -242,7 +242,7 @@ Some((seed, invariant)) })
 ) -> Report {
     let mut report =
         Report { failures: Vec::new(), coverage: goals.iter().map(|goal| (*goal, 0)).collect() };
-    for (seed, outcome) in each_seed(seeds, run, on_seed_done) {
+    for (seed, outcome) in run_seeds_in_parallel(seeds, run, on_seed_done) {
         match outcome.unwrap_or_else(|| Err("a panic".to_owned())) {
             Ok(reached) => {
                 reached.into_iter().for_each(|goal| *report.coverage.entry(goal).or_default() += 1)
@@ -259,10 +259,10 @@ fn one_of(rng: &mut Rng, choices: &'static str) -> &'static str {
     choices[rng.below(choices.len() as u64) as usize]
 }
 
-/*>>random_policy_key*/ fn any_policy<F: Family>(rng: &mut Rng) -> &'static str {
+fn random_policy_key<F: Family>(rng: &mut Rng) -> &'static str {
     F::TABLE[rng.below(F::TABLE.len() as u64) as usize].key
 }
 
-/*>>build_world*/ fn world(scenario: &Scenario) -> World {
+fn build_world(scenario: &Scenario) -> World {
     World::new(scenario).expect("the scenario is sound")
 }

@@ -48,7 +48,7 @@ const VISIONS: [(&str, [[f32; 3]; 3]); 4] = [
 type Theme = BTreeMap<&'static str, &'static str>;
 
 /// Returns the design tokens (CSS custom properties) in the block of `selector`.
-/*>>tokens_in_block*/ fn block(selector: &str) -> Theme {
+fn tokens_in_block(selector: &str) -> Theme {
     let (_, after) =
         TOKENS.split_once(&format!("{selector} {{")).unwrap_or_else(|| panic!("no {selector}"));
     let body = after.split_once('}').expect("a block ends").0;
@@ -61,8 +61,9 @@ type Theme = BTreeMap<&'static str, &'static str>;
 /// Returns each theme with all its tokens. A token that a theme does not set has its value from the
 /// light theme.
 fn themes() -> Vec<(&'static str, Theme)> {
-    let light = block(":root");
-    let with_overrides = |selector| light.clone().into_iter().chain(block(selector)).collect();
+    let light = tokens_in_block(":root");
+    let with_overrides =
+        |selector| light.clone().into_iter().chain(tokens_in_block(selector)).collect();
     let [dark, projector] =
         [r#":root[data-theme="dark"]"#, r#":root[data-theme="projector"]"#].map(with_overrides);
     vec![("light", light), ("dark", dark), ("projector", projector)]
@@ -154,6 +155,6 @@ fn text_has_a_contrast_of_4_5_and_marks_have_3_in_every_theme() {
 
 #[test]
 fn the_dark_theme_is_the_same_when_the_system_asks_for_it() {
-    let system = block(r#":root:not([data-theme="light"], [data-theme="projector"])"#);
-    assert_eq!(system, block(r#":root[data-theme="dark"]"#));
+    let system = tokens_in_block(r#":root:not([data-theme="light"], [data-theme="projector"])"#);
+    assert_eq!(system, tokens_in_block(r#":root[data-theme="dark"]"#));
 }

@@ -10,9 +10,9 @@ mod outcome;
 mod situations;
 
 use fields::Field;
-use outcome::outcome;
+use outcome::behaviour_hash;
 use serde_json::Value;
-use situations::{Catalog, set};
+use situations::{Catalog, set_field};
 use std::num::NonZero;
 use std::thread;
 use switchyard::scenario::RunConfig;
@@ -39,7 +39,7 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
     let mut first = None;
     for value in [None].into_iter().chain(values.iter().map(Some)) {
         let mut document = base.clone();
-        if !set(&mut document, field, value) {
+        if !set_field(&mut document, field, value) {
             return Finding::Absent;
         }
         if let Some(steps) = document.get_mut("script").and_then(Value::as_array_mut) {
@@ -55,7 +55,7 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
             }
         };
         let Some((baseline, expected)) = &first else {
-            match outcome(&scenario) {
+            match behaviour_hash(&scenario) {
                 Ok(outcome) => first = Some((scenario, outcome)),
                 Err(error) => finding = finding.max(Finding::Refused(error)),
             }
@@ -72,8 +72,8 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
         // The first value may have an effect of its own, unless it has a note too or is no value at
         // all.
         let is_baseline_inert = baseline_note.is_some() || field.is_unset_in(base);
-        finding =
-            finding.max(match (outcome(&scenario).map(|outcome| outcome != *expected), note) {
+        finding = finding.max(
+            match (behaviour_hash(&scenario).map(|outcome| outcome != *expected), note) {
                 (Err(error), _) => Finding::Refused(error),
                 (Ok(true), Some(note)) if is_baseline_inert => {
                     return Finding::FalseNote(note.to_string());
@@ -82,7 +82,8 @@ fn try_values(base: &Value, field: &Field, values: &[Value]) -> Finding {
                 // A default value never gets a note, so the other value's note counts for both.
                 (Ok(false), None) if baseline_note.is_none() => Finding::Ignored,
                 (Ok(_), _) => Finding::Noted,
-            });
+            },
+        );
     }
     finding
 }

@@ -15,10 +15,10 @@ use switchyard::clock::Time;
 use switchyard::scenario::{Scenario, from_text};
 use switchyard_diagram::svg::{Colour, SvgBuilder};
 use switchyard_picture::player::Player;
-use switchyard_picture::still::{ColourScheme, Kind, Request, draw};
+use switchyard_picture::still::{ColourScheme, FigureKind, FigureOptions, draw};
 use switchyard_picture::subject::{Canvas, Picture};
 use switchyard_picture::text::Lang;
-use switchyard_support::scope::cases;
+use switchyard_support::scope::quick_or_full;
 use switchyard_tests::soak::progress;
 
 /// The runs to draw: scenario key, time in milliseconds, colour scheme and language.
@@ -31,7 +31,7 @@ const RUNS: [(&str, u64, ColourScheme, Lang); 6] = [
     ("rolling-update", 12_000, ColourScheme::Light, Lang::En),
 ];
 
-fn figure(key: &str, millis: u64, request: &Request) -> String {
+fn figure(key: &str, millis: u64, request: &FigureOptions) -> String {
     let scenario = builtin::scenario(key).expect("it comes with the program");
     draw(&mut Player::new(scenario).expect("it runs"), Time(millis * 1_000), request)
 }
@@ -40,21 +40,22 @@ fn every_figure() -> impl Iterator<Item = (String, String)> {
     RUNS.iter().flat_map(|(key, millis, colour_scheme, lang)| {
         let has_picture =
             Picture::for_scenario(&builtin::scenario(key).expect("it is built in")).is_some();
-        Kind::ALL.into_iter().filter(move |kind| has_picture || *kind != Kind::Subject).map(
-            move |kind| {
-                let request = Request {
+        FigureKind::ALL
+            .into_iter()
+            .filter(move |kind| has_picture || *kind != FigureKind::Subject)
+            .map(move |kind| {
+                let request = FigureOptions {
                     kind,
                     colour_scheme: *colour_scheme,
                     lang: *lang,
-                    ..Request::default()
+                    ..FigureOptions::default()
                 };
                 (format!("{key}.{}.svg", kind.key()), figure(key, *millis, &request))
-            },
-        )
+            })
     })
 }
 
-/*>>golden_path*/ fn file(name: &str) -> PathBuf {
+fn golden_path(name: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("golden/figures").join(name)
 }
 
@@ -63,7 +64,7 @@ fn figures_match_the_golden_files() {
     let bless = std::env::var_os("BLESS").is_some();
     let mut mismatches = Vec::new();
     for (name, svg) in every_figure() {
-        let path = file(&name);
+        let path = golden_path(&name);
         if bless {
             fs::create_dir_all(path.parent().expect("it is in a folder")).expect("it can be made");
             fs::write(&path, &svg).expect("it can be written");
@@ -79,7 +80,7 @@ fn figures_match_the_golden_files() {
 
 #[test]
 fn the_figure_of_a_comparison_has_every_lane_and_names_a_broken_rule() {
-    let request = Request { caption: false, ..Request::default() };
+    let request = FigureOptions { caption: false, ..FigureOptions::default() };
     let order = figure("protocols-order", 900, &request);
     assert_eq!(
         [">C B D<", ">C D<", ">Ballot 3.3<", ">Epoch 3<"].map(|text| order.matches(text).count()),
@@ -151,7 +152,7 @@ fn text_lies_within_the_figure() {
 
 /// Draws a scenario's picture with its caption and description, before and after user inputs, and
 /// for a sample of the values of its adjustable parameter (`knob`).
-/*>>check_picture_renders*/ fn try_picture(scenario: Scenario) {
+fn check_picture_renders(scenario: Scenario) {
     const INPUTS: [&str; 8] = [
         "add_node: {cpu: 3}",
         "crash: NODE",
@@ -191,8 +192,9 @@ fn text_lies_within_the_figure() {
         let node =
             player.view().workers.first().map_or_else(String::new, |worker| worker.name.clone());
         // Not every run accepts every input.
-        let _ = player
-            .act(from_text(&input.replace("NODE", &format!("{node:?}"))).expect("it is an input"));
+        let _ = player.apply_input(
+            from_text(&input.replace("NODE", &format!("{node:?}"))).expect("it is an input"),
+        );
         check_render(&mut player);
         player.seek(Time(second * 1_300_000));
         check_render(&mut player);
@@ -201,12 +203,12 @@ fn text_lies_within_the_figure() {
 
 #[test]
 fn pictures_survive_random_scenarios_and_user_inputs() {
-    let generated =
-        (0..cases(40, 1_000)).map(|seed| (format!("seed {seed}"), progress::scenario(seed)));
-    let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key).step_by(cases(4, 1));
+    let generated = (0..quick_or_full(40, 1_000))
+        .map(|seed| (format!("seed {seed}"), progress::scenario(seed)));
+    let keys = builtin::SCENARIOS.iter().map(|(key, _)| *key).step_by(quick_or_full(4, 1));
     let built_in = keys.filter_map(|key| Some((key.to_owned(), builtin::scenario(key)?)));
     let fails = |(name, scenario)| {
-        catch_unwind(AssertUnwindSafe(|| try_picture(scenario))).is_err().then_some(name)
+        catch_unwind(AssertUnwindSafe(|| check_picture_renders(scenario))).is_err().then_some(name)
     };
     assert_eq!(built_in.chain(generated).filter_map(fails).collect::<Vec<String>>(), [""; 0]);
 }

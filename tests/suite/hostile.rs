@@ -8,7 +8,7 @@
 mod mutations;
 mod markup;
 
-use mutations::{mutated_json, mutated_text, pack, unpack};
+use mutations::{decode_link_content, encode_link, mutated_json, mutated_text};
 use proptest::collection::{btree_map, vec};
 use proptest::prelude::*;
 use proptest::sample::select;
@@ -25,7 +25,8 @@ use switchyard_picture::embed::host_messages::{self, HostCommand};
 use switchyard_picture::player::Player;
 
 const CASES: u32 = 10_000;
-/// The latest time at which a link or an embedded figure is opened. The scenario matters most at the start.
+/// The latest time at which a link or an embedded figure is opened. The scenario matters most at
+/// the start.
 const RUN_LIMIT: Time = Time(50_000);
 /// The limit on the length of an error message, in characters.
 const MAX_ERROR_CHARS: usize = 1_000;
@@ -43,7 +44,7 @@ fn run_cases<S: Strategy>(
     strategy: &S,
     outcome: impl Fn(S::Value) -> Result<Outcome, TestCaseError>,
 ) {
-    let cases = switchyard_support::scope::cases(cases / 2, cases);
+    let cases = switchyard_support::scope::quick_or_full(cases / 2, cases);
     let valid = Cell::new(0);
     let refused = Cell::new(0);
     let rng_seed = RngSeed::Fixed(1);
@@ -72,7 +73,7 @@ fn run_cases<S: Strategy>(
 }
 
 /// Checks that `error` is a readable message, and returns `Outcome::Refused`.
-/*>>check_refusal*/ fn refused(error: &str) -> Result<Outcome, TestCaseError> {
+fn check_refusal(error: &str) -> Result<Outcome, TestCaseError> {
     let is_printable = error.chars().all(|ch| ch == '\n' || !ch.is_control());
     prop_assert!(!error.trim().is_empty(), "{:?}", error);
     prop_assert!(error.chars().count() < MAX_ERROR_CHARS, "{:?}", error);
@@ -94,14 +95,14 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
     let custom = Scenario::parse(yaml).expect("it is a good one");
     let crash = |at| Step { at: Time(at), input: Input::Crash("w1".to_owned()) };
     let mut branched = session();
-    branched.act(Input::Crash("n1".to_owned())).expect("it runs at first");
+    branched.apply_input(Input::Crash("n1".to_owned())).expect("it runs at first");
     branched.seek(Time(450_000));
     branched.seek(Time(100_000));
-    branched.act(Input::Crash("w2".to_owned())).expect("it runs at first");
+    branched.apply_input(Input::Crash("w2".to_owned())).expect("it runs at first");
     branched.compare(Some(branched.branches()[0].id));
     let race = Link {
         lanes: vec![custom.policies.clone(), Policies::default()],
-        ..Link::to(custom.clone())
+        ..Link::from_scenario(custom.clone())
     };
     let leader = builtin::scenario("leader-crash").expect("it comes with the program");
     vec![
@@ -116,14 +117,14 @@ static LINKS: LazyLock<Vec<String>> = LazyLock::new(|| {
 /// Generates URL fragments: arbitrary strings, strings shaped like links, valid links with mutated
 /// characters, and correctly encoded links with mutated content.
 fn fragment() -> impl Strategy<Value = String> {
-    let contents: Vec<_> = LINKS.iter().map(|link| unpack(link)).collect();
+    let contents: Vec<_> = LINKS.iter().map(|link| decode_link_content(link)).collect();
     prop_oneof![
         1 => any::<String>(),
         1 => "#?v[0-3]\\.[0-9]{1,4}\\.[-_A-Za-z0-9]{0,60}",
         2 => mutated_text(LINKS.clone()),
-        4 => mutated_json(contents.clone()).prop_map(|content| pack("v2", &content.to_string())),
-        1 => mutated_json(contents.clone()).prop_map(|content| pack("v1", &content.to_string())),
-        1 => mutated_text(contents.iter().map(ToString::to_string).collect()).prop_map(|text| pack("v2", &text)),
+        4 => mutated_json(contents.clone()).prop_map(|content| encode_link("v2", &content.to_string())),
+        1 => mutated_json(contents.clone()).prop_map(|content| encode_link("v1", &content.to_string())),
+        1 => mutated_text(contents.iter().map(ToString::to_string).collect()).prop_map(|text| encode_link("v2", &text)),
     ]
 }
 
@@ -132,7 +133,7 @@ fn a_fragment_gives_a_clear_error_or_a_valid_state() {
     run_cases(CASES, &fragment(), |fragment| {
         let link = match link::decode(&fragment) {
             Ok(link) => link,
-            Err(error) => return refused(&error.to_string()),
+            Err(error) => return check_refusal(&error.to_string()),
         };
         prop_assert_eq!(link.scenario.check(), Ok(()));
         let round_trip = link::decode(&link.encode());
@@ -143,7 +144,7 @@ fn a_fragment_gives_a_clear_error_or_a_valid_state() {
                 prop_assert!(!session.branches().is_empty());
                 Ok(Outcome::Valid)
             }
-            Err(problem) => refused(&problem.to_string()),
+            Err(problem) => check_refusal(&problem.to_string()),
         }
     });
 }
@@ -193,20 +194,20 @@ fn attributes_give_a_clear_error_or_a_valid_state() {
             |key: &str| pairs.iter().find(|(name, _)| *name == key).map(|(_, value)| value.clone());
         let options = match EmbedOptions::read(value) {
             Ok(options) => options,
-            Err(error) => return refused(&error),
+            Err(error) => return check_refusal(&error),
         };
-        prop_assert!(options.embed.stage || options.embed.panel.is_some());
-        prop_assert!((44..2_000).contains(&options.embed.height(600.0, None)));
+        prop_assert!(options.layout.stage || options.layout.panel.is_some());
+        prop_assert!((44..2_000).contains(&options.layout.height(600.0, None)));
         match (EmbedOptions { at: options.at.map(|at| at.min(RUN_LIMIT)), ..options.clone() })
             .open()
         {
             Ok((player, ui)) => {
-                prop_assert!(options.autoplay || !player.playing());
-                prop_assert_eq!(ui.embed, Some(options.embed));
+                prop_assert!(options.autoplay || !player.is_playing());
+                prop_assert_eq!(ui.embed, Some(options.layout));
                 prop_assert_eq!(player.session().borrow().scenario().check(), Ok(()));
                 Ok(Outcome::Valid)
             }
-            Err(error) => refused(&error),
+            Err(error) => check_refusal(&error),
         }
     });
 }
@@ -259,7 +260,7 @@ fn message() -> impl Strategy<Value = (String, String)> {
         6 => (verb("act"), mutated_text(valid_inputs())),
         1 => (verb("act"), "(crash|read|isolate|transfer): [a-z]{1200,2000}"),
         2 => (verb("seek"), prop_oneof!["[-0-9.e]{1,12}(s|ms|us|h|d)?", mutated_text(vec!["12.5s".to_owned(), "3ms".to_owned()])]),
-        1 => (verb("vary"), mutated_text(vec![link::RunLink::to(builtin::scenario("convoy-fcfs").expect("it is built in").into()).encode()])),
+        1 => (verb("vary"), mutated_text(vec![link::RunLink::from_config(builtin::scenario("convoy-fcfs").expect("it is built in").into()).encode()])),
         1 => (mutated_text(["play", "pause", "reset", "state"].map(str::to_owned).to_vec()), any::<String>()),
     ]
 }
@@ -268,7 +269,7 @@ fn message() -> impl Strategy<Value = (String, String)> {
 fn inputs_are_valid_before_mutation() {
     for text in valid_inputs() {
         assert!(
-            matches!(host_messages::parse_command("act", &text), Ok(HostCommand::Act(_))),
+            matches!(host_messages::parse_command("act", &text), Ok(HostCommand::ApplyInput(_))),
             "{text}: {:?}",
             host_messages::parse_command("act", &text)
         );
@@ -282,12 +283,12 @@ fn execute_messages(messages: Vec<(String, String)>) -> Result<Outcome, TestCase
     for (verb, argument) in messages {
         let now = player.session().borrow().now();
         outcome = match host_messages::parse_command(&verb, &argument) {
-            Ok(HostCommand::Act(input)) => match player.act(*input) {
+            Ok(HostCommand::ApplyInput(input)) => match player.apply_input(*input) {
                 Ok(_) => {
                     player.seek(Time(now.0 + 5_000));
                     Outcome::Valid
                 }
-                Err(rejected) => refused(&rejected.0)?,
+                Err(rejected) => check_refusal(&rejected.0)?,
             },
             Ok(HostCommand::Seek(to)) => {
                 player.seek(to.min(Time(500_000)));
@@ -295,8 +296,8 @@ fn execute_messages(messages: Vec<(String, String)>) -> Result<Outcome, TestCase
             }
             Ok(HostCommand::LoadVariant(link)) => match link::RunLink::decode(&link) {
                 Ok(link) => Player::new(link.to_config())
-                    .map_or_else(|error| refused(&error), |_| Ok(Outcome::Valid))?,
-                Err(error) => refused(&error.to_string())?,
+                    .map_or_else(|error| check_refusal(&error), |_| Ok(Outcome::Valid))?,
+                Err(error) => check_refusal(&error.to_string())?,
             },
             Ok(
                 HostCommand::Play
@@ -305,7 +306,7 @@ fn execute_messages(messages: Vec<(String, String)>) -> Result<Outcome, TestCase
                 | HostCommand::State
                 | HostCommand::Theme(_),
             ) => Outcome::Valid,
-            Err(error) => refused(&error)?,
+            Err(error) => check_refusal(&error)?,
         };
     }
     let state = host_messages::state_json(&player.session().borrow(), false);
@@ -322,13 +323,13 @@ fn messages_give_a_clear_error_or_a_valid_state() {
 #[test]
 fn figure_of_an_untrusted_scenario_is_well_formed_and_has_no_script() {
     let fields = select(vec!["title", "summary", "note", "class", "node", "region"]);
-    run_cases(48, &btree_map(fields, mutations::hostile(), 1..5), |texts| {
+    run_cases(48, &btree_map(fields, mutations::hostile_string(), 1..5), |texts| {
         match markup::figures(&texts) {
             Ok(figures) => figures
                 .iter()
                 .try_for_each(|figure| markup::check_inert(figure))
                 .map(|()| Outcome::Valid),
-            Err(error) => refused(&error),
+            Err(error) => check_refusal(&error),
         }
     });
 }

@@ -19,12 +19,12 @@ type Sources = BTreeMap<Module, String>;
 fn page_modules_are_layered() {
     let layers =
         ["state", "widgets", "boards", "stage", "panels", "inspector", "dialogs", "shell", "modes"];
-    assert_eq!(layering_violations(&read("../web/src"), &layers), [""; 0]);
+    assert_eq!(layering_violations(&read_sources("../web/src"), &layers), [""; 0]);
 }
 
 #[test]
 fn picture_modules_are_layered() {
-    assert_eq!(layering_violations(&read("../web/picture/src"), &["layout"]), [""; 0]);
+    assert_eq!(layering_violations(&read_sources("../web/picture/src"), &["layout"]), [""; 0]);
 }
 
 #[test]
@@ -60,7 +60,7 @@ fn every_kind_of_cycle_is_detected() {
     assert_eq!(violations_with("low/b", "use super::helper;"), ["a cycle in low: a, b, self"]);
 }
 
-/*>>read_sources*/ fn read(folder: &str) -> Sources {
+fn read_sources(folder: &str) -> Sources {
     fn walk(folder: &Path, parent: &[String], sources: &mut Sources) {
         for entry in fs::read_dir(folder).expect("a folder of sources") {
             let path = entry.expect("a listed file").path();
@@ -111,11 +111,13 @@ fn layering_violations(sources: &Sources, layers: &[&str]) -> Vec<String> {
     for (folder, mut edges) in folders {
         // An edge without a predecessor or without a successor is not part of a cycle.
         while let Some(&dead_end) = edges.iter().find(|(from, to)| {
-            edges.iter().all(|(_, target)| target != from) || edges.iter().all(|(source, _)| source != to)
+            edges.iter().all(|(_, target)| target != from)
+                || edges.iter().all(|(source, _)| source != to)
         }) {
             edges.remove(&dead_end);
         }
-        let members = Vec::from_iter(edges.iter().map(|(source, _)| *source).collect::<BTreeSet<_>>());
+        let members =
+            Vec::from_iter(edges.iter().map(|(source, _)| *source).collect::<BTreeSet<_>>());
         violations.extend(
             (!members.is_empty())
                 .then(|| format!("a cycle in {}: {}", folder.join("::"), members.join(", "))),

@@ -4,10 +4,10 @@
 #[path = "../released/4/api.rs"]
 mod api;
 
-use switchyard::consensus::{Abilities, ControlPolicy, Numbering};
+use switchyard::consensus::{Capabilities, ControlPolicy, Numbering};
 
 // The generated program cannot name the bound of these methods, so it lists them as not covered.
-const _: fn(&ControlPolicy) -> Option<Abilities> = ControlPolicy::abilities;
-const _: fn(&ControlPolicy) -> Option<&'static str> = ControlPolicy::mistake;
-const _: fn(&ControlPolicy) -> Numbering = ControlPolicy::numbering;
+const _: fn(&ControlPolicy) -> Option<Capabilities> = ControlPolicy::abilities;
+const _: fn(&ControlPolicy) -> Option<&'static str> = ControlPolicy::injected_bug;
+const _: fn(&ControlPolicy) -> Numbering = ControlPolicy::term_numbering;
 const _: fn(ControlPolicy, &ControlPolicy) -> ControlPolicy = ControlPolicy::with_settings_of;

@@ -6,7 +6,7 @@ use switchyard::builtin::SCENARIOS;
 use switchyard::clock::Time;
 use switchyard::scenario::{Binding, Scenario};
 use switchyard::script::{Role, Script};
-use switchyard::trace::{Candidate, Event, Sink};
+use switchyard::trace::{DecisionCandidate, Event, Sink};
 use switchyard::world::World;
 use switchyard_support::scope;
 
@@ -16,7 +16,7 @@ use switchyard_support::scope;
 struct Events(Vec<Value>);
 
 impl Sink for Events {
-    fn emit(&mut self, event: Event, _: &[Candidate]) {
+    fn emit(&mut self, event: Event, _: &[DecisionCandidate]) {
         let mut kind = serde_json::to_value(event.kind).expect("events are plain data");
         kind["why"] = event.at.0.into();
         self.0.push(kind);
@@ -24,27 +24,33 @@ impl Sink for Events {
 }
 
 fn events(scenario: &Scenario) -> Vec<Value> {
-    let max_events = scope::cases(200, 5_000);
+    let max_events = scope::quick_or_full(200, 5_000);
     let mut world = World::new(scenario).expect("it was checked");
     let mut events = Events::default();
-    while events.0.len() < max_events && !world.run_some(Time::NEVER, 50, &mut events) {}
+    while events.0.len() < max_events && !world.run_with_step_limit(Time::NEVER, 50, &mut events) {}
     assert_eq!(world.script_fault(), None, "{}", scenario.title);
     events.0.truncate(max_events);
     events.0
 }
 
-/// Asserts that the scripted and built-in `policies` begin with the same events on every suitable scenario, and returns the number of those scenarios.
-/*>>assert_same_events*/ fn compare(role: Role, policies: &[(&str, &str)], is_suitable: fn(&Scenario) -> bool) -> usize {
+/// Asserts that the scripted and built-in `policies` begin with the same events on every suitable
+/// scenario, and returns the number of those scenarios.
+fn assert_same_events(
+    role: Role,
+    policies: &[(&str, &str)],
+    is_suitable: fn(&Scenario) -> bool,
+) -> usize {
     switchyard_script::install();
     let scenarios =
         SCENARIOS.iter().map(|(name, text)| (name, Scenario::parse(text).expect("it is built in")));
-    let scenarios: Vec<_> =
-        scenarios.filter(|(_, scenario)| scenario.suits(role) && is_suitable(scenario)).collect();
+    let scenarios: Vec<_> = scenarios
+        .filter(|(_, scenario)| scenario.has_decisions_for(role) && is_suitable(scenario))
+        .collect();
     let mut differing = Vec::new();
     for (key, policy) in policies {
         let example = role.examples().find(|example| example.key == *key).expect(key);
         for (name, scenario) in &scenarios {
-            let scripted = scenario.scripted(role, Script::new(example.source));
+            let scripted = scenario.with_script(role, Script::new(example.source));
             let Ok(builtin) = scripted.with(&[(&format!("policies.{}", role.key()), policy)])
             else {
                 continue;
@@ -67,7 +73,7 @@ fn events(scenario: &Scenario) -> Vec<Value> {
 #[test]
 fn scripted_queues_give_the_schedules_of_the_built_in_ones() {
     fn has_one_queue(scenario: &Scenario) -> bool {
-        scenario.policies.binding == Binding::Late || scenario.names().workers.len() == 1
+        scenario.policies.binding == Binding::Late || scenario.condition_names().workers.len() == 1
     }
     // Exclude placement rules that consider several tasks at once: they see tasks that round robin
     // queued at the same instant in arrival order, not in round-robin order.
@@ -75,22 +81,30 @@ fn scripted_queues_give_the_schedules_of_the_built_in_ones() {
         has_one_queue(scenario) && scenario.policies.place.build().window() == 1
     };
     assert!(
-        compare(Role::Queue, &[("round_robin", "{round_robin: {quantum: 1s}}")], takes_the_head)
-            > 20
+        assert_same_events(
+            Role::Queue,
+            &[("round_robin", "{round_robin: {quantum: 1s}}")],
+            takes_the_head
+        ) > 20
     );
     let policies = ["fcfs", "sjf", "srtf", "hrrn", "edf"].map(|key| (key, key));
-    assert!(compare(Role::Queue, &policies, has_one_queue) > 20);
+    assert!(assert_same_events(Role::Queue, &policies, has_one_queue) > 20);
 }
 
 #[test]
 fn scripted_least_connections_picks_the_same_nodes() {
-    assert!(compare(Role::Balance, &[("least_connections", "least_connections")], |_| true) > 20);
+    assert!(
+        assert_same_events(Role::Balance, &[("least_connections", "least_connections")], |_| true)
+            > 20
+    );
 }
 
 #[test]
 fn scripted_best_fit_places_on_the_same_nodes() {
     assert!(
-        compare(Role::Place, &[("best_fit", "best_fit")], |scenario| scenario.policies.binding
+        assert_same_events(Role::Place, &[("best_fit", "best_fit")], |scenario| scenario
+            .policies
+            .binding
             == Binding::Late)
             > 5
     );

@@ -5,7 +5,7 @@ use switchyard::clock::Duration;
 use switchyard::scenario::{Input, Step};
 use switchyard::trace::Invariant;
 use switchyard::world::World;
-use switchyard_support::scope::cases;
+use switchyard_support::scope::quick_or_full;
 use switchyard_tests::soak::{Trial, laws, liveness, progress, resilience};
 
 const RAFT: Trial = Trial { protocol: "raft", mistake: None };
@@ -13,7 +13,7 @@ const RAFT: Trial = Trial { protocol: "raft", mistake: None };
 #[test]
 fn every_seed_keeps_the_invariants_and_finishes_its_tasks() {
     for trial in Trial::all() {
-        let report = trial.run_all(0..cases(500, 2_000), || {});
+        let report = trial.run_all(0..quick_or_full(500, 2_000), || {});
         let shown = &report.failures[..report.failures.len().min(20)];
         assert!(
             shown.is_empty(),
@@ -74,7 +74,7 @@ fn the_gateway_returns_to_a_slow_leader() {
 
 #[test]
 fn resilience_features_end_every_task_once_and_every_request_in_time() {
-    let report = resilience::run_all(0..cases(500, 2_000), || {});
+    let report = resilience::run_all(0..quick_or_full(500, 2_000), || {});
     assert!(
         report.failures.is_empty(),
         "{} seeds: {:#?}",
@@ -135,8 +135,10 @@ fn each_of_two_attempts_on_one_worker_ends() {
 fn random_faults_expose_every_protocol_bug_that_violates_an_invariant() {
     let violates_invariant =
         |trial: &Trial| trial.mistake.is_some_and(|(_, invariants)| !invariants.is_empty());
-    for trial in
-        Trial::all().flat_map(Trial::mistakes).filter(violates_invariant).step_by(cases(5, 1))
+    for trial in Trial::all()
+        .flat_map(Trial::mistakes)
+        .filter(violates_invariant)
+        .step_by(quick_or_full(5, 1))
     {
         assert!(trial.find_violating_seed(0..10_000).is_some(), "{trial:?}");
     }

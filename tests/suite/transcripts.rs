@@ -11,7 +11,7 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
-use switchyard::trace::{Candidate, Event, Sink};
+use switchyard::trace::{DecisionCandidate, Event, Sink};
 use switchyard::world::World;
 
 /// The maximum number of events in a transcript, which keeps it readable.
@@ -24,7 +24,7 @@ struct Transcript {
 }
 
 impl Sink for Transcript {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         self.events += 1;
         let Event { seq, at, site, cause, kind } = &event;
         let site = format_compact(&serde_json::to_value(site).expect("plain data"));

@@ -3,7 +3,7 @@
 
 mod builder;
 mod builtin;
-mod change;
+mod command_handling;
 mod breadcrumb;
 mod cluster;
 mod columns;
@@ -13,9 +13,9 @@ mod files;
 mod jobs;
 mod autosave;
 mod knob;
-mod ticking;
+mod frame_loop;
 mod time_travel;
-mod present;
+mod presentation;
 mod racing;
 mod protocols;
 mod script;
@@ -24,17 +24,17 @@ use crate::background::{BackgroundWorker, SearchPool, WorkerMessage};
 use crate::browser::ResizeWatcher;
 use crate::dialogs::branches::Branches;
 use crate::dialogs::breakpoints::BreakpointsDialog;
-use crate::dialogs::columns::columns;
-use crate::dialogs::database::database;
-use crate::dialogs::editor::Editor;
+use crate::dialogs::columns::column_mapping_dialog;
+use crate::dialogs::database::database_dialog;
+use crate::dialogs::editor::ScenarioEditor;
 use crate::dialogs::embed::EmbedDialog;
-use crate::dialogs::export::Export;
-use crate::dialogs::help::help;
-use crate::dialogs::maker::ExerciseMaker;
-use crate::dialogs::menu::menu;
+use crate::dialogs::exercise_maker::ExerciseMaker;
+use crate::dialogs::export::ExportDialog;
+use crate::dialogs::help::help_dialog;
+use crate::dialogs::menu::menu_dialog;
 use crate::dialogs::palette::Palette;
-use crate::dialogs::saved::SavedRunsDialog;
-use crate::dialogs::templates::templates;
+use crate::dialogs::saved_runs::SavedRunsDialog;
+use crate::dialogs::templates::templates_dialog;
 use crate::inspector::inspector;
 use crate::modes::builder::{FaultBars, builder, fault_menu};
 use crate::modes::cluster::{allows_shortcut, cluster};
@@ -42,7 +42,7 @@ use crate::modes::compare::compare;
 use crate::modes::exercise;
 use crate::modes::jobs::jobs;
 use crate::modes::present::present;
-use crate::modes::protocols::{Chooser, notice, protocols};
+use crate::modes::protocols::{ProtocolChooser, broken_rule_notice, protocols};
 use crate::modes::race::race;
 use crate::modes::script::editor;
 use crate::panels::panels;
@@ -50,25 +50,25 @@ use crate::shell::announcer::Announcer;
 use crate::shell::files::{has_files, open_dropped};
 use crate::shell::headline::headline;
 use crate::shell::keyboard;
-use crate::shell::offer::offer;
+use crate::shell::offer::offer_bar;
+use crate::shell::playback_bar::playback_bar;
 use crate::shell::tooltip::Tooltip;
 use crate::shell::topbar::top_bar;
-use crate::shell::transport::transport;
 use crate::stage::paint::Painter;
 use crate::stage::picture::PicturePainter;
 use crate::stage::stage;
 use crate::state::action::ActionContext;
-use crate::state::columns::{ColumnDialog, Request as ColumnsRequest};
+use crate::state::column_mapping::{ColumnDialog, Request as ColumnsRequest};
 use crate::state::knob::KnobComparison;
 use crate::state::tiles::Tiles;
-use crate::state::{Banner, Command, Dialog, Layout, Mode, Pane, Scene, Selected, Ui};
+use crate::state::{Banner, Command, Dialog, Layout, Mode, Pane, Scene, SelectedItem, Ui};
 use crate::widgets::animation_frame::AnimationFrame;
 use crate::widgets::dialog::Modal;
-use crate::widgets::field::field_link;
+use crate::widgets::field_link::field_link;
 use crate::widgets::notes;
 use crate::widgets::script::halt_notice;
 use crate::widgets::stylesheet::Stylesheet;
-use crate::{address, browser, panic_report};
+use crate::{browser, page_url, panic_report};
 use autosave::Autosave;
 use embedding::Embedding;
 use gloo_events::{EventListener, EventListenerOptions};
@@ -79,7 +79,7 @@ use switchyard_picture::embed::host_messages::HostCommand;
 use switchyard_picture::frame::{Frame, StageSide};
 use switchyard_picture::library::OpenResult;
 use switchyard_picture::player::Player;
-use switchyard_picture::text::{Lang, Text, pseudo};
+use switchyard_picture::text::{Lang, Text, pseudo_locale};
 use switchyard_picture::theme::Theme;
 use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
@@ -98,7 +98,7 @@ pub enum Msg {
     /// The positions of the workers on the tile map changed.
     WorkersMoved,
     /// The tab was hidden or shown.
-    /*>>TabHidden*/ Hidden(bool),
+    TabHidden(bool),
     /// The user changed the fragment of the address.
     HashChanged,
     /// The page is about to be loaded again, for a new version.
@@ -111,9 +111,9 @@ pub enum Msg {
     /// The autosave timer expired.
     AutosaveDue,
     /// A message from the web worker that runs a sweep.
-    /*>>FromSweepWorker*/ FromWorker(WorkerMessage),
+    FromSweepWorker(WorkerMessage),
     /// A message from a web worker that runs the builder's capacity search.
-    /*>>FromSearchWorker*/ FromSearch(WorkerMessage),
+    FromSearchWorker(WorkerMessage),
     /// A command from the host page that embeds this one, preceded by its request ID.
     HostCommand(f64, HostCommand),
 }
@@ -173,12 +173,12 @@ pub struct App {
     next_picture_ms: f64,
     animation_frame: AnimationFrame,
     resize_watcher: Option<ResizeWatcher>,
-    /*>>drawn_stages*/ drawn: DrawnStages,
+    drawn_stages: DrawnStages,
     _listeners: Vec<EventListener>,
     /// Time of the last animation frame in microseconds, or `None` while playback is stopped.
     last_frame_us: Option<u64>,
     /// Time of the animation frame in which the panels were last rendered, in milliseconds.
-    /*>>last_panel_render_ms*/ panels_ms: f64,
+    last_panel_render_ms: f64,
     /// Time at which the latest rendering of the panels began, in milliseconds.
     render_start_ms: f64,
     /// Pause between two renderings of the panels, in milliseconds.
@@ -205,7 +205,7 @@ pub struct App {
     embedding: Embedding,
     /// Whether an input was just applied from the inspector, which may have removed the focused
     /// element.
-    /*>>should_restore_focus*/ refocus: bool,
+    should_restore_focus: bool,
     autosave: Autosave,
     /// Listener that detects leaving fullscreen during a presentation.
     fullscreen_listener: Option<EventListener>,
@@ -216,22 +216,23 @@ impl Component for App {
     type Properties = ();
 
     fn create(cx: &Context<Self>) -> Self {
-        let lang = browser::load("lang").unwrap_or_else(browser::preferred_language);
-        pseudo::init(&lang);
-        let theme = Theme::from_key(&browser::load("theme").unwrap_or_default());
+        let lang = browser::load_stored("lang").unwrap_or_else(browser::preferred_language);
+        pseudo_locale::init(&lang);
+        let theme = Theme::from_key(&browser::load_stored("theme").unwrap_or_default());
         let mut ui =
             Ui { lang: Lang::from_tag(&lang), theme, layout: Layout::load(), ..Ui::default() };
-        let (mut player, embedding) = embedding::initial_player(&mut ui)
-            .unwrap_or_else(|| (change::first_run(&mut ui), Embedding::default()));
+        let (mut player, embedding) = embedding::initial_player(&mut ui).unwrap_or_else(|| {
+            (command_handling::initial_playground_player(&mut ui), Embedding::default())
+        });
         if ui.embed.is_none() && browser::prefers_reduced_motion() {
             player.set_playing(false);
         }
-        player.set_easing(
+        player.set_playback_options(
             ui.has_auto_slowdown(),
             ui.has_growing_timeline(),
             ui.presentation.is_some(),
         );
-        player.look_ahead(ui.looks_ahead());
+        player.set_lookahead_enabled(ui.precomputes_run());
         let frame = player.frame();
         let embedded = ui.embed.is_some();
         let mut knob_comparison = KnobComparison::default();
@@ -242,24 +243,28 @@ impl Component for App {
             player,
             ui: Rc::new(ui),
             emit: cx.link().callback(|command| Msg::Command(Box::new(command))),
-            painter: Painter::new(StageSide::Shown),
+            painter: Painter::new(StageSide::Current),
             branch_painter: Painter::new(StageSide::Compared),
             lane_painters: Vec::new(),
             picture_painter: PicturePainter::default(),
             next_picture_ms: 0.0,
             animation_frame: AnimationFrame::new(cx.link().callback(Msg::Tick)),
             resize_watcher: None,
-            drawn: DrawnStages { stages: Stages::None, is_presented: false, has_editor: false },
+            drawn_stages: DrawnStages {
+                stages: Stages::None,
+                is_presented: false,
+                has_editor: false,
+            },
             _listeners: listeners(cx, embedded),
             last_frame_us: None,
-            panels_ms: 0.0,
+            last_panel_render_ms: 0.0,
             render_start_ms: 0.0,
-            panel_pause_ms: ticking::PANEL_INTERVAL_MIN_MS,
+            panel_pause_ms: frame_loop::PANEL_INTERVAL_MIN_MS,
             tiles: Tiles::new(cx.link().callback(|()| Msg::WorkersMoved)),
             geometry: None,
             should_resume: false,
             address_timer: None,
-            last_fragment: address::fragment(),
+            last_fragment: page_url::fragment(),
             note_timer: None,
             sweep_worker: None,
             search_pool: None,
@@ -267,7 +272,7 @@ impl Component for App {
             sheet_note: None,
             announcer: Announcer::default(),
             embedding,
-            refocus: false,
+            should_restore_focus: false,
             autosave: Autosave::default(),
             fullscreen_listener: None,
         };
@@ -283,7 +288,7 @@ impl Component for App {
             Msg::Tick(ms) => return self.tick(cx, ms),
             Msg::Resized => {
                 self.geometry = None;
-                self.ui_mut().layout.wide = browser::is_wide();
+                self.ui_mut().layout.fits_two_panels = browser::is_wide();
             }
             Msg::WorkersMoved => {
                 self.paint();
@@ -293,31 +298,31 @@ impl Component for App {
                 // Skip the write during playback, because the next pause does it. A changed knob is
                 // written at once so that it survives a reload. Never overwrite a fragment that the
                 // user has edited since, because it is about to be opened.
-                if (!self.player.playing() || self.ui.knob.is_some())
-                    && address::fragment() == self.last_fragment
+                if (!self.player.is_playing() || self.ui.knob.is_some())
+                    && page_url::fragment() == self.last_fragment
                 {
                     // A run that is too long for a link leaves the fragment empty.
-                    let _ = self.write_address();
+                    let _ = self.write_url_fragment();
                 }
                 return false;
             }
             Msg::Reloading => {
                 // A run that is too long for a link is autosaved and offered after the reload.
-                let _ = self.write_address();
+                let _ = self.write_url_fragment();
                 self.run_autosave(cx);
                 return false;
             }
             Msg::FileOpened(name, opened, mapping) => {
-                self.begin_file(cx, &name, *opened, mapping);
-                self.schedule_address(cx);
+                self.on_file_opened(cx, &name, *opened, mapping);
+                self.schedule_url_update(cx);
             }
             Msg::AutosaveDue => {
                 self.run_autosave(cx);
                 return false;
             }
             Msg::Command(command) => {
-                self.refocus = matches!(*command, Command::ApplyInput(_))
-                    && browser::focused().is_some_and(|focused| {
+                self.should_restore_focus = matches!(*command, Command::ApplyInput(_))
+                    && browser::focused_element().is_some_and(|focused| {
                         focused.matches(".side :focus-visible").unwrap_or(false)
                     });
                 self.on_command(cx, *command);
@@ -326,12 +331,12 @@ impl Component for App {
                 let action_context = ActionContext::new(&self.frame, &self.ui);
                 match action_context.command(action) {
                     Ok(command) => self.on_command(cx, command),
-                    Err(reason) => self.show_note(cx, reason),
+                    Err(reason) => self.show_toast(cx, reason),
                 }
             }
-            Msg::Hidden(hidden) => {
+            Msg::TabHidden(hidden) => {
                 self.should_resume =
-                    hidden && self.player.playing() || !hidden && self.should_resume;
+                    hidden && self.player.is_playing() || !hidden && self.should_resume;
                 self.player.set_playing(!hidden && self.should_resume);
                 if hidden {
                     // A hidden tab may never be shown again.
@@ -339,26 +344,26 @@ impl Component for App {
                 }
             }
             Msg::HashChanged if self.ui.embed.is_some() => return false,
-            Msg::HashChanged => self.follow_address(cx),
+            Msg::HashChanged => self.open_current_url(cx),
             Msg::HostCommand(id, command) => self.execute_host_command(cx, id, command),
-            Msg::FromSearch(message) => self.on_search_message(message),
-            Msg::FromWorker(message) => self.on_worker_message(message),
+            Msg::FromSearchWorker(message) => self.on_search_message(message),
+            Msg::FromSweepWorker(message) => self.on_sweep_message(message),
         }
         self.render_start_ms = browser::now_ms();
         let branch = self.frame.branch;
-        self.player.set_easing(
+        self.player.set_playback_options(
             self.ui.has_auto_slowdown(),
             self.ui.has_growing_timeline(),
             self.ui.presentation.is_some(),
         );
-        self.player.look_ahead(self.ui.looks_ahead());
+        self.player.set_lookahead_enabled(self.ui.precomputes_run());
         self.refresh_frame();
         if self.frame.branch != branch {
             // The selected sequence number may refer to a different event on the new branch.
             self.ui_mut().forget_event();
         }
         self.announcer.update(&self.frame, self.ui.lang, self.render_start_ms);
-        self.request_frame();
+        self.request_animation_frame();
         true
     }
 
@@ -371,21 +376,21 @@ impl Component for App {
         let dialog = match self.ui.dialog {
             // The cluster view renders this dialog itself.
             Dialog::None | Dialog::Cluster => html! {},
-            Dialog::Help => help(&scene),
-            Dialog::Templates => templates(&scene),
-            Dialog::Menu => menu(&scene),
+            Dialog::Help => help_dialog(&scene),
+            Dialog::Templates => templates_dialog(&scene),
+            Dialog::Menu => menu_dialog(&scene),
             Dialog::Editor => {
-                html! { <Modal scene={scene.clone()} title={Text::EditorTitle} name="editor"><Editor ..scene.clone() /></Modal> }
+                html! { <Modal scene={scene.clone()} title={Text::EditorTitle} name="editor"><ScenarioEditor ..scene.clone() /></Modal> }
             }
             Dialog::Branches => html! { <Branches ..scene.clone() /> },
             Dialog::Breakpoints => html! { <BreakpointsDialog ..scene.clone() /> },
-            Dialog::Export => html! { <Export ..scene.clone() /> },
+            Dialog::Export => html! { <ExportDialog ..scene.clone() /> },
             Dialog::Embed => html! { <EmbedDialog ..scene.clone() /> },
             Dialog::ExerciseMaker => html! { <ExerciseMaker ..scene.clone() /> },
             Dialog::Palette => html! { <Palette ..scene.clone() /> },
-            Dialog::Protocols => html! { <Chooser ..scene.clone() /> },
-            Dialog::Database => database(&scene),
-            Dialog::Columns => columns(&scene),
+            Dialog::Protocols => html! { <ProtocolChooser ..scene.clone() /> },
+            Dialog::Database => database_dialog(&scene),
+            Dialog::Columns => column_mapping_dialog(&scene),
             Dialog::SavedRuns => html! { <SavedRunsDialog ..scene.clone() /> },
         };
         let is_covered =
@@ -396,11 +401,11 @@ impl Component for App {
             return html! {
                 <div class="page" data-closer="true" data-playing={self.frame.playing.to_string()}>
                     <Stylesheet text={self.ui.selection().style()} />
-                    { notice(&scene) }{ halt_notice(&scene) }
+                    { broken_rule_notice(&scene) }{ halt_notice(&scene) }
                     { present(&scene, presentation) }
                     { dialog }
                     { banner(&scene) }
-                    { note(&scene) }
+                    { toast_view(&scene) }
                 </div>
             };
         }
@@ -418,7 +423,7 @@ impl Component for App {
             Mode::Script(editor_state) => html! {
                 <>
                     { editor(&scene, editor_state) }
-                    if embed.is_none() && self.ui.selected != Selected::System { { inspector(&scene) } }
+                    if embed.is_none() && self.ui.selected != SelectedItem::System { { inspector(&scene) } }
                 </>
             },
             Mode::Builder(state) => html! { <>{ builder(&scene, state) }</> },
@@ -433,7 +438,7 @@ impl Component for App {
                     if embed.is_none() && active_exercise.is_none() { { headline(&scene) } }
                     if embed.is_none_or(|embed| embed.stage) { { stage(&scene) } }
                     if let Some(active_exercise) = active_exercise { { exercise::sidebar(&scene, active_exercise) } }
-                    if embed.is_none() && (shows_details || active_exercise.is_none() && self.ui.selected != Selected::System) { { inspector(&scene) } }
+                    if embed.is_none() && (shows_details || active_exercise.is_none() && self.ui.selected != SelectedItem::System) { { inspector(&scene) } }
                     if embed.map_or(shows_details, |embed| embed.panel.is_some()) { { panels(&scene) } }
                 </>
             },
@@ -448,20 +453,20 @@ impl Component for App {
             <div class="page" data-closer={dense.to_string()} data-embed={embed.map(|embed| embed.embed_attribute())} data-task={active_exercise.map(|_| "")} ~style={self.ui.layout.style()} data-pane={self.ui.pane.key()} data-wide={self.ui.has_wide_panel.then_some("")} data-playing={self.frame.playing.to_string()}
                 ondragover={on_drag(&scene, true)} ondragleave={on_drag(&scene, false)} ondrop={drop_file(&scene)}>
                 <Stylesheet text={self.ui.selection().style()} />
-                { notice(&scene) }{ halt_notice(&scene) }{ notes::bar(&scene) }
+                { broken_rule_notice(&scene) }{ halt_notice(&scene) }{ notes::bar(&scene) }
                 if embed.is_none() { { top_bar(&scene) } }
                 <main class="parts">
                     if embed.is_some() { { embedding::heading(&scene) } }
                     { content }
                 </main>
-                if mode.shows_run() && embed.is_none_or(|embed| embed.controls) { { transport(&scene, faults) } }
+                if mode.shows_run() && embed.is_none_or(|embed| embed.controls) { { playback_bar(&scene, faults) } }
                 if embed.is_some() { { embedding::footer(&scene) } }
                 <p class="unseen" role="status" data-testid="aloud">{ &self.announcer.message }</p>
                 <Tooltip ..scene.clone() />
                 { dialog }
                 { banner(&scene) }
-                { offer(&scene) }
-                { note(&scene) }
+                { offer_bar(&scene) }
+                { toast_view(&scene) }
                 if self.ui.is_dragging_file {
                     <p class="drop">{ scene.translate(Text::DropHere) }</p>
                 }
@@ -471,10 +476,10 @@ impl Component for App {
 
     fn rendered(&mut self, cx: &Context<Self>, is_first_render: bool) {
         if is_first_render {
-            self.offer_closed_tab();
-            self.post_events(true);
-            self.follow_run_in_builder();
-            self.request_frame();
+            self.offer_autosave_recovery();
+            self.post_events_to_host(true);
+            self.sync_builder_with_run();
+            self.request_animation_frame();
         }
         // The stage element is removed during a race, and is recreated afterwards or when a second
         // stage is added, so the resize watcher must be reattached.
@@ -490,8 +495,8 @@ impl Component for App {
             Mode::Script(_) | Mode::Run => single_stage,
         };
         let drawn = DrawnStages { stages, is_presented, has_editor: self.ui.editor.is_some() };
-        if drawn != self.drawn {
-            self.drawn = drawn;
+        if drawn != self.drawn_stages {
+            self.drawn_stages = drawn;
             let resized = || cx.link().callback(|()| Msg::Resized);
             self.resize_watcher =
                 (stages != Stages::None).then(|| browser::watch_size("yard", resized())).flatten();
@@ -500,7 +505,7 @@ impl Component for App {
         if let Some(document) = browser::document() {
             // The protocol lanes share the stage's container (`#yard`) but have their own painters.
             if stages == Stages::Protocols {
-                self.collect_lanes(&document)
+                self.collect_lane_elements(&document)
             } else {
                 self.painter.collect_elements(&document)
             }
@@ -509,10 +514,10 @@ impl Component for App {
             }
         }
         self.paint();
-        if std::mem::take(&mut self.refocus) && browser::focused().is_none() {
+        if std::mem::take(&mut self.should_restore_focus) && browser::focused_element().is_none() {
             browser::focus("subject");
         }
-        self.pace_panels();
+        self.update_panel_interval();
     }
 }
 
@@ -524,9 +529,9 @@ impl App {
         if Mode::current(&self.frame, &self.ui).shows_run() {
             self.knob_comparison.update(&self.frame, self.ui.knob.as_ref(), self.ui.lang);
         }
-        self.follow_run_in_builder();
-        self.grade();
-        self.post_events(false);
+        self.sync_builder_with_run();
+        self.grade_active_exercise();
+        self.post_events_to_host(false);
     }
 
     /// Paints the current frame. Measures the stage first if its layout may have changed.
@@ -542,13 +547,13 @@ impl App {
             theme: self.ui.shown_theme(),
             is_playing: self.frame.playing,
             shows_details: self.ui.shows_details(),
-            has_selection: self.ui.selected != Selected::System,
+            has_selection: self.ui.selected != SelectedItem::System,
         });
         let geometry_changed = geometry != self.geometry;
-        if self.drawn.stages == Stages::Protocols {
+        if self.drawn_stages.stages == Stages::Protocols {
             self.paint_lanes(&document, geometry_changed);
         }
-        if self.drawn.stages == Stages::Picture {
+        if self.drawn_stages.stages == Stages::Picture {
             self.picture_painter.paint(&document, &self.frame, &self.ui, geometry_changed);
         }
         if geometry_changed {
@@ -566,7 +571,7 @@ impl App {
     /// Sets the language and theme attributes on the root element, for style sheets and screen
     /// readers.
     fn apply_theme(&self) {
-        let Some(root) = browser::root() else { return };
+        let Some(root) = browser::root_element() else { return };
         // The browser only rejects malformed attributes, so these calls cannot fail.
         let _ = root.set_attribute("lang", self.ui.lang.tag());
         let _ = match self.ui.shown_theme() {
@@ -599,12 +604,12 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
     let link = cx.link().clone();
     let watched_document = document.clone();
     let on_visibility_change = EventListener::new(&document, "visibilitychange", move |_| {
-        link.send_message(Msg::Hidden(watched_document.hidden()));
+        link.send_message(Msg::TabHidden(watched_document.hidden()));
     });
     let link = cx.link().clone();
     let on_hash_change = EventListener::new(&window, "hashchange", move |_| {
         link.send_future(async {
-            address::preload_interpreter().await;
+            page_url::preload_interpreter().await;
             Msg::HashChanged
         });
     });
@@ -613,8 +618,8 @@ fn listeners(cx: &Context<App>, embedded: bool) -> Vec<EventListener> {
         link.send_message(Msg::Reloading)
     });
     let mut listeners = vec![on_keydown, on_visibility_change, on_hash_change, on_reload];
-    listeners.extend(embedded.then(|| embedding::listener(cx)).flatten());
-    listeners.extend(address::is_on_slide().then(|| keyboard::forward_slide_keys(&document)));
+    listeners.extend(embedded.then(|| embedding::host_command_listener(cx)).flatten());
+    listeners.extend(page_url::is_on_slide().then(|| keyboard::forward_slide_keys(&document)));
     listeners
 }
 
@@ -642,9 +647,9 @@ fn drop_file(scene: &Scene) -> Callback<DragEvent> {
     })
 }
 
-/*>>toast_view*/ fn note(scene: &Scene) -> Html {
+fn toast_view(scene: &Scene) -> Html {
     let note = |note| html! { <p class="note" role="status" data-testid="note">{ note }</p> };
-    scene.ui.note.as_ref().map(note).unwrap_or_default()
+    scene.ui.toast.as_ref().map(note).unwrap_or_default()
 }
 
 fn banner(scene: &Scene) -> Html {
@@ -657,10 +662,10 @@ fn banner_view(scene: &Scene, banner: &Banner) -> Html {
             <p><strong>{ &banner.title }</strong><span>{ &banner.detail }</span>
                 if !banner.field.is_empty() { { field_link(scene, &banner.field, "error-field") } }
                 if banner.offers_columns {
-                    <button class="plain boxed" data-testid="choose-columns" onclick={scene.on(Command::Columns(ColumnsRequest::Show))}>{ scene.translate(Text::ColumnsTitle) }</button>
+                    <button class="plain boxed" data-testid="choose-columns" onclick={scene.command_callback(Command::Columns(ColumnsRequest::Show))}>{ scene.translate(Text::ColumnsTitle) }</button>
                 }
             </p>
-            <button class="plain boxed" data-testid="dismiss" onclick={scene.on(Command::DismissBanner)}>{ scene.translate(Text::Dismiss) }</button>
+            <button class="plain boxed" data-testid="dismiss" onclick={scene.command_callback(Command::DismissBanner)}>{ scene.translate(Text::Dismiss) }</button>
         </div>
     }
 }

@@ -8,9 +8,9 @@
 mod search;
 
 pub use search::SearchPool;
-pub use switchyard_picture::worker::{Job, WorkerMessage, cluster};
+pub use switchyard_picture::worker::{WorkerJob, WorkerMessage, cluster};
 
-use cluster::Question;
+use cluster::ClusterQuestion;
 use js_sys::{Array, Promise, Uint8Array};
 use std::rc::Rc;
 use switchyard::import::table::ColumnMap;
@@ -18,8 +18,8 @@ use switchyard::race::{self, Curves};
 use switchyard::scenario::{RunConfig, from_text};
 use switchyard_browser::Worker;
 use switchyard_picture::library::{self, OpenError, OpenResult};
-use switchyard_picture::race::{LaneChoice, settings};
-use switchyard_picture::worker::{NAME, Request, file};
+use switchyard_picture::race::{LaneChoice, lane_settings};
+use switchyard_picture::worker::{PLAYGROUND_WORKER_NAME, WorkerRequest, file};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
@@ -57,11 +57,11 @@ impl SweepPlan {
     ///
     /// # Errors
     /// Returns an error if the range or the number of points is invalid.
-    pub fn job(&self, config: RunConfig, choices: &[LaneChoice]) -> Result<Job, String> {
-        Ok(Job::Sweep {
+    pub fn job(&self, config: RunConfig, choices: &[LaneChoice]) -> Result<WorkerJob, String> {
+        Ok(WorkerJob::Sweep {
             scenario: Box::new(config.scenario),
             additions: config.additions,
-            settings: settings(choices),
+            settings: lane_settings(choices),
             rhos: self.loads()?,
             seeds: self.seeds,
         })
@@ -100,7 +100,7 @@ impl BackgroundWorker {
     ///
     /// # Errors
     /// Returns an error with the browser's message if the worker cannot be started.
-    pub fn start(job: &Job, callback: &Callback<WorkerMessage>) -> Result<Self, String> {
+    pub fn start(job: &WorkerJob, callback: &Callback<WorkerMessage>) -> Result<Self, String> {
         let worker = Self::new(callback)?;
         worker.send_job(job).map(|()| worker)
     }
@@ -117,7 +117,7 @@ impl BackgroundWorker {
             Some(Ok(message)) => message_callback.emit(message),
             Some(Err(error)) => message_callback.emit(WorkerMessage::Failed(error.to_string())),
         };
-        Worker::start(NAME, on_message, move |message| {
+        Worker::start(PLAYGROUND_WORKER_NAME, on_message, move |message| {
             error_callback.emit(WorkerMessage::Failed(message))
         })
         .map(Self)
@@ -130,7 +130,7 @@ impl BackgroundWorker {
     /// cannot be sent.
     pub fn start_or_send(
         slot: &mut Option<Self>,
-        job: &Job,
+        job: &WorkerJob,
         callback: &Callback<WorkerMessage>,
     ) -> Result<(), String> {
         match slot {
@@ -143,7 +143,7 @@ impl BackgroundWorker {
     ///
     /// # Errors
     /// Returns an error with the browser's message if the job cannot be sent.
-    pub fn send_job(&self, job: &Job) -> Result<(), String> {
+    pub fn send_job(&self, job: &WorkerJob) -> Result<(), String> {
         self.0.post(serde_json::to_string(job).map_err(|error| error.to_string())?.into())
     }
 
@@ -155,7 +155,7 @@ impl BackgroundWorker {
     /// cannot be sent.
     pub fn ask_about_cluster(
         slot: &mut Option<Self>,
-        question: &Question,
+        question: &ClusterQuestion,
         files: &[File],
         callback: &Callback<WorkerMessage>,
     ) -> Result<(), String> {
@@ -163,12 +163,12 @@ impl BackgroundWorker {
             Some(worker) => worker,
             None => slot.insert(Self::new(callback)?),
         }
-        .request(&Request::Cluster(question.clone()), files.iter().map(JsValue::from))
+        .request(&WorkerRequest::Cluster(question.clone()), files.iter().map(JsValue::from))
     }
 
     fn request(
         &self,
-        request: &Request,
+        request: &WorkerRequest,
         attached: impl IntoIterator<Item = JsValue>,
     ) -> Result<(), String> {
         let request =
@@ -177,13 +177,13 @@ impl BackgroundWorker {
     }
 }
 
-/// Reads a file of any supported format. A worker is fetched only if [`library::open_light`] cannot
-/// handle the format.
+/// Reads a file of any supported format. A worker is fetched only if
+/// [`library::open_without_worker`] cannot handle the format.
 ///
 /// # Errors
 /// Returns an error if the file is invalid or the worker fails.
-/*>>parse_file*/ pub async fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
-    if let Some(opened) = library::open_light(name, bytes, columns) {
+pub async fn parse_file(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
+    if let Some(opened) = library::open_without_worker(name, bytes, columns) {
         return opened;
     }
     let mut settle = None;
@@ -199,7 +199,7 @@ impl BackgroundWorker {
     });
     let worker = BackgroundWorker::new(&callback)?;
     worker.request(
-        &Request::Open(name.to_owned(), columns.cloned()),
+        &WorkerRequest::Open(name.to_owned(), columns.cloned()),
         [Uint8Array::from(bytes).into()],
     )?;
     let text = |value: JsValue| value.as_string().unwrap_or_default();
@@ -218,9 +218,9 @@ mod tests {
         let choice = LaneChoice::from_scenario(&scenario);
         let plan = SweepPlan { load_min: 0.2, load_max: 0.4, points: 2, seeds: 1 };
         let job = plan.job(scenario.clone().into(), &[choice.clone(), choice]).unwrap();
-        let Job::Sweep { settings: expected_settings, .. } = &job else { panic!("no sweep") };
+        let WorkerJob::Sweep { settings: expected_settings, .. } = &job else { panic!("no sweep") };
         let expected_settings = expected_settings.clone();
-        let Job::Sweep { scenario: decoded, settings, rhos, seeds, .. } =
+        let WorkerJob::Sweep { scenario: decoded, settings, rhos, seeds, .. } =
             from_text(&serde_json::to_string(&job).unwrap()).unwrap()
         else {
             panic!("no sweep")

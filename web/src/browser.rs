@@ -4,13 +4,13 @@
 pub mod save;
 
 pub use switchyard_browser::{
-    ResizeWatcher, copy, document, focus_first, is_dark, load, prefers_reduced_motion, read,
-    remove, root, store, try_store, window,
+    ResizeWatcher, copy_to_clipboard, document, focus_first, load_stored, prefers_dark,
+    prefers_reduced_motion, read, remove_stored, root_element, store, try_store, window,
 };
 
 use gloo_timers::callback::Timeout;
 use js_sys::{Date, Object, Reflect};
-use switchyard_browser::{element, matches_media};
+use switchyard_browser::{matches_media, query_element};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::{JsFuture, spawn_local};
 use web_sys::{Element, Event, HtmlElement, HtmlSelectElement, Response};
@@ -25,7 +25,7 @@ const DATE_LIMIT_MS: u64 = 8_640_000_000_000_000;
 /// Enters or leaves fullscreen. If the browser refuses to enter it, the page just fills its window.
 pub fn set_fullscreen(enable: bool) {
     let receiver = if enable {
-        root().map(JsValue::from)
+        root_element().map(JsValue::from)
     } else {
         document().filter(|_| is_fullscreen()).map(JsValue::from)
     };
@@ -47,7 +47,7 @@ pub fn set_fullscreen(enable: bool) {
 
 /// Returns whether the page is in presentation mode.
 pub fn is_presenting() -> bool {
-    root().is_some_and(|root| root.has_attribute("data-present"))
+    root_element().is_some_and(|root| root.has_attribute("data-present"))
 }
 
 /// Returns whether the page is in fullscreen.
@@ -56,7 +56,7 @@ pub fn is_fullscreen() -> bool {
 }
 
 /// Returns the width of the window in CSS pixels.
-/*>>window_width*/ pub fn width() -> f64 {
+pub fn window_width() -> f64 {
     let width = window().and_then(|window| window.inner_width().ok());
     width.and_then(|width| width.as_f64()).unwrap_or_default()
 }
@@ -76,13 +76,14 @@ pub fn focus_soon(id: String) {
 }
 
 /// Returns the focused element, unless it is the document's body.
-/*>>focused_element*/ pub fn focused() -> Option<Element> {
+pub fn focused_element() -> Option<Element> {
     document()?.active_element().filter(|element| element.tag_name() != "BODY")
 }
 
 /// Returns whether the focus is inside an element that matches `selector`, or nothing is focused.
 pub fn focus_is_in(selector: &str) -> bool {
-    focused().is_none_or(|focused| focused.closest(selector).is_ok_and(|found| found.is_some()))
+    focused_element()
+        .is_none_or(|focused| focused.closest(selector).is_ok_and(|found| found.is_some()))
 }
 
 /// Returns whether the document has an element with `id`.
@@ -92,13 +93,13 @@ pub fn element_exists(id: &str) -> bool {
 
 /// Returns the scroll height of the first element that matches `selector`, in CSS pixels.
 pub fn height_of(selector: &str) -> Option<u32> {
-    u32::try_from(element(selector)?.scroll_height()).ok()
+    u32::try_from(query_element(selector)?.scroll_height()).ok()
 }
 
 /// Selects the text of the element that matches `selector` and copies it with the legacy
 /// `execCommand`, which needs no permission inside an iframe.
 pub fn select_and_copy(selector: &str) -> Option<()> {
-    let target = element(selector)?;
+    let target = query_element(selector)?;
     window()?.get_selection().ok()??.select_all_children(&target).ok()?;
     document()?.unchecked_into::<web_sys::HtmlDocument>().exec_command("copy").ok()?.then_some(())
 }
@@ -135,7 +136,7 @@ pub fn is_touch_device() -> bool {
     matches_media("(pointer: coarse)")
 }
 
-/*>>window_width_or_default*/ fn window_px() -> f64 {
+fn window_width_or_default() -> f64 {
     let width =
         window().and_then(|window| window.inner_width().ok()).and_then(|width| width.as_f64());
     width.unwrap_or(1_024.0)
@@ -143,8 +144,8 @@ pub fn is_touch_device() -> bool {
 
 /// Estimates the timeline's width in CSS pixels from the window's width, because measuring the
 /// element would force a layout.
-/*>>estimated_timeline_width*/ pub fn timeline_px() -> f64 {
-    let width = window_px();
+pub fn estimated_timeline_width() -> f64 {
+    let width = window_width_or_default();
     // On a phone the timeline has a row to itself. Elsewhere it shares the row with the playback
     // controls.
     let controls_width = if width < PHONE_WIDTH_LIMIT_PX { 24.0 } else { 560.0 };
@@ -152,7 +153,7 @@ pub fn is_touch_device() -> bool {
 }
 
 /// Returns the height of the window in CSS pixels.
-/*>>window_height*/ pub fn height() -> f64 {
+pub fn window_height() -> f64 {
     window()
         .and_then(|window| window.inner_height().ok())
         .and_then(|height| height.as_f64())
@@ -167,8 +168,8 @@ pub fn is_wide() -> bool {
 }
 
 /// Returns whether the inspector and the panels share a drawer. The limits match `drawer.css`.
-/*>>uses_drawer_layout*/ pub fn has_drawer() -> bool {
-    width() >= 1024.0 && height() < 800.0
+pub fn uses_drawer_layout() -> bool {
+    window_width() >= 1024.0 && window_height() < 800.0
 }
 
 /// Fetches the site's file at `address` as text.
@@ -197,7 +198,7 @@ pub fn now_ms() -> f64 {
 }
 
 /// Formats `ms` (milliseconds since 1970) twice: for the locale `tag`, and in ISO 8601.
-/*>>format_local_and_iso_time*/ pub fn date_and_time(ms: u64, tag: &str) -> (String, String) {
+pub fn format_local_and_iso_time(ms: u64, tag: &str) -> (String, String) {
     let date = Date::new(&JsValue::from_f64(ms as f64));
     let style = Object::new();
     for part in ["dateStyle", "timeStyle"] {

@@ -2,8 +2,8 @@
 //! a mode.
 
 pub mod embed;
-pub mod maker;
-pub mod saved;
+pub mod exercise_maker;
+pub mod saved_runs;
 pub mod help;
 pub mod templates;
 pub mod menu;

@@ -1,7 +1,7 @@
 //! The inspector: a side panel with the selected object's state, the decisions about it, its
 //! history and its actions.
 
-mod chain;
+mod cause_chain;
 mod container;
 pub mod policies;
 pub mod funnel;
@@ -16,7 +16,7 @@ mod worker;
 mod parts;
 pub mod resilience;
 
-use crate::state::{Command, Scene, Selected};
+use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
@@ -24,25 +24,25 @@ use yew::{Html, classes, html};
 /// Renders the inspector for the current selection.
 pub fn inspector(scene: &Scene) -> Html {
     let body = match scene.ui.selected {
-        Selected::System => system::system(scene),
-        Selected::Gateway => system::gateway(scene),
-        Selected::Control => system::control(scene),
-        Selected::Replica(id) => replica::replica(scene, id),
-        Selected::Worker(id) => worker::worker(scene, id),
-        Selected::Task(id) => html! { <task::TaskTimeline scene={scene.clone()} {id} /> },
-        Selected::Service(id) => service::service(scene, id),
-        Selected::Container(id) => {
+        SelectedItem::System => system::system(scene),
+        SelectedItem::Gateway => system::gateway(scene),
+        SelectedItem::Control => system::control(scene),
+        SelectedItem::Replica(id) => replica::replica(scene, id),
+        SelectedItem::Worker(id) => worker::worker(scene, id),
+        SelectedItem::Task(id) => html! { <task::TaskTimeline scene={scene.clone()} {id} /> },
+        SelectedItem::Service(id) => service::service(scene, id),
+        SelectedItem::Container(id) => {
             html! { <container::ContainerTimeline scene={scene.clone()} {id} /> }
         }
     };
     // If the whole system is selected, the close button is only needed in layouts where the
     // inspector is a drawer.
-    let is_system_selected = scene.ui.selected == Selected::System;
+    let is_system_selected = scene.ui.selected == SelectedItem::System;
     html! {
         <section class="side" data-testid="inspector" aria-label={scene.translate(Text::Inspector)}>
             <button class={classes!("round", "aside-close", is_system_selected.then_some("narrow"))} aria-label={scene.translate(Text::Close)}
-                title={scene.translate(Text::Deselect)} onclick={scene.on(Command::Select(Selected::System))}>{ icon("close") }</button>
-            if let Some(explained) = scene.ui.explained_event { <chain::CauseChain scene={scene.clone()} {explained} /> }
+                title={scene.translate(Text::Deselect)} onclick={scene.command_callback(Command::Select(SelectedItem::System))}>{ icon("close") }</button>
+            if let Some(explained) = scene.ui.explained_event { <cause_chain::CauseChain scene={scene.clone()} {explained} /> }
             { body }
         </section>
     }

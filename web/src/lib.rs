@@ -15,7 +15,7 @@
 //!
 //! | layer | what it is |
 //! | --- | --- |
-//! | [`browser`], [`address`], [`panic_report`], [`background`] | document and storage; the address bar; the report of a panic; the background worker |
+//! | [`browser`], [`page_url`], [`panic_report`], [`background`] | document and storage; the address bar; the report of a panic; the background worker |
 //! | [`state`] | the UI state, each mode's state, commands, the availability of actions, links and saved runs |
 //! | [`widgets`] | components that several parts share |
 //! | [`boards`] | dashboards of resilience, autoscaling and batch jobs, for stage and panels |
@@ -30,7 +30,7 @@
 extern crate switchyard_playground as switchyard;
 
 pub mod browser;
-pub mod address;
+pub mod page_url;
 pub mod panic_report;
 pub mod background;
 pub mod state;
@@ -47,11 +47,11 @@ pub mod app;
 /// Mounts the playground in the document.
 pub async fn start() {
     // `boot.js` sets this attribute if the browser is too old.
-    if browser::root().is_some_and(|root| root.has_attribute("data-old")) {
+    if browser::root_element().is_some_and(|root| root.has_attribute("data-old")) {
         return;
     }
     yew::set_custom_panic_hook(Box::new(panic_report::show));
-    address::preload_interpreter().await;
+    page_url::preload_interpreter().await;
     let mount_point =
         browser::document().and_then(|document| document.get_element_by_id("playground"));
     match mount_point {

@@ -30,7 +30,7 @@ pub fn panels(scene: &Scene) -> Html {
         let current = ui.pane == pane;
         html! {
             <button class={classes!("tab", "phone", current.then_some("current"))} aria-pressed={current.to_string()}
-                data-testid={format!("tab-{}", pane.key())} onclick={scene.on(Command::ShowPane(pane))}>{ scene.translate(label) }</button>
+                data-testid={format!("tab-{}", pane.key())} onclick={scene.command_callback(Command::ShowPane(pane))}>{ scene.translate(label) }</button>
         }
     };
     html! {
@@ -42,9 +42,9 @@ pub fn panels(scene: &Scene) -> Html {
                 <div class="tabs" role="tablist" aria-label={scene.translate(Text::Panels)}>
                     { for tabs(scene).iter().map(|tab| tab_button(scene, *tab)) }
                 </div>
-                if ui.layout.wide { { pin(scene) } }
+                if ui.layout.fits_two_panels { { pin(scene) } }
                 <button class="plain square widen" data-testid="widen" title={scene.translate(Text::PanelWiden)} aria-label={scene.translate(Text::PanelWiden)}
-                    aria-pressed={ui.has_wide_panel.to_string()} onclick={scene.on(Command::WidenPanel(!ui.has_wide_panel))}>{ icon("widen") }</button>
+                    aria-pressed={ui.has_wide_panel.to_string()} onclick={scene.command_callback(Command::WidenPanel(!ui.has_wide_panel))}>{ icon("widen") }</button>
             </div>
             <div class={classes!("pair", pinned.map(|_| "two"))}>
                 <div class="panel" role="tabpanel" id="panel" aria-labelledby={format!("tab-{}", ui.tab.key())}>{ body(scene, ui.tab) }</div>
@@ -98,7 +98,7 @@ fn pin(scene: &Scene) -> Html {
                     }) }
                 </select>
                 <button class="plain boxed" data-testid="unpin" title={scene.translate(Text::Unpin)} aria-label={scene.translate(Text::Unpin)}
-                    onclick={scene.on(Command::PinPanel(None))}>{ "✕" }</button>
+                    onclick={scene.command_callback(Command::PinPanel(None))}>{ "✕" }</button>
             </span>
         };
     }
@@ -152,7 +152,7 @@ fn tab_button(scene: &Scene, tab: Tab) -> Html {
     html! {
         <button key={tab.key()} class={classes!("tab", current.then_some("current"))} role="tab" id={format!("tab-{}", tab.key())}
             data-testid={format!("tab-{}", tab.key())} aria-selected={current.to_string()} aria-controls="panel"
-            tabindex={if current { "0" } else { "-1" }} onclick={scene.on(Command::ShowPanel(tab))} {onkeydown}>
+            tabindex={if current { "0" } else { "-1" }} onclick={scene.command_callback(Command::ShowPanel(tab))} {onkeydown}>
             { scene.vocabulary().translate(tab.label()) }
         </button>
     }

@@ -3,7 +3,7 @@
 //! The report is built without Yew, which may be the cause of the panic. The page's state is
 //! unreliable after a panic, so the only recovery offered is a reload.
 
-use crate::{address, browser};
+use crate::{browser, page_url};
 use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use std::panic::PanicHookInfo;
@@ -55,7 +55,7 @@ pub fn show(info: &PanicHookInfo<'_>) {
         "Switchyard {}\n{info}\nseed: {}\naddress: {}\nlast actions:\n  {}\n",
         env!("CARGO_PKG_VERSION"),
         SEED.get(),
-        address::link(&address::fragment()),
+        page_url::url_with_fragment(&page_url::fragment()),
         actions.unwrap_or_default().join("\n  "),
     );
     if let Some(document) = browser::document() {
@@ -66,7 +66,7 @@ pub fn show(info: &PanicHookInfo<'_>) {
 
 fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     let lang = Lang::from_tag(
-        &browser::root().and_then(|root| root.get_attribute("lang")).unwrap_or_default(),
+        &browser::root_element().and_then(|root| root.get_attribute("lang")).unwrap_or_default(),
     );
     let create_element = |tag: &str, class: &str, text: &str| -> Result<Element, JsValue> {
         let element = document.create_element(tag)?;
@@ -77,8 +77,8 @@ fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     let dialog = create_element("div", "crash", "")?;
     dialog.set_attribute("role", "alertdialog")?;
     dialog.set_attribute("data-testid", "crash-box")?;
-    dialog.append_child(&*create_element("h2", "", lang.translate(Text::BrokenTitle))?)?;
-    dialog.append_child(&*create_element("p", "", lang.translate(Text::BrokenText))?)?;
+    dialog.append_child(&*create_element("h2", "", lang.translate(Text::PanicTitle))?)?;
+    dialog.append_child(&*create_element("p", "", lang.translate(Text::PanicText))?)?;
     let text: HtmlTextAreaElement = create_element("textarea", "", "")?.unchecked_into();
     text.set_value(report);
     text.set_read_only(true);
@@ -87,7 +87,7 @@ fn build(document: &Document, report: &str) -> Result<(), JsValue> {
     let on_copy = Closure::<dyn Fn()>::new(move || {
         text.select();
         // The text is selected, so the user can copy it manually if the browser refuses.
-        drop(browser::copy(&text.value()));
+        drop(browser::copy_to_clipboard(&text.value()));
     });
     copy.add_event_listener_with_callback("click", on_copy.as_ref().unchecked_ref())?;
     on_copy.forget();

@@ -2,9 +2,9 @@
 
 pub mod topbar;
 pub mod headline;
-pub mod transport;
+pub mod playback_bar;
 pub mod tooltip;
-pub mod marks;
+pub mod timeline_marks;
 pub mod offer;
 pub mod announcer;
 pub mod keyboard;

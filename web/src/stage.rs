@@ -9,8 +9,8 @@
 pub mod caption;
 mod style;
 mod dot;
-mod batch;
-mod swarm;
+mod draw_batch;
+mod message_canvas;
 pub mod tile_map;
 pub mod paint;
 pub mod picture;
@@ -19,19 +19,19 @@ pub mod roving_focus;
 mod worker_card;
 mod parts;
 
-use crate::boards::batch::board;
+use crate::boards::batch::dashboard;
 use crate::boards::{elastic, resilience};
-use crate::state::{Command, Scene, Selected, about_attribute};
+use crate::state::{Command, Scene, SelectedItem, data_about_token};
 use caption::Caption;
-use parts::{cut_mark, inspect};
-use switchyard::clock::SECOND;
+use parts::{inspect_on_click, partition_icon};
+use switchyard::clock::MICROS_PER_SECOND;
 use switchyard::scenario::Binding;
 use switchyard::trace::{Event, EventKind, Site};
 use switchyard::view::{ContainerStatus, Health, QueueView};
-use switchyard_picture::layout::card::{CardSpace, Chip, WorkerModel, container_class};
-use switchyard_picture::layout::ring::ledger_count;
+use switchyard_picture::layout::card::{CardLimits, TaskChip, WorkerModel, container_css_class};
+use switchyard_picture::layout::ring::control_plane_counter;
 use switchyard_picture::layout::stage::{
-    self, CENTRAL_TASKS_MAX, FEW_WORKERS, MANY_WORKERS, column_counts, policies_label,
+    self, CENTRAL_TASKS_MAX, FEW_WORKERS, MANY_WORKERS, column_counts, policy_names,
 };
 use switchyard_picture::layout::{message, partitions};
 use switchyard_picture::text::Text;
@@ -44,10 +44,10 @@ pub fn stage(scene: &Scene) -> Html {
     html! {
         <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
             if scene.ui.shows_picture(&scene.frame) { { picture::picture(scene) } } else {
-                { scene_view(scene) }
-                { scene.frame.view.metrics.resilience.as_ref().map(|view| resilience::board(scene, view)) }
-                if scene.frame.view.metrics.elastic.is_some() { { elastic::board(scene) } }
-                if scene.frame.view.metrics.batch.is_some() { { board(scene) } }
+                { cluster_diagram(scene) }
+                { scene.frame.view.metrics.resilience.as_ref().map(|view| resilience::dashboard(scene, view)) }
+                if scene.frame.view.metrics.elastic.is_some() { { elastic::dashboard(scene) } }
+                if scene.frame.view.metrics.batch.is_some() { { dashboard(scene) } }
             }
             <Caption ..scene.clone() />
             if (scene.ui.shows_details() || scene.ui.embed.is_some()) && !scene.ui.shows_picture(&scene.frame) { { legend(scene) } }
@@ -57,21 +57,21 @@ pub fn stage(scene: &Scene) -> Html {
 
 /// Renders the cluster and its animation layers. When two branches are compared, this is rendered
 /// once for each, with the differences marked.
-/*>>cluster_diagram*/ pub fn scene_view(scene: &Scene) -> Html {
+pub fn cluster_diagram(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let side = scene.frame.side;
     let workers = view.workers.iter().filter(|worker| worker.health != Health::Removed);
     let uses_tile_map = workers.clone().count() > stage::CARDS_MAX;
     let (size, mut card_space) = match workers.clone().count() {
-        0..FEW_WORKERS => (Some("few"), CardSpace::LARGE),
-        FEW_WORKERS..=MANY_WORKERS => (None, CardSpace::SMALL),
-        _ => (Some("many"), CardSpace::SMALL),
+        0..FEW_WORKERS => (Some("few"), CardLimits::LARGE),
+        FEW_WORKERS..=MANY_WORKERS => (None, CardLimits::SMALL),
+        _ => (Some("many"), CardLimits::SMALL),
     };
     if view.binding == Binding::Late {
         // Under late binding, tasks wait in the central queue and never at a worker.
         card_space.slots = 0;
     }
-    let unreachable = partitions::unreachable(view);
+    let unreachable = partitions::unreachable_replicas(view);
     let partition_label = |site: Site| {
         let names = unreachable
             .get(&site)?
@@ -87,19 +87,19 @@ pub fn stage(scene: &Scene) -> Html {
     let has_services = !view.services.is_empty();
     let tab_stop = roving_focus::tab_stop(
         &scene.ui,
-        workers.clone().map(|worker| Selected::Worker(worker.id)),
+        workers.clone().map(|worker| SelectedItem::Worker(worker.id)),
         None,
     );
     html! {
-        <div ~style={uses_tile_map.then(|| format!("--weight:{}px", numbers::format_decimal(edge_width(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), is_consensus_only.then_some("bare"), has_services.then_some("hosting"), (has_services && view.classes.is_empty()).then_some("taskless"))} id={side.id("yard")}>
-                <svg class="layer" aria-hidden="true"><path class="rails" id={side.id("rails")} /><path class="edge" id={side.id("edge")} /></svg>
+        <div ~style={uses_tile_map.then(|| format!("--weight:{}px", numbers::format_decimal(edge_width(scene), 1)))} class={classes!("yard", size, (!view.control.is_empty()).then_some("ringed"), is_consensus_only.then_some("bare"), has_services.then_some("hosting"), (has_services && view.classes.is_empty()).then_some("taskless"))} id={side.element_id("yard")}>
+                <svg class="layer" aria-hidden="true"><path class="rails" id={side.element_id("rails")} /><path class="edge" id={side.element_id("edge")} /></svg>
                 <section class="sources">
                     <h2>{ scene.translate(Text::Arrivals) }</h2>
                     <div class="clients">
                         { for view.classes.iter().map(|class| html! {
                             <span key={class.id.0} class="client" data-site={format!("client-{}", class.id.0)}>
                                 <span class={format!("chip c-{}", class.id.0 % 8)}></span>{ scene.frame.class_name(scene.ui.lang, class.id) }
-                                { view.metrics.clients().map(|metrics| resilience::marks(scene, metrics, class.id)) }
+                                { view.metrics.clients().map(|metrics| resilience::client_indicators(scene, metrics, class.id)) }
                             </span>
                         }) }
                     </div>
@@ -107,7 +107,7 @@ pub fn stage(scene: &Scene) -> Html {
                 </section>
                 <section class="plane">
                     <h2>{ scene.translate(Text::ControlPlane) }</h2>
-                    if view.control.is_empty() { { control(scene) } } else { { ring::ring(scene) } }
+                    if view.control.is_empty() { { control(scene) } } else { { ring::control_ring(scene) } }
                     if view.binding == Binding::Late { { central_queue(scene, &view.central) } }
                 </section>
                 <section class="workers">
@@ -118,16 +118,16 @@ pub fn stage(scene: &Scene) -> Html {
                         <div class="grid" data-site="grid" data-group="" onkeydown={roving_focus::on_key_down} ~style={columns(workers.clone().count())}>
                             { for workers.map(|worker| html! {
                                 <WorkerCard key={worker.id.0} model={WorkerModel::new(worker, view, card_space, partition_label(Site::Worker(worker.id)))} lang={scene.ui.lang}
-                                    differs={scene.frame.contrast.workers.contains(&worker.id)} {side}
-                                    chosen={scene.ui.selected == Selected::Worker(worker.id)} is_tab_stop={tab_stop == Some(Selected::Worker(worker.id))} emit={scene.emit.clone()} />
+                                    differs={scene.frame.branch_differences.workers.contains(&worker.id)} {side}
+                                    chosen={scene.ui.selected == SelectedItem::Worker(worker.id)} is_tab_stop={tab_stop == Some(SelectedItem::Worker(worker.id))} emit={scene.emit.clone()} />
                             }) }
                         </div>
                     }
                 </section>
                 if uses_tile_map {
-                    <canvas class="layer above swarm" id={side.id("swarm")} aria-hidden="true"></canvas>
+                    <canvas class="layer above swarm" id={side.element_id("swarm")} aria-hidden="true"></canvas>
                 }
-                <svg class="layer above" aria-hidden="true"><g class="marks" id={side.id("marks")}></g></svg>
+                <svg class="layer above" aria-hidden="true"><g class="marks" id={side.element_id("marks")}></g></svg>
         </div>
     }
 }
@@ -137,8 +137,10 @@ pub fn stage(scene: &Scene) -> Html {
 fn edge_width(scene: &Scene) -> f64 {
     let trace = scene.frame.trace();
     let now = scene.frame.view.now;
-    let recent =
-        trace.until(scene.frame.view.next).rev().take_while(|event| event.at.0 + SECOND > now.0);
+    let recent = trace
+        .until(scene.frame.view.next)
+        .rev()
+        .take_while(|event| event.at.0 + MICROS_PER_SECOND > now.0);
     let is_worker_message = |event: &&Event| match event.kind {
         EventKind::MessageSent { to, .. } => {
             matches!((event.site, to), (Site::Worker(_), _) | (_, Site::Worker(_)))
@@ -156,12 +158,12 @@ fn columns(workers: usize) -> String {
 
 fn gateway(scene: &Scene, partition_label: Option<String>) -> Html {
     let view = &scene.frame.view;
-    let [balancer, queue] = policies_label(view, scene.ui.lang);
-    let chosen = scene.ui.selected == Selected::Gateway;
+    let [balancer, queue] = policy_names(view, scene.ui.lang);
+    let chosen = scene.ui.selected == SelectedItem::Gateway;
     html! {
-        <button class={classes!("post", chosen.then_some("chosen"))} id={scene.frame.side.id("at-gateway")} data-site="gateway" data-about="gateway" data-testid="gateway"
-            aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Selected::Gateway)}>
-            <strong>{ scene.translate(Text::Gateway) }{ cut_mark(partition_label.as_deref()) }</strong>
+        <button class={classes!("post", chosen.then_some("chosen"))} id={scene.frame.side.element_id("at-gateway")} data-site="gateway" data-about="gateway" data-testid="gateway"
+            aria-pressed={chosen.to_string()} onclick={inspect_on_click(&scene.emit, SelectedItem::Gateway)}>
+            <strong>{ scene.translate(Text::Gateway) }{ partition_icon(partition_label.as_deref()) }</strong>
             <span>{ balancer }</span>
             <span>{ queue }</span>
             <span class="rate">{ scene.fill(Text::GatewayThroughput, &[&numbers::format_rate(view.metrics.throughput)]) }</span>
@@ -172,11 +174,11 @@ fn gateway(scene: &Scene, partition_label: Option<String>) -> Html {
 /// Renders an unreplicated control plane as a single disc.
 fn control(scene: &Scene) -> Html {
     let view = &scene.frame.view;
-    let chosen = scene.ui.selected == Selected::Control;
-    let (count, count_label) = ledger_count(view);
+    let chosen = scene.ui.selected == SelectedItem::Control;
+    let (count, count_label) = control_plane_counter(view);
     html! {
-        <button class={classes!("disc", chosen.then_some("chosen"))} id={scene.frame.side.id("at-ledger")} data-site="hub" data-about="ledger" data-testid="control"
-            aria-pressed={chosen.to_string()} onclick={inspect(&scene.emit, Selected::Control)}>
+        <button class={classes!("disc", chosen.then_some("chosen"))} id={scene.frame.side.element_id("at-ledger")} data-site="hub" data-about="ledger" data-testid="control"
+            aria-pressed={chosen.to_string()} onclick={inspect_on_click(&scene.emit, SelectedItem::Control)}>
             <strong>{ scene.translate(Text::Ledger) }</strong>
             <span class={classes!("big", (count.chars().count() > 7).then_some("long"))}>{ count }</span>
             <span class="small">{ scene.translate(count_label) }</span>
@@ -198,15 +200,15 @@ fn central_queue(scene: &Scene, queue: &QueueView) -> Html {
     html! {
         <div class="central">
             <div class="slots">
-                { for queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| Chip::new(task, now).mark_abandoned(&scene.frame.view)).map(|chip| html! {
-                    <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
-                        data-about={about_attribute(Selected::Task(chip.id))} aria-label={chip.name.clone()}
-                        onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
+                { for queue.tasks.iter().take(CENTRAL_TASKS_MAX).map(|task| TaskChip::new(task, now).mark_abandoned(&scene.frame.view)).map(|chip| html! {
+                    <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.wait_level)} tabindex="-1"
+                        data-about={data_about_token(SelectedItem::Task(chip.id))} aria-label={chip.name.clone()}
+                        onclick={scene.command_callback(Command::Select(SelectedItem::Task(chip.id)))} />
                 }) }
                 { for pending().take(CENTRAL_TASKS_MAX).map(|container| html! {
                     <button key={format!("c{}", container.id.0)} class={format!("crate c-{} coming", container.service.0 % 8)} tabindex="-1"
-                        data-about={about_attribute(Selected::Container(container.id))} aria-label={container.name.clone()}
-                        onclick={scene.on(Command::Select(Selected::Container(container.id)))} />
+                        data-about={data_about_token(SelectedItem::Container(container.id))} aria-label={container.name.clone()}
+                        onclick={scene.command_callback(Command::Select(SelectedItem::Container(container.id)))} />
                 }) }
             </div>
             <span class="small">{ label }</span>
@@ -224,7 +226,7 @@ fn container_legend(scene: &Scene) -> Html {
     ];
     let item = |status: ContainerStatus| {
         html! {
-            <li><span class={format!("crate c-0 {}", container_class(status))}></span>{ scene.translate(wording::container::status_text(status)) }</li>
+            <li><span class={format!("crate c-0 {}", container_css_class(status))}></span>{ scene.translate(wording::container::status_text(status)) }</li>
         }
     };
     html! { <>{ for statuses.into_iter().map(item) }</> }
@@ -257,8 +259,8 @@ fn legend(scene: &Scene) -> Html {
             { message_item("reply", "4.5", Text::Reply) }
             { message_item("heartbeat", "2.5", Text::Heartbeat) }
             if !view.control.is_empty() {
-                { reply_item(message::PLUS, Text::Granted) }
-                { reply_item(message::MINUS, Text::Refused) }
+                { reply_item(message::PLUS_SIGN_PATH, Text::Granted) }
+                { reply_item(message::MINUS_SIGN_PATH, Text::Refused) }
             }
             if !view.control.is_empty() { { ring::legend(scene) } }
             { for view.classes.iter().take(8).map(|class| html! {

@@ -9,7 +9,7 @@ pub mod jobs;
 pub mod practice;
 pub mod knob;
 pub mod cluster;
-pub mod columns;
+pub mod column_mapping;
 pub mod database;
 pub mod draft;
 pub mod exercise;
@@ -31,5 +31,8 @@ pub use direction::Direction;
 pub use layout::Layout;
 pub use mode::Mode;
 pub use scene::{Scene, filter_callback};
-pub use selection::{Selected, Selection, about_attribute, about_entry, about_event, parse_about};
+pub use selection::{
+    SelectedItem, Selection, data_about_for_event, data_about_for_log_entry, data_about_token,
+    parse_data_about_token,
+};
 pub use ui::{Banner, Dialog, Pane, Ui};

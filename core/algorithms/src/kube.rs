@@ -56,7 +56,7 @@ mod top_nodes;
 mod node_local;
 mod funnel;
 mod tournament;
-mod index;
+mod score_index;
 mod history;
 mod scheduler;
 mod fill;
@@ -68,19 +68,19 @@ mod tests;
 
 pub use affinity::{NodeAffinity, NodeTerm};
 pub use allocation::{BrokenLinear, Strategy};
-pub use cluster::{Bound, Cluster, NodeId, PodId, TemplateId};
+pub use cluster::{Bound, BoundPod, Cluster, NodeId, PodId, TemplateId};
 pub use funnel::{Funnel, NodeVerdict, Outcome, PluginScore, Reason, Rejection, Status};
 pub use interpod::PodTerm;
 pub use label::{Labels, Operator, Requirement, Selector};
 pub use node::{Node, Quantities};
 pub use pod::{Container, PodTemplate, Weighted};
-pub use preempt::{Budget, Preemption};
+pub use preempt::{Budget, DisruptionBudget, Preemption};
 pub use profile::{Filter, Plugin, Profile, Sampling, Search, Tie};
 pub use scheduler::{Decision, Scheduler};
 pub use spread::{NodePolicy, SpreadConstraint, WhenUnsatisfiable};
 pub use taint::{Effect, Taint, Toleration, TolerationOperator};
 #[doc(hidden)]
-pub use topology::HOSTNAME;
+pub use topology::HOSTNAME_LABEL;
 
 use std::fmt;
 
@@ -89,14 +89,17 @@ pub const SCORE_MAX: i64 = 100;
 
 /// A validation error: the path of the invalid field, and a message.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>ValidationError*/ pub struct Invalid {
+pub struct ValidationError {
     /// Path of the invalid field, such as `containers[0].requests.cpu`.
     pub path: String,
     /// Description of the problem and of the expected value.
     pub message: String,
 }
 
-impl Invalid {
+/// The older name of [`ValidationError`].
+pub use self::ValidationError as Invalid;
+
+impl ValidationError {
     fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
         Self { path: path.into(), message: message.into() }
     }
@@ -107,10 +110,10 @@ impl Invalid {
     }
 }
 
-impl fmt::Display for Invalid {
+impl fmt::Display for ValidationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}: {}", self.path, self.message)
     }
 }
 
-impl std::error::Error for Invalid {}
+impl std::error::Error for ValidationError {}

@@ -1,6 +1,10 @@
 //! Combinatorial optimisation, mostly over integers: exact solvers and the standard heuristics.
 //!
-//! Every function in this module is pure, and independent of the simulation, the clock and external randomness. The heuristics ([`fit`], [`list`], [`heft`]) return immediately. The exact solvers for NP-hard problems return a [`Search`]: the best solution found, a bound on the optimum, and whether the two meet. A solver's [`Budget`] is counted in steps rather than seconds, so the result is the same on every host.
+//! Every function in this module is pure, and independent of the simulation, the clock and external
+//! randomness. The heuristics ([`fit`], [`list`], [`heft`]) return immediately. The exact solvers
+//! for NP-hard problems return a [`SearchResult`]: the best solution found, a bound on the optimum,
+//! and whether the two meet. A solver's [`Budget`] is counted in steps rather than seconds, so the
+//! result is the same on every host.
 //!
 //! | module | problem | method |
 //! | --- | --- | --- |
@@ -41,14 +45,14 @@ pub struct Budget(pub u64);
 
 impl Budget {
     /// A budget that takes a few seconds on one core.
-    /*>>FEW_SECONDS*/ pub const SECONDS: Self = Self(2_000_000_000);
+    pub const SECONDS: Self = Self(2_000_000_000);
 }
 
 /// The result of an exact search. "Better" means lower when minimising and higher when maximising.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>SearchResult*/ pub struct Search<T> {
+pub struct SearchResult<T> {
     /// The best solution found.
-    pub best: Option<Best<T>>,
+    pub best: Option<BestSolution<T>>,
     /// A bound on the optimum: no solution has a better value.
     pub bound: i64,
     /// Whether `best` is proved optimal or, if it is `None`, the problem is proved infeasible.
@@ -57,23 +61,29 @@ impl Budget {
     pub steps: u64,
 }
 
+/// The older name of [`SearchResult`].
+pub use self::SearchResult as Search;
+
 /// A solution and its objective value.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>BestSolution*/ pub struct Best<T> {
+pub struct BestSolution<T> {
     /// The solution's cost or profit.
     pub value: i64,
     /// The solution.
     pub answer: T,
 }
 
-impl<T> Search<T> {
+/// The older name of [`BestSolution`].
+pub use self::BestSolution as Best;
+
+impl<T> SearchResult<T> {
     /// Returns the optimality gap: the distance between the best solution's value and the bound.
     pub fn gap(&self) -> Option<u64> {
         self.best.as_ref().map(|best| best.value.abs_diff(self.bound))
     }
 
     /// Returns the best solution if it is proved optimal.
-    pub fn optimum(&self) -> Option<&Best<T>> {
+    pub fn optimum(&self) -> Option<&BestSolution<T>> {
         self.best.as_ref().filter(|_| self.proved)
     }
 }
@@ -90,7 +100,8 @@ impl StepMeter {
         Self { steps: 0, budget: budget.0 }
     }
 
-    /// Records `steps` more steps, and returns whether the total is still within the budget. Callers pass a rough estimate of their work in elementary operations.
+    /// Records `steps` more steps, and returns whether the total is still within the budget.
+    /// Callers pass a rough estimate of their work in elementary operations.
     #[inline]
     fn spend(&mut self, steps: u64) -> bool {
         self.steps = self.steps.saturating_add(steps);

@@ -4,21 +4,27 @@ use crate::ids::{ContainerId, NodeId, TaskId};
 use serde::{Serialize, Serializer};
 
 /// Maximum number of candidates recorded for one decision.
-/*>>RECORDED_CANDIDATES_MAX*/ pub const CANDIDATES: usize = 8;
+pub const RECORDED_CANDIDATES_MAX: usize = 8;
+
+/// The older name of [`RECORDED_CANDIDATES_MAX`].
+pub use self::RECORDED_CANDIDATES_MAX as CANDIDATES;
 
 /// An option that a policy considered in a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Candidate"))]
-/*>>DecisionCandidate*/ pub struct Candidate {
+pub struct DecisionCandidate {
     /// The task, node or container that was considered.
     pub who: CandidateId,
-    /// The value that candidates were compared by. The policy's [`crate::policy::Measure`] defines
-    /// its meaning.
+    /// The value that candidates were compared by. The policy's [`crate::policy::ScoreUnit`]
+    /// defines its meaning.
     #[serde(serialize_with = "serialize_score")]
     pub score: i64,
     /// The outcome for this candidate.
-    pub verdict: Verdict,
+    pub verdict: CandidateVerdict,
 }
+
+/// The older name of [`DecisionCandidate`].
+pub use self::DecisionCandidate as Candidate;
 
 /// Serializes a score exactly in human-readable formats, and otherwise as the nearest `f64`, which
 /// every consumer can represent.
@@ -49,7 +55,7 @@ pub enum CandidateId {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema), schemars(rename = "Verdict"))]
 #[serde(rename_all = "snake_case")]
-/*>>CandidateVerdict*/ pub enum Verdict {
+pub enum CandidateVerdict {
     /// The candidate was chosen.
     Chosen,
     /// The candidate was eligible, but another was chosen.
@@ -82,23 +88,26 @@ pub enum CandidateId {
     Excluded,
 }
 
-impl Candidate {
+/// The older name of [`CandidateVerdict`].
+pub use self::CandidateVerdict as Verdict;
+
+impl DecisionCandidate {
     /// Returns the score of the chosen candidate, if there is one.
     #[doc(hidden)]
     pub fn chosen_score<'a>(candidates: impl IntoIterator<Item = &'a Self>) -> Option<i64> {
         candidates
             .into_iter()
-            .find(|candidate| candidate.verdict == Verdict::Chosen)
+            .find(|candidate| candidate.verdict == CandidateVerdict::Chosen)
             .map(|candidate| candidate.score)
     }
 
-    /// Creates a node candidate with [`Verdict::Passed`]. The caller marks the chosen one.
+    /// Creates a node candidate with [`CandidateVerdict::Passed`]. The caller marks the chosen one.
     pub fn node(node: NodeId, score: i64) -> Self {
-        Self { who: CandidateId::Node(node), score, verdict: Verdict::Passed }
+        Self { who: CandidateId::Node(node), score, verdict: CandidateVerdict::Passed }
     }
 
-    /// Creates a task candidate with [`Verdict::Passed`]. The caller marks the chosen one.
+    /// Creates a task candidate with [`CandidateVerdict::Passed`]. The caller marks the chosen one.
     pub fn task(task: TaskId, score: i64) -> Self {
-        Self { who: CandidateId::Task(task), score, verdict: Verdict::Passed }
+        Self { who: CandidateId::Task(task), score, verdict: CandidateVerdict::Passed }
     }
 }

@@ -12,11 +12,17 @@ use std::ops::{Add, AddAssign, Sub, SubAssign};
 use std::str::FromStr;
 
 /// Microseconds in one second.
-/*>>MICROS_PER_SECOND*/ pub const SECOND: u64 = 1_000_000;
+pub const MICROS_PER_SECOND: u64 = 1_000_000;
+
+/// The older name of [`MICROS_PER_SECOND`].
+pub use self::MICROS_PER_SECOND as SECOND;
 
 /// The longest time allowed in a scenario, in microseconds: about 285 years, so that the sum of two
 /// times never overflows.
-/*>>LONGEST_MICROS*/ pub const LONGEST: u64 = 9_000_000_000_000_000;
+pub const LONGEST_MICROS: u64 = 9_000_000_000_000_000;
+
+/// The older name of [`LONGEST_MICROS`].
+pub use self::LONGEST_MICROS as LONGEST;
 
 /// A point in simulated time, in microseconds since the start of the run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -47,13 +53,13 @@ impl Duration {
     /// A duration of zero.
     pub const ZERO: Self = Self(0);
     /// The longest duration allowed in a scenario.
-    pub const LONGEST: Self = Self(LONGEST);
+    pub const LONGEST: Self = Self(LONGEST_MICROS);
     /// One second.
-    pub const SECOND: Self = Self(SECOND);
+    pub const SECOND: Self = Self(MICROS_PER_SECOND);
 
     /// Creates a duration from whole seconds.
     pub const fn from_secs(secs: u64) -> Self {
-        Self(secs * SECOND)
+        Self(secs * MICROS_PER_SECOND)
     }
 
     /// Creates a duration from whole milliseconds.
@@ -62,15 +68,15 @@ impl Duration {
     }
 
     /// Rounds `secs` to the nearest microsecond. Returns `None` if it is negative, not finite or
-    /// beyond [`LONGEST`].
+    /// beyond [`LONGEST_MICROS`].
     pub fn from_secs_f64(secs: f64) -> Option<Self> {
-        let micros = secs * SECOND as f64;
-        (micros >= 0.0 && micros <= LONGEST as f64).then_some(Self((micros + 0.5) as u64))
+        let micros = secs * MICROS_PER_SECOND as f64;
+        (micros >= 0.0 && micros <= LONGEST_MICROS as f64).then_some(Self((micros + 0.5) as u64))
     }
 
     /// Returns the duration in seconds.
     pub fn as_secs_f64(self) -> f64 {
-        self.0 as f64 / SECOND as f64
+        self.0 as f64 / MICROS_PER_SECOND as f64
     }
 
     /// Returns whether the duration is zero.
@@ -126,23 +132,26 @@ impl Sum for Duration {
 
 /// An error from parsing a time or duration.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>ParseDurationError*/ pub struct BadDuration {
+pub struct ParseDurationError {
     text: String,
     is_too_long: bool,
 }
 
-impl BadDuration {
+/// The older name of [`ParseDurationError`].
+pub use self::ParseDurationError as BadDuration;
+
+impl ParseDurationError {
     /// Creates the error for `text`. `secs` is its value in seconds, if it could be parsed.
     fn new(text: &str, secs: Option<f64>) -> Self {
         Self {
             // The message quotes only the start of a long text.
-text: text.chars().take(40).collect(),
+            text: text.chars().take(40).collect(),
             is_too_long: secs.is_some_and(|secs| secs > 0.0),
         }
     }
 }
 
-impl fmt::Display for BadDuration {
+impl fmt::Display for ParseDurationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.is_too_long {
             return write!(
@@ -159,10 +168,10 @@ impl fmt::Display for BadDuration {
     }
 }
 
-impl std::error::Error for BadDuration {}
+impl std::error::Error for ParseDurationError {}
 
 /// Returns the number of seconds in the time unit `name`, which must be in lower case.
-/*>>seconds_per_unit*/ pub fn unit(name: &str) -> Option<f64> {
+pub fn seconds_per_unit(name: &str) -> Option<f64> {
     Some(match name {
         "us" | "µs" | "μs" | "usec" | "microsecond" | "microseconds" => 1e-6,
         "ms" | "msec" | "millisecond" | "milliseconds" => 1e-3,
@@ -174,6 +183,9 @@ impl std::error::Error for BadDuration {}
     })
 }
 
+/// The older name of [`seconds_per_unit`].
+pub use self::seconds_per_unit as unit;
+
 /// A number, and the seconds in its unit if it has one.
 type Term = (f64, Option<f64>);
 
@@ -182,7 +194,7 @@ type Term = (f64, Option<f64>);
 /// If there are several terms, each needs a smaller unit than the previous one, so `1h30` and
 /// `1m 5m` are rejected.
 #[doc(hidden)]
-/*>>parse_compound_seconds*/ pub fn sum_of_terms(
+pub fn parse_compound_seconds(
     text: &str,
     default_unit: f64,
     parse_term: &dyn Fn(&str) -> Option<Term>,
@@ -218,38 +230,42 @@ type Term = (f64, Option<f64>);
 }
 
 impl FromStr for Duration {
-    type Err = BadDuration;
+    type Err = ParseDurationError;
 
-    fn from_str(text: &str) -> Result<Self, BadDuration> {
+    fn from_str(text: &str) -> Result<Self, ParseDurationError> {
         let term = |term: &str| {
             let end =
                 term.rfind(|c: char| c.is_ascii_digit() || c == '.').map_or(0, |last| last + 1);
             let (number, name) = term.split_at(end);
-            let unit =
-                if name.is_empty() { None } else { Some(unit(&name.trim_start().to_lowercase())?) };
+            let unit = if name.is_empty() {
+                None
+            } else {
+                Some(seconds_per_unit(&name.trim_start().to_lowercase())?)
+            };
             let is_plain = number.bytes().all(|b| b.is_ascii_digit() || b".eE+-".contains(&b));
             Some((number.parse().ok().filter(|_| is_plain)?, unit))
         };
-        let secs = sum_of_terms(text, 1.0, &term);
-        secs.and_then(Self::from_secs_f64).ok_or_else(|| BadDuration::new(text, secs))
+        let secs = parse_compound_seconds(text, 1.0, &term);
+        secs.and_then(Self::from_secs_f64).ok_or_else(|| ParseDurationError::new(text, secs))
     }
 }
 
 impl FromStr for Time {
-    type Err = BadDuration;
-    fn from_str(text: &str) -> Result<Self, BadDuration> {
+    type Err = ParseDurationError;
+    fn from_str(text: &str) -> Result<Self, ParseDurationError> {
         text.parse().map(|Duration(micros)| Self(micros))
     }
 }
 
 impl fmt::Display for Duration {
-    /// Formats the duration exactly, in the largest of `us`, `ms` and `s` that does not exceed it: `250us`, `12.5ms`, `1.5s`, `3600s`. Zero is `0s`.
+    /// Formats the duration exactly, in the largest of `us`, `ms` and `s` that does not exceed it:
+    /// `250us`, `12.5ms`, `1.5s`, `3600s`. Zero is `0s`.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let (unit, size, mut digits) = match self.0 {
             0 => return f.write_str("0s"),
             1..1_000 => ("us", 1, 0),
-            1_000..SECOND => ("ms", 1_000, 3),
-            _ => ("s", SECOND, 6),
+            1_000..MICROS_PER_SECOND => ("ms", 1_000, 3),
+            _ => ("s", MICROS_PER_SECOND, 6),
         };
         let integer_part = self.0 / size;
         let mut fraction = self.0 % size;
@@ -297,7 +313,7 @@ macro_rules! time_serde {
                     }
                     fn visit_f64<E: de::Error>(self, secs: f64) -> Result<$type, E> {
                         Duration::from_secs_f64(secs).map(|d| $type(d.0)).ok_or_else(|| {
-                            E::custom(BadDuration::new(&secs.to_string(), Some(secs)))
+                            E::custom(ParseDurationError::new(&secs.to_string(), Some(secs)))
                         })
                     }
                     fn visit_u64<E: de::Error>(self, secs: u64) -> Result<$type, E> {

@@ -16,11 +16,12 @@ pub use key::KeySampler;
 pub use service_time::ServiceTime;
 pub use spec::{Arrivals, Distribution, Keys};
 
-use crate::clock::{Duration, LONGEST, Time};
+use crate::clock::{Duration, LONGEST_MICROS, Time};
 use crate::rng::Rng;
 use ziggurat::Ziggurat;
 
-/// Maximum σ of a lognormal distribution. Above it, nearly every draw is zero or [`LONGEST`].
+/// Maximum σ of a lognormal distribution. Above it, nearly every draw is zero or
+/// [`LONGEST_MICROS`].
 const SIGMA_MAX: f64 = 20.0;
 
 /// A sampler of durations from one distribution.
@@ -43,13 +44,14 @@ enum Shape {
     Skewed(Skewed),
 }
 
-/// The distributions whose sampling code is too large to inline with the others: the long-tailed ones, and every [`ServiceTime`].
+/// The distributions whose sampling code is too large to inline with the others: the long-tailed
+/// ones, and every [`ServiceTime`].
 #[derive(Clone, Debug)]
 enum Skewed {
     Lognormal { mu: f64, sigma: f64 },
     Pareto { scale: f64, inverse_shape: f64, tables: &'static Ziggurat },
     Hyperexponential { p: f64, mean1: f64, mean2: f64, tables: &'static Ziggurat },
-    Prepared(std::sync::Arc<service_time::Prepared>),
+    Prepared(std::sync::Arc<service_time::PreparedServiceTime>),
 }
 
 impl Sampler {
@@ -88,12 +90,14 @@ impl Sampler {
         }))
     }
 
-    /// Draws a duration, rounded to the nearest microsecond and capped at [`LONGEST`].
+    /// Draws a duration, rounded to the nearest microsecond and capped at [`LONGEST_MICROS`].
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn sample(&self, rng: &mut Rng) -> Duration {
         match self.0 {
             Shape::Fixed(length) => length,
-            Shape::Exponential { mean, tables } => micros(mean * tables.exponential(rng)),
+            Shape::Exponential { mean, tables } => {
+                round_to_duration(mean * tables.exponential(rng))
+            }
             Shape::Uniform { low, span } => Duration(low + rng.below(span)),
             Shape::Skewed(ref skewed) => skewed.sample(rng),
         }
@@ -104,32 +108,34 @@ impl Skewed {
     #[inline(never)]
     fn sample(&self, rng: &mut Rng) -> Duration {
         match *self {
-            Self::Lognormal { mu, sigma } => micros(libm::exp(mu + sigma * normal(rng))),
+            Self::Lognormal { mu, sigma } => {
+                round_to_duration(libm::exp(mu + sigma * sample_standard_normal(rng)))
+            }
             // If X is Pareto, ln(X / scale) is exponential with mean 1 / shape.
             Self::Pareto { scale, inverse_shape, tables } => {
-                micros(scale * libm::exp(inverse_shape * tables.exponential(rng)))
+                round_to_duration(scale * libm::exp(inverse_shape * tables.exponential(rng)))
             }
             Self::Hyperexponential { p, mean1, mean2, tables } => {
-                let mean = if rng.unit() < p { mean1 } else { mean2 };
-                micros(mean * tables.exponential(rng))
+                let mean = if rng.next_f64() < p { mean1 } else { mean2 };
+                round_to_duration(mean * tables.exponential(rng))
             }
             Self::Prepared(ref prepared) => prepared.sample(rng),
         }
     }
 }
 
-/// Rounds `length` to whole microseconds, capped at [`LONGEST`].
+/// Rounds `length` to whole microseconds, capped at [`LONGEST_MICROS`].
 #[inline]
-/*>>round_to_duration*/ fn micros(length: f64) -> Duration {
-    Duration(((length + 0.5) as i64 as u64).min(LONGEST))
+fn round_to_duration(length: f64) -> Duration {
+    Duration(((length + 0.5) as i64 as u64).min(LONGEST_MICROS))
 }
 
 /// Draws a standard normal variable by Marsaglia's polar method. The second value is discarded so
 /// that no state is needed.
-/*>>sample_standard_normal*/ fn normal(rng: &mut Rng) -> f64 {
+fn sample_standard_normal(rng: &mut Rng) -> f64 {
     loop {
-        let x = 2.0 * rng.unit() - 1.0;
-        let y = 2.0 * rng.unit() - 1.0;
+        let x = 2.0 * rng.next_f64() - 1.0;
+        let y = 2.0 * rng.next_f64() - 1.0;
         let square = x * x + y * y;
         if square < 1.0 && square > 0.0 {
             return x * (-2.0 * libm::log(square) / square).sqrt();
@@ -145,7 +151,7 @@ impl Distribution {
     /// what was expected.
     pub fn check(&self) -> Result<(), Fault> {
         match *self {
-            Self::Fixed(length) => check_bounds("", length),
+            Self::Fixed(length) => check_not_too_long("", length),
             Self::Exponential { mean } => check_positive("mean", mean),
             Self::Uniform { low, high } => check_ordered(low, high),
             Self::Lognormal { mean, sigma } => {
@@ -153,7 +159,7 @@ impl Distribution {
                 if (0.0..=SIGMA_MAX).contains(&sigma) {
                     Ok(())
                 } else {
-                    fault(
+                    param_error(
                         "sigma",
                         format!("sigma is {sigma}: expected a number from 0 to {SIGMA_MAX}"),
                     )
@@ -164,7 +170,7 @@ impl Distribution {
                 if shape.is_finite() && shape >= SHAPE_MIN {
                     Ok(())
                 } else {
-                    fault(
+                    param_error(
                         "shape",
                         format!("shape is {shape}: expected a number from {SHAPE_MIN} up"),
                     )
@@ -172,7 +178,10 @@ impl Distribution {
             }
             Self::Hyperexponential { p, mean1, mean2 } => {
                 if !(0.0..=1.0).contains(&p) {
-                    return fault("p", format!("p is {p}: expected a probability from 0 to 1"));
+                    return param_error(
+                        "p",
+                        format!("p is {p}: expected a probability from 0 to 1"),
+                    );
                 }
                 check_positive("mean1", mean1)?;
                 check_positive("mean2", mean2)
@@ -180,9 +189,9 @@ impl Distribution {
         }
     }
 
-    /// Returns the mean, or [`LONGEST`] if the tail is too heavy for a finite mean.
+    /// Returns the mean, or [`LONGEST_MICROS`] if the tail is too heavy for a finite mean.
     pub fn mean(&self) -> Duration {
-        self.mean_micros().map_or(Duration(LONGEST), micros)
+        self.mean_micros().map_or(Duration(LONGEST_MICROS), round_to_duration)
     }
 
     /// Returns the unrounded mean in microseconds, or `None` if the tail is too heavy for a finite
@@ -201,37 +210,45 @@ impl Distribution {
     }
 }
 
-/// Minimum Pareto shape, which gives the heaviest tail. Below it, nearly every draw is [`LONGEST`].
+/// Minimum Pareto shape, which gives the heaviest tail. Below it, nearly every draw is
+/// [`LONGEST_MICROS`].
 const SHAPE_MIN: f64 = 0.01;
 
-/// The name of an invalid parameter and a message with what was expected. The name is empty if the distribution has no named parameters.
+/// The name of an invalid parameter and a message with what was expected. The name is empty if the
+/// distribution has no named parameters.
 pub type Fault = (&'static str, String);
 
-/*>>param_error*/ fn fault(param: &'static str, message: String) -> Result<(), Fault> {
+fn param_error(param: &'static str, message: String) -> Result<(), Fault> {
     Err((param, message))
 }
 
 fn check_positive(param: &'static str, length: Duration) -> Result<(), Fault> {
     if length.is_zero() {
-        fault(param, format!("{param} is 0: expected a length of time above 0"))
+        param_error(param, format!("{param} is 0: expected a length of time above 0"))
     } else {
-        check_bounds(param, length)
+        check_not_too_long(param, length)
     }
 }
 
 fn check_ordered(low: Duration, high: Duration) -> Result<(), Fault> {
     if low <= high {
-        check_bounds("high", high)
+        check_not_too_long("high", high)
     } else {
-        fault("low", format!("low is {low} and high is {high}: expected low to be at most high"))
+        param_error(
+            "low",
+            format!("low is {low} and high is {high}: expected low to be at most high"),
+        )
     }
 }
 
-/*>>check_not_too_long*/ fn check_bounds(param: &'static str, length: Duration) -> Result<(), Fault> {
-    if length.0 <= LONGEST {
+fn check_not_too_long(param: &'static str, length: Duration) -> Result<(), Fault> {
+    if length.0 <= LONGEST_MICROS {
         Ok(())
     } else {
-        fault(param, format!("{length} is too long: expected at most {}", Time(LONGEST)))
+        param_error(
+            param,
+            format!("{length} is too long: expected at most {}", Time(LONGEST_MICROS)),
+        )
     }
 }
 
@@ -249,7 +266,7 @@ mod tests {
 
     /// Returns the Kolmogorov-Smirnov distance between the empirical distribution of `draws` and
     /// `cdf`.
-    /*>>kolmogorov_smirnov_distance*/ fn distance(mut draws: Vec<f64>, cdf: impl Fn(f64) -> f64) -> f64 {
+    fn kolmogorov_smirnov_distance(mut draws: Vec<f64>, cdf: impl Fn(f64) -> f64) -> f64 {
         draws.sort_by(f64::total_cmp);
         let n = draws.len() as f64;
         let gaps = draws.iter().enumerate().map(|(below, &x)| {
@@ -263,16 +280,16 @@ mod tests {
         Duration::from_secs_f64(secs).unwrap()
     }
 
-    /*>>exponential_cdf*/ fn exponential(mean: f64, x: f64) -> f64 {
+    fn exponential_cdf(mean: f64, x: f64) -> f64 {
         1.0 - libm::exp(-x / mean)
     }
 
     /// A distribution with its mean, its variance and its distribution function, all in seconds.
     type Theory = (Distribution, f64, f64, fn(f64) -> f64);
 
-    /*>>reference_distributions*/ fn theory() -> Vec<Theory> {
+    fn reference_distributions() -> Vec<Theory> {
         vec![
-            (Distribution::Exponential { mean: secs(2.0) }, 2.0, 4.0, |x| exponential(2.0, x)),
+            (Distribution::Exponential { mean: secs(2.0) }, 2.0, 4.0, |x| exponential_cdf(2.0, x)),
             (Distribution::Uniform { low: secs(1.0), high: secs(4.0) }, 2.5, 0.75, |x| {
                 (x - 1.0) / 3.0
             }),
@@ -295,14 +312,14 @@ mod tests {
                 Distribution::Hyperexponential { p: 0.9, mean1: secs(0.5), mean2: secs(5.5) },
                 1.0,
                 2.0 * (0.9 * 0.25 + 0.1 * 30.25) - 1.0,
-                |x| 0.9 * exponential(0.5, x) + 0.1 * exponential(5.5, x),
+                |x| 0.9 * exponential_cdf(0.5, x) + 0.1 * exponential_cdf(5.5, x),
             ),
         ]
     }
 
     #[test]
     fn draws_follow_their_distribution() {
-        for (distribution, mean, variance, cdf) in theory() {
+        for (distribution, mean, variance, cdf) in reference_distributions() {
             let draws = draws(&distribution);
             let n = DRAWS as f64;
             let sample_mean = draws.iter().sum::<f64>() / n;
@@ -317,7 +334,7 @@ mod tests {
                 "{distribution:?}: variance {sample_variance}"
             );
             // A correct sampler exceeds 1.95 in one run out of a thousand; the seed is fixed.
-            let statistic = distance(draws, cdf) * n.sqrt();
+            let statistic = kolmogorov_smirnov_distance(draws, cdf) * n.sqrt();
             assert!(statistic < 1.95, "{distribution:?}: {statistic}");
             assert!((distribution.mean().as_secs_f64() - mean).abs() < 1e-6, "{distribution:?}");
         }
@@ -325,7 +342,7 @@ mod tests {
 
     #[test]
     fn a_seed_gives_the_same_draws_on_every_host() {
-        let samples = theory().into_iter().map(|(distribution, ..)| {
+        let samples = reference_distributions().into_iter().map(|(distribution, ..)| {
             let sampler = Sampler::new(&distribution).unwrap();
             let mut rng = Rng::stream(42, "golden");
             [(); 4].map(|()| sampler.sample(&mut rng).0)
@@ -344,17 +361,20 @@ mod tests {
     #[test]
     fn extremes_stay_within_the_longest_time() {
         for distribution in [
-            Distribution::Fixed(Duration(LONGEST)),
-            Distribution::Uniform { low: Duration::ZERO, high: Duration(LONGEST) },
+            Distribution::Fixed(Duration(LONGEST_MICROS)),
+            Distribution::Uniform { low: Duration::ZERO, high: Duration(LONGEST_MICROS) },
             Distribution::Uniform { low: Duration(5), high: Duration(5) },
-            Distribution::Exponential { mean: Duration(LONGEST) },
-            Distribution::Lognormal { mean: Duration(LONGEST), sigma: SIGMA_MAX },
-            Distribution::Pareto { scale: Duration(LONGEST), shape: SHAPE_MIN },
+            Distribution::Exponential { mean: Duration(LONGEST_MICROS) },
+            Distribution::Lognormal { mean: Duration(LONGEST_MICROS), sigma: SIGMA_MAX },
+            Distribution::Pareto { scale: Duration(LONGEST_MICROS), shape: SHAPE_MIN },
             Distribution::Pareto { scale: Duration(1), shape: f64::MAX },
         ] {
             let sampler = Sampler::new(&distribution).unwrap();
             let mut rng = Rng::stream(1, "extremes");
-            assert!((0..1_000).all(|_| sampler.sample(&mut rng).0 <= LONGEST), "{distribution:?}");
+            assert!(
+                (0..1_000).all(|_| sampler.sample(&mut rng).0 <= LONGEST_MICROS),
+                "{distribution:?}"
+            );
         }
     }
 

@@ -55,9 +55,14 @@ impl Failure {
 
     /// Returns whether this failure may be retried. Client-side rejections are not, nor are
     /// failures for which another attempt is useless.
-    /*>>is_retryable*/ pub fn is_retried(self) -> bool {
+    pub fn is_retryable(self) -> bool {
         let is_client_side =
             matches!(self, Self::BreakerOpen | Self::BudgetSpent | Self::ConcurrencyLimit);
         !is_client_side && !matches!(self, Self::Deadline | Self::Quarantined | Self::Cancelled)
+    }
+
+    /// The older name of [`Self::is_retryable`].
+    pub fn is_retried(self) -> bool {
+        self.is_retryable()
     }
 }

@@ -3,20 +3,26 @@
 //! A vertex is a task listed explicitly in a scenario, numbered by source and then by position in
 //! the source. Randomly generated tasks have no dependencies and no vertex.
 
-use crate::hint::hint;
+use crate::hint::spelling_hint;
 use std::collections::BTreeMap;
 
 /// Maximum number of edges in a graph.
-/*>>DEPENDENCIES_MAX*/ pub const EDGES: usize = 1_000_000;
+pub const DEPENDENCIES_MAX: usize = 1_000_000;
+
+/// The older name of [`DEPENDENCIES_MAX`].
+pub use self::DEPENDENCIES_MAX as EDGES;
 
 /// An error in the dependency list (`after`) of a vertex.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>DependencyError*/ pub struct Fault {
+pub struct DependencyError {
     /// Index of the vertex.
     pub vertex: usize,
     /// Description of the error.
     pub message: String,
 }
+
+/// The older name of [`DependencyError`].
+pub use self::DependencyError as Fault;
 
 /// A task dependency graph. The predecessor and successor lists hold vertices in the order of the
 /// input.
@@ -57,9 +63,9 @@ impl Graph {
     ///
     /// # Errors
     /// Returns an error if a dependency's name is unknown or ambiguous, if a vertex depends on
-    /// itself directly or indirectly, or if there are more than [`EDGES`] edges.
-    pub fn new(vertices: &[(Option<&str>, &[String])]) -> Result<Self, Fault> {
-        let fault = |vertex: usize, message: String| Err(Fault { vertex, message });
+    /// itself directly or indirectly, or if there are more than [`DEPENDENCIES_MAX`] edges.
+    pub fn new(vertices: &[(Option<&str>, &[String])]) -> Result<Self, DependencyError> {
+        let fault = |vertex: usize, message: String| Err(DependencyError { vertex, message });
         // A name that two vertices have maps to `None`.
         let mut index_by_name: BTreeMap<&str, Option<u32>> = BTreeMap::new();
         for (vertex, (name, _)) in vertices.iter().enumerate() {
@@ -88,14 +94,14 @@ impl Graph {
                         let names: Vec<_> = index_by_name.keys().copied().collect();
                         return fault(
                             vertex,
-                            format!("there is no task {name:?}{}", hint(name, &names)),
+                            format!("there is no task {name:?}{}", spelling_hint(name, &names)),
                         );
                     }
                 }
             }
             edges += list.len();
-            if edges > EDGES {
-                return fault(vertex, format!("more than {EDGES} dependencies in all"));
+            if edges > DEPENDENCIES_MAX {
+                return fault(vertex, format!("more than {DEPENDENCIES_MAX} dependencies in all"));
             }
             predecessors.push(list);
         }
@@ -107,9 +113,9 @@ impl Graph {
         if order.len() < vertices.len() {
             let cycle = find_cycle(&predecessors, &order);
             let name = |vertex: &u32| {
-let (name, _) = vertices[*vertex as usize];
-name.unwrap_or_default().to_owned()
-};
+                let (name, _) = vertices[*vertex as usize];
+                name.unwrap_or_default().to_owned()
+            };
             let names: Vec<_> = cycle.iter().chain(cycle.first()).map(name).collect();
             return fault(
                 cycle[0] as usize,
@@ -134,18 +140,33 @@ name.unwrap_or_default().to_owned()
     }
 
     /// Returns the direct predecessors of `vertex`, which it waits for.
-    /*>>predecessors*/ pub fn before(&self, vertex: usize) -> &[u32] {
+    pub fn predecessors(&self, vertex: usize) -> &[u32] {
         self.predecessors.get(vertex)
     }
 
+    /// The older name of [`Self::predecessors`].
+    pub fn before(&self, vertex: usize) -> &[u32] {
+        self.predecessors(vertex)
+    }
+
     /// Returns the direct successors of `vertex`, which wait for it.
-    /*>>successors*/ pub fn after(&self, vertex: usize) -> &[u32] {
+    pub fn successors(&self, vertex: usize) -> &[u32] {
         self.successors.get(vertex)
     }
 
+    /// The older name of [`Self::successors`].
+    pub fn after(&self, vertex: usize) -> &[u32] {
+        self.successors(vertex)
+    }
+
     /// Returns the vertices in topological order, with ties broken by the lowest index.
-    /*>>topological_order*/ pub fn order(&self) -> &[u32] {
+    pub fn topological_order(&self) -> &[u32] {
         &self.order
+    }
+
+    /// The older name of [`Self::topological_order`].
+    pub fn order(&self) -> &[u32] {
+        self.topological_order()
     }
 
     /// Returns the path with the largest total vertex weight, from its first vertex to its last.
@@ -163,7 +184,7 @@ name.unwrap_or_default().to_owned()
         for vertex in &self.order {
             let index = *vertex as usize;
             best_predecessor[index] =
-                self.before(index).iter().copied().max_by(|a, b| heavier(a, b, &sums));
+                self.predecessors(index).iter().copied().max_by(|a, b| heavier(a, b, &sums));
             sums[index] = weights[index]
                 .saturating_add(best_predecessor[index].map_or(0, |other| sums[other as usize]));
         }
@@ -184,14 +205,19 @@ name.unwrap_or_default().to_owned()
 
     /// Returns the depth of each vertex: the length of its longest chain of predecessors, or 0 if
     /// it has none.
-    /*>>depths*/ pub fn levels(&self) -> Vec<u32> {
+    pub fn depths(&self) -> Vec<u32> {
         let mut levels = vec![0; self.len()];
         for vertex in &self.order {
-            let predecessors = self.before(*vertex as usize).iter();
+            let predecessors = self.predecessors(*vertex as usize).iter();
             levels[*vertex as usize] =
                 predecessors.map(|other| levels[*other as usize] + 1).max().unwrap_or(0);
         }
         levels
+    }
+
+    /// The older name of [`Self::depths`].
+    pub fn levels(&self) -> Vec<u32> {
+        self.depths()
     }
 }
 
@@ -241,7 +267,7 @@ mod tests {
     use super::*;
 
     /// Parses a graph such as `a b:a c:a,b`, where each name is followed by its predecessors.
-    fn graph(text: &str) -> Result<Graph, Fault> {
+    fn graph(text: &str) -> Result<Graph, DependencyError> {
         let vertices: Vec<(&str, Vec<String>)> = text
             .split(' ')
             .map(|vertex| {
@@ -260,10 +286,10 @@ mod tests {
     #[test]
     fn every_vertex_follows_its_predecessors() {
         let graph = graph("d:b,c b:a c:a a").unwrap();
-        assert_eq!(graph.order(), [3, 1, 2, 0]);
-        assert_eq!(graph.levels(), [2, 1, 1, 0]);
-        assert_eq!(graph.before(0), &[1, 2][..]);
-        assert_eq!(graph.after(3), &[1, 2][..]);
+        assert_eq!(graph.topological_order(), [3, 1, 2, 0]);
+        assert_eq!(graph.depths(), [2, 1, 1, 0]);
+        assert_eq!(graph.predecessors(0), &[1, 2][..]);
+        assert_eq!(graph.successors(3), &[1, 2][..]);
     }
 
     #[test]
@@ -296,6 +322,6 @@ mod tests {
         assert_eq!(graph("prepare run:prepar").unwrap_err().vertex, 1);
         assert!(graph("prepare run:prepar").unwrap_err().message.contains("prepare"));
         assert_eq!(graph("a a b:a").unwrap_err().message, "more than one task is called \"a\"");
-        assert_eq!(graph("a b:a,a").unwrap().before(1), [0]);
+        assert_eq!(graph("a b:a,a").unwrap().predecessors(1), [0]);
     }
 }

@@ -2,13 +2,16 @@
 
 /// Returns ` (did you mean "x"?)` for the candidate closest to `word`, or an empty string if none
 /// is close. One edit is allowed per three letters of the candidate, and two at most.
-/*>>spelling_hint*/ pub fn hint(word: &str, candidates: &[&str]) -> String {
+pub fn spelling_hint(word: &str, candidates: &[&str]) -> String {
     nearest_word(word, candidates)
         .map(|candidate| format!(" (did you mean {candidate:?}?)"))
         .unwrap_or_default()
 }
 
-/// Returns the candidate that [`hint`] would suggest.
+/// The older name of [`spelling_hint`].
+pub use self::spelling_hint as hint;
+
+/// Returns the candidate that [`spelling_hint`] would suggest.
 #[doc(hidden)]
 pub fn nearest_word<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
     // Skip very long words, which are costly to compare and unlikely to be close to a candidate.
@@ -22,28 +25,34 @@ pub fn nearest_word<'a>(word: &str, candidates: &[&'a str]) -> Option<&'a str> {
 }
 
 /// Truncates `text` to 40 characters and an ellipsis, for quoting in a message.
-/*>>truncate_for_message*/ pub fn short(text: &str) -> String {
-    cut(text, 40)
+pub fn truncate_for_message(text: &str) -> String {
+    truncate_chars(text, 40)
 }
 
+/// The older name of [`truncate_for_message`].
+pub use self::truncate_for_message as short;
+
 /// Returns the first `max_chars` characters of `text`, followed by `...` if there were more.
-/*>>truncate_chars*/ pub fn cut(text: &str, max_chars: usize) -> String {
+pub fn truncate_chars(text: &str, max_chars: usize) -> String {
     match text.char_indices().nth(max_chars) {
         Some((end, _)) => format!("{}...", &text[..end]),
         None => text.to_owned(),
     }
 }
 
+/// The older name of [`truncate_chars`].
+pub use self::truncate_chars as cut;
+
 #[cfg(test)]
 mod tests {
-    use super::hint;
+    use super::spelling_hint;
 
     #[test]
     fn near_words_are_offered_and_far_ones_are_not() {
-        assert_eq!(hint("fcsf", &["sjf", "fcfs"]), " (did you mean \"fcfs\"?)");
-        assert_eq!(hint("Nodes", &["nodes"]), " (did you mean \"nodes\"?)");
-        assert_eq!(hint("lottery", &["sjf", "fcfs"]), "");
-        assert_eq!(hint("fifo", &["fcfs"]), "");
-        assert_eq!(hint("B", &["A"]), "");
+        assert_eq!(spelling_hint("fcsf", &["sjf", "fcfs"]), " (did you mean \"fcfs\"?)");
+        assert_eq!(spelling_hint("Nodes", &["nodes"]), " (did you mean \"nodes\"?)");
+        assert_eq!(spelling_hint("lottery", &["sjf", "fcfs"]), "");
+        assert_eq!(spelling_hint("fifo", &["fcfs"]), "");
+        assert_eq!(spelling_hint("B", &["A"]), "");
     }
 }

@@ -114,17 +114,27 @@ impl Resources {
     }
 
     /// Subtracts `need`. The caller must have checked [`Resources::fits`].
-    /*>>reserve*/ pub fn take(&mut self, need: &Self) {
+    pub fn reserve(&mut self, need: &Self) {
         self.cpu -= need.cpu;
         self.memory -= need.memory;
         self.disk -= need.disk;
     }
 
+    /// The older name of [`Self::reserve`].
+    pub fn take(&mut self, need: &Self) {
+        self.reserve(need)
+    }
+
     /// Adds the `released` resources.
-    /*>>release*/ pub fn give(&mut self, released: &Self) {
+    pub fn release(&mut self, released: &Self) {
         self.cpu += released.cpu;
         self.memory += released.memory;
         self.disk += released.disk;
+    }
+
+    /// The older name of [`Self::release`].
+    pub fn give(&mut self, released: &Self) {
+        self.release(released)
     }
 }
 

@@ -21,10 +21,10 @@ pub type Interpreter = fn(Request<'_>) -> Reply;
 
 /// The deadline of a task without one, in seconds: after the end of every run. It is finite,
 /// because Rhai compares real numbers by their relative difference, which infinity does not have.
-/*>>NO_DEADLINE_SECONDS*/ pub const NEVER: f64 = 1e10;
+pub const NO_DEADLINE_SECONDS: f64 = 1e10;
 
 /// Maximum number of lines of script output that a run retains.
-/*>>PRINTED_LINES_MAX*/ pub const PRINTED_MAX: usize = 1_000;
+pub const PRINTED_LINES_MAX: usize = 1_000;
 
 static INSTALLED: OnceLock<Interpreter> = OnceLock::new();
 
@@ -34,10 +34,10 @@ pub fn install(interpreter: Interpreter) {
 }
 
 /// Passes a request to the installed interpreter.
-/*>>run_request*/ pub fn ask(request: Request<'_>) -> Reply {
+pub fn run_request(request: Request<'_>) -> Reply {
     match INSTALLED.get() {
         Some(interpreter) => interpreter(request),
-        None => Reply::Failed(Fault::new(0, "this program cannot run scripts")),
+        None => Reply::Failed(ScriptError::new(0, "this program cannot run scripts")),
     }
 }
 
@@ -59,7 +59,7 @@ pub struct Call<'a> {
     /// Name of the function.
     pub function: &'a str,
     /// Arguments of the call.
-    pub arguments: Vec<Datum>,
+    pub arguments: Vec<ScriptValue>,
     /// The values of the top-level variables, in the order of [`ScriptOutline::state`].
     #[serde(skip)]
     pub state: State,
@@ -79,9 +79,9 @@ pub enum Reply {
     /// The function returned.
     Returned(CallResult),
     /// The function failed, after it printed these lines. The state is lost.
-    Aborted(Fault, Vec<String>),
+    Aborted(ScriptError, Vec<String>),
     /// Nothing was called.
-    Failed(Fault),
+    Failed(ScriptError),
 }
 
 /// The declarations of a script.
@@ -92,7 +92,7 @@ pub struct ScriptOutline {
     /// The script's parameters.
     pub sliders: Vec<Slider>,
     /// Initial values of the top-level variables.
-    pub state: Vec<Datum>,
+    pub state: Vec<ScriptValue>,
     /// Lines printed by the top-level code.
     pub printed: Vec<String>,
     /// Functions and top-level names that the script itself never uses, in source order.
@@ -151,7 +151,7 @@ impl Slider {
 #[derive(Debug, Serialize, Deserialize)]
 pub struct CallResult {
     /// The function's return value.
-    pub value: Datum,
+    pub value: ScriptValue,
     /// The script's state after the call.
     #[serde(skip)]
     pub state: State,
@@ -168,26 +168,27 @@ pub struct CallResult {
     pub operations: u64,
     /// Whether the call read its last argument. A queue's sort key that does not read `now` stays
     /// valid while its task waits.
-    /*>>read_last_argument*/ pub read_last: bool,
+    #[serde(rename = "read_last")]
+    pub read_last_argument: bool,
 }
 
 /// A value of a script.
 #[derive(Clone, Debug, Serialize, Deserialize)]
 #[allow(missing_docs)]
-/*>>ScriptValue*/ pub enum Datum {
+pub enum ScriptValue {
     Unit,
     Flag(bool),
     Integer(i64),
     Real(f64),
     Text(String),
-    List(VecDeque<Datum>),
-    Map(BTreeMap<String, Datum>),
+    List(VecDeque<ScriptValue>),
+    Map(BTreeMap<String, ScriptValue>),
     /// The values of [`RecordKind::fields`], in that order.
-    Record(RecordKind, Vec<Datum>),
+    Record(RecordKind, Vec<ScriptValue>),
 }
 
 /// Values are equal only if no script can distinguish them, so 0 differs from −0.
-impl PartialEq for Datum {
+impl PartialEq for ScriptValue {
     fn eq(&self, other: &Self) -> bool {
         match (self, other) {
             (Self::Unit, Self::Unit) => true,
@@ -269,7 +270,7 @@ impl RecordKind {
 /// An error in a script.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
-/*>>ScriptError*/ pub struct Fault {
+pub struct ScriptError {
     /// Line number, counted from 1; 0 for an error about the whole script.
     pub line: u32,
     /// Column in characters, counted from 1; 0 for an error about the whole line.
@@ -280,36 +281,50 @@ impl RecordKind {
     pub fix: Option<(String, String)>,
 }
 
-impl Fault {
+/// The older name of [`ScriptError`].
+pub use self::ScriptError as Fault;
+
+impl ScriptError {
     /// Creates an error about a whole line.
     pub fn new(line: u32, message: impl Into<String>) -> Self {
         Self { line, column: 0, message: message.into(), fix: None }
     }
 
     /// Returns the message followed by the suggestion, if there is one.
-    /*>>message_with_suggestion*/ pub fn sentence(&self) -> String {
+    pub fn message_with_suggestion(&self) -> String {
         let hint =
             self.fix.as_ref().map(|(_, suggestion)| format!(" (did you mean {suggestion:?}?)"));
         self.message.clone() + &hint.unwrap_or_default()
     }
 
+    /// The older name of [`Self::message_with_suggestion`].
+    pub fn sentence(&self) -> String {
+        self.message_with_suggestion()
+    }
+
     /// Returns this error with `suggestion`, if any, as the replacement for `misspelt`.
     #[must_use]
-    /*>>with_suggestion*/ pub fn fixing(self, misspelt: &str, suggestion: Option<&str>) -> Self {
+    pub fn with_suggestion(self, misspelt: &str, suggestion: Option<&str>) -> Self {
         Self {
             fix: suggestion.map(|suggestion| (misspelt.to_owned(), suggestion.to_owned())),
             ..self
         }
     }
+
+    /// The older name of [`Self::with_suggestion`].
+    #[must_use]
+    pub fn fixing(self, misspelt: &str, suggestion: Option<&str>) -> Self {
+        self.with_suggestion(misspelt, suggestion)
+    }
 }
 
-impl fmt::Display for Fault {
+impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.line {
-            0 => f.write_str(&self.sentence()),
-            line => write!(f, "line {line} of the script: {}", self.sentence()),
+            0 => f.write_str(&self.message_with_suggestion()),
+            line => write!(f, "line {line} of the script: {}", self.message_with_suggestion()),
         }
     }
 }
 
-impl std::error::Error for Fault {}
+impl std::error::Error for ScriptError {}

@@ -33,7 +33,7 @@ pub mod interpreter;
 pub mod quantity;
 pub mod policy;
 pub mod failure;
-pub mod pending;
+pub mod event_queue;
 pub mod dist;
 #[cfg(feature = "schema")]
 mod schema;

@@ -4,10 +4,10 @@
 //! and comparator. The functions here therefore sort indices, or integers that pack a key with an
 //! index, and then permute the elements.
 
-mod ascending;
+mod ascending_map;
 mod slice_queue;
 
-pub use ascending::AscendingMap;
+pub use ascending_map::AscendingMap;
 pub use slice_queue::SliceQueue;
 
 use crate::clock::Time;
@@ -17,15 +17,15 @@ use std::collections::BinaryHeap;
 
 /// A `collect` for ordered maps and sets that inserts item by item. Their own `collect` sorts
 /// first, which instantiates the standard sort at each call site.
-/*>>CollectOrdered*/ pub trait Gather: Iterator + Sized {
-    /*>>collect_ordered*/ fn gather<C: Default + Extend<Self::Item>>(self) -> C {
+pub trait CollectOrdered: Iterator + Sized {
+    fn collect_ordered<C: Default + Extend<Self::Item>>(self) -> C {
         let mut collection = C::default();
         collection.extend(self);
         collection
     }
 
     /// Collects `Result` items, stopping at the first error.
-    /*>>try_collect_ordered*/ fn try_gather<C: Default + Extend<T>, T, E>(self) -> Result<C, E>
+    fn try_collect_ordered<C: Default + Extend<T>, T, E>(self) -> Result<C, E>
     where
         Self: Iterator<Item = Result<T, E>>,
     {
@@ -37,7 +37,7 @@ use std::collections::BinaryHeap;
     }
 }
 
-impl<I: Iterator> Gather for I {}
+impl<I: Iterator> CollectOrdered for I {}
 
 /// The standard library's stable sorts, compiled once for all types.
 pub trait Sort<T> {
@@ -109,7 +109,7 @@ pub type QueueKey = (i64, Time, TaskId);
 
 /// Sorts pairs of a key and its original index in descending order, so the task served last comes
 /// first.
-/*>>sort_descending*/ pub fn sort_last_first(entries: Vec<(QueueKey, usize)>) -> Vec<(QueueKey, usize)> {
+pub fn sort_descending(entries: Vec<(QueueKey, usize)>) -> Vec<(QueueKey, usize)> {
     let mut entries = BinaryHeap::from(entries).into_sorted_vec();
     entries.reverse();
     entries
@@ -131,7 +131,7 @@ mod tests {
         let mut rng = Rng::stream(1, "order");
         for length in 0..200 {
             let mut items: Vec<_> =
-                (0..length).map(|index| ((rng.unit() * 20.0) as i64 - 10, index)).collect();
+                (0..length).map(|index| ((rng.next_f64() * 20.0) as i64 - 10, index)).collect();
             let mut expected = items.clone();
             expected.sort_by_key(|(key, _)| *key);
             let mut compared = items.clone();

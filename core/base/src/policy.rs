@@ -19,7 +19,7 @@ pub use param::{LIST_MAX, Param, ParamKind, Value, Values};
 pub use protocols::Protocols;
 pub use stack::{STACK_MAX, Stack};
 
-use crate::hint::hint;
+use crate::hint::spelling_hint;
 use script::{Script, ScriptSupport};
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
@@ -71,7 +71,7 @@ pub struct Entry<T: ?Sized> {
     /// The paper or book that describes the policy, with its section.
     pub source: &'static str,
     /// The quantity that the policy compares, used to explain its decisions.
-    pub measure: Measure,
+    pub measure: ScoreUnit,
     /// The configurable parameters.
     pub params: &'static [Param],
     /// The constructor, which takes the values of `params` in declaration order. [`Values::by_key`]
@@ -81,7 +81,7 @@ pub struct Entry<T: ?Sized> {
 
 /// The meaning of the scores in the explanation of a decision.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>ScoreUnit*/ pub enum Measure {
+pub enum ScoreUnit {
     /// A point in time, microseconds.
     Time,
     /// A length of time, microseconds.
@@ -118,6 +118,9 @@ pub struct Entry<T: ?Sized> {
     /// A task's waiting time in microseconds, negated if the longest wait goes first.
     Wait,
 }
+
+/// The older name of [`ScoreUnit`].
+pub use self::ScoreUnit as Measure;
 
 /// A policy of family `F` with the parameter values that a scenario or a user chose.
 ///
@@ -180,7 +183,7 @@ impl<F: Family> Policy<F> {
     /// Returns an error if there is no such parameter or `value` is invalid for it. The message
     /// describes what is accepted.
     pub fn set(&mut self, key: &str, value: Value) -> Result<(), String> {
-        let index = self.position(key)?;
+        let index = self.param_index(key)?;
         let kind = self.entry().params[index].kind;
         if !kind.allows(&value) {
             return Err(format!("{key} of {} takes {kind}", self.key()));
@@ -190,14 +193,14 @@ impl<F: Family> Policy<F> {
     }
 
     /// Returns the index of the parameter `key`, or an error that lists the valid keys.
-    /*>>param_index*/ fn position(&self, key: &str) -> Result<usize, String> {
+    fn param_index(&self, key: &str) -> Result<usize, String> {
         let params = self.entry().params;
         params.iter().position(|param| param.key == key).ok_or_else(|| {
             let valid_keys: Vec<_> = params.iter().map(|param| param.key).collect();
             if valid_keys.is_empty() {
                 format!("{} has no parameters, so not {key:?}", self.key())
             } else {
-                let hint = hint(key, &valid_keys);
+                let hint = spelling_hint(key, &valid_keys);
                 format!(
                     "{} has no parameter {key:?}: expected one of {}{hint}",
                     self.key(),
@@ -280,7 +283,8 @@ impl<F: Family> fmt::Debug for Policy<F> {
 }
 
 impl<F: Family> Serialize for Policy<F> {
-    /// Serializes a scripted policy as `{script: ...}`. Any other policy is its bare key if there are no parameters to write, and otherwise `{key: {param: value, ...}}`.
+    /// Serializes a scripted policy as `{script: ...}`. Any other policy is its bare key if there
+    /// are no parameters to write, and otherwise `{key: {param: value, ...}}`.
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         if let Some(script) = self.script() {
             return serializer.collect_map([(script::KEY, script)]);

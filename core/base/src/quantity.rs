@@ -1,14 +1,14 @@
 //! Numbers with the units that people type: `200ms`, `99.9%`, `200/h`.
 
 use crate::clock::{self, Duration};
-use crate::yaml::{Value, lenient_number};
+use crate::yaml::{Value, parse_lenient_number};
 use serde::de::{self, Deserializer, Unexpected};
 use std::fmt;
 
 /// Parses a rate per second from a bare number, or from a count per time unit such as `200/h`.
 pub fn parse_rate(text: &str) -> Option<f64> {
     let Some((count, unit)) = text.split_once('/') else { return parse_number(text) };
-    Some(parse_number(count)? / clock::unit(unit.trim())?)
+    Some(parse_number(count)? / clock::seconds_per_unit(unit.trim())?)
 }
 
 /// Parses a rate, a percentage such as `99.9%` (as a fraction of 1), or a duration (as seconds).
@@ -18,7 +18,7 @@ pub fn parse_any(text: &str) -> Option<f64> {
 }
 
 fn parse_number(text: &str) -> Option<f64> {
-    match lenient_number(text)? {
+    match parse_lenient_number(text)? {
         Value::Unsigned(number) => Some(number as f64),
         Value::Negative(number) => Some(number as f64),
         Value::Real(number) => Some(number).filter(|number| number.is_finite()),

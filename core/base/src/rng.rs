@@ -12,12 +12,12 @@ use rand_xoshiro::Xoshiro256PlusPlus;
 pub struct Rng(Xoshiro256PlusPlus);
 
 /// The offset basis of FNV-1a.
-/*>>FNV_OFFSET_BASIS*/ pub(crate) const FNV_START: u64 = 0xcbf2_9ce4_8422_2325;
+pub(crate) const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
 
 /// Performs one step of FNV-1a.
 pub(crate) fn fnv(hash: u64, part: u64) -> u64 {
     const FNV_PRIME: u64 = 0x0000_0100_0000_01b3;
-(hash ^ part).wrapping_mul(FNV_PRIME)
+    (hash ^ part).wrapping_mul(FNV_PRIME)
 }
 
 impl Rng {
@@ -25,29 +25,44 @@ impl Rng {
     pub fn stream(seed: u64, name: &str) -> Self {
         // FNV-1a over the name, then the generator's own SplitMix64 spreads seed and name over its
         // 256 bits.
-        let name = name.bytes().map(u64::from).fold(FNV_START, fnv);
+        let name = name.bytes().map(u64::from).fold(FNV_OFFSET_BASIS, fnv);
         Self(Xoshiro256PlusPlus::seed_from_u64(seed ^ name.rotate_left(32)))
     }
 
     /// Creates a stream determined only by `seed` and `key`, such as a location and a time,
     /// regardless of earlier draws.
     #[inline(never)]
-    /*>>from_key*/ pub fn at(seed: u64, key: [u64; 2]) -> Self {
+    pub fn from_key(seed: u64, key: [u64; 2]) -> Self {
         let seeded = |seed| Self(Xoshiro256PlusPlus::seed_from_u64(seed));
-        key.into_iter().fold(seeded(seed), |mut rng, part| seeded(rng.bits() ^ part))
+        key.into_iter().fold(seeded(seed), |mut rng, part| seeded(rng.next_u64() ^ part))
+    }
+
+    /// The older name of [`Self::from_key`].
+    pub fn at(seed: u64, key: [u64; 2]) -> Self {
+        Self::from_key(seed, key)
     }
 
     /// Returns 64 random bits.
     #[inline]
-    /*>>next_u64*/ pub fn bits(&mut self) -> u64 {
+    pub fn next_u64(&mut self) -> u64 {
         self.0.next_u64()
+    }
+
+    /// The older name of [`Self::next_u64`].
+    pub fn bits(&mut self) -> u64 {
+        self.next_u64()
     }
 
     /// Returns a uniform number in [0, 1) that is a multiple of 2⁻⁵³.
     #[inline]
-    /*>>next_f64*/ pub fn unit(&mut self) -> f64 {
+    pub fn next_f64(&mut self) -> f64 {
         // The top 53 bits, divided by 2⁵³.
-(self.bits() >> 11) as f64 * (1.0 / 9_007_199_254_740_992.0)
+        (self.next_u64() >> 11) as f64 * (1.0 / 9_007_199_254_740_992.0)
+    }
+
+    /// The older name of [`Self::next_f64`].
+    pub fn unit(&mut self) -> f64 {
+        self.next_f64()
     }
 
     /// Returns a uniform number in `0..n`, by Lemire's multiplication with rejection. `n` must not
@@ -55,7 +70,7 @@ impl Rng {
     #[inline]
     pub fn below(&mut self, n: u64) -> u64 {
         assert!(n > 0, "a choice among nothing");
-        let product = u128::from(self.bits()) * u128::from(n);
+        let product = u128::from(self.next_u64()) * u128::from(n);
         if product as u64 >= n { (product >> 64) as u64 } else { self.reject_biased(product, n) }
     }
 
@@ -63,7 +78,7 @@ impl Rng {
     #[cold]
     fn reject_biased(&mut self, mut product: u128, n: u64) -> u64 {
         while (product as u64) < n.wrapping_neg() % n {
-            product = u128::from(self.bits()) * u128::from(n);
+            product = u128::from(self.next_u64()) * u128::from(n);
         }
         (product >> 64) as u64
     }
@@ -77,7 +92,7 @@ mod tests {
     fn streams_differ_by_name_and_repeat_by_seed() {
         let draws = |seed, name| {
             let mut rng = Rng::stream(seed, name);
-            [rng.bits(), rng.bits()]
+            [rng.next_u64(), rng.next_u64()]
         };
         assert_eq!(draws(1, "arrivals"), draws(1, "arrivals"));
         assert_ne!(draws(1, "arrivals"), draws(1, "service"));

@@ -2,7 +2,7 @@
 //! schemas are generated from the tables that deserialization uses.
 
 use crate::clock::{Duration, Time};
-use crate::order::Gather as _;
+use crate::order::CollectOrdered as _;
 use crate::policy::{self, Entry, Family, LIST_MAX, Param, ParamKind, Policy};
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::{Map, Value, json};
@@ -84,7 +84,7 @@ impl<F: Family> JsonSchema for Policy<F> {
 
 fn with_params<T: ?Sized>(entry: &Entry<T>, generator: &mut SchemaGenerator) -> Value {
     let params: Map<_, _> =
-        entry.params.iter().map(|p| (p.key.to_owned(), param(p, generator))).gather();
+        entry.params.iter().map(|p| (p.key.to_owned(), param(p, generator))).collect_ordered();
     json!({
         "title": entry.name,
         "description": entry.summary,

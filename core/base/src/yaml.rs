@@ -4,17 +4,17 @@
 //! core schema. The tree serves for deserializing, overriding by path, and locating errors that are
 //! found later. Its depth and size are bounded, so that a few lines of aliases cannot expand to
 //! gigabytes. Tags, merge keys and further documents are errors in a scenario, but allowed in files
-//! of other programs ([`documents`]).
+//! of other programs ([`parse_documents`]).
 
 mod block;
 mod de;
 mod error;
 
-pub use block::block_documents;
-pub use de::Reader;
+pub use block::parse_block_documents;
+pub use de::NodeDeserializer;
 pub use error::ReadError;
 
-use crate::hint::short;
+use crate::hint::truncate_for_message;
 use granit_parser::{Event, Options, Parser, ScalarStyle, Span, StrInput};
 use serde::{Serialize, Serializer};
 use std::borrow::Cow;
@@ -22,7 +22,7 @@ use std::borrow::Cow;
 /// A source position. Line and column count from 1, and are 0 for a value that is not from the
 /// text.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-/*>>SourcePosition*/ pub struct Mark {
+pub struct SourcePosition {
     pub line: u32,
     pub column: u32,
 }
@@ -30,7 +30,7 @@ use std::borrow::Cow;
 /// A value and its source position.
 #[derive(Clone, Debug)]
 pub struct Node<'a> {
-    pub mark: Mark,
+    pub mark: SourcePosition,
     pub value: Value<'a>,
 }
 
@@ -50,7 +50,7 @@ pub enum Value<'a> {
 #[derive(Clone, Debug)]
 pub struct Pair<'a> {
     pub key: Cow<'a, str>,
-    pub key_mark: Mark,
+    pub key_mark: SourcePosition,
     pub node: Node<'a>,
 }
 
@@ -85,7 +85,7 @@ impl<'a> Node<'a> {
 
     /// Returns the source position of the node at `path`, or of its nearest ancestor that appears
     /// in the text.
-    /*>>position_at*/ pub fn mark_at(&self, mut path: &str) -> Mark {
+    pub fn position_at(&self, mut path: &str) -> SourcePosition {
         let mut current = self;
         while let Some((index, rest)) = current.split_path(path) {
             let next = match &current.value {
@@ -150,18 +150,18 @@ pub fn parse_trusted(json: &str) -> Node<'_> {
 
 /// Parses every document of a text that another program wrote. Merge keys are applied, and tags are
 /// ignored except for `!!str` and Compose's `!reset` and `!override`. Empty documents are omitted.
-/*>>parse_documents*/ pub fn documents(text: &str) -> Result<Vec<Node<'_>>, ReadError> {
+pub fn parse_documents(text: &str) -> Result<Vec<Node<'_>>, ReadError> {
     Builder::new(text, VALUES_MAX, Dialect::Foreign).documents()
 }
 
 /// Returns the top-level keys of the first document that has any, up to the first syntax error.
 /// They suffice to detect the file's format.
-/*>>top_level_keys*/ pub fn top_keys(text: &str) -> Vec<String> {
+pub fn top_level_keys(text: &str) -> Vec<String> {
     let mut depth = 0;
     let mut is_key = true;
     let mut keys = Vec::new();
     for (event, _) in parser(text).map_while(Result::ok) {
-match &event {
+        match &event {
             Event::Scalar { value, .. } if depth == 1 && is_key => keys.push(value.to_string()),
             Event::MappingStart { .. } | Event::SequenceStart { .. } => depth += 1,
             Event::MappingEnd { .. } | Event::SequenceEnd { .. } => depth -= 1,
@@ -249,7 +249,10 @@ impl<'a> Builder<'a> {
             match event {
                 Event::StreamEnd { .. } => {
                     return root.ok_or_else(|| {
-                        ReadError::at(Mark { line: 1, column: 1 }, "there is nothing here")
+                        ReadError::at(
+                            SourcePosition { line: 1, column: 1 },
+                            "there is nothing here",
+                        )
                     });
                 }
                 Event::DocumentStart { .. } if root.is_some() => {
@@ -270,7 +273,7 @@ impl<'a> Builder<'a> {
         match self.parser.next() {
             Some(Ok(next)) => Ok(next),
             Some(Err(error)) => {
-                let position = Mark {
+                let position = SourcePosition {
                     line: error.marker().line() as u32,
                     column: error.marker().col() as u32 + 1,
                 };
@@ -289,12 +292,12 @@ impl<'a> Builder<'a> {
 
     /// Returns the position of the first indenting tab at or after `line`. The parser only reports
     /// the start of the token that the tab interrupts.
-    fn tab_from(&self, line: u32) -> Option<Mark> {
+    fn tab_from(&self, line: u32) -> Option<SourcePosition> {
         let lines = self.text.lines().zip(1..).skip(line.saturating_sub(1) as usize);
         let mut tabs = lines.filter_map(|(text, line)| {
             let column =
                 text.find(|ch: char| ch != ' ').filter(|index| text[*index..].starts_with('\t'))?;
-            Some(Mark { line, column: column as u32 + 1 })
+            Some(SourcePosition { line, column: column as u32 + 1 })
         });
         tabs.next()
     }
@@ -334,7 +337,7 @@ impl<'a> Builder<'a> {
         };
         let node = Node { mark, value };
         // The parser gives the ID 0 to a node without an anchor.
-if anchor > 0 {
+        if anchor > 0 {
             let (values, depth) = size(&node);
             let anchored = Anchored { id: anchor, values, depth, node: node.clone() };
             self.anchors.push(anchored);
@@ -342,7 +345,12 @@ if anchor > 0 {
         Ok(node)
     }
 
-    fn alias(&mut self, id: usize, mark: Mark, depth: u32) -> Result<Node<'a>, ReadError> {
+    fn alias(
+        &mut self,
+        id: usize,
+        mark: SourcePosition,
+        depth: u32,
+    ) -> Result<Node<'a>, ReadError> {
         let Some(index) = self.anchors.iter().rposition(|anchored| anchored.id == id) else {
             return Err(ReadError::at(mark, "this alias is inside its own anchor"));
         };
@@ -366,7 +374,7 @@ if anchor > 0 {
                     let index = items.len();
                     items.push(
                         self.node(event, &span, depth + 1)
-                            .map_err(|error| error.within_list(index))?,
+                            .map_err(|error| error.with_parent_index(index))?,
                     );
                 }
             }
@@ -389,8 +397,9 @@ if anchor > 0 {
             };
             if self.dialect == Dialect::Foreign && key == MERGE_KEY {
                 let (event, span) = self.next()?;
-                let merged =
-                    self.node(event, &span, depth + 1).map_err(|error| error.within(MERGE_KEY))?;
+                let merged = self
+                    .node(event, &span, depth + 1)
+                    .map_err(|error| error.with_parent_key(MERGE_KEY))?;
                 defaults.push(merged);
                 continue;
             }
@@ -398,7 +407,10 @@ if anchor > 0 {
                 let line = first.key_mark.line;
                 return Err(ReadError::at(
                     key_mark,
-                    format!("{:?} is a duplicate key, first in line {line}", short(&key)),
+                    format!(
+                        "{:?} is a duplicate key, first in line {line}",
+                        truncate_for_message(&key)
+                    ),
                 ));
             }
             if pairs.len() == KEYS_MAX {
@@ -408,12 +420,13 @@ if anchor > 0 {
                 ));
             }
             let (event, span) = self.next()?;
-            let node = self.node(event, &span, depth + 1).map_err(|error| error.within(&key))?;
+            let node =
+                self.node(event, &span, depth + 1).map_err(|error| error.with_parent_key(&key))?;
             pairs.push(Pair { key, key_mark, node });
         }
     }
 
-    fn count(&mut self, added: u32, mark: Mark) -> Result<(), ReadError> {
+    fn count(&mut self, added: u32, mark: SourcePosition) -> Result<(), ReadError> {
         self.values = self.values.saturating_add(added);
         if self.values > self.max {
             Err(ReadError::at(mark, format!("more than {} values", self.max)))
@@ -447,7 +460,7 @@ fn merge<'a>(pairs: &mut Vec<Pair<'a>>, defaults: Node<'a>) -> Result<(), ReadEr
         }
         Value::List(maps) => maps.into_iter().try_for_each(|node| merge(pairs, node)),
         _ => Err(ReadError::at(defaults.mark, "a map was expected here, or a list of maps")
-            .within(MERGE_KEY)),
+            .with_parent_key(MERGE_KEY)),
     }
 }
 
@@ -464,8 +477,8 @@ fn size(node: &Node) -> (u32, u32) {
     }
 }
 
-fn mark(span: &Span) -> Mark {
-    Mark { line: span.start.line() as u32, column: span.start.col() as u32 + 1 }
+fn mark(span: &Span) -> SourcePosition {
+    SourcePosition { line: span.start.line() as u32, column: span.start.col() as u32 + 1 }
 }
 
 /// Resolves a scalar under the core schema. Quoted and block scalars are always text.
@@ -490,7 +503,7 @@ fn plain_scalar(text: Cow<'_, str>) -> Value<'_> {
 
 /// Parses text where a number is expected, accepting numbers that were quoted, have leading zeros,
 /// or have `_` between digits.
-/*>>parse_lenient_number*/ pub fn lenient_number<'a>(text: &str) -> Option<Value<'a>> {
+pub fn parse_lenient_number<'a>(text: &str) -> Option<Value<'a>> {
     let text = text.trim().replace('_', "");
     let unpadded = text.trim_start_matches('0');
     number(if unpadded.starts_with(|first: char| first.is_ascii_digit()) {

@@ -2,7 +2,7 @@
 
 use super::detail::Detail;
 use super::pod::{Phase, Pod};
-use super::sentence::{Phrase, Sentence, listed};
+use super::sentence::{Phrase, Sentence, format_name_list};
 use switchyard_algorithms::kube::{self, Selector};
 
 /// An absolute number of pods, or a percentage of the expected number.
@@ -15,7 +15,7 @@ pub(super) enum IntOrPercent {
 impl IntOrPercent {
     pub fn resolve_ceil(self, total: usize) -> usize {
         // Adding 99 before dividing by 100 rounds up.
-self.resolve(total, 99)
+        self.resolve(total, 99)
     }
 
     pub fn resolve_floor(self, total: usize) -> usize {
@@ -32,7 +32,7 @@ self.resolve(total, 99)
 }
 
 #[derive(Clone, Copy, Debug)]
-/*>>BudgetRule*/ pub(super) enum Rule {
+pub(super) enum BudgetRule {
     Neither,
     MinAvailable(IntOrPercent),
     MaxUnavailable(IntOrPercent),
@@ -43,7 +43,7 @@ pub(super) struct Budget {
     pub namespace: String,
     pub name: String,
     pub selector: Option<Selector>,
-    pub rule: Rule,
+    pub rule: BudgetRule,
     /// Whether the budget has `unhealthyPodEvictionPolicy: AlwaysAllow`.
     pub allows_unready: bool,
     /// Total replicas of the workloads whose pods the budget selects. Pods without a controller do
@@ -61,11 +61,13 @@ pub(super) struct Budget {
 }
 
 impl Budget {
-    /// Returns whether the disruption controller can evaluate the budget. An integer `minAvailable` always works; the other rules need a known, non-zero number of expected pods. A budget that cannot be evaluated allows no disruption.
+    /// Returns whether the disruption controller can evaluate the budget. An integer `minAvailable`
+    /// always works; the other rules need a known, non-zero number of expected pods. A budget that
+    /// cannot be evaluated allows no disruption.
     fn is_computable(&self) -> bool {
         match self.rule {
-            Rule::Neither => false,
-            Rule::MinAvailable(IntOrPercent::Pods(_)) => true,
+            BudgetRule::Neither => false,
+            BudgetRule::MinAvailable(IntOrPercent::Pods(_)) => true,
             _ => self.expected_pods > 0 && self.unscalable_workload.is_none(),
         }
     }
@@ -74,10 +76,10 @@ impl Budget {
     /// rules.
     fn desired_healthy(&self) -> i64 {
         match self.rule {
-            Rule::MinAvailable(count) if self.is_computable() => {
+            BudgetRule::MinAvailable(count) if self.is_computable() => {
                 count.resolve_ceil(self.expected_pods) as i64
             }
-            Rule::MaxUnavailable(count) if self.is_computable() => {
+            BudgetRule::MaxUnavailable(count) if self.is_computable() => {
                 self.expected_pods.saturating_sub(count.resolve_ceil(self.expected_pods)) as i64
             }
             _ => 0,
@@ -105,7 +107,7 @@ impl Budget {
         let sentence =
             Phrase::BudgetBlocks.with(&[&self.name, &self.desired_healthy(), &self.healthy_pods]);
         match (self.rule, &self.reported_status) {
-            (Rule::Neither, _) => sentence.with_detail(Detail::NoRule, &[&self.name]),
+            (BudgetRule::Neither, _) => sentence.with_detail(Detail::NoRule, &[&self.name]),
             _ if !self.is_computable() => sentence.with_detail(
                 Detail::NoScale,
                 &[&self.name, self.unscalable_workload.as_ref().unwrap_or(&pod.name)],
@@ -120,8 +122,8 @@ impl Budget {
     }
 
     /// Converts the budget to the form that the scheduler's preemption uses.
-    pub fn for_scheduler(&self) -> kube::Budget {
-        kube::Budget {
+    pub fn for_scheduler(&self) -> kube::DisruptionBudget {
+        kube::DisruptionBudget {
             namespace: self.namespace.clone(),
             selector: self.selector.clone(),
             allowed: self.disruptions_allowed(),
@@ -145,11 +147,11 @@ pub(super) fn allows_eviction(budgets: &[Budget], pod: &Pod) -> bool {
 }
 
 /// Returns the reason why the eviction API refuses to evict `pod`.
-/*>>eviction_refusal*/ pub(super) fn refusal(budgets: &[Budget], pod: &Pod) -> Sentence {
+pub(super) fn eviction_refusal(budgets: &[Budget], pod: &Pod) -> Sentence {
     let matching: Vec<&Budget> = pod.budgets.iter().map(|budget| &budgets[*budget]).collect();
     match matching[..] {
         [budget] => budget.refusal(pod),
-        _ => Phrase::BudgetsOverlap.with(&[&listed(
+        _ => Phrase::BudgetsOverlap.with(&[&format_name_list(
             &matching.iter().map(|budget| budget.name.as_str()).collect::<Vec<_>>(),
         )]),
     }

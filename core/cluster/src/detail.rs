@@ -4,7 +4,7 @@
 //! makes it more precise. Each detail is stored in `Sentence::values` after the phrase's values:
 //! first its key, such as `+claim_missing`, and then the detail's values.
 
-use super::sentence::{Sentence, fill};
+use super::sentence::{Sentence, fill_template};
 use std::fmt;
 
 macro_rules! details {
@@ -19,7 +19,7 @@ macro_rules! details {
             /// Every detail.
             pub const ALL: &'static [Self] = &[$(Self::$key,)*];
 
-            /// Returns the detail's English template, for use with [`fill`].
+            /// Returns the detail's English template, for use with [`fill_template`].
             pub fn english(self) -> &'static str {
                 [$($english,)*][self as usize]
             }
@@ -105,7 +105,7 @@ impl Detail {
     }
 
     fn append_to(text: String, template: &str, values: &[String]) -> String {
-        fill(template, &[&[text], values].concat())
+        fill_template(template, &[&[text], values].concat())
     }
 }
 
@@ -118,10 +118,19 @@ impl Sentence {
 
     /// Renders the sentence in another language. `phrase` is the translated text of the phrase, and
     /// `template` returns the translated template of each detail.
-    /*>>render_with_details*/ pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
+    pub fn render_with_details(
+        &self,
+        phrase: String,
+        template: fn(Detail) -> &'static str,
+    ) -> String {
         self.details().fold(phrase, |text, (detail, values)| {
             Detail::append_to(text, template(detail), values)
         })
+    }
+
+    /// The older name of [`Self::render_with_details`].
+    pub fn detailed(&self, phrase: String, template: fn(Detail) -> &'static str) -> String {
+        self.render_with_details(phrase, template)
     }
 
     /// Returns whether the sentence depends on something that is missing from the input files or is

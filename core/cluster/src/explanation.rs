@@ -2,15 +2,17 @@
 //! each bar is a group of nodes that fail the same filter.
 
 use super::detail::Detail;
-use super::filter::{self, Gate, RejectionGroup, Verdict, join_distinct, topology_noun};
-use super::node::{self, short_key};
+use super::filter::{
+    self, FilterGate, NodeRejections, RejectionGroup, join_distinct, topology_noun,
+};
+use super::node::{self, unqualified_name};
 use super::obstacle::Obstacles;
-use super::pod::{Phase, Pod, not_created};
+use super::pod::{Phase, Pod, not_created_sentence};
 use super::quota::{self, Quota};
 use super::remedy::{self, Remedy};
-use super::resource::{PORT_PREFIX, amount};
-use super::sentence::{Phrase, Sentence, span};
-use super::snapshot::{Refusal, Snapshot};
+use super::resource::{PORT_PREFIX, format_amount};
+use super::sentence::{Phrase, Sentence, format_duration};
+use super::snapshot::{ClusterError, Snapshot};
 use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_algorithms::kube::{NodeId, Reason, WhenUnsatisfiable};
@@ -89,13 +91,13 @@ impl Snapshot {
     ///
     /// # Errors
     /// Returns an error if `name` matches no pod or is ambiguous.
-    /*>>explain_pod*/ pub fn why(&self, name: &str) -> Result<Explanation, Refusal> {
+    pub fn explain_pod(&self, name: &str) -> Result<Explanation, ClusterError> {
         let pod = self.find_pod(name)?;
         let explanation = Explanation {
             pod: pod.name.clone(),
             schedulable: true,
             node: None,
-            about: self.pod_facts(pod),
+            about: self.background_sentences(pod),
             cause: Phrase::FitsNow.with(&[]),
             nodes: self.cluster().nodes().count(),
             rows: Vec::new(),
@@ -115,17 +117,22 @@ impl Snapshot {
         Ok(self.with_nominated_bound(pod).explain(pod, explanation))
     }
 
+    /// The older name of [`Self::explain_pod`].
+    pub fn why(&self, name: &str) -> Result<Explanation, ClusterError> {
+        self.explain_pod(name)
+    }
+
     /// Completes `explanation` for a pod that has no node.
     fn explain(&self, pod: &Pod, mut explanation: Explanation) -> Explanation {
-        let groups = RejectionGroup::all(&self.scheduler, pod.template);
-        let verdicts = Verdict::all(&groups);
+        let groups = RejectionGroup::for_template(&self.scheduler, pod.template);
+        let verdicts = NodeRejections::from_groups(&groups);
         let requested = self
             .cluster()
             .requests(pod.template)
-            .map(|(resource, _)| Gate::from_resource(resource));
-        let failures: Vec<Option<Gate>> =
+            .map(|(resource, _)| FilterGate::from_resource(resource));
+        let failures: Vec<Option<FilterGate>> =
             verdicts.iter().map(|verdict| verdict.first_failure().map(|(gate, _)| gate)).collect();
-        let gates: Vec<Gate> = failures
+        let gates: Vec<FilterGate> = failures
             .iter()
             .flatten()
             .copied()
@@ -133,7 +140,7 @@ impl Snapshot {
             .collect::<BTreeSet<_>>()
             .into_iter()
             .collect();
-        let remaining = |gate: Gate| {
+        let remaining = |gate: FilterGate| {
             failures
                 .iter()
                 .filter(|failed_gate| failed_gate.is_none_or(|failed_gate| failed_gate > gate))
@@ -151,7 +158,7 @@ impl Snapshot {
             (Some(node), Some(quota)) => {
                 remedy::raise_quota(&self.quotas, quota, pod, node).into_iter().collect()
             }
-            (None, _) if hold.is_none() => remedy::all(self, pod, &verdicts),
+            (None, _) if hold.is_none() => remedy::find_remedies(self, pod, &verdicts),
             (None, _) if pod.hold_reason.is_none() => {
                 remedy::await_victims(self, pod).into_iter().collect()
             }
@@ -173,17 +180,18 @@ impl Snapshot {
                 } else {
                     overall_cause()
                 };
-                let sharers =
-                    pod.workload.map_or(1, |index| self.workloads[index].sharer_count().max(1));
+                let sharers = pod
+                    .workload
+                    .map_or(1, |index| self.workloads[index].claim_sharer_count().max(1));
                 sentence.with_unchecked(
-                    &pod.unchecked(sharers + usize::from(self.is_uncreated(pod)))
+                    &pod.unchecked_items(sharers + usize::from(self.is_uncreated(pod)))
                         .collect::<Vec<_>>(),
                 )
             }
             (None, None) if explanation.remedies.is_empty() => {
                 self.with_nominated(obstacles.with_nearest_node(overall_cause(), &verdicts))
             }
-            (None, None) => self.with_nominated(obstacles.cause(&groups)),
+            (None, None) => self.with_nominated(obstacles.explain_cause(&groups)),
         };
         explanation
     }
@@ -205,7 +213,8 @@ impl Snapshot {
         };
         let ahead = self.replicas(pod).filter(is_ahead).min_by_key(|other| other.ordinal);
         let awaits_predecessor = ahead.map(|other| {
-            not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&other.name)])
+            not_created_sentence()
+                .with_detail(Detail::AwaitsOrdinal, &[&unqualified_name(&other.name)])
         });
         (
             quota
@@ -218,7 +227,7 @@ impl Snapshot {
 
     /// Returns the node for which `pod` is nominated and the lower-priority pods terminating on it,
     /// if there are any.
-    /*>>terminating_victims*/ pub(super) fn victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
+    pub(super) fn terminating_victims(&self, pod: &Pod) -> Option<(NodeId, Vec<&Pod>)> {
         let node = pod.nominated_node?;
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
         let victims = self.pods_on(node).filter(|victim| {
@@ -230,11 +239,11 @@ impl Snapshot {
     /// Returns a sentence if `pod` is waiting for its preemption victims. A nominated pod preempts
     /// no further pods while they terminate.
     fn awaits_victims(&self, pod: &Pod) -> Option<Sentence> {
-        let (node, victims) = self.victims(pod)?;
-        let victims = join_distinct(victims.iter().map(|victim| short_key(&victim.name)));
+        let (node, victims) = self.terminating_victims(pod)?;
+        let victims = join_distinct(victims.iter().map(|victim| unqualified_name(&victim.name)));
         let sentence = filter::unschedulable_sentence(
             self.cluster(),
-            &RejectionGroup::all(&self.scheduler, pod.template),
+            &RejectionGroup::for_template(&self.scheduler, pod.template),
         );
         (sentence.phrase != Phrase::FitsNow).then(|| {
             sentence.with_detail(Detail::AwaitsVictims, &[&self.node(node).name, &victims])
@@ -245,20 +254,21 @@ impl Snapshot {
     fn with_nominated(&self, sentence: Sentence) -> Sentence {
         let nominees =
             self.pods.iter().filter(|pod| pod.nominated_node.is_some() && pod.bound_id.is_some());
-        match join_distinct(nominees.map(|pod| short_key(&pod.name))) {
+        match join_distinct(nominees.map(|pod| unqualified_name(&pod.name))) {
             names if names.is_empty() => sentence,
             names => sentence.with_detail(Detail::Promised, &[&names]),
         }
     }
 
-    /*>>background_sentences*/ fn pod_facts(&self, pod: &Pod) -> Vec<Sentence> {
+    fn background_sentences(&self, pod: &Pod) -> Vec<Sentence> {
         let waited = pod.created.filter(|created| pod.is_unscheduled() && *created < self.now);
-        let waited =
-            waited.map(|created| Phrase::PendingFor.with(&[&span(self.now.abs_diff(created))]));
+        let waited = waited.map(|created| {
+            Phrase::PendingFor.with(&[&format_duration(self.now.abs_diff(created))])
+        });
         let replicas = pod.workload.map(|index| {
             let workload = &self.workloads[index];
             Phrase::Replicas.with(&[
-                &short_key(&workload.name),
+                &unqualified_name(&workload.name),
                 &self.sibling_nodes(pod).count(),
                 &workload.replicas,
             ])
@@ -271,19 +281,19 @@ impl Snapshot {
         self.replicas(pod).filter_map(|other| self.node_of(other))
     }
 
-    fn row(&self, pod: &Pod, gate: Gate, remaining: usize) -> Row {
+    fn row(&self, pod: &Pod, gate: FilterGate, remaining: usize) -> Row {
         let template = self.cluster().pod_template(pod.template);
         let mut requests = self.cluster().requests(pod.template);
         let request_detail =
             |request: String| (!request.is_empty()).then(|| Phrase::AsksFor.with(&[&request]));
         let (title, detail) = match gate {
-            Gate::Cordon => (Phrase::RowCordon.with(&[]), None),
-            Gate::Taints => (Phrase::RowTaints.with(&[]), None),
-            Gate::Labels => {
+            FilterGate::Cordon => (Phrase::RowCordon.with(&[]), None),
+            FilterGate::Taints => (Phrase::RowTaints.with(&[]), None),
+            FilterGate::Labels => {
                 let labels: Vec<_> = template
                     .node_selector
                     .iter()
-                    .map(|(key, value)| format!("{}={value}", short_key(key)))
+                    .map(|(key, value)| format!("{}={value}", unqualified_name(key)))
                     .collect();
                 let terms = template.node_affinity.required.as_deref().map(node::format_terms);
                 (
@@ -291,26 +301,26 @@ impl Snapshot {
                     request_detail(labels.into_iter().chain(terms).collect::<Vec<_>>().join(", ")),
                 )
             }
-            Gate::Volume => (
+            FilterGate::Volume => (
                 Phrase::RowVolume.with(&[]),
                 request_detail(join_distinct(pod.facts.mounts.iter().map(|mount| &*mount.claim))),
             ),
-            Gate::Ports => (
+            FilterGate::Ports => (
                 Phrase::RowPorts.with(&[]),
                 request_detail(join_distinct(
                     requests.filter_map(|(name, _)| name.strip_prefix(PORT_PREFIX)),
                 )),
             ),
-            Gate::Pods => (Phrase::RowPods.with(&[]), None),
-            Gate::Cpu | Gate::Memory | Gate::Other(_) => {
+            FilterGate::Pods => (Phrase::RowPods.with(&[]), None),
+            FilterGate::Cpu | FilterGate::Memory | FilterGate::Other(_) => {
                 let (name, requested) =
                     requests.find(|(name, _)| Some(*name) == gate.resource()).unwrap_or_default();
                 (
-                    Phrase::RowResource.with(&[&short_key(name)]),
-                    request_detail(amount(name, requested)),
+                    Phrase::RowResource.with(&[&unqualified_name(name)]),
+                    request_detail(format_amount(name, requested)),
                 )
             }
-            Gate::Spread => {
+            FilterGate::Spread => {
                 let hard: Vec<_> = template
                     .spread
                     .iter()
@@ -327,20 +337,20 @@ impl Snapshot {
                     detail,
                 )
             }
-            Gate::Affinity => (Phrase::RowAffinity.with(&[]), None),
+            FilterGate::Affinity => (Phrase::RowAffinity.with(&[]), None),
         };
         Row { title, detail, left: remaining }
     }
 
-    fn zones(&self, pod: &Pod, verdicts: &[Verdict], gates: &[Gate]) -> Vec<Zone> {
-        let by_zone = self.groups(node::zone).len() <= ZONES_MAX;
+    fn zones(&self, pod: &Pod, verdicts: &[NodeRejections], gates: &[FilterGate]) -> Vec<Zone> {
+        let by_zone = self.count_nodes_by(node::zone).len() <= ZONES_MAX;
         let zone = |id: NodeId| node::zone(self.node(id)).filter(|_| by_zone).unwrap_or_default();
-        let passed = |verdict: &Verdict| {
+        let passed = |verdict: &NodeRejections| {
             verdict.first_failure().map_or(gates.len(), |(failed_gate, _)| {
                 gates.partition_point(|gate| *gate < failed_gate)
             })
         };
-        let mut groups: BTreeMap<(&str, usize), Vec<&Verdict>> = BTreeMap::new();
+        let mut groups: BTreeMap<(&str, usize), Vec<&NodeRejections>> = BTreeMap::new();
         for (index, verdict) in verdicts.iter().enumerate() {
             let rank = if verdicts.len() <= SINGLE_BARS_MAX {
                 index
@@ -367,18 +377,18 @@ impl Snapshot {
     }
 }
 
-fn format_found(members: &[&Verdict]) -> String {
+fn format_found(members: &[&NodeRejections]) -> String {
     let failures = || members.iter().filter_map(|verdict| verdict.first_failure());
     if let Some(resource) = failures().next().and_then(|(gate, _)| gate.resource()) {
         let max_free = failures().map(|(_, reason)| filter::free_amount(reason)).max().unwrap_or(0);
         return format!(
             "{}{}",
             if members.len() > 1 && max_free > 0 { "≤" } else { "" },
-            amount(resource, max_free)
+            format_amount(resource, max_free)
         );
     }
     join_distinct(failures().filter_map(|(_, reason)| match reason {
-        Reason::Untolerated { key, .. } => Some(short_key(key)),
+        Reason::Untolerated { key, .. } => Some(unqualified_name(key)),
         Reason::OtherLabel { found, .. } => found.as_deref(),
         _ => None,
     }))

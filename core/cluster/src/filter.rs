@@ -1,20 +1,22 @@
 //! The scheduler's filters (called gates here), and the explanation of an unschedulable pod, which
 //! is based on the nodes that pass the most filters.
 
-use super::node::{self, HOSTNAME, UNSCHEDULABLE, short_key};
-use super::resource::{CPU, MEMORY, PORT_PREFIX, VOLUME, amount, format_with_resource};
-use super::sentence::{Phrase, Sentence, listed};
+use super::node::{self, HOSTNAME_LABEL, UNSCHEDULABLE_TAINT, unqualified_name};
+use super::resource::{
+    CPU, MEMORY, PORT_PREFIX, VOLUME_PREFIX, format_amount, format_with_resource,
+};
+use super::sentence::{Phrase, Sentence, format_name_list};
 use std::collections::BTreeSet;
 use std::rc::Rc;
 use switchyard_algorithms::kube::{
     Cluster, Filter, NodeId, Reason, Rejection, Scheduler, TemplateId,
 };
-use switchyard_base::order::{self, Gather as _};
+use switchyard_base::order::{self, CollectOrdered as _};
 
 /// A scheduler filter. Variants follow the scheduler's order, except that `Volume` is next to the
 /// other filters that restrict a pod to particular nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-/*>>FilterGate*/ pub(super) enum Gate<'a> {
+pub(super) enum FilterGate<'a> {
     Cordon,
     Taints,
     Labels,
@@ -28,15 +30,17 @@ use switchyard_base::order::{self, Gather as _};
     Affinity,
 }
 
-impl<'a> Gate<'a> {
+impl<'a> FilterGate<'a> {
     pub fn from_rejection(rejection: &'a Rejection) -> Self {
         match &rejection.reason {
             Reason::Unschedulable => Self::Cordon,
-            Reason::Untolerated { key, .. } if key == UNSCHEDULABLE => Self::Cordon,
+            Reason::Untolerated { key, .. } if key == UNSCHEDULABLE_TAINT => Self::Cordon,
             Reason::Untolerated { .. } => Self::Taints,
             Reason::OtherLabel { .. } | Reason::NoTermMet => Self::Labels,
             Reason::OtherNode { .. } => Self::Volume,
-            Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. } if key == VOLUME => {
+            Reason::Refused { key, .. } | Reason::RefusedByOthers { key, .. }
+                if key == VOLUME_PREFIX =>
+            {
                 Self::Volume
             }
             Reason::TooManyPods { .. } => Self::Pods,
@@ -51,7 +55,7 @@ impl<'a> Gate<'a> {
             CPU => Self::Cpu,
             MEMORY => Self::Memory,
             _ if resource.starts_with(PORT_PREFIX) => Self::Ports,
-            _ if resource.starts_with(VOLUME) => Self::Volume,
+            _ if resource.starts_with(VOLUME_PREFIX) => Self::Volume,
             _ => Self::Other(resource),
         }
     }
@@ -67,14 +71,14 @@ impl<'a> Gate<'a> {
 }
 
 /// A node, with all the reasons why it rejects a pod.
-/*>>NodeRejections*/ pub(super) struct Verdict {
+pub(super) struct NodeRejections {
     pub node: NodeId,
     pub rejections: Rc<[Rejection]>,
 }
 
-impl Verdict {
+impl NodeRejections {
     /// Returns a verdict for each node in `groups`, sorted by node ID.
-    /*>>from_groups*/ pub fn all(groups: &[RejectionGroup]) -> Vec<Self> {
+    pub fn from_groups(groups: &[RejectionGroup]) -> Vec<Self> {
         let mut verdicts = Vec::new();
         for RejectionGroup { verdict, nodes } in groups {
             verdicts.extend(
@@ -86,17 +90,20 @@ impl Verdict {
     }
 
     /// Returns the first gate that the node fails, with the reason.
-    pub fn first_failure(&self) -> Option<(Gate<'_>, &Reason)> {
+    pub fn first_failure(&self) -> Option<(FilterGate<'_>, &Reason)> {
         self.rejections
             .iter()
-            .map(|rejection| (Gate::from_rejection(rejection), &rejection.reason))
+            .map(|rejection| (FilterGate::from_rejection(rejection), &rejection.reason))
             .min_by_key(|(gate, _)| *gate)
     }
 
     /// Returns whether the node fails at least one gate, and only gates that satisfy `predicate`.
-    pub fn fails_only(&self, predicate: impl Fn(Gate) -> bool) -> bool {
+    pub fn fails_only(&self, predicate: impl Fn(FilterGate) -> bool) -> bool {
         !self.rejections.is_empty()
-            && self.rejections.iter().all(|rejection| predicate(Gate::from_rejection(rejection)))
+            && self
+                .rejections
+                .iter()
+                .all(|rejection| predicate(FilterGate::from_rejection(rejection)))
     }
 }
 
@@ -104,24 +111,27 @@ impl Verdict {
 /// node that lacks a resource forms a group by itself.
 pub(super) struct RejectionGroup {
     /// The verdict for the group's first node.
-    pub verdict: Verdict,
+    pub verdict: NodeRejections,
     nodes: Vec<NodeId>,
 }
 
 impl RejectionGroup {
     /// Groups all nodes by their rejections of `template`. Groups are ordered by their first node.
-    /*>>for_template*/ pub fn all(scheduler: &Scheduler, template: TemplateId) -> Vec<Self> {
+    pub fn for_template(scheduler: &Scheduler, template: TemplateId) -> Vec<Self> {
         let groups = scheduler.filter_grouped(template).into_iter();
         groups
             .map(|(nodes, rejections)| Self {
-                verdict: Verdict { node: nodes[0], rejections: rejections.into() },
+                verdict: NodeRejections { node: nodes[0], rejections: rejections.into() },
                 nodes,
             })
             .collect()
     }
 
-    pub fn passes(&self, gate: Gate) -> bool {
-        self.verdict.rejections.iter().all(|rejection| Gate::from_rejection(rejection) != gate)
+    pub fn passes(&self, gate: FilterGate) -> bool {
+        self.verdict
+            .rejections
+            .iter()
+            .all(|rejection| FilterGate::from_rejection(rejection) != gate)
     }
 }
 
@@ -134,7 +144,8 @@ pub(super) fn free_amount(reason: &Reason) -> i64 {
     if let Reason::Insufficient { free, .. } = reason { (*free).max(0) } else { 0 }
 }
 
-/// Explains in one sentence why a pod has no node. The sentence is about the last gate that any node reaches. If some nodes pass every gate, the sentence states that the pod fits.
+/// Explains in one sentence why a pod has no node. The sentence is about the last gate that any
+/// node reaches. If some nodes pass every gate, the sentence states that the pod fits.
 pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup]) -> Sentence {
     let failures: Vec<_> =
         groups.iter().filter_map(|group| Some((group, group.verdict.first_failure()?))).collect();
@@ -164,7 +175,7 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
         .max_by_key(|(_, reason)| rank(reason))
         .expect("a node stops at the gate");
     match reason {
-        _ if gate == Gate::Cordon => Phrase::AllCordoned.with(&[]),
+        _ if gate == FilterGate::Cordon => Phrase::AllCordoned.with(&[]),
         Reason::Untolerated { .. } | Reason::Unschedulable => {
             let keys = furthest.iter().filter_map(|(_, reason)| {
                 if let Reason::Untolerated { key, .. } = reason { Some(key.as_str()) } else { None }
@@ -174,20 +185,21 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
         Reason::OtherLabel { .. } | Reason::NoTermMet | Reason::OtherNode { .. } => {
             confinement_sentence(groups, gate)
         }
-        _ if gate == Gate::Volume => confinement_sentence(groups, gate),
-        Reason::Insufficient { resource, .. } if gate == Gate::Ports => {
+        _ if gate == FilterGate::Volume => confinement_sentence(groups, gate),
+        Reason::Insufficient { resource, .. } if gate == FilterGate::Ports => {
             Phrase::PortTaken.with(&[&count, &&resource[PORT_PREFIX.len()..]])
         }
         Reason::TooManyPods { .. } => Phrase::NodesFull.with(&[&count]),
         Reason::Insufficient { resource, asked: requested, .. } => {
             let size = |id: NodeId| node::allocatable(node::get(cluster, id), resource);
-            let allowed = failures.iter().filter(|(_, (failed_gate, _))| *failed_gate > Gate::Volume);
+            let allowed =
+                failures.iter().filter(|(_, (failed_gate, _))| *failed_gate > FilterGate::Volume);
             let largest =
                 allowed.clone().map(|(group, _)| size(group.verdict.node)).max().unwrap_or(0);
             if largest < *requested {
                 return Phrase::LargerThanNodes.with(&[
                     &format_with_resource(resource, *requested),
-                    &amount(resource, largest),
+                    &format_amount(resource, largest),
                 ]);
             }
             let phrase = if allowed.count() == furthest.len() {
@@ -198,7 +210,7 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
             phrase.with(&[
                 &format_with_resource(resource, *requested),
                 &count,
-                &amount(resource, free_amount(reason)),
+                &format_amount(resource, free_amount(reason)),
                 &node::get(cluster, best.verdict.node).name,
             ])
         }
@@ -216,15 +228,15 @@ pub(super) fn unschedulable_sentence(cluster: &Cluster, groups: &[RejectionGroup
 
 /// Explains why the label or volume filter leaves no node: either no node matches, or the matching
 /// nodes failed an earlier filter.
-fn confinement_sentence(groups: &[RejectionGroup], gate: Gate) -> Sentence {
+fn confinement_sentence(groups: &[RejectionGroup], gate: FilterGate) -> Sentence {
     let matching = || groups.iter().filter(|group| group.passes(gate));
     let count = node_count(matching());
     let is_cordoned = |group: &RejectionGroup| {
-        group.verdict.first_failure().is_some_and(|(gate, _)| gate == Gate::Cordon)
+        group.verdict.first_failure().is_some_and(|(gate, _)| gate == FilterGate::Cordon)
     };
     match gate {
-        Gate::Volume if count == 0 => Phrase::VolumeUnreachable.with(&[]),
-        Gate::Volume => Phrase::VolumeConfines.with(&[&count]),
+        FilterGate::Volume if count == 0 => Phrase::VolumeUnreachable.with(&[]),
+        FilterGate::Volume => Phrase::VolumeConfines.with(&[&count]),
         _ if count == 0 => Phrase::NoNodeMatches.with(&[]),
         _ if matching().all(is_cordoned) => Phrase::MatchesCordoned.with(&[&count]),
         _ => {
@@ -243,14 +255,15 @@ fn skew_sentence(
     furthest: &[(&RejectionGroup, &Reason)],
     (key, max_skew): (&str, u32),
 ) -> Sentence {
-    let within_skew =
-        groups.iter().filter(|group| group.passes(Gate::Spread) && group.passes(Gate::Labels));
+    let within_skew = groups
+        .iter()
+        .filter(|group| group.passes(FilterGate::Spread) && group.passes(FilterGate::Labels));
     let allowed_domains = join_distinct(
         cluster.domain_values(key, within_skew.flat_map(|group| &group.nodes).copied()),
     );
     let count = node_count(furthest.iter().map(|(group, _)| *group));
     let fails_on_key = |(_, reason): &(&RejectionGroup, &Reason)| matches!(reason, Reason::Skew { key: skew_key, .. } if skew_key == key);
-    if key == HOSTNAME || allowed_domains.is_empty() || !furthest.iter().all(fails_on_key) {
+    if key == HOSTNAME_LABEL || allowed_domains.is_empty() || !furthest.iter().all(fails_on_key) {
         return Phrase::Skewed.with(&[&count, &topology_noun(key), &max_skew]);
     }
     Phrase::WrongDomain.with(&[
@@ -265,9 +278,9 @@ fn skew_sentence(
 
 /// Returns the noun for one domain of the topology `key`, such as `node` or `zone`.
 pub(super) fn topology_noun(key: &str) -> &str {
-    if key == HOSTNAME { "node" } else { short_key(key) }
+    if key == HOSTNAME_LABEL { "node" } else { unqualified_name(key) }
 }
 
 pub(super) fn join_distinct<'a>(names: impl Iterator<Item = &'a str>) -> String {
-    listed(&names.gather::<BTreeSet<_>>().into_iter().collect::<Vec<_>>())
+    format_name_list(&names.collect_ordered::<BTreeSet<_>>().into_iter().collect::<Vec<_>>())
 }

@@ -38,20 +38,22 @@ mod explanation;
 mod rollout;
 mod remedy;
 mod what_if;
-mod fits;
+mod capacity;
 mod repack;
 
+pub use capacity::{CapacityReport, Fits, Stranded, StrandedResource};
 pub use detail::Detail;
 pub use explanation::{Bar, Explanation, Row, Zone};
-pub use fits::{Fits, Stranded};
-pub use overview::{Group, Overview, Pending, Usage};
+pub use overview::{Group, NamedCount, Overview, Pending, PendingPodGroup, Usage};
 pub use read::{DUMP_LIMIT, File, is_dump, is_manifest_name};
 pub use remedy::Remedy;
-pub use repack::{Freed, Kept, Repack};
-pub use resource::amount;
-pub use sentence::{Phrase, Sentence, fill, listed, span};
-pub use share::{LINK_PREFIX, Names, from_link, shared, to_link};
-pub use snapshot::{Refusal, Snapshot};
+pub use repack::{Freed, FreedNode, Kept, KeptNode, Repack};
+pub use resource::{amount, format_amount};
+pub use sentence::{
+    Phrase, Sentence, fill, fill_template, format_duration, format_name_list, listed, span,
+};
+pub use share::{LINK_PREFIX, NameHandling, Names, export_for_sharing, from_link, shared, to_link};
+pub use snapshot::{ClusterError, Refusal, Snapshot};
 pub use what_if::{Change, Move, Setback, SetbackKind, WhatIf};
 
 // Alias kept for compatibility with earlier releases.

@@ -4,17 +4,17 @@ use switchyard_algorithms::kube::{
     Cluster, Effect, Node, NodeId, NodeTerm, PodTemplate, Scheduler, Taint, TemplateId,
 };
 
-pub(super) use switchyard_algorithms::kube::HOSTNAME;
-pub(super) use switchyard_import::kubernetes::node::UNSCHEDULABLE;
-pub(super) use switchyard_import::kubernetes::spec::{UNREACHABLE, node_name_term as named};
+pub(super) use switchyard_algorithms::kube::HOSTNAME_LABEL;
+pub(super) use switchyard_import::kubernetes::node::UNSCHEDULABLE_TAINT;
+pub(super) use switchyard_import::kubernetes::spec::{UNREACHABLE_TAINT, node_name_term as named};
 
-/*>>ZONE_LABELS*/ pub(super) const ZONES: [&str; 2] =
+pub(super) const ZONE_LABELS: [&str; 2] =
     ["topology.kubernetes.io/zone", "failure-domain.beta.kubernetes.io/zone"];
-/*>>REGION_LABELS*/ pub(super) const REGIONS: [&str; 2] =
+pub(super) const REGION_LABELS: [&str; 2] =
     ["topology.kubernetes.io/region", "failure-domain.beta.kubernetes.io/region"];
 /// The labels in which providers store a node's pool. The last entry is a fallback that treats
 /// nodes of one instance type as a pool.
-/*>>POOL_LABELS*/ pub(super) const POOLS: [&str; 8] = [
+pub(super) const POOL_LABELS: [&str; 8] = [
     "karpenter.sh/nodepool",
     "cloud.google.com/gke-nodepool",
     "eks.amazonaws.com/nodegroup",
@@ -24,29 +24,30 @@ pub(super) use switchyard_import::kubernetes::spec::{UNREACHABLE, node_name_term
     "kops.k8s.io/instancegroup",
     "node.kubernetes.io/instance-type",
 ];
-/*>>CONTROL_PLANE_LABELS*/ pub(super) const CONTROL_PLANE: [&str; 2] =
+pub(super) const CONTROL_PLANE_LABELS: [&str; 2] =
     ["node-role.kubernetes.io/control-plane", "node-role.kubernetes.io/master"];
 
 pub(super) fn zone(node: &Node) -> Option<&str> {
-    ZONES.iter().find_map(|key| node.labels.get(*key)).map(String::as_str)
+    ZONE_LABELS.iter().find_map(|key| node.labels.get(*key)).map(String::as_str)
 }
 
 pub(super) fn pool(node: &Node) -> Option<&str> {
-    POOLS.iter().find_map(|key| node.labels.get(*key)).map(String::as_str)
+    POOL_LABELS.iter().find_map(|key| node.labels.get(*key)).map(String::as_str)
 }
 
 pub(super) fn is_control_plane(node: &Node) -> bool {
-    CONTROL_PLANE.iter().any(|key| node.labels.contains_key(*key))
+    CONTROL_PLANE_LABELS.iter().any(|key| node.labels.contains_key(*key))
 }
 
 /// Returns whether Kubernetes uses `taint` to report a node condition. Tolerating such a taint does
 /// not fix the problem.
-/*>>is_condition_taint*/ pub(super) fn is_condition(taint: &Taint) -> bool {
+pub(super) fn is_condition_taint(taint: &Taint) -> bool {
     taint.key.starts_with("node.kubernetes.io/")
 }
 
-/// Returns the part of a label key or an object name after the last slash: `topology.kubernetes.io/zone` becomes `zone`.
-/*>>unqualified_name*/ pub(super) fn short_key(key: &str) -> &str {
+/// Returns the part of a label key or an object name after the last slash:
+/// `topology.kubernetes.io/zone` becomes `zone`.
+pub(super) fn unqualified_name(key: &str) -> &str {
     key.rsplit('/').next().unwrap_or(key)
 }
 
@@ -55,7 +56,7 @@ pub(super) fn taint(key: &str, effect: Effect) -> Taint {
 }
 
 /// Returns the taints that keep `pod` off `node`.
-/*>>untolerated_taints*/ pub(super) fn untolerated<'a>(
+pub(super) fn untolerated_taints<'a>(
     node: &'a Node,
     pod: &'a PodTemplate,
 ) -> impl Iterator<Item = &'a Taint> {
@@ -85,17 +86,18 @@ pub(super) fn allocatable(node: &Node, resource: &str) -> i64 {
     node.allocatable.get(resource).copied().unwrap_or(0)
 }
 
-/*>>unrequested_amount*/ pub(super) fn free(cluster: &Cluster, id: NodeId, resource: &str) -> i64 {
+pub(super) fn unrequested_amount(cluster: &Cluster, id: NodeId, resource: &str) -> i64 {
     (allocatable(get(cluster, id), resource) - cluster.requested(id, resource)).max(0)
 }
 
-/// Returns how many more pods of `template` the node's free resources and pod slots can hold. Other filters are ignored.
+/// Returns how many more pods of `template` the node's free resources and pod slots can hold. Other
+/// filters are ignored.
 pub(super) fn pod_capacity(cluster: &Cluster, id: NodeId, template: TemplateId) -> usize {
     let slots = (get(cluster, id).pods_max.unwrap_or(u32::MAX) as usize)
         .saturating_sub(cluster.pods_on(id).len());
     cluster
         .requests(template)
-        .map(|(name, requested)| free(cluster, id, name) / requested)
+        .map(|(name, requested)| unrequested_amount(cluster, id, name) / requested)
         .fold(slots as i64, i64::min) as usize
 }
 
@@ -103,10 +105,12 @@ pub(super) fn pod_capacity(cluster: &Cluster, id: NodeId, template: TemplateId) 
 pub(super) fn healthy_copy(model: &Node) -> Node {
     let mut copy =
         Node { name: format!("{}+twin", model.name), unschedulable: false, ..model.clone() };
-    copy.taints.retain(|taint| !is_condition(taint));
+    copy.taints.retain(|taint| !is_condition_taint(taint));
     // Local volume drivers store the node's name under their own label keys.
-    let name_labels =
-        copy.labels.iter_mut().filter(|(key, value)| *key == HOSTNAME || **value == model.name);
+    let name_labels = copy
+        .labels
+        .iter_mut()
+        .filter(|(key, value)| *key == HOSTNAME_LABEL || **value == model.name);
     name_labels.for_each(|(_, value)| value.clone_from(&copy.name));
     copy
 }
@@ -123,10 +127,10 @@ pub(super) fn edit(scheduler: &mut Scheduler, id: NodeId, change: fn(&mut Node))
 pub(super) fn cordon(node: &mut Node) {
     uncordon(node);
     node.unschedulable = true;
-    node.taints.push(taint(UNSCHEDULABLE, Effect::NoSchedule));
+    node.taints.push(taint(UNSCHEDULABLE_TAINT, Effect::NoSchedule));
 }
 
 pub(super) fn uncordon(node: &mut Node) {
     node.unschedulable = false;
-    node.taints.retain(|taint| taint.key != UNSCHEDULABLE);
+    node.taints.retain(|taint| taint.key != UNSCHEDULABLE_TAINT);
 }

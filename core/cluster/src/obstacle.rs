@@ -2,10 +2,12 @@
 //! the conflicting pod.
 
 use super::detail::Detail;
-use super::filter::{self, Gate, RejectionGroup, Verdict, join_distinct, topology_noun};
-use super::node::{self, UNSCHEDULABLE, short_key};
+use super::filter::{
+    self, FilterGate, NodeRejections, RejectionGroup, join_distinct, topology_noun,
+};
+use super::node::{self, UNSCHEDULABLE_TAINT, unqualified_name};
 use super::pod::{ClaimBinding, Mount, Pod};
-use super::resource::{PORT_PREFIX, VOLUME, format_with_resource};
+use super::resource::{PORT_PREFIX, VOLUME_PREFIX, format_with_resource};
 use super::sentence::{Phrase, Sentence};
 use switchyard_algorithms::kube::{
     Cluster, NodeId, PodId, PodTemplate, PodTerm, Reason, Rejection,
@@ -20,8 +22,9 @@ pub(super) struct Obstacles<'a> {
 }
 
 impl Obstacles<'_> {
-    /// Explains why the pod has no node with a summary of all nodes. If labels, volumes, taints, ports or pod affinity are the cause, the specific obstacles on one example node follow.
-    /*>>explain_cause*/ pub fn cause(&self, groups: &[RejectionGroup]) -> Sentence {
+    /// Explains why the pod has no node with a summary of all nodes. If labels, volumes, taints,
+    /// ports or pod affinity are the cause, the specific obstacles on one example node follow.
+    pub fn explain_cause(&self, groups: &[RejectionGroup]) -> Sentence {
         let mut sentence = filter::unschedulable_sentence(self.cluster, groups);
         let farthest = groups
             .iter()
@@ -35,20 +38,20 @@ impl Obstacles<'_> {
         };
         let passing = || groups.iter().filter(|group| group.passes(gate));
         if let Some(mount) =
-            self.mount(reason).filter(|_| sentence.phrase == Phrase::VolumeConfines)
+            self.blocking_mount(reason).filter(|_| sentence.phrase == Phrase::VolumeConfines)
         {
             sentence = sentence
                 .with_detail(Detail::ClaimTies, &[&mount.claim, &filter::node_count(passing())]);
             sentence = self.describe(sentence, last.node, reason);
         }
-        let is_confined = matches!(gate, Gate::Labels | Gate::Volume);
+        let is_confined = matches!(gate, FilterGate::Labels | FilterGate::Volume);
         let example = passing().next().filter(|_| is_confined).map_or(last, |group| &group.verdict);
         match sentence.phrase {
             Phrase::FitsNow | Phrase::AllCordoned => sentence,
             _ if is_confined => {
                 self.describe_all(sentence, example, &|failed_gate| failed_gate <= gate)
             }
-            _ if matches!(gate, Gate::Taints | Gate::Ports | Gate::Affinity) => {
+            _ if matches!(gate, FilterGate::Taints | FilterGate::Ports | FilterGate::Affinity) => {
                 self.describe(sentence, last.node, reason)
             }
             _ => sentence,
@@ -57,16 +60,16 @@ impl Obstacles<'_> {
 
     /// Appends the node with the fewest obstacles, and lists all of them. Nodes that cannot reach a
     /// volume rank last, because volumes are hardest to move, while capacity is easiest to free.
-    pub fn with_nearest_node(&self, sentence: Sentence, verdicts: &[Verdict]) -> Sentence {
-        let distance = |verdict: &&Verdict| {
+    pub fn with_nearest_node(&self, sentence: Sentence, verdicts: &[NodeRejections]) -> Sentence {
+        let distance = |verdict: &&NodeRejections| {
             let is_out_of_reach = verdict
                 .rejections
                 .iter()
-                .any(|rejection| Gate::from_rejection(rejection) == Gate::Volume);
+                .any(|rejection| FilterGate::from_rejection(rejection) == FilterGate::Volume);
             (
                 is_out_of_reach,
                 verdict.rejections.len(),
-                verdict.first_failure().is_some_and(|(gate, _)| gate <= Gate::Volume),
+                verdict.first_failure().is_some_and(|(gate, _)| gate <= FilterGate::Volume),
             )
         };
         let Some(nearest) = verdicts.iter().min_by_key(distance) else { return sentence };
@@ -78,13 +81,13 @@ impl Obstacles<'_> {
     fn describe_all(
         &self,
         sentence: Sentence,
-        verdict: &Verdict,
-        include_gate: &dyn Fn(Gate) -> bool,
+        verdict: &NodeRejections,
+        include_gate: &dyn Fn(FilterGate) -> bool,
     ) -> Sentence {
         let rejections = verdict
             .rejections
             .iter()
-            .filter(|rejection| include_gate(Gate::from_rejection(rejection)));
+            .filter(|rejection| include_gate(FilterGate::from_rejection(rejection)));
         rejections.fold(sentence, |sentence, Rejection { reason, .. }| {
             self.describe(sentence, verdict.node, reason)
         })
@@ -94,13 +97,13 @@ impl Obstacles<'_> {
         let node = node::get(self.cluster, id);
         let pod = self.template();
         let (detail, obstacle) = match reason {
-            Reason::Untolerated { key, .. } if key == UNSCHEDULABLE && node.unschedulable => {
+            Reason::Untolerated { key, .. } if key == UNSCHEDULABLE_TAINT && node.unschedulable => {
                 return sentence;
             }
             Reason::Unschedulable => (Detail::Cordoned, String::new()),
             Reason::Untolerated { .. } => {
-                let taints = node::untolerated(node, pod)
-                    .filter(|taint| taint.key != UNSCHEDULABLE || !node.unschedulable);
+                let taints = node::untolerated_taints(node, pod)
+                    .filter(|taint| taint.key != UNSCHEDULABLE_TAINT || !node.unschedulable);
                 (Detail::Tainted, taints.map(node::taint_text).collect::<Vec<_>>().join(", "))
             }
             Reason::OtherLabel { .. } => {
@@ -132,7 +135,7 @@ impl Obstacles<'_> {
                 );
             }
             Reason::Insufficient { resource, asked: requested, .. }
-                if !resource.starts_with(VOLUME) =>
+                if !resource.starts_with(VOLUME_PREFIX) =>
             {
                 (
                     Detail::Short,
@@ -162,7 +165,9 @@ impl Obstacles<'_> {
     }
 
     fn describe_claim(&self, sentence: Sentence, node: &str, reason: &Reason) -> Sentence {
-        let Some(Mount { claim, binding, .. }) = self.mount(reason) else { return sentence };
+        let Some(Mount { claim, binding, .. }) = self.blocking_mount(reason) else {
+            return sentence;
+        };
         match binding {
             ClaimBinding::Volume { name, terms } => {
                 sentence.with_detail(Detail::OutOfReach, &[&node, claim, name, terms])
@@ -184,20 +189,22 @@ impl Obstacles<'_> {
         let domain = |id| node::get(cluster, id).labels.get(key);
         let avoids = |subject: &PodTemplate, other: &PodTemplate| {
             subject.anti_affinity.iter().any(|term: &PodTerm| {
-                term.topology_key == key && term.covers(cluster, subject, other)
+                term.topology_key == key && term.matches_pod(cluster, subject, other)
             })
         };
         let conflicting_pods = self.matching_pod_names(&|other, node_id| {
             domain(node_id) == domain(id) && (avoids(pod, other) || avoids(other, pod))
         });
-        if key != VOLUME {
+        if key != VOLUME_PREFIX {
             return sentence
                 .with_detail(Detail::Collides, &[&node::get(cluster, id).name, &conflicting_pods]);
         }
         sentence.with_detail(
             Detail::ClaimInUse,
             &[
-                &join_distinct(pod.labels.keys().filter_map(|label| label.strip_prefix(VOLUME))),
+                &join_distinct(
+                    pod.labels.keys().filter_map(|label| label.strip_prefix(VOLUME_PREFIX)),
+                ),
                 &conflicting_pods,
             ],
         )
@@ -207,7 +214,7 @@ impl Obstacles<'_> {
         self.cluster.pod_template(self.pod.template)
     }
 
-    /*>>blocking_mount*/ fn mount(&self, reason: &Reason) -> Option<&Mount> {
+    fn blocking_mount(&self, reason: &Reason) -> Option<&Mount> {
         let resource = match reason {
             Reason::Insufficient { resource, .. } => Some(resource),
             Reason::OtherNode { .. } => None,
@@ -221,6 +228,6 @@ impl Obstacles<'_> {
             .cluster
             .pods()
             .filter(|(_, bound)| is_match(self.cluster.pod_template(bound.template), bound.node));
-        join_distinct(pods.map(|(id, _)| short_key((self.pod_name)(id))))
+        join_distinct(pods.map(|(id, _)| unqualified_name((self.pod_name)(id))))
     }
 }

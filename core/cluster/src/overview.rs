@@ -13,18 +13,19 @@ use switchyard_algorithms::kube::{Node, Quantities};
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Overview {
     /// The nodes, each with the number of its pods.
-    pub nodes: Vec<Group>,
+    pub nodes: Vec<NamedCount>,
     /// The zones, each with the number of its nodes.
-    pub zones: Vec<Group>,
+    pub zones: Vec<NamedCount>,
     /// The pools, each with the number of its nodes.
-    pub pools: Vec<Group>,
+    pub pools: Vec<NamedCount>,
     /// The workloads that can be scaled, each with its replicas.
-    pub workloads: Vec<Group>,
+    pub workloads: Vec<NamedCount>,
     /// Number of pods that are bound to nodes.
     pub pods: usize,
     /// The pods that wait for a node.
-    pub pending: Vec<Pending>,
-    /// Usage of each resource that some node provides and at least one bound pod requests, except host ports and volumes.
+    pub pending: Vec<PendingPodGroup>,
+    /// Usage of each resource that some node provides and at least one bound pod requests, except
+    /// host ports and volumes.
     pub usage: Vec<Usage>,
     /// Notes on data that is missing from the input files or is ignored.
     pub notes: Vec<Sentence>,
@@ -32,21 +33,27 @@ pub struct Overview {
 
 /// A named count, such as a zone and its number of nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-/*>>NamedCount*/ pub struct Group {
+pub struct NamedCount {
     /// The name of the node, zone, pool or workload.
     pub name: String,
     /// Number of pods, nodes or replicas in the group.
     pub count: usize,
 }
 
+/// The older name of [`NamedCount`].
+pub use self::NamedCount as Group;
+
 /// A group of pending pods that are equivalent for the scheduler.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-/*>>PendingPodGroup*/ pub struct Pending {
+pub struct PendingPodGroup {
     /// The name of the group's first pod.
     pub pod: String,
     /// The names of the group's other pods.
     pub alike: Vec<String>,
 }
+
+/// The older name of [`PendingPodGroup`].
+pub use self::PendingPodGroup as Pending;
 
 /// Totals of one resource over all nodes, in millicores, bytes or units.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -70,27 +77,27 @@ impl Snapshot {
         Overview {
             nodes: cluster
                 .nodes()
-                .map(|(id, node)| Group {
+                .map(|(id, node)| NamedCount {
                     name: node.name.clone(),
                     count: cluster.pods_on(id).len(),
                 })
                 .collect(),
-            zones: self.groups(node::zone),
-            pools: self.groups(node::pool),
+            zones: self.count_nodes_by(node::zone),
+            pools: self.count_nodes_by(node::pool),
             workloads: scalable
-                .map(|workload| Group {
+                .map(|workload| NamedCount {
                     name: workload.name.clone(),
                     count: workload.replicas as usize,
                 })
                 .collect(),
-            pods: self.bound().count(),
+            pods: self.bound_pods().count(),
             pending: self.pending_groups(),
             usage: self.usage(),
             notes: self.notes.clone(),
         }
     }
 
-    /*>>count_nodes_by*/ pub(super) fn groups(&self, group_name: fn(&Node) -> Option<&str>) -> Vec<Group> {
+    pub(super) fn count_nodes_by(&self, group_name: fn(&Node) -> Option<&str>) -> Vec<NamedCount> {
         let mut counts: BTreeMap<&str, u32> = BTreeMap::new();
         self.cluster()
             .nodes()
@@ -98,12 +105,12 @@ impl Snapshot {
             .for_each(|name| *counts.entry(name).or_default() += 1);
         counts
             .into_iter()
-            .map(|(name, count)| Group { name: name.to_owned(), count: count as usize })
+            .map(|(name, count)| NamedCount { name: name.to_owned(), count: count as usize })
             .collect()
     }
 
-    fn pending_groups(&self) -> Vec<Pending> {
-        let mut groups = Vec::<Pending>::new();
+    fn pending_groups(&self) -> Vec<PendingPodGroup> {
+        let mut groups = Vec::<PendingPodGroup>::new();
         let mut group_indices = BTreeMap::new();
         for pod in self.pods.iter().filter(|pod| pod.is_unscheduled()) {
             let index = *group_indices
@@ -111,7 +118,7 @@ impl Snapshot {
                 .or_insert(groups.len());
             match groups.get_mut(index) {
                 Some(group) => group.alike.push(pod.name.clone()),
-                None => groups.push(Pending { pod: pod.name.clone(), alike: Vec::new() }),
+                None => groups.push(PendingPodGroup { pod: pod.name.clone(), alike: Vec::new() }),
             }
         }
         groups

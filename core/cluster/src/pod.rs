@@ -101,7 +101,7 @@ pub(super) enum ClaimBinding {
 
 /// Returns the base sentence for a pod that is not created; the caller adds the reason as a detail.
 /// In machine-readable output, admission appears as a scheduling gate.
-/*>>not_created_sentence*/ pub(super) fn not_created() -> Sentence {
+pub(super) fn not_created_sentence() -> Sentence {
     Phrase::Gated.with(&[&"admission"])
 }
 
@@ -131,7 +131,7 @@ impl Pod {
 
     /// Returns the fields and objects that were not checked for this pod when `sharer_count` pods
     /// share its claims.
-    /*>>unchecked_items*/ pub fn unchecked(&self, sharer_count: usize) -> impl Iterator<Item = &str> {
+    pub fn unchecked_items(&self, sharer_count: usize) -> impl Iterator<Item = &str> {
         let if_shared = self.facts.unchecked_if_shared.iter().filter(move |_| sharer_count > 1);
         self.facts.unchecked.iter().chain(if_shared).map(String::as_str)
     }
@@ -179,7 +179,7 @@ impl Workload {
     }
 
     /// Returns the number of the workload's pods that share one set of claims.
-    /*>>claim_sharer_count*/ pub fn sharer_count(&self) -> usize {
+    pub fn claim_sharer_count(&self) -> usize {
         if self.next_pod.controller == Controller::Stateful { 1 } else { self.replicas as usize }
     }
 }

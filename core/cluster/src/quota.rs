@@ -2,16 +2,16 @@
 
 use super::detail::Detail;
 use super::pod::Pod;
-use super::resource::amount;
+use super::resource::format_amount;
 use super::sentence::{Phrase, Sentence};
 pub(super) use switchyard_import::kubernetes::quota::{
-    Quota, QuotaCharge, charge, charge_existing, refusing_quota, tightest_quota,
+    Quota, QuotaCharge, charge_existing, charge_pods, refusing_quota, tightest_quota,
 };
 
 /// Returns the reason why `quota` refuses `pod`. The caller has already found that it does.
 pub(super) fn refusal(quota: &Quota, pod: &Pod) -> Sentence {
     let [hard, used, requested] = [quota.hard, quota.used, quota.usage_of(&pod.quota_charge)]
-        .map(|value| amount(&quota.resource, value));
+        .map(|value| format_amount(&quota.resource, value));
     let unstated = || Phrase::QuotaNeedsAmount.with(&[&quota.name, &quota.resource]);
     match quota.container_lacking_resource(&pod.quota_charge) {
         None => {

@@ -3,29 +3,29 @@
 
 mod admission;
 mod assemble;
-mod draft;
+mod pod_draft;
 mod workload_builder;
 mod owner;
 mod pod;
 mod prune;
-mod rules;
+mod node_and_budget;
 pub(super) mod shape;
 mod status;
 mod storage;
 
 pub(super) use admission::Admission;
-pub(super) use draft::POD_SECURITY_LABEL;
+pub(super) use pod_draft::POD_SECURITY_LABEL;
 
 use super::pod::Pod;
 use super::sentence::Phrase;
-use super::snapshot::{Refusal, Snapshot};
+use super::snapshot::{ClusterError, Snapshot};
 use owner::Owner;
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use switchyard_base::yaml::{self, Node, ReadError};
 use switchyard_import::kubernetes::object::{self, Object};
 use switchyard_import::kubernetes::source;
-use switchyard_import::{self as import, ForeignFile, Incoming};
+use switchyard_import::{self as import, InputStream, UnsupportedFormat};
 use switchyard_scenario::{ScenarioError, repair_yaml};
 
 /// Maximum total size of all input files after decompression, in bytes.
@@ -69,7 +69,7 @@ pub struct File {
 /// with a node, has pods on nodes, or has a `resourceVersion`, which manifests lack. The first 128
 /// kB of a compressed file are enough.
 pub fn is_dump(head: &[u8]) -> bool {
-    let head = Incoming::new(head).and_then(|file| file.bytes(0)).unwrap_or_default();
+    let head = InputStream::new(head).and_then(|file| file.bytes(0)).unwrap_or_default();
     // Dropping the non-printable bytes makes UTF-16 text look like ASCII.
     let head: String = head
         .into_iter()
@@ -90,16 +90,25 @@ pub fn is_manifest_name(name: &str) -> bool {
 }
 
 /// An object with the name of its file.
-/*>>FileObject*/ pub(super) struct Item<'a> {
+pub(super) struct FileObject<'a> {
     file: &'a str,
     pub object: Object<'a, 'a>,
 }
 
-impl Item<'_> {
+impl FileObject<'_> {
     /// Runs `reader` on the object, and adds the file name and position to any error.
-    fn read<T>(&self, reader: impl FnOnce(&Object) -> Result<T, ReadError>) -> Result<T, Refusal> {
+    fn read<T>(
+        &self,
+        reader: impl FnOnce(&Object) -> Result<T, ReadError>,
+    ) -> Result<T, ClusterError> {
         reader(&self.object).map_err(|error| {
-            refusal(self.file, &self.object.locate(error.or_at(self.object.node.mark)).into())
+            file_error(
+                self.file,
+                &self
+                    .object
+                    .locate_error(error.with_fallback_position(self.object.node.mark))
+                    .into(),
+            )
         })
     }
 }
@@ -110,14 +119,14 @@ impl Snapshot {
     /// # Errors
     /// Returns an error if a file is invalid, with the position of the problem, or if the files
     /// contain no nodes.
-    pub fn read(files: &[File]) -> Result<Self, Refusal> {
+    pub fn read(files: &[File]) -> Result<Self, ClusterError> {
         if let [file] = files {
             refuse_foreign(file)?;
         }
         // A folder may contain other programs' files next to a dump. With several files, a foreign
         // format is therefore reported only for a file that failed to load.
         with_items(files, &mut assemble::snapshot).or_else(|error| {
-            if let Refusal::File { name, .. } = &error {
+            if let ClusterError::File { name, .. } = &error {
                 files.iter().filter(|file| file.name == *name).try_for_each(refuse_foreign)?;
             }
             Err(error)
@@ -127,7 +136,7 @@ impl Snapshot {
     /// Admits the first pod that `manifest` describes, as this cluster would. Returns a snapshot in
     /// which the pod's template is registered, and the pod. The manifest may include the claims and
     /// classes that the pod refers to.
-    pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Pod), Refusal> {
+    pub(super) fn admit(&self, manifest: &File) -> Result<(Self, Pod), ClusterError> {
         refuse_foreign(manifest)?;
         let mut snapshot = self.clone();
         let pod = with_items(std::slice::from_ref(manifest), &mut |items| {
@@ -160,8 +169,8 @@ impl Snapshot {
 /// texts that live only for this call.
 pub(super) fn with_items<T>(
     files: &[File],
-    callback: &mut dyn FnMut(&[Item]) -> Result<T, Refusal>,
-) -> Result<T, Refusal> {
+    callback: &mut dyn FnMut(&[FileObject]) -> Result<T, ClusterError>,
+) -> Result<T, ClusterError> {
     let texts = decode_files(files)?;
     let pruned: Vec<_> = texts
         .iter()
@@ -169,26 +178,27 @@ pub(super) fn with_items<T>(
         .collect();
     let mut trees = Vec::new();
     for ((file, text), pruned) in files.iter().zip(&texts).zip(&pruned) {
-        trees.push(parse(text, pruned.as_deref()).map_err(|error| refusal(&file.name, &error))?);
+        trees.push(parse(text, pruned.as_deref()).map_err(|error| file_error(&file.name, &error))?);
     }
     callback(&items(files, &trees)?)
 }
 
-fn refuse_foreign(file: &File) -> Result<(), Refusal> {
-    ForeignFile::refuse(&file.bytes)
-        .map_err(|kind| Refusal::File { name: file.name.clone(), problem: kind.to_string() })
+fn refuse_foreign(file: &File) -> Result<(), ClusterError> {
+    UnsupportedFormat::reject_if_detected(&file.bytes)
+        .map_err(|kind| ClusterError::File { name: file.name.clone(), problem: kind.to_string() })
 }
 
-fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
+fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, ClusterError> {
     let mut texts = Vec::new();
     let mut remaining_bytes = DUMP_LIMIT;
     for File { name, bytes } in files {
         let too_large = || Phrase::TooLarge.with(&[&(DUMP_LIMIT / 1_000_000)]);
         // These two bytes are gzip's magic number.
         let text = if bytes.starts_with(b"\x1f\x8b") {
-            let bytes = Incoming::new(&bytes[..]).and_then(|file| file.bytes(remaining_bytes + 1));
+            let bytes =
+                InputStream::new(&bytes[..]).and_then(|file| file.bytes(remaining_bytes + 1));
             let bytes = bytes.map_err(|error| {
-                refusal(name, &ScenarioError::without_position(error.to_string()))
+                file_error(name, &ScenarioError::without_position(error.to_string()))
             })?;
             remaining_bytes = remaining_bytes.checked_sub(bytes.len()).ok_or_else(too_large)?;
             import::decode_text(&bytes).map(|text| Cow::Owned(text.into_owned()))
@@ -196,7 +206,7 @@ fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
             remaining_bytes = remaining_bytes.checked_sub(bytes.len()).ok_or_else(too_large)?;
             import::decode_text(bytes)
         };
-        let text = text.map_err(|error| refusal(name, &error))?;
+        let text = text.map_err(|error| file_error(name, &error))?;
         texts.push(if text.len() < PRUNE_BYTES_MIN {
             Cow::Owned(repair_yaml(&text).into_owned())
         } else {
@@ -209,11 +219,13 @@ fn decode_files(files: &[File]) -> Result<Vec<Cow<'_, str>>, Refusal> {
 /// Parses `pruned`, falling back to the full `text`. Pruning can break unusual input, such as an
 /// anchor defined in a dropped field.
 fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, ScenarioError> {
-    let parse_unpruned =
-        || yaml::documents(text).map_err(|error| source::explain(text, error.into()));
+    let parse_unpruned = || {
+        yaml::parse_documents(text)
+            .map_err(|error| source::explain_syntax_error(text, error.into()))
+    };
     match pruned {
-        Some(pruned) => yaml::block_documents(pruned)
-            .or_else(|| yaml::documents(pruned).ok())
+        Some(pruned) => yaml::parse_block_documents(pruned)
+            .or_else(|| yaml::parse_documents(pruned).ok())
             .map_or_else(parse_unpruned, Ok),
         None if text.len() >= PRUNE_BYTES_MIN => prune::json(text).map_or_else(parse_unpruned, Ok),
         // Only the YAML parser reports line numbers, and only the JSON parser accepts documents
@@ -222,12 +234,15 @@ fn parse<'a>(text: &'a str, pruned: Option<&'a str>) -> Result<Vec<Node<'a>>, Sc
     }
 }
 
-fn items<'a>(files: &'a [File], trees: &'a [Vec<Node<'a>>]) -> Result<Vec<Item<'a>>, Refusal> {
+fn items<'a>(
+    files: &'a [File],
+    trees: &'a [Vec<Node<'a>>],
+) -> Result<Vec<FileObject<'a>>, ClusterError> {
     let mut items = Vec::new();
     let mut index_by_key = BTreeMap::new();
     for (file, documents) in files.iter().zip(trees) {
-        for object in
-            object::objects(documents).map_err(|error| refusal(&file.name, &error.into()))?
+        for object in object::find_objects(documents)
+            .map_err(|error| file_error(&file.name, &error.into()))?
         {
             // Operators define kinds with the same names in their own API groups.
             if !KINDS.iter().any(|(kind, group)| {
@@ -235,7 +250,7 @@ fn items<'a>(files: &'a [File], trees: &'a [Vec<Node<'a>>]) -> Result<Vec<Item<'
             }) {
                 continue;
             }
-            let item = Item { file: &file.name, object };
+            let item = FileObject { file: &file.name, object };
             match *index_by_key.entry(item.read(|object| object.key())?).or_insert(items.len()) {
                 index if index < items.len() => items[index] = item,
                 _ => items.push(item),
@@ -245,6 +260,6 @@ fn items<'a>(files: &'a [File], trees: &'a [Vec<Node<'a>>]) -> Result<Vec<Item<'
     Ok(items)
 }
 
-/*>>file_error*/ fn refusal(file: &str, error: &ScenarioError) -> Refusal {
-    Refusal::File { name: file.to_owned(), problem: error.to_string() }
+fn file_error(file: &str, error: &ScenarioError) -> ClusterError {
+    ClusterError::File { name: file.to_owned(), problem: error.to_string() }
 }

@@ -6,11 +6,13 @@ mod new_node;
 
 use super::budget::Budget;
 use super::detail::Detail;
-use super::filter::{self, Gate, Verdict, join_distinct, topology_noun};
+use super::filter::{self, FilterGate, NodeRejections, join_distinct, topology_noun};
 use super::node;
 use super::pod::{Controller, Pod};
 use super::quota::{self, Quota};
-use super::resource::{MEBIBYTE, VOLUME, amount, format_with_resource, is_bytes, is_physical};
+use super::resource::{
+    MEBIBYTE, VOLUME_PREFIX, format_amount, format_with_resource, is_bytes, is_physical,
+};
 use super::rollout::Rollout;
 use super::sentence::{Phrase, Sentence};
 use super::snapshot::Snapshot;
@@ -18,7 +20,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_algorithms::kube::{
     Container, NodeId, PodTemplate, Quantities, Reason, Scheduler, Taint, Toleration,
 };
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 
 /// Maximum number of candidates to try for one remedy.
 const TRIALS_MAX: usize = 12;
@@ -40,9 +42,17 @@ pub struct Remedy {
 
 /// Returns the remedies for `pod`, ordered by what they affect: the pod alone, one node, the
 /// workload's constraints, other pods, and finally cost.
-/*>>find_remedies*/ pub(super) fn all(snapshot: &Snapshot, pod: &Pod, verdicts: &[Verdict]) -> Vec<Remedy> {
-    let search =
-        Trial { snapshot, pod, template: snapshot.cluster().pod_template(pod.template), verdicts };
+pub(super) fn find_remedies(
+    snapshot: &Snapshot,
+    pod: &Pod,
+    verdicts: &[NodeRejections],
+) -> Vec<Remedy> {
+    let search = RemedySearch {
+        snapshot,
+        pod,
+        template: snapshot.cluster().pod_template(pod.template),
+        verdicts,
+    };
     let mut remedies = vec![search.request_less(), search.uncordon(), search.tolerate()];
     // A daemon pod is only useful on its own node.
     let can_move = pod.controller != Controller::Daemon;
@@ -78,7 +88,7 @@ pub(super) fn raise_quota(
 /// Returns the remedy of waiting for a preemption in progress, if the pod fits on its nominated
 /// node once the victims are gone.
 pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
-    let (node, victims) = snapshot.victims(pod)?;
+    let (node, victims) = snapshot.terminating_victims(pod)?;
     let mut scheduler = snapshot.scheduler.clone();
     for victim in &victims {
         scheduler.unbind(victim.bound_id?);
@@ -88,7 +98,7 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
         .iter()
         .map(|victim| snapshot.cluster().pod_template(victim.template).priority)
         .max()?;
-    let names = join_distinct(victims.iter().map(|victim| node::short_key(&victim.name)));
+    let names = join_distinct(victims.iter().map(|victim| node::unqualified_name(&victim.name)));
     Some(Remedy {
         change: Phrase::Preempt.with(&[&names, &highest]).with_detail(Detail::ByItself, &[&names]),
         effect: Phrase::StopsPods.with(&[&victims.len()]),
@@ -96,24 +106,25 @@ pub(super) fn await_victims(snapshot: &Snapshot, pod: &Pod) -> Option<Remedy> {
     })
 }
 
-/// Formats a required amount, rounding bytes up. [`amount`] would round them down, except for multiples of 256 MiB below 1 TiB.
+/// Formats a required amount, rounding bytes up. [`format_amount`] would round them down, except
+/// for multiples of 256 MiB below 1 TiB.
 fn format_rounded_up(resource: &str, value: i64) -> String {
     if is_bytes(resource) && (value % (256 * MEBIBYTE) != 0 || value >= 1 << 40) {
         format!("{}Mi", value.unsigned_abs().div_ceil(MEBIBYTE as u64))
     } else {
-        amount(resource, value)
+        format_amount(resource, value)
     }
 }
 
 /// The context for trying out remedies for one pending pod.
-/*>>RemedySearch*/ struct Trial<'a> {
+struct RemedySearch<'a> {
     snapshot: &'a Snapshot,
     pod: &'a Pod,
     template: &'a PodTemplate,
-    verdicts: &'a [Verdict],
+    verdicts: &'a [NodeRejections],
 }
 
-impl<'a> Trial<'a> {
+impl<'a> RemedySearch<'a> {
     /// Returns the remedy if more pods run after the template change `edit` is rolled out.
     fn confirm(
         &self,
@@ -122,18 +133,21 @@ impl<'a> Trial<'a> {
         effect: Sentence,
     ) -> Option<Remedy> {
         let (change, effect, node) =
-            Rollout::new(self.snapshot, self.pod, edit).describe(change, effect)?;
+            Rollout::new(self.snapshot, self.pod, edit).simulate(change, effect)?;
         Some(Remedy { change, effect, node: Some(self.snapshot.node(node).name.clone()) })
     }
 
-    /*>>verdicts_failing_only*/ fn failing_only(&self, gate: Gate<'static>) -> impl Iterator<Item = &'a Verdict> + use<'a> {
+    fn verdicts_failing_only(
+        &self,
+        gate: FilterGate<'static>,
+    ) -> impl Iterator<Item = &'a NodeRejections> + use<'a> {
         self.verdicts
             .iter()
             .filter(move |verdict| verdict.fails_only(|failed_gate| failed_gate == gate))
     }
 
     fn request_less(&self) -> Option<Remedy> {
-        let lacking = |verdict: &'a Verdict| {
+        let lacking = |verdict: &'a NodeRejections| {
             verdict.rejections.iter().filter_map(|rejection| match &rejection.reason {
                 Reason::Insufficient { resource, asked: requested, .. } => {
                     Some((resource, *requested, filter::free_amount(&rejection.reason)))
@@ -162,7 +176,7 @@ impl<'a> Trial<'a> {
             .filter(|(name, _)| is_physical(name));
         let mut requests: Quantities = requests
             .map(|(name, requested)| (name.to_owned(), requested - overhead(name)))
-            .gather();
+            .collect_ordered();
         let (mut new, mut old) = (Vec::new(), Vec::new());
         for (name, requested, free) in lacking(best) {
             requests.insert(
@@ -211,7 +225,7 @@ impl<'a> Trial<'a> {
 
     fn uncordon(&self) -> Option<Remedy> {
         let cordoned = self
-            .failing_only(Gate::Cordon)
+            .verdicts_failing_only(FilterGate::Cordon)
             .filter(|verdict| self.snapshot.node(verdict.node).unschedulable);
         cordoned.take(TRIALS_MAX).find_map(|verdict| {
             let mut scheduler = self.snapshot.scheduler.clone();
@@ -225,13 +239,13 @@ impl<'a> Trial<'a> {
 
     fn tolerate(&self) -> Option<Remedy> {
         let untolerated = |id: NodeId| {
-            node::untolerated(self.snapshot.node(id), self.template).collect::<Vec<_>>()
+            node::untolerated_taints(self.snapshot.node(id), self.template).collect::<Vec<_>>()
         };
         let candidates = self
-            .failing_only(Gate::Taints)
+            .verdicts_failing_only(FilterGate::Taints)
             .map(|verdict| (verdict.node, untolerated(verdict.node)));
         let healthy =
-            candidates.filter(|(_, taints)| !taints.iter().copied().any(node::is_condition));
+            candidates.filter(|(_, taints)| !taints.iter().copied().any(node::is_condition_taint));
         let (_, taints) = healthy.min_by_key(|(id, taints)| {
             (node::is_control_plane(self.snapshot.node(*id)), taints.len())
         })?;
@@ -247,7 +261,7 @@ impl<'a> Trial<'a> {
     }
 
     fn drop_selector(&self) -> Option<Remedy> {
-        self.failing_only(Gate::Labels).next()?;
+        self.verdicts_failing_only(FilterGate::Labels).next()?;
         let template = self.template;
         let effect = || Phrase::OtherNodes.with(&[]);
         let selector_remedy =
@@ -269,7 +283,7 @@ impl<'a> Trial<'a> {
     }
 
     fn allow_skew(&self) -> Option<Remedy> {
-        let skews = self.failing_only(Gate::Spread).filter_map(|verdict| {
+        let skews = self.verdicts_failing_only(FilterGate::Spread).filter_map(|verdict| {
             match &verdict.rejections[0].reason {
                 Reason::Skew { key, count, own: self_match, least: min_count, .. } => {
                     Some((count + self_match - min_count, key, count + self_match, *min_count))
@@ -293,7 +307,7 @@ impl<'a> Trial<'a> {
     }
 
     fn relax_affinity(&self) -> Option<Remedy> {
-        self.failing_only(Gate::Affinity).next()?;
+        self.verdicts_failing_only(FilterGate::Affinity).next()?;
         let affinity_remedy = self.template.affinity.first().and_then(|_| {
             self.confirm(
                 &|pod| pod.affinity.clear(),
@@ -304,7 +318,7 @@ impl<'a> Trial<'a> {
         affinity_remedy.or_else(|| {
             self.template.anti_affinity.first()?;
             let edit = |pod: &mut PodTemplate| {
-                pod.anti_affinity.retain(|term| term.topology_key == VOLUME)
+                pod.anti_affinity.retain(|term| term.topology_key == VOLUME_PREFIX)
             };
             self.confirm(&edit, Phrase::DropAntiAffinity.with(&[]), Phrase::FailTogether.with(&[]))
         })
@@ -320,7 +334,7 @@ impl<'a> Trial<'a> {
                 priority: PRIORITY_MAX,
                 ..scheduler.cluster().pod_template(bound.template).clone()
             };
-            let template = scheduler.template(raised).ok()?;
+            let template = scheduler.add_template(raised).ok()?;
             scheduler.bind(template, bound.node, bound.start).ok()?;
         }
         Some(scheduler)
@@ -333,7 +347,7 @@ impl<'a> Trial<'a> {
         let current_priority = self.template.priority;
         let budgets: Vec<_> = snapshot.budgets.iter().map(Budget::for_scheduler).collect();
         let attempt = |mut scheduler: Scheduler, priority| {
-            let template = scheduler.template(PodTemplate {
+            let template = scheduler.add_template(PodTemplate {
                 never_preempts: false,
                 priority,
                 ..self.template.clone()
@@ -348,7 +362,7 @@ impl<'a> Trial<'a> {
             .iter()
             .map(|pod| snapshot.cluster().pod_template(pod.template).priority)
             .max()?;
-        let names = join_distinct(victims.iter().map(|pod| node::short_key(&pod.name)));
+        let names = join_distinct(victims.iter().map(|pod| node::unqualified_name(&pod.name)));
         let effect =
             if preemption.violations > 0 { Phrase::BreaksBudget } else { Phrase::StopsPods };
         let effect = effect.with(&[&victims.len()]);

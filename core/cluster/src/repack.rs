@@ -11,7 +11,7 @@ use super::node;
 use super::pod::{Controller, Phase, Pod};
 use super::quota;
 use super::resource::{CPU, MEMORY, format_with_resource};
-use super::sentence::{Phrase, Sentence, span};
+use super::sentence::{Phrase, Sentence, format_duration};
 use super::snapshot::Snapshot;
 use super::what_if::Move;
 use serde::{Deserialize, Serialize};
@@ -24,23 +24,26 @@ pub struct Repack {
     /// A sentence that summarises the result.
     pub summary: Sentence,
     /// The nodes that become empty, in the order of their moves.
-    pub freed: Vec<Freed>,
+    pub freed: Vec<FreedNode>,
     /// The nodes that were tried but could not be emptied.
-    pub kept: Vec<Kept>,
+    pub kept: Vec<KeptNode>,
 }
 
 /// A node that becomes empty.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-/*>>FreedNode*/ pub struct Freed {
+pub struct FreedNode {
     /// The name of the node.
     pub node: String,
     /// The pod moves that empty the node.
     pub moves: Vec<Move>,
 }
 
+/// The older name of [`FreedNode`].
+pub use self::FreedNode as Freed;
+
 /// A node that cannot be emptied.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-/*>>KeptNode*/ pub struct Kept {
+pub struct KeptNode {
     /// The name of the node.
     pub node: String,
     /// The pod that prevents the node from being emptied, if a pod is the cause.
@@ -48,6 +51,9 @@ pub struct Repack {
     /// The reason why the node cannot be emptied.
     pub cause: Sentence,
 }
+
+/// The older name of [`KeptNode`].
+pub use self::KeptNode as Kept;
 
 /// The pod that prevents a node from being emptied, if any, and the reason.
 type Blocker<'a> = (Option<&'a Pod>, Sentence);
@@ -81,7 +87,7 @@ impl Snapshot {
             }
             let node = self.node(id);
             match self.check_drainable(id).and_then(|()| self.drain(&mut scheduler, id)) {
-                Err((pod, cause)) => kept.push(Kept {
+                Err((pod, cause)) => kept.push(KeptNode {
                     node: node.name.clone(),
                     pod: pod.map(|pod| pod.name.clone()),
                     cause,
@@ -104,7 +110,7 @@ impl Snapshot {
                             note: None,
                         }
                     };
-                    freed.push(Freed {
+                    freed.push(FreedNode {
                         node: node.name.clone(),
                         moves: placed.into_iter().map(step).collect(),
                     });
@@ -125,7 +131,7 @@ impl Snapshot {
             &format_with_resource(CPU, freed_cpu),
             &format_with_resource(MEMORY, freed_memory),
             &moves,
-            &span(now),
+            &format_duration(now),
         ]);
         let emptied = freed.iter().filter_map(|freed| self.cluster().node_named(&freed.node));
         let moved = emptied
@@ -133,7 +139,7 @@ impl Snapshot {
             .filter_map(|pod| Some((pod.replacement.as_ref()?, pod.workload?)));
         let unchecked: Vec<&str> = moved
             .flat_map(|(replacement, index)| {
-                replacement.unchecked(self.workloads[index].sharer_count())
+                replacement.unchecked_items(self.workloads[index].claim_sharer_count())
             })
             .collect();
         Repack { summary: summary.with_unchecked(&unchecked), freed, kept }
@@ -167,7 +173,7 @@ impl Snapshot {
                 _ if pod.controller == Controller::None => Phrase::NoController.with(&[]),
                 None if pod.has_local_data => Phrase::HasLocalData.with(&[]),
                 _ if !budget::allows_eviction(&self.budgets, pod) => {
-                    budget::refusal(&self.budgets, pod)
+                    budget::eviction_refusal(&self.budgets, pod)
                 }
                 _ => {
                     return self
@@ -189,7 +195,7 @@ impl Snapshot {
             .filter(|quota| quota.namespace == pod.namespace())
             .cloned()
             .collect();
-        quota::charge(&mut quotas, &pod.quota_charge, -1);
+        quota::charge_pods(&mut quotas, &pod.quota_charge, -1);
         quota::first_refusal(&quotas, &replacement).or(replacement.hold_reason)
     }
 

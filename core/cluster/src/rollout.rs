@@ -58,7 +58,7 @@ impl<'a> Rollout<'a> {
     /// Simulates the rollout. Returns `change` extended by any further steps needed, `effect`
     /// extended by the side effects, and the first new pod's node. Returns `None` if the number of
     /// running pods does not increase.
-    /*>>simulate*/ pub fn describe(
+    pub fn simulate(
         &self,
         change: Sentence,
         effect: Sentence,
@@ -227,14 +227,14 @@ impl<'a> State<'a> {
         pod.labels.entry(REVISION_LABEL.to_owned()).and_modify(|revision| revision.push('+'));
         let is_raised = pod.priority > priority;
         let is_refused = quota::refusing_quota(&self.quotas, &original.quota_charge).is_some();
-        let Some(template) = self.scheduler.template(pod).ok().filter(|_| !is_refused) else {
+        let Some(template) = self.scheduler.add_template(pod).ok().filter(|_| !is_refused) else {
             return false;
         };
         let free = self.scheduler.schedule(template).node;
         let Some(node) = free.or_else(|| is_raised.then(|| self.preempt(template))?) else {
             return false;
         };
-        quota::charge(&mut self.quotas, &original.quota_charge, 1);
+        quota::charge_pods(&mut self.quotas, &original.quota_charge, 1);
         self.new.push(node);
         self.scheduler.bind(template, node, self.rollout.snapshot.now).is_ok()
     }
@@ -262,7 +262,7 @@ impl<'a> State<'a> {
 
     fn release_quota(&mut self, pod: &Pod) {
         if !self.rollout.snapshot.is_uncreated(pod) {
-            quota::charge(&mut self.quotas, &pod.quota_charge, -1);
+            quota::charge_pods(&mut self.quotas, &pod.quota_charge, -1);
         }
     }
 }

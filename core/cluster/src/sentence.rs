@@ -25,26 +25,32 @@ impl fmt::Display for Sentence {
 impl Phrase {
     pub(super) fn with(self, values: &[&dyn fmt::Display]) -> Sentence {
         let values: Vec<String> = values.iter().map(ToString::to_string).collect();
-        Sentence { phrase: self, text: fill(self.english(), &values), values }
+        Sentence { phrase: self, text: fill_template(self.english(), &values), values }
     }
 }
 
 /// Substitutes `values` into `template`. `{0}` is the first value, and `{0|node|nodes}` selects the
 /// singular or plural by that value.
-/*>>fill_template*/ pub fn fill(template: &str, values: &[String]) -> String {
+pub fn fill_template(template: &str, values: &[String]) -> String {
     switchyard_text::fill_template(template, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
+/// The older name of [`fill_template`].
+pub use self::fill_template as fill;
+
 /// Joins the first three `names` with commas, followed by the number of omitted names.
-/*>>format_name_list*/ pub fn listed<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
+pub fn format_name_list<T: std::borrow::Borrow<str>>(names: &[T]) -> String {
     match names.split_at_checked(3) {
         Some((first, rest)) if !rest.is_empty() => format!("{} +{}", first.join(", "), rest.len()),
         _ => names.join(", "),
     }
 }
 
+/// The older name of [`format_name_list`].
+pub use self::format_name_list as listed;
+
 /// Formats a duration in at most two units, such as `90 s` or `2 min 30 s`.
-/*>>format_duration*/ pub fn span(seconds: u64) -> String {
+pub fn format_duration(seconds: u64) -> String {
     let (major, major_unit, minor, minor_unit) = match seconds {
         0..120 => (seconds, "s", 0, ""),
         120..3_600 => (seconds / 60, "min", seconds % 60, "s"),
@@ -58,6 +64,9 @@ impl Phrase {
     }
 }
 
+/// The older name of [`format_duration`].
+pub use self::format_duration as span;
+
 macro_rules! phrases {
     ($($key:ident: $english:literal;)*) => {
         /// A message template for the results of cluster queries.
@@ -69,7 +78,7 @@ macro_rules! phrases {
             /// Every phrase.
             pub const ALL: &'static [Self] = &[$(Self::$key,)*];
 
-            /// Returns the phrase's English template, for use with [`fill`].
+            /// Returns the phrase's English template, for use with [`fill_template`].
             pub fn english(self) -> &'static str {
                 [$($english,)*][self as usize]
             }

@@ -5,24 +5,24 @@
 //! of likely names could reverse them. Equal names get equal aliases everywhere, so selectors still
 //! match the same objects.
 
-use super::node::{CONTROL_PLANE, POOLS, REGIONS, ZONES};
+use super::node::{CONTROL_PLANE_LABELS, POOL_LABELS, REGION_LABELS, ZONE_LABELS};
 use super::pod::PER_POD_LABELS;
-use super::read::shape::{NO_PROVISIONER, OBJECT, Shape};
-use super::read::{File, Item, KINDS, POD_SECURITY_LABEL, with_items};
+use super::read::shape::{NO_PROVISIONER, OBJECT_SHAPE, Shape};
+use super::read::{File, FileObject, KINDS, POD_SECURITY_LABEL, with_items};
 use super::sentence::Phrase;
-use super::snapshot::Refusal;
+use super::snapshot::ClusterError;
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use switchyard_algorithms::kube::image::with_tag;
+use switchyard_algorithms::kube::image::with_default_tag;
 use switchyard_base::limit::LINK_LIMIT;
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{Node, Value};
-use switchyard_import::kubernetes::value::{at, list_at, text_at};
-use switchyard_import::tree::{entries, text};
+use switchyard_import::kubernetes::value::{list_at, text_at, value_at};
+use switchyard_import::tree::{map_entries, read_string};
 
 /// The prefix of the URL fragment in a cluster link. The zlib-compressed list follows in base64url.
 pub const LINK_PREFIX: &str = "k1.";
@@ -86,37 +86,43 @@ const DIGITS_MAX: usize = 7;
 
 /// The treatment of names in a shared cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-/*>>NameHandling*/ pub enum Names {
+pub enum NameHandling {
     /// Names are left unchanged.
     Kept,
     /// Names, labels, taints and images are numbered, and messages are left out.
     Anonymous,
 }
 
+/// The older name of [`NameHandling`].
+pub use self::NameHandling as Names;
+
 /// Exports the cluster in `files` as a single JSON text that gives the same query results.
 ///
 /// # Errors
 /// Returns an error if a file is invalid.
-/*>>export_for_sharing*/ pub fn shared(files: &[File], names: Names) -> Result<String, Refusal> {
+pub fn export_for_sharing(files: &[File], names: NameHandling) -> Result<String, ClusterError> {
     with_items(files, &mut |items| {
-        let aliases = (names == Names::Anonymous).then(|| Aliases::from_items(items));
+        let aliases = (names == NameHandling::Anonymous).then(|| Aliases::from_items(items));
         let mut writer =
             Writer { out: r#"{"apiVersion":"v1","kind":"List","items":["#.to_owned(), aliases };
         // Nodes come first, because `is_dump` recognises a dump by them.
         let (nodes, others): (Vec<_>, Vec<_>) =
             items.iter().partition(|item| item.object.kind == "Node");
-        for Item { object, .. } in nodes.into_iter().chain(others) {
-            writer.separate();
+        for FileObject { object, .. } in nodes.into_iter().chain(others) {
+            writer.write_separator();
             // The items of a NodeList or a PodList have no `kind` field.
             writer.out += &format!("\n{{\"kind\":\"{}\"", object.kind);
-            writer.fields(object.node, OBJECT, &["kind", "apiVersion", "items"]);
+            writer.fields(object.node, OBJECT_SHAPE, &["kind", "apiVersion", "items"]);
         }
         Ok(writer.out + "\n]}\n")
     })
 }
 
-/// Encodes the output of [`shared`] as a URL fragment. Returns `None` if it is too large for a
-/// link.
+/// The older name of [`export_for_sharing`].
+pub use self::export_for_sharing as shared;
+
+/// Encodes the output of [`export_for_sharing`] as a URL fragment. Returns `None` if it is too
+/// large for a link.
 pub fn to_link(list: &str) -> Option<String> {
     // 6 is zlib's default compression level.
     let packed =
@@ -129,7 +135,7 @@ pub fn to_link(list: &str) -> Option<String> {
 ///
 /// # Errors
 /// Returns an error if the link is truncated, corrupted or too large.
-pub fn from_link(link: &str) -> Result<File, Refusal> {
+pub fn from_link(link: &str) -> Result<File, ClusterError> {
     let payload = link
         .trim()
         .rsplit('#')
@@ -154,21 +160,22 @@ struct Aliases {
 impl Aliases {
     /// Creates descriptive aliases for the names that appear in results, such as `node-3`, `zone-1`
     /// and `deployment-12`.
-    fn from_items(items: &[Item]) -> Self {
+    fn from_items(items: &[FileObject]) -> Self {
         let preserved = KNOWN_WORDS
             .iter()
             .copied()
             .chain(KINDS.map(|(kind, _)| kind))
-            .chain(ZONES)
-            .chain(POOLS)
-            .chain(CONTROL_PLANE);
-        let preserved = preserved.chain(REGIONS).chain(PER_POD_LABELS);
+            .chain(ZONE_LABELS)
+            .chain(POOL_LABELS)
+            .chain(CONTROL_PLANE_LABELS);
+        let preserved = preserved.chain(REGION_LABELS).chain(PER_POD_LABELS);
         let mut aliases = Self {
-            by_name: preserved.map(|word| (word.to_owned(), word.to_owned())).gather(),
+            by_name: preserved.map(|word| (word.to_owned(), word.to_owned())).collect_ordered(),
             counts: BTreeMap::new(),
         };
-        let label =
-            |item: &Item, key: &str| text(at(item.object.node, &["metadata", "labels", key])?).ok();
+        let label = |item: &FileObject, key: &str| {
+            read_string(value_at(item.object.node, &["metadata", "labels", key])?).ok()
+        };
         for item in items {
             // A Deployment is found by the name of its ReplicaSet.
             if let (Ok(Some(owner)), Some(hash)) =
@@ -185,8 +192,10 @@ impl Aliases {
         }
         aliases.keep_derived_names(items);
         for item in items {
-            let labels =
-                ZONES.map(|key| (key, "zone")).into_iter().chain(POOLS.map(|key| (key, "pool")));
+            let labels = ZONE_LABELS
+                .map(|key| (key, "zone"))
+                .into_iter()
+                .chain(POOL_LABELS.map(|key| (key, "pool")));
             for (value, stem) in labels.filter_map(|(key, stem)| Some((label(item, key)?, stem))) {
                 aliases.alias(&value, stem);
             }
@@ -200,7 +209,7 @@ impl Aliases {
 
     /// Creates aliases that preserve how controllers derive names: pods are named by their
     /// ordinals, and claims after their pods.
-    fn keep_derived_names(&mut self, items: &[Item]) {
+    fn keep_derived_names(&mut self, items: &[FileObject]) {
         let objects_of_kind = |kind: &'static str| {
             items.iter().filter(move |item| item.object.kind == kind).map(|item| &item.object)
         };
@@ -280,7 +289,7 @@ impl Writer {
             (Value::List(items), _) => {
                 self.out.push('[');
                 for item in items {
-                    self.separate();
+                    self.write_separator();
                     self.value(item, shape);
                 }
                 self.out.push(']');
@@ -294,14 +303,14 @@ impl Writer {
             (Value::Real(value), Shape::Plain) => {
                 self.out += &serde_json::Value::from(*value).to_string()
             }
-            (_, Shape::Plain) => self.out += &text(node).unwrap_or_default(),
+            (_, Shape::Plain) => self.out += &read_string(node).unwrap_or_default(),
             // The scheduler adds a missing tag to a pod's image before it looks for it on nodes.
             (Value::Text(image), Shape::Image) if self.aliases.is_some() => {
-                let name = self.alias(&with_tag(image), "image");
-                self.string(&with_tag(&name));
+                let name = self.alias(&with_default_tag(image), "image");
+                self.string(&with_default_tag(&name));
             }
             _ => {
-                let name = self.alias(&text(node).unwrap_or_default(), "name");
+                let name = self.alias(&read_string(node).unwrap_or_default(), "name");
                 self.string(&name);
             }
         }
@@ -310,7 +319,7 @@ impl Writer {
     /// Writes the fields of a JSON object whose opening brace is already written, and then the
     /// closing brace.
     fn fields(&mut self, map: &Node, shape: Shape, except: &[&str]) {
-        let pairs = entries(map).unwrap_or_default();
+        let pairs = map_entries(map).unwrap_or_default();
         for pair in pairs.iter().filter(|pair| !except.contains(&&*pair.key)) {
             let inner = shape
                 .field(&pair.key)
@@ -324,7 +333,7 @@ impl Writer {
                 (Shape::Quantities, _) => self.alias(&pair.key, "resource"),
                 _ => pair.key.to_string(),
             };
-            self.separate();
+            self.write_separator();
             self.string(&key);
             self.out.push(':');
             self.value(&pair.node, inner);
@@ -340,7 +349,7 @@ impl Writer {
         self.out += &serde_json::to_string(text).expect("every text is JSON");
     }
 
-    /*>>write_separator*/ fn separate(&mut self) {
+    fn write_separator(&mut self) {
         if !self.out.ends_with(['[', '{']) {
             self.out.push(',');
         }

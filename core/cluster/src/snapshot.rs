@@ -6,12 +6,12 @@ use super::node;
 use super::pod::{Phase, Pod, Workload};
 use super::quota::Quota;
 use super::read::Admission;
-use super::sentence::{Phrase, Sentence, listed};
+use super::sentence::{Phrase, Sentence, format_name_list};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::fmt;
 use switchyard_algorithms::kube::{Cluster, Node, NodeId, PodId, Scheduler, TemplateId};
-use switchyard_base::hint::{cut, hint};
+use switchyard_base::hint::{spelling_hint, truncate_chars};
 
 /// The state of a Kubernetes cluster at one point in time.
 #[derive(Clone, Debug)]
@@ -32,7 +32,7 @@ pub struct Snapshot {
 
 /// An error from reading or querying a cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-/*>>ClusterError*/ pub enum Refusal {
+pub enum ClusterError {
     /// A file cannot be read.
     File {
         /// The name of the file.
@@ -44,7 +44,10 @@ pub struct Snapshot {
     Question(Sentence),
 }
 
-impl fmt::Display for Refusal {
+/// The older name of [`ClusterError`].
+pub use self::ClusterError as Refusal;
+
+impl fmt::Display for ClusterError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let text = match self {
             Self::File { name, problem } => format!("{name}: {problem}"),
@@ -55,9 +58,9 @@ impl fmt::Display for Refusal {
     }
 }
 
-impl std::error::Error for Refusal {}
+impl std::error::Error for ClusterError {}
 
-impl From<Sentence> for Refusal {
+impl From<Sentence> for ClusterError {
     fn from(sentence: Sentence) -> Self {
         Self::Question(sentence)
     }
@@ -70,17 +73,27 @@ impl Snapshot {
     }
 
     /// Returns the name (`namespace/name`) and ID of each bound pod.
-    /*>>bound_pods*/ pub fn bound(&self) -> impl Iterator<Item = (&str, PodId)> {
+    pub fn bound_pods(&self) -> impl Iterator<Item = (&str, PodId)> {
         self.pods.iter().filter_map(|pod| Some((pod.name.as_str(), pod.bound_id?)))
+    }
+
+    /// The older name of [`Self::bound_pods`].
+    pub fn bound(&self) -> impl Iterator<Item = (&str, PodId)> {
+        self.bound_pods()
     }
 
     /// Returns the name of each pod that waits for a node, with its template ID in
     /// [`Self::scheduler`].
-    /*>>pending_pods*/ pub fn pending(&self) -> impl Iterator<Item = (&str, TemplateId)> {
+    pub fn pending_pods(&self) -> impl Iterator<Item = (&str, TemplateId)> {
         self.pods
             .iter()
             .filter(|pod| pod.is_unscheduled())
             .map(|pod| (pod.name.as_str(), pod.template))
+    }
+
+    /// The older name of [`Self::pending_pods`].
+    pub fn pending(&self) -> impl Iterator<Item = (&str, TemplateId)> {
+        self.pending_pods()
     }
 
     /// Returns notes on data that is missing from the input files or is ignored.
@@ -123,7 +136,7 @@ impl Snapshot {
     pub(super) fn with_nominated_bound(&self, pod: &Pod) -> Cow<'_, Self> {
         let priority = |pod: &Pod| self.cluster().pod_template(pod.template).priority;
         let mut view = Cow::Borrowed(self);
-        let mut bound = self.bound().count();
+        let mut bound = self.bound_pods().count();
         for (index, other) in self.pods.iter().enumerate().skip(bound) {
             if let Some(node) = other
                 .nominated_node
@@ -207,12 +220,12 @@ fn find(names: &[&str], query: &str, not_found_phrase: Phrase) -> Result<usize, 
         [index] => Ok(*index),
         indices => Err(Phrase::Ambiguous.with(&[
             &query,
-            &listed(&indices.iter().map(|index| names[*index]).collect::<Vec<_>>()),
+            &format_name_list(&indices.iter().map(|index| names[*index]).collect::<Vec<_>>()),
         ])),
     }
 }
 
 fn not_found(names: &[&str], query: &str, not_found_phrase: Phrase) -> Sentence {
-    let names: Vec<&str> = names.iter().map(|name| node::short_key(name)).collect();
-    not_found_phrase.with(&[&cut(query, 100), &hint(query, &names)])
+    let names: Vec<&str> = names.iter().map(|name| node::unqualified_name(name)).collect();
+    not_found_phrase.with(&[&truncate_chars(query, 100), &spelling_hint(query, &names)])
 }

@@ -7,13 +7,13 @@ mod run;
 
 use super::detail::Detail;
 use super::pod::Controller;
-use super::sentence::{Phrase, Sentence, listed, span};
-use super::snapshot::{Refusal, Snapshot};
+use super::sentence::{Phrase, Sentence, format_duration, format_name_list};
+use super::snapshot::{ClusterError, Snapshot};
 use run::{Caveats, Run};
 use serde::{Deserialize, Serialize};
 
 /// Maximum number of pods that scaling may add.
-/*>>ADDED_PODS_MAX*/ const ADDED_MAX: u32 = 10_000;
+const ADDED_PODS_MAX: u32 = 10_000;
 
 /// A hypothetical change to a cluster. Nodes are specified by name, or as `zone=NAME`, `pool=NAME`
 /// or `LABEL=VALUE`.
@@ -42,7 +42,8 @@ pub struct WhatIf {
     pub setbacks: Vec<Setback>,
     /// One sentence for each workload that loses its last ready pod, temporarily or permanently.
     pub outages: Vec<Sentence>,
-    /// The number of ready pods other than daemon pods over time, as `(time, count)`: the initial count, then one entry for each time at which a pod's readiness changes.
+    /// The number of ready pods other than daemon pods over time, as `(time, count)`: the initial
+    /// count, then one entry for each time at which a pod's readiness changes.
     pub ready: Vec<(u64, usize)>,
 }
 
@@ -95,12 +96,12 @@ impl Snapshot {
     /// # Errors
     /// Returns an error if `change` names unknown nodes or an unknown workload, scales a DaemonSet,
     /// or adds too many replicas.
-    pub fn what_if(&self, change: &Change) -> Result<WhatIf, Refusal> {
+    pub fn what_if(&self, change: &Change) -> Result<WhatIf, ClusterError> {
         let mut run = Run::new(self);
         let mut progress = None;
         match change {
             Change::Drain(nodes) => drop(run.drain(&self.find_nodes(nodes)?)),
-            Change::Lose(nodes) => run.lose(&self.find_nodes(nodes)?),
+            Change::Lose(nodes) => run.make_unreachable(&self.find_nodes(nodes)?),
             Change::Upgrade(nodes) => {
                 let nodes = self.find_nodes(nodes)?;
                 let done = nodes.iter().take_while(|node| run.upgrade(**node)).count();
@@ -114,10 +115,10 @@ impl Snapshot {
                 if workload.next_pod.controller == Controller::Daemon {
                     return Err(Phrase::DaemonHasNoReplicas.with(&[&workload.name]).into());
                 }
-                let existing = run.replicas(index);
+                let existing = run.replica_indices(index);
                 let replicas = replicas.unwrap_or(workload.replicas.saturating_mul(2)) as usize;
-                if replicas > existing.len() + ADDED_MAX as usize {
-                    return Err(Phrase::TooManyReplicas.with(&[&ADDED_MAX]).into());
+                if replicas > existing.len() + ADDED_PODS_MAX as usize {
+                    return Err(Phrase::TooManyReplicas.with(&[&ADDED_PODS_MAX]).into());
                 }
                 run.scale(workload, &existing, replicas);
             }
@@ -162,15 +163,15 @@ fn summary(result: &WhatIf, caveats: &Caveats) -> Vec<Sentence> {
 /// Returns the summary's closing sentence. It reports full success only if no workload was down, no
 /// pod returned to a drained node, and nothing was left unchecked.
 fn conclusion(result: &WhatIf, Caveats { unchecked, returned_pods }: &Caveats) -> Sentence {
-    let mut sentence = Phrase::WellAfter.with(&[&span(result.seconds)]);
+    let mut sentence = Phrase::WellAfter.with(&[&format_duration(result.seconds)]);
     if !(result.outages.is_empty() && unchecked.is_empty() && returned_pods.is_empty()) {
-        sentence = sentence.with_detail(Detail::Settled, &[&span(result.seconds)]);
+        sentence = sentence.with_detail(Detail::Settled, &[&format_duration(result.seconds)]);
     }
     if !result.outages.is_empty() {
         sentence = sentence.with_detail(Detail::Outages, &[&result.outages.len()]);
     }
     if !returned_pods.is_empty() {
-        sentence = sentence.with_detail(Detail::Returns, &[&listed(returned_pods)]);
+        sentence = sentence.with_detail(Detail::Returns, &[&format_name_list(returned_pods)]);
     }
     sentence.with_unchecked(&unchecked.iter().map(String::as_str).collect::<Vec<_>>())
 }

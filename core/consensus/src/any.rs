@@ -8,7 +8,7 @@
 //! A trace is hashed event by event, and the hash includes a protocol's index in that list, so the
 //! list may only be appended to.
 
-use super::Purpose;
+use super::MessagePurpose;
 use serde::{Serialize, Serializer};
 
 /// The kind of a message between replicas, identified by its protocol and its index within that
@@ -24,20 +24,20 @@ pub struct MessageName {
 }
 
 impl MessageName {
-    fn entry(self) -> &'static (&'static str, Purpose) {
+    fn entry(self) -> &'static (&'static str, MessagePurpose) {
         &super::MESSAGES[usize::from(self.protocol)][usize::from(self.kind)]
     }
 
     /// Returns the name of the message in the protocol's literature.
     pub fn name(self) -> &'static str {
         let (name, _) = *self.entry();
-name
+        name
     }
 
     /// Returns the protocol-independent purpose of the message.
-    pub fn purpose(self) -> Purpose {
+    pub fn purpose(self) -> MessagePurpose {
         let (_, purpose) = *self.entry();
-purpose
+        purpose
     }
 }
 
@@ -170,10 +170,10 @@ macro_rules! protocols {
         }
 
         /// The name and purpose of each message kind, indexed by protocol and then by kind.
-        const MESSAGES: &[&[(&str, Purpose)]] = &[$(<$module::Message<(), ()> as PeerMessage>::KINDS),+];
+        const MESSAGES: &[&[(&str, MessagePurpose)]] = &[$(<$module::Message<(), ()> as PeerMessage>::KINDS),+];
 
         /// The policy table from which users select a protocol.
-        const ENTRIES: &[switchyard_base::policy::Entry<Plan>] = &[table::NONE, $($module::ENTRY),+];
+        const ENTRIES: &[switchyard_base::policy::Entry<ControlPlaneConfig>] = &[protocol_table::NONE, $($module::ENTRY),+];
 
         /// The human-readable description of each protocol.
         const PROFILES: &[Profile] = &[$($module::PROFILE),+];
@@ -270,7 +270,8 @@ macro_rules! protocols {
                 }
             }
 
-            /// Returns `Some(true)` if this reply grants a request, `Some(false)` if it refuses one, and `None` for other messages.
+            /// Returns `Some(true)` if this reply grants a request, `Some(false)` if it refuses
+            /// one, and `None` for other messages.
             pub fn grants(&self) -> Option<bool> {
                 match self {
                     $(Self::$Name(message) => message.grants()),+
@@ -278,15 +279,15 @@ macro_rules! protocols {
             }
         }
 
-        impl Named for AnyTimer {
-            fn alarm(&self) -> Alarm {
+        impl ProtocolTimer for AnyTimer {
+            fn alarm(&self) -> TimerPurpose {
                 match self {
                     $(Self::$Name(timer) => timer.alarm()),+
                 }
             }
         }
 
-        impl Settings for AnyParams {
+        impl ProtocolParams for AnyParams {
             fn check(&self) -> Result<(), (&'static str, String)> {
                 match self {
                     $(Self::$Name(params) => params.check()),+
@@ -297,7 +298,7 @@ macro_rules! protocols {
                     $(Self::$Name(params) => params.patience()),+
                 }
             }
-            fn abilities(&self) -> Abilities {
+            fn abilities(&self) -> Capabilities {
                 match self {
                     $(Self::$Name(params) => params.abilities()),+
                 }
@@ -315,7 +316,7 @@ macro_rules! protocols {
         }
 
         impl Reason for AnyNote {
-            fn milestone(&self) -> Milestone {
+            fn milestone(&self) -> DecisionKind {
                 match self {
                     $(Self::$Name(reason) => reason.milestone()),+
                 }
@@ -354,15 +355,15 @@ macro_rules! protocols {
             type Params = AnyParams;
             type Note = AnyNote;
 
-            fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-                let Boot { id, params, membership, storage } = boot;
+            fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
+                let StartupConfig { id, params, membership, storage } = boot;
                 match params {
                     $(AnyParams::$Name(params) => host::out_of_line(|| {
                         let storage = match storage {
                             AnyStorage::$Name(storage) => storage,
                             _ => Default::default(),
                         };
-                        let boot = Boot { id, params, membership, storage };
+                        let boot = StartupConfig { id, params, membership, storage };
                         Self::$Name(host::Hosted::start(|out| $module::$Name::start(boot, out), out))
                     })),+
                 }
@@ -482,9 +483,9 @@ macro_rules! protocols {
                 }
             }
 
-            fn stored(storage: &AnyStorage<C, S>) -> Stored {
+            fn stored(storage: &AnyStorage<C, S>) -> StorageSummary {
                 match storage {
-                    AnyStorage::Blank => Stored::default(),
+                    AnyStorage::Blank => StorageSummary::default(),
                     $(AnyStorage::$Name(storage) => <$module::$Name<C, S> as Protocol>::stored(storage)),+
                 }
             }

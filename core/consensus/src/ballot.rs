@@ -32,8 +32,14 @@ impl Ballot {
 
     /// Returns the ballot of `owner` in the next round.
     #[must_use]
-    /*>>next_round_for*/ pub const fn outbid(self, owner: ReplicaId) -> Self {
+    pub const fn next_round_for(self, owner: ReplicaId) -> Self {
         Self::new(self.round() + 1, owner)
+    }
+
+    /// The older name of [`Self::next_round_for`].
+    #[must_use]
+    pub const fn outbid(self, owner: ReplicaId) -> Self {
+        self.next_round_for(owner)
     }
 }
 

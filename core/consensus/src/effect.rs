@@ -10,7 +10,8 @@ use switchyard_base::ids::ReplicaId;
 #[derive(Clone)]
 #[repr(u8)] // an explicit tag is faster to read than a niche-encoded one
 pub enum Effect<P: Protocol> {
-    /// Make the write durable before any other effect of the same handler becomes visible, except for messages that [`Protocol::release_early`] accepts.
+    /// Make the write durable before any other effect of the same handler becomes visible, except
+    /// for messages that [`Protocol::release_early`] accepts.
     Persist(P::Write),
     /// Send `message` to another replica.
     Send {
@@ -238,13 +239,19 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Announces that this replica acts as the leader of `term` from now on.
-    /*>>announce_leadership*/ pub fn lead(&mut self, term: Term) {
+    pub fn announce_leadership(&mut self, term: Term) {
         if self.keeps_all {
             self.push_with(|| Effect::Lead { term });
         }
     }
 
-    /// Asks the host to replace the state machine's state with `state`, which covers the log up to `index`.
+    /// The older name of [`Self::announce_leadership`].
+    pub fn lead(&mut self, term: Term) {
+        self.announce_leadership(term)
+    }
+
+    /// Asks the host to replace the state machine's state with `state`, which covers the log up to
+    /// `index`.
     pub fn restore(&mut self, index: Index, state: P::Snapshot) {
         if self.keeps_all {
             self.push_with(|| Effect::Restore { index, state });
@@ -252,10 +259,15 @@ impl<P: Protocol> Outbox<P> {
     }
 
     /// Asks for a snapshot.
-    /*>>request_snapshot*/ pub fn take_snapshot(&mut self, index: Index) {
+    pub fn request_snapshot(&mut self, index: Index) {
         if self.keeps_all {
             self.push_with(|| Effect::TakeSnapshot { index });
         }
+    }
+
+    /// The older name of [`Self::request_snapshot`].
+    pub fn take_snapshot(&mut self, index: Index) {
+        self.request_snapshot(index)
     }
 
     /// Answers a request.
@@ -266,10 +278,15 @@ impl<P: Protocol> Outbox<P> {
 
     /// Records the reason for a decision.
     #[inline]
-    /*>>record_reason*/ pub fn note(&mut self, note: P::Note) {
+    pub fn record_reason(&mut self, note: P::Note) {
         if self.keeps_notes {
             self.push_with(|| Effect::Note(note));
         }
+    }
+
+    /// The older name of [`Self::record_reason`].
+    pub fn note(&mut self, note: P::Note) {
+        self.record_reason(note)
     }
 
     /// Appends an effect. Reserves capacity first, so that the effect is constructed in place and

@@ -26,7 +26,8 @@ pub struct Stamp {
 #[cfg_attr(feature = "serde", derive(Serialize, serde::Deserialize))]
 #[repr(u32)] // the fields of all variants begin at one offset, and are copied as aligned words
 pub enum Payload<C> {
-    /// A no-op: a new leader's first entry, which lets it commit earlier entries. Protocols other than Raft also use no-ops to order reads or to fill holes.
+    /// A no-op: a new leader's first entry, which lets it commit earlier entries. Protocols other
+    /// than Raft also use no-ops to order reads or to fill holes.
     Noop,
     /// A command for the state machine.
     Command {
@@ -94,9 +95,14 @@ impl<C> FromIterator<(Stamp, C)> for Batch<C> {
 
 impl<C: Clone> Batch<C> {
     /// Converts the batch into log entries of `term`.
-    /*>>into_entries*/ pub fn in_term(mut self, term: Term) -> Entries<C> {
+    pub fn into_entries(mut self, term: Term) -> Entries<C> {
         Arc::make_mut(&mut self.0).iter_mut().for_each(|entry| entry.term = term);
         Entries::shared(self.0, Some(term))
+    }
+
+    /// The older name of [`Self::into_entries`].
+    pub fn in_term(self, term: Term) -> Entries<C> {
+        self.into_entries(term)
     }
 }
 
@@ -151,7 +157,7 @@ impl<C> Entries<C> {
     }
 
     /// Keeps at most `count` entries, starting at offset `from`.
-    /*>>retain_range*/ pub fn keep(&mut self, from: usize, count: usize) {
+    pub fn retain_range(&mut self, from: usize, count: usize) {
         if from == 0 && count >= self.len() {
             return;
         }
@@ -167,14 +173,19 @@ impl<C> Entries<C> {
         }
     }
 
+    /// The older name of [`Self::retain_range`].
+    pub fn keep(&mut self, from: usize, count: usize) {
+        self.retain_range(from, count)
+    }
+
     /// Keeps the first `count` entries.
     pub fn truncate(&mut self, count: usize) {
-        self.keep(0, count);
+        self.retain_range(0, count);
     }
 
     /// Drops the first `count` entries.
     pub fn advance(&mut self, count: usize) {
-        self.keep(count, usize::MAX);
+        self.retain_range(count, usize::MAX);
     }
 }
 
@@ -182,26 +193,37 @@ impl<C: Clone> Entries<C> {
     /// Returns at most `count` entries, starting at offset `from`.
     #[inline]
     #[must_use]
-    /*>>slice*/ pub fn cut(&self, from: usize, count: usize) -> Self {
+    pub fn slice(&self, from: usize, count: usize) -> Self {
         match &self.0 {
             Repr::One(entry) if from == 0 && count > 0 => Self(Repr::One(entry.clone())),
             Repr::Many { .. } => {
                 let mut slice = self.clone();
-                slice.keep(from, count);
+                slice.retain_range(from, count);
                 slice
             }
             _ => Self::empty(),
         }
     }
+
+    /// The older name of [`Self::slice`].
+    #[must_use]
+    pub fn cut(&self, from: usize, count: usize) -> Self {
+        self.slice(from, count)
+    }
 }
 
 impl<C: Clone> Entries<C> {
     /// Creates a sequence by cloning `entries`.
-    /*>>from_slice*/ pub fn copied(entries: &[Entry<C>]) -> Self {
+    pub fn from_slice(entries: &[Entry<C>]) -> Self {
         match entries {
             [entry] => Self::one(entry.clone()),
             several => several.iter().cloned().collect(),
         }
+    }
+
+    /// The older name of [`Self::from_slice`].
+    pub fn copied(entries: &[Entry<C>]) -> Self {
+        Self::from_slice(entries)
     }
 }
 

@@ -1,18 +1,20 @@
 //! A fixed set of replicas, as one of them sees it.
 
-use super::{Boot, Index, Outbox, PeerView, Protocol, REPLICAS_MAX, ReplicaSet, Votes, quorum};
+use super::{
+    Index, Outbox, PeerView, Protocol, REPLICAS_MAX, ReplicaSet, StartupConfig, Votes, quorum,
+};
 use switchyard_base::ids::ReplicaId;
 
 /// A replica's own ID and the members of its cluster.
 #[derive(Clone, Copy, Debug, Hash)]
-/*>>ReplicaGroup*/ pub struct Group {
+pub struct ReplicaGroup {
     pub id: ReplicaId,
     /// All members. Invariant: contains `id`.
     pub all: ReplicaSet,
 }
 
-impl Group {
-    pub fn from_boot<P: Protocol>(boot: &Boot<P>) -> Self {
+impl ReplicaGroup {
+    pub fn from_boot<P: Protocol>(boot: &StartupConfig<P>) -> Self {
         Self { id: boot.id, all: boot.membership.voters.with(boot.id) }
     }
 
@@ -31,7 +33,7 @@ impl Group {
 
     /// Returns the tally of an election in which `granted` have voted yes and all other members are
     /// pending.
-    /*>>vote_tally*/ pub fn votes(self, granted: ReplicaSet) -> Votes {
+    pub fn vote_tally(self, granted: ReplicaSet) -> Votes {
         Votes { granted, refused: ReplicaSet::EMPTY, pending: self.all.difference(granted) }
     }
 }
@@ -47,17 +49,17 @@ impl Acks {
 
     /// Records that `replica` has acknowledged `index`. A late acknowledgement never lowers the
     /// recorded index.
-    /*>>record_ack*/ pub fn raise(&mut self, replica: ReplicaId, index: Index) {
+    pub fn record_ack(&mut self, replica: ReplicaId, index: Index) {
         self.0[replica.index()] = self.get(replica).max(index);
     }
 
     /// Returns the highest index that a majority has, given that the leader's log ends at `last`.
-    pub fn majority_index(&self, group: Group, last: Index) -> Index {
+    pub fn majority_index(&self, group: ReplicaGroup, last: Index) -> Index {
         let reached = |id| if id == group.id { last } else { self.get(id) };
-        quorum::reached_by(group.all, reached).unwrap_or(last).min(last)
+        quorum::majority_index(group.all, reached).unwrap_or(last).min(last)
     }
 
-    /*>>peer_views*/ pub fn views(&self, peers: ReplicaSet, last: Index) -> Vec<PeerView> {
+    pub fn peer_views(&self, peers: ReplicaSet, last: Index) -> Vec<PeerView> {
         let next_index = last.next();
         let flow = super::Flow::Replicate;
         peers

@@ -27,11 +27,11 @@ pub trait IntoAny: Protocol {
                 }
                 Effect::CancelTimer(timer) => out.cancel_timer(Self::any_timer(timer)),
                 Effect::Apply { first, entries } => out.apply(first, entries),
-                Effect::Lead { term } => out.lead(term),
+                Effect::Lead { term } => out.announce_leadership(term),
                 Effect::Restore { index, state } => out.restore(index, state),
-                Effect::TakeSnapshot { index } => out.take_snapshot(index),
+                Effect::TakeSnapshot { index } => out.request_snapshot(index),
                 Effect::Respond(response) => out.respond(response),
-                Effect::Note(note) => out.note(Self::any_note(note)),
+                Effect::Note(note) => out.record_reason(Self::any_note(note)),
             }
         }
     }

@@ -1,7 +1,7 @@
 //! A gapless log that follows a checkpoint, in three forms: on disk (`Journal`), in a message
-//! (`Suffix`), and in a replica that applies it (`Executor`).
+//! (`Suffix`), and in a replica that applies it (`LogExecutor`).
 
-use super::{Entries, Index, Log, Outbox, Protocol, Role, Status, Stored, Term, Value};
+use super::{Entries, Index, Log, Outbox, Protocol, Role, Status, StorageSummary, Term, Value};
 use switchyard_base::ids::ReplicaId;
 
 /// A snapshot of the state machine, which replaces the log up to and including `index`.
@@ -30,8 +30,13 @@ pub struct Suffix<C, S> {
 
 impl<C, S> Suffix<C, S> {
     /// Returns the last index of the log.
-    /*>>last_index*/ pub fn last(&self) -> Index {
+    pub fn last_index(&self) -> Index {
         self.previous.plus(self.entries.len())
+    }
+
+    /// The older name of [`Self::last_index`].
+    pub fn last(&self) -> Index {
+        self.last_index()
     }
 }
 
@@ -81,22 +86,22 @@ impl<C: Value, S: Value> Journal<C, S> {
                 if self.log.matches(checkpoint.index, checkpoint.term) {
                     self.log.compact(checkpoint.index)
                 } else {
-                    self.log = Log::after(checkpoint.index, checkpoint.term);
+                    self.log = Log::with_base(checkpoint.index, checkpoint.term);
                 }
                 self.checkpoint = Some(checkpoint);
             }
         }
     }
 
-    /*>>storage_summary*/ pub(crate) fn stored(&self, term: Term) -> Stored {
-        Stored { term, base: self.log.base_index(), last: self.log.last_index() }
+    pub(crate) fn storage_summary(&self, term: Term) -> StorageSummary {
+        StorageSummary { term, base: self.log.base_index(), last: self.log.last_index() }
     }
 }
 
 /// A journal in memory, and how much of it is committed and applied.
 #[derive(Clone, Debug, Hash)]
 #[doc(hidden)]
-/*>>LogExecutor*/ pub struct Executor<C, S> {
+pub struct LogExecutor<C, S> {
     journal: Journal<C, S>,
     /// The commit index. Invariant: it only grows, and is an index in the log or the log's base
     /// index.
@@ -104,7 +109,7 @@ impl<C: Value, S: Value> Journal<C, S> {
     snapshot_entries: u64,
 }
 
-impl<C: Value, S: Value> Executor<C, S> {
+impl<C: Value, S: Value> LogExecutor<C, S> {
     pub fn start<P: Protocol<Snapshot = S>>(
         journal: Journal<C, S>,
         snapshot_entries: u64,
@@ -120,11 +125,11 @@ impl<C: Value, S: Value> Executor<C, S> {
         &self.journal.log
     }
 
-    /*>>last_index*/ pub fn last(&self) -> Index {
+    pub fn last_index(&self) -> Index {
         self.log().last_index()
     }
 
-    /*>>commit_index*/ pub fn commit(&self) -> Index {
+    pub fn commit_index(&self) -> Index {
         self.commit
     }
 
@@ -135,13 +140,13 @@ impl<C: Value, S: Value> Executor<C, S> {
             leader,
             commit: self.commit,
             base: self.log().base_index(),
-            last: self.last(),
+            last: self.last_index(),
         }
     }
 
     /// Returns the entries after `index`, with the checkpoint if some of them have been compacted.
     pub fn suffix_after(&self, index: Index) -> Box<Suffix<C, S>> {
-        let previous = index.clamp(self.log().base_index(), self.last());
+        let previous = index.clamp(self.log().base_index(), self.last_index());
         let checkpoint = self.journal.checkpoint.clone().filter(|_| index < previous);
         Box::new(Suffix {
             checkpoint,
@@ -151,7 +156,7 @@ impl<C: Value, S: Value> Executor<C, S> {
     }
 
     pub fn append(&mut self, entries: Entries<C>) {
-        self.journal.log.append(self.last(), entries);
+        self.journal.log.append(self.last_index(), entries);
     }
 
     /// Replaces the tail of the log with `suffix`, and returns the edit to persist. Applied entries
@@ -174,8 +179,12 @@ impl<C: Value, S: Value> Executor<C, S> {
 
     /// Commits and applies entries up to `index` or the end of the log. Returns whether the commit
     /// index advanced.
-    /*>>commit_up_to*/ pub fn execute<P: Protocol<Command = C>>(&mut self, index: Index, out: &mut Outbox<P>) -> bool {
-        let index = index.min(self.last());
+    pub fn commit_up_to<P: Protocol<Command = C>>(
+        &mut self,
+        index: Index,
+        out: &mut Outbox<P>,
+    ) -> bool {
+        let index = index.min(self.last_index());
         if index <= self.commit {
             return false;
         }
@@ -188,12 +197,13 @@ impl<C: Value, S: Value> Executor<C, S> {
         self.commit = index;
         // A `snapshot_entries` of 0 is outside the range, and so disables snapshots.
         if (1..=index.since(self.log().base_index())).contains(&self.snapshot_entries) {
-            out.take_snapshot(index);
+            out.request_snapshot(index);
         }
         true
     }
 
-    /// Replaces the log up to the applied entry at `index` with the snapshot `state`, and returns the edit to persist. Returns `None` if that entry is already compacted or not yet applied.
+    /// Replaces the log up to the applied entry at `index` with the snapshot `state`, and returns
+    /// the edit to persist. Returns `None` if that entry is already compacted or not yet applied.
     pub fn compact(&mut self, index: Index, state: S) -> Option<Edit<C, S>> {
         let term = self
             .log()

@@ -35,10 +35,10 @@
 //! 2. A timer never fires early. Most timers may fire late, which only delays progress.
 //! 3. **Due lease timers fire before a read.** A replica has no other way to learn that its lease
 //!    has ended. After a request or a message arrives, the host reads its clock and fires every due
-//!    timer of the kind [`Alarm::Expiry`] before it calls the handler. Messages count because they
-//!    can carry a follower's read.
+//!    timer of the kind [`TimerPurpose::Expiry`] before it calls the handler. Messages count
+//!    because they can carry a follower's read.
 //! 4. Leases need a monotonic clock that keeps running while the process is paused, and whose rate
-//!    is within [`Plan::drift_allowed_ppm`].
+//!    is within [`ControlPlaneConfig::drift_allowed_ppm`].
 //!
 //! **Messages**
 //!
@@ -85,8 +85,8 @@
 //!
 //! A protocol is a module with its replica type, `Params`, `Timer`, `Message`, `Why` (the reasons
 //! for its decisions), `ENTRY` and `PROFILE`, registered in this file by a `mod` line and a line in
-//! `protocols!`. It may build on `log`, `ballot`, `common` (parameters), `group` (majorities),
-//! `journal` (checkpoints, applying) and `serve` (requests).
+//! `protocols!`. It may build on `log`, `ballot`, `common_params` (parameters), `group`
+//! (majorities), `journal` (checkpoints, applying) and `request_handling` (requests).
 //!
 //! The crate must not depend on a clock, a network, a disk or the scheduler. Programs use it
 //! through the crate `switchyard`, whose documentation gives an overview of all crates; on its own
@@ -100,32 +100,32 @@ pub mod zab;
 pub mod vr;
 pub mod primary_backup;
 
-mod shared;
+mod protocol_types;
 mod any;
 mod host;
 mod effect;
 mod entry;
-mod member;
+mod membership;
 mod invariant;
 mod request;
 mod sessions;
-mod table;
+mod protocol_table;
 mod view;
 mod profile;
 
 mod log;
 mod ballot;
-mod common;
+mod common_params;
 #[doc(hidden)]
 pub mod group;
 mod journal;
-mod serve;
+mod request_handling;
 #[cfg(feature = "serde")]
 mod serialize;
 
 pub use any::MessageName;
 pub use ballot::Ballot;
-pub use common::Common;
+pub use common_params::{Common, CommonParams};
 pub use effect::{Effect, Outbox};
 pub use entry::{Batch, Entries, Entry, Payload, Stamp};
 #[doc(hidden)]
@@ -133,17 +133,22 @@ pub use host::{Host, Hosted, IntoAny, Member};
 pub use invariant::{Invariant, Violation};
 pub use journal::{Checkpoint, Edit, Journal, Suffix};
 pub use log::Log;
-pub use member::{Membership, REPLICAS_MAX, ReplicaSet};
-pub use profile::{BrokenRule, Datum, Numbering, Profile, ROSETTA};
+pub use membership::{Membership, REPLICAS_MAX, ReplicaSet};
+pub use profile::{BrokenRule, COMPARISON_ROWS, Datum, Numbering, Profile, ROSETTA};
+pub use protocol_table::{
+    CONTROL_NODES, CONTROL_NODES_MAX, Consensus, ControlPlaneConfig, ControlPolicy, MISTAKE,
+    MISTAKE_PARAM_KEY, Plan, message_names, messages, profile, term_noun,
+};
+pub use protocol_types::{
+    Abilities, Alarm, Capabilities, DecisionKind, MessagePurpose, Milestone, Named, PeerMessage,
+    ProtocolParams, ProtocolTimer, Purpose, Reason, Settings, Status, StorageSummary, Stored,
+    TimerPurpose,
+};
 pub use request::{Change, Proposal, Reads, Refusal, Request, RequestId, Response};
-pub use sessions::{Admission, REPLIES, SESSIONS, SessionId, Sessions};
-pub use shared::{
-    Abilities, Alarm, Milestone, Named, PeerMessage, Purpose, Reason, Settings, Status, Stored,
+pub use sessions::{
+    Admission, DEFAULT_SESSIONS_MAX, REPLIES, SESSION_REPLIES_MAX, SESSIONS, SessionId, Sessions,
 };
-pub use table::{
-    CONTROL_NODES, Consensus, ControlPolicy, MISTAKE, Plan, messages, profile, term_noun,
-};
-pub use view::{Details, Flow, LOG_SHOWN, PeerView, ReplicaView, Role, Votes};
+pub use view::{Details, Flow, LOG_SHOWN, PeerView, ReplicaView, Role, VIEW_LOG_TERMS_MAX, Votes};
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -235,7 +240,7 @@ impl<T: Clone + Eq + Hash + Debug + 'static> Value for T {}
 
 /// The inputs for starting or restarting a replica.
 #[derive(Clone, Debug)]
-/*>>StartupConfig*/ pub struct Boot<P: Protocol> {
+pub struct StartupConfig<P: Protocol> {
     /// The replica's ID.
     pub id: ReplicaId,
     /// The protocol's parameters, normally the same for all replicas.
@@ -247,6 +252,9 @@ impl<T: Clone + Eq + Hash + Debug + 'static> Value for T {}
     pub storage: P::Storage,
 }
 
+/// The older name of [`StartupConfig`].
+pub use self::StartupConfig as Boot;
+
 /// A sans-IO replica of a consensus protocol. The crate documentation states the host's contract.
 pub trait Protocol: Clone + Debug + 'static {
     /// A command of the replicated state machine, as stored in the log.
@@ -256,22 +264,22 @@ pub trait Protocol: Clone + Debug + 'static {
     /// A message between replicas.
     type Message: Value;
     /// The identifier of a timer.
-    type Timer: Named;
+    type Timer: ProtocolTimer;
     /// The durable state, which survives a crash.
     type Storage: Value + Default;
     /// An atomic update of the storage.
     type Write: Value;
     /// The protocol's parameters.
-    type Params: Settings;
+    type Params: ProtocolParams;
     /// The reason for a decision, as data.
     type Note: Reason;
 
     /// Starts or restarts a replica.
-    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self;
+    fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self;
 
     /// Enables a deliberate protocol bug that [`Self::Params`] cannot express, because a released
     /// struct cannot gain fields. The host calls this after each start with the value of the
-    /// parameter [`MISTAKE`]; the keys of other mistakes are ignored.
+    /// parameter [`MISTAKE_PARAM_KEY`]; the keys of other mistakes are ignored.
     fn break_rule(&mut self, _mistake: &str) {}
 
     /// Handles a message from another replica.
@@ -315,7 +323,9 @@ pub trait Protocol: Clone + Debug + 'static {
         None
     }
 
-    /// Returns the timer that ends the active lease, if any. A leader that holds a lease relies on being the only leader. Only primary-backup reports its leases here; Raft's lease appears in [`ReplicaView::lease`].
+    /// Returns the timer that ends the active lease, if any. A leader that holds a lease relies on
+    /// being the only leader. Only primary-backup reports its leases here; Raft's lease appears in
+    /// [`ReplicaView::lease`].
     fn lease(&self) -> Option<Self::Timer> {
         None
     }
@@ -359,7 +369,7 @@ pub trait Protocol: Clone + Debug + 'static {
     fn write(storage: &mut Self::Storage, write: Self::Write);
 
     /// Returns a summary of `storage`: its term and the bounds of its log.
-    fn stored(storage: &Self::Storage) -> Stored;
+    fn stored(storage: &Self::Storage) -> StorageSummary;
 
     /// Builds the storage of a replica whose highest known term is `latest` and whose log holds
     /// `entries`. Returns `None` if the protocol cannot start from a preset log.

@@ -11,7 +11,8 @@ use std::hash::{Hash, Hasher};
 /// The number of trailing runs that are scanned linearly before falling back to binary search.
 const LINEAR_SCAN_MAX: usize = 16;
 
-/// The maximum length of an owned run. Unless the run follows a shared run, the full capacity is allocated at once, so that a growing log copies nothing.
+/// The maximum length of an owned run. Unless the run follows a shared run, the full capacity is
+/// allocated at once, so that a growing log copies nothing.
 const OWNED_RUN_MAX: usize = 128;
 /// The minimum length at which a batch of commands is shared. Shorter batches are copied, because
 /// many short runs are slow to search. Other entries have to be inspected one by one anyway, so
@@ -60,9 +61,9 @@ impl<C: Clone> Run<C> {
     #[inline]
     fn slice(&self, from: usize, count: usize) -> Entries<C> {
         match self {
-            Self::Shared(entries) => entries.cut(from, count),
+            Self::Shared(entries) => entries.slice(from, count),
             Self::Owned(entries) => {
-                Entries::copied(&entries[from..entries.len().min(from.saturating_add(count))])
+                Entries::from_slice(&entries[from..entries.len().min(from.saturating_add(count))])
             }
         }
     }
@@ -84,14 +85,14 @@ pub struct Log<C> {
 
 impl<C> Default for Log<C> {
     fn default() -> Self {
-        Self::after(Index::ZERO, Term(0))
+        Self::with_base(Index::ZERO, Term(0))
     }
 }
 
 impl<C> Log<C> {
     /// Creates an empty log whose first entry will follow the entry with `base_index` and
     /// `base_term`.
-    /*>>with_base*/ pub const fn after(base_index: Index, base_term: Term) -> Self {
+    pub const fn with_base(base_index: Index, base_term: Term) -> Self {
         Self {
             base_index,
             base_term,
@@ -100,6 +101,11 @@ impl<C> Log<C> {
             terms: Vec::new(),
             memberships: Vec::new(),
         }
+    }
+
+    /// The older name of [`Self::with_base`].
+    pub const fn after(base_index: Index, base_term: Term) -> Self {
+        Self::with_base(base_index, base_term)
     }
 
     /// Returns the index of the last compacted entry, or 0 if there is none.
@@ -203,7 +209,8 @@ impl<C> Log<C> {
         self.memberships.len() < old_membership_count
     }
 
-    /// Discards the entries up to and including `index`, which becomes the base. Does nothing if `index` is outside the log.
+    /// Discards the entries up to and including `index`, which becomes the base. Does nothing if
+    /// `index` is outside the log.
     pub fn compact(&mut self, index: Index) {
         let Some(term) = self.term_at(index) else { return };
         self.runs.drain(..self.run_index(index.next()).unwrap_or(self.runs.len()));
@@ -216,7 +223,7 @@ impl<C> Log<C> {
         if let Some(last) = started_terms.checked_sub(1) {
             self.terms.drain(..last);
             let (first, _) = &mut self.terms[0];
-*first = index.next();
+            *first = index.next();
         }
         if index == self.last_index {
             self.terms.clear();
@@ -235,7 +242,7 @@ impl<C> Log<C> {
         }
         // Most look-ups are near the end of the log.
         let (last_run_start, _) = self.runs.last()?;
-Some(if *last_run_start <= index { self.runs.len() - 1 } else { self.search(index) })
+        Some(if *last_run_start <= index { self.runs.len() - 1 } else { self.search(index) })
     }
 
     fn search(&self, index: Index) -> usize {

@@ -11,7 +11,7 @@
 //!
 //! Not implemented: membership changes, master leases, chunked snapshots.
 
-mod table;
+mod params;
 mod profile;
 mod message;
 mod instances;
@@ -23,21 +23,21 @@ mod learner;
 
 pub use instances::{Storage, Write};
 pub use message::{Accepted, Message, Report, Timer};
+pub use params::{ENTRY, Params};
 pub use profile::{Mistake, PROFILE, Why};
-pub use table::{ENTRY, Params};
 
-use super::group::Group;
-use super::serve::{CommitWaiters, Serve as _};
+use super::group::ReplicaGroup;
+use super::request_handling::{CommitWaiters, Serve as _};
 use super::{
-    Ballot, Boot, Details, Entry, Index, Invariant, LOG_SHOWN, Outbox, Protocol, ReplicaSet,
-    ReplicaView, Request, Role, Status, Stored, Term, Value,
+    Ballot, Details, Entry, Index, Invariant, Outbox, Protocol, ReplicaSet, ReplicaView, Request,
+    Role, StartupConfig, Status, StorageSummary, Term, VIEW_LOG_TERMS_MAX, Value,
 };
 use switchyard_base::ids::ReplicaId;
 
 /// A replica that runs Multi-Paxos over commands `C` and snapshots `S`.
 #[derive(Clone, Debug, Hash)]
 pub struct MultiPaxos<C, S> {
-    group: Group,
+    group: ReplicaGroup,
     params: Params,
     /// Whether the deliberate bug `holes_ignored` is enabled.
     skips_holes: bool,
@@ -56,7 +56,7 @@ pub struct MultiPaxos<C, S> {
     reported_values: Vec<Accepted<C>>,
     /// The last instance for which a leader has sent Accept.
     last_sent: Index,
-    /*>>commit_waiters*/ waiting: CommitWaiters,
+    commit_waiters: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
@@ -69,17 +69,17 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
     type Params = Params;
     type Note = Why;
 
-    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
+    fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
         if let Some(checkpoint) = &boot.storage.checkpoint {
             out.restore(checkpoint.index, checkpoint.state.clone());
         }
-        out.note(Why::Started { ballot: boot.storage.promised });
+        out.record_reason(Why::Started { ballot: boot.storage.promised });
         boot.params.common.set_timeout(Timer::Failure, out);
         Self {
-            group: Group::from_boot(&boot),
+            group: ReplicaGroup::from_boot(&boot),
             params: boot.params,
             skips_holes: false,
-            commit: boot.storage.base(),
+            commit: boot.storage.base_index(),
             state: boot.storage,
             role: Role::Follower,
             leader: None,
@@ -87,7 +87,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
             promises: ReplicaSet::EMPTY,
             reported_values: Vec::new(),
             last_sent: Index::ZERO,
-            waiting: CommitWaiters::default(),
+            commit_waiters: CommitWaiters::default(),
         }
     }
 
@@ -126,7 +126,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
 
     #[inline]
     fn status(&self) -> Status {
-        let Stored { term, base, last } = Self::stored(&self.state);
+        let StorageSummary { term, base, last } = Self::stored(&self.state);
         Status { role: self.role, term, leader: self.leader, commit: self.commit, base, last }
     }
 
@@ -148,7 +148,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
         let exceeds_promise = |index| {
             self.state.get(index).is_some_and(|instance| instance.ballot > self.state.promised)
         };
-        (exceeds_promise(self.commit.next()) || exceeds_promise(self.state.last()))
+        (exceeds_promise(self.commit.next()) || exceeds_promise(self.state.last_index()))
             .then_some(Invariant::PeriodOrder)
     }
 
@@ -165,7 +165,8 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
 
     fn details(&self) -> Option<Details> {
         let shown_after =
-            Index(self.state.last().0.saturating_sub(LOG_SHOWN as u64)).max(self.commit);
+            Index(self.state.last_index().0.saturating_sub(VIEW_LOG_TERMS_MAX as u64))
+                .max(self.commit);
         let chosen =
             self.state.instances_from(shown_after.next()).filter(|(_, instance)| instance.chosen);
         Some(Details {
@@ -176,7 +177,7 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
             },
             durable: vec![
                 ("promised", self.state.promised.into()),
-                ("lastAccepted", self.state.last().into()),
+                ("lastAccepted", self.state.last_index().into()),
             ],
             volatile: vec![("chosenUpTo", self.commit.into())],
             chosen: chosen.map(|(index, _)| index).collect(),
@@ -200,8 +201,12 @@ impl<C: Value, S: Value> Protocol for MultiPaxos<C, S> {
     }
 
     #[inline]
-    fn stored(storage: &Storage<C, S>) -> Stored {
-        Stored { term: storage.promised.0, base: storage.base(), last: storage.last() }
+    fn stored(storage: &Storage<C, S>) -> StorageSummary {
+        StorageSummary {
+            term: storage.promised.0,
+            base: storage.base_index(),
+            last: storage.last_index(),
+        }
     }
 }
 
@@ -211,8 +216,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     pub fn assume_role(&mut self, role: Role, out: &mut Outbox<Self>) {
         self.role = role;
         self.promises = self.group.only_self();
-        self.last_sent = self.state.last();
-        self.execute(out);
+        self.last_sent = self.state.last_index();
+        self.apply_chosen(out);
     }
 
     fn persist(&mut self, write: Write<C, S>, out: &mut Outbox<Self>) {

@@ -15,7 +15,7 @@
 //!
 //! Not implemented: membership changes, chunked snapshots.
 
-mod table;
+mod params;
 mod profile;
 mod message;
 #[doc(hidden)]
@@ -25,15 +25,15 @@ mod lock;
 
 pub use decree::Acceptor;
 pub use message::{Message, Synod, Timer};
+pub use params::{ENTRY, Params};
 pub use profile::{Mistake, PROFILE, Why};
-pub use table::{ENTRY, Params};
 
-use super::group::Group;
-use super::journal::Executor;
-use super::serve::{CommitWaiters, Serve as _};
+use super::group::ReplicaGroup;
+use super::journal::LogExecutor;
+use super::request_handling::{CommitWaiters, Serve as _};
 use super::{
-    Ballot, Boot, Details, Edit, Entries, Entry, Index, Invariant, Journal, Outbox, Protocol,
-    ReplicaSet, ReplicaView, Request, Role, Status, Stored, Term, Value,
+    Ballot, Details, Edit, Entries, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaSet,
+    ReplicaView, Request, Role, StartupConfig, Status, StorageSummary, Term, Value,
 };
 use backoff::Backoff;
 use decree::Decree;
@@ -65,19 +65,20 @@ impl<C, S> Default for Storage<C, S> {
 pub enum Write<C, S> {
     /// The new acceptor state of the decree at this index.
     Acceptor(Index, Acceptor<Entries<C>>),
-    /// Chosen values. They are written with the next change of acceptor state or a compaction, so that a restarted replica need not learn them again.
+    /// Chosen values. They are written with the next change of acceptor state or a compaction, so
+    /// that a restarted replica need not learn them again.
     Chosen(Edit<C, S>),
 }
 
 /// A replica that runs Paxos over commands `C` and snapshots `S`.
 #[derive(Clone, Debug, Hash)]
 pub struct Paxos<C, S> {
-    group: Group,
+    group: ReplicaGroup,
     params: Params,
     /// Whether the deliberate bug `any_value` is enabled.
     adopts_any: bool,
     /// The log of chosen values. Invariant: every entry is applied.
-    chosen: Executor<C, S>,
+    chosen: LogExecutor<C, S>,
     /// The index up to which `chosen` is on disk.
     stored_index: Index,
     /// The decrees after the end of `chosen`, by log index.
@@ -88,7 +89,7 @@ pub struct Paxos<C, S> {
     /// The last log index that the lock holder has assigned to an entry.
     last_assigned: Index,
     backoff: Backoff,
-    /*>>commit_waiters*/ waiting: CommitWaiters,
+    commit_waiters: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for Paxos<C, S> {
@@ -101,18 +102,19 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
     type Params = Params;
     type Note = Why;
 
-    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let group = Group::from_boot(&boot);
+    fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
+        let group = ReplicaGroup::from_boot(&boot);
         let params = boot.params;
-        let mut chosen = Executor::start(boot.storage.chosen, params.common.snapshot_entries, out);
-        chosen.execute(chosen.last(), out);
-        out.note(Why::Started { lock: Ballot(chosen.log().last_term()) });
+        let mut chosen =
+            LogExecutor::start(boot.storage.chosen, params.common.snapshot_entries, out);
+        chosen.commit_up_to(chosen.last_index(), out);
+        out.record_reason(Why::Started { lock: Ballot(chosen.log().last_term()) });
         params.common.set_timeout(Timer::Failure, out);
         let mut decrees = BTreeMap::new();
         for (index, acceptor) in boot.storage.acceptors {
             decrees.insert(index, Decree::new(group, params.mistake, acceptor));
         }
-        let stored_index = chosen.last();
+        let stored_index = chosen.last_index();
         let waiting = CommitWaiters::default();
         Self {
             group,
@@ -125,7 +127,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
             queue: Vec::new(),
             last_assigned: stored_index,
             backoff: Backoff::default(),
-            waiting,
+            commit_waiters: waiting,
         }
     }
 
@@ -148,7 +150,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         match (timer, self.role) {
             (Timer::Failure, Role::Follower | Role::Candidate) => self.campaign(out),
             (Timer::Retry, Role::Leader) => {
-                self.in_decree(self.first_unchosen(), out, Decree::retry)
+                self.step_decree(self.first_unchosen(), out, Decree::retry)
             }
             (Timer::Heartbeat, Role::Leader | Role::Candidate) => self.on_heartbeat(out),
             _ => {}
@@ -188,18 +190,20 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         // continues, to show that two values can then be chosen.
         let on_purpose = self.params.mistake == Some(Mistake::AcceptWithoutPromise);
         let (accepted_ballot, _) = accepted.as_ref()?;
-(*accepted_ballot > *promised && !on_purpose).then_some(Invariant::PeriodOrder)
+        (*accepted_ballot > *promised && !on_purpose).then_some(Invariant::PeriodOrder)
     }
 
     fn last_proposed(&self) -> Index {
-        if self.role == Role::Leader { self.last_assigned } else { self.chosen.last() }
+        if self.role == Role::Leader { self.last_assigned } else { self.chosen.last_index() }
     }
 
     fn view(&self) -> ReplicaView {
         ReplicaView::from_replica(
             self,
             self.group,
-            self.decrees.get(&self.first_unchosen()).map_or(ReplicaSet::EMPTY, Decree::answers),
+            self.decrees
+                .get(&self.first_unchosen())
+                .map_or(ReplicaSet::EMPTY, Decree::agreeing_acceptors),
         )
     }
 
@@ -241,7 +245,7 @@ impl<C: Value, S: Value> Protocol for Paxos<C, S> {
         }
     }
 
-    fn stored(storage: &Storage<C, S>) -> Stored {
-        storage.chosen.stored(storage.chosen.log.last_term())
+    fn stored(storage: &Storage<C, S>) -> StorageSummary {
+        storage.chosen.storage_summary(storage.chosen.log.last_term())
     }
 }

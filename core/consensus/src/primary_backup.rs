@@ -1,8 +1,8 @@
 //! Primary-backup with a lease and a view service: f + 1 copies survive f failures, if clocks and
 //! the service can be trusted.
 //!
-//! The last control node is the view service (`service`). It names a primary and its backups; the
-//! other servers are spares. A write is committed when every backup has it (`replication`). The
+//! The last control node is the view service (`view_service`). It names a primary and its backups;
+//! the other servers are spares. A write is committed when every backup has it (`replication`). The
 //! primary serves only while it holds a lease, which it renews by its pings (`lease`), and the
 //! service names no other primary before that lease is over.
 //!
@@ -15,29 +15,29 @@
 //!
 //! Not implemented: a replicated view service, chunked state transfer.
 
-mod table;
+mod params;
 mod profile;
 mod message;
-mod service;
+mod view_service;
 mod lease;
 mod replication;
 mod resync;
 
 pub use message::{Message, Timer, View};
+pub use params::{ENTRY, Params};
 pub use profile::{Mistake, PROFILE, Why};
-pub use table::{ENTRY, Params};
 
-use super::group::{Acks, Group};
-use super::journal::Executor;
-use super::serve::{CommitWaiters, Serve as _};
+use super::group::{Acks, ReplicaGroup};
+use super::journal::LogExecutor;
+use super::request_handling::{CommitWaiters, Serve as _};
 use super::{
-    Boot, Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, Reads, ReplicaSet,
-    ReplicaView, Request, Role, Status, Stored, Term, Value, Votes,
+    Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, Reads, ReplicaSet,
+    ReplicaView, Request, Role, StartupConfig, Status, StorageSummary, Term, Value, Votes,
 };
 use lease::Lease;
 use resync::Silence;
-use service::Service;
 use switchyard_base::ids::ReplicaId;
+use view_service::ViewService;
 
 /// The number of low bits in a ping's number that count the pings since the server's start. The
 /// high bits count its earlier starts.
@@ -68,14 +68,14 @@ pub type Write<C, S> = (Durable, Option<Edit<C, S>>);
 /// A server or the view service, over commands `C` and snapshots `S`.
 #[derive(Clone, Debug, Hash)]
 pub struct PrimaryBackup<C, S> {
-    group: Group,
+    group: ReplicaGroup,
     params: Params,
     durable: Durable,
     /// The state of the view service. Unused on servers.
     #[doc(hidden)]
-    pub service: Service,
+    pub service: ViewService,
     #[doc(hidden)]
-    pub log: Executor<C, S>,
+    pub log: LogExecutor<C, S>,
     #[doc(hidden)]
     pub lease: Lease,
     /// Whether this server is the primary, every backup has its state, and its lease is valid.
@@ -90,7 +90,7 @@ pub struct PrimaryBackup<C, S> {
     announced_commit: Index,
     /// The time since the primary was last heard. Used only on backups.
     silence: Silence,
-    /*>>commit_waiters*/ waiting: CommitWaiters,
+    commit_waiters: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
@@ -103,26 +103,26 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     type Params = Params;
     type Note = Why;
 
-    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let group = Group::from_boot(&boot);
+    fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
+        let group = ReplicaGroup::from_boot(&boot);
         let params = boot.params;
         let (durable, journal) = boot.storage;
-        let log = Executor::start(journal, params.snapshot_entries, out);
-        out.note(Why::Started { view: durable.view.number });
+        let log = LogExecutor::start(journal, params.snapshot_entries, out);
+        out.record_reason(Why::Started { view: durable.view.number });
         let mut node = Self {
             group,
             params,
             durable,
-            service: Service::default(),
-            resend_up_to: log.last(),
+            service: ViewService::default(),
+            resend_up_to: log.last_index(),
             log,
-            lease: Lease::after(durable.start_count << PING_BITS),
+            lease: Lease::expired_at_ping(durable.start_count << PING_BITS),
             serving: false,
             synced: ReplicaSet::EMPTY,
             acks: Acks::default(),
             announced_commit: Index::ZERO,
             silence: Silence::default(),
-            waiting: CommitWaiters::default(),
+            commit_waiters: CommitWaiters::default(),
         };
         if node.is_service() {
             node.start_service(out)
@@ -143,7 +143,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             | Message::Replicate { view, .. }
                 if view < current_view =>
             {
-                out.note(Why::Refused { primary: from, view, current: current_view });
+                out.record_reason(Why::Refused { primary: from, view, current: current_view });
                 out.send(from, Message::Stale { view: current_view });
             }
             Message::View { view, lease, ping } if view.number >= current_view => {
@@ -168,7 +168,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
                 self.send_state(ReplicaSet::EMPTY.with(from), out);
             }
             Message::Stale { view } if view > current_view => {
-                self.on_lapsed(self.lease.granted_ping, out)
+                self.on_lease_lapsed(self.lease.granted_ping, out)
             }
             _ => {}
         }
@@ -177,7 +177,7 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
     fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
         match (timer, self.is_service()) {
             (Timer::Ping, false) => self.ping(out),
-            (Timer::Hold(ping), false) => self.on_lapsed(ping, out),
+            (Timer::Hold(ping), false) => self.on_lease_lapsed(ping, out),
             (Timer::Tick, true) => self.on_tick(out),
             (Timer::Lease, true) => self.on_lease_over(out),
             (Timer::Silent(server), true) => {
@@ -222,13 +222,13 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
         if self.is_service() {
             self.service.leased.then_some(Timer::Lease)
         } else {
-            self.lease.is_running().then_some(Timer::Hold(self.lease.granted_ping))
+            self.lease.is_valid().then_some(Timer::Hold(self.lease.granted_ping))
         }
     }
 
     fn view(&self) -> ReplicaView {
         let backups = if self.is_primary() { self.durable.view.backups } else { ReplicaSet::EMPTY };
-        let peers = self.acks.views(backups, self.log.last());
+        let peers = self.acks.peer_views(backups, self.log.last_index());
         ReplicaView {
             peers,
             votes: Votes::default(),
@@ -247,8 +247,8 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
             durable.push(("acked", self.is_view_acked().into()));
             volatile.push(("alive", self.service.alive.into()));
         } else {
-            durable.push(("lastIndex", self.log.last().into()));
-            volatile.push(("commit", self.log.commit().into()));
+            durable.push(("lastIndex", self.log.last_index().into()));
+            volatile.push(("commit", self.log.commit_index().into()));
         }
         let part = if self.is_service() {
             "view service"
@@ -280,14 +280,14 @@ impl<C: Value, S: Value> Protocol for PrimaryBackup<C, S> {
 
     fn write(storage: &mut Storage<C, S>, (durable, edit): Write<C, S>) {
         let (stored_durable, journal) = storage;
-*stored_durable = durable;
+        *stored_durable = durable;
         if let Some(edit) = edit {
             journal.edit(edit);
         }
     }
 
-    fn stored((durable, journal): &Storage<C, S>) -> Stored {
-        journal.stored(durable.view.number)
+    fn stored((durable, journal): &Storage<C, S>) -> StorageSummary {
+        journal.storage_summary(durable.view.number)
     }
 }
 

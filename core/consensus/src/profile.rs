@@ -6,7 +6,7 @@ use serde::Serialize;
 use switchyard_base::ids::ReplicaId;
 
 /// The row labels of the table that compares the protocols, in the order of [`Profile::rosetta`].
-/*>>COMPARISON_ROWS*/ pub const ROSETTA: [&str; 14] = [
+pub const COMPARISON_ROWS: [&str; 14] = [
     "Term or equivalent",
     "Leader role",
     "Other roles",
@@ -23,14 +23,17 @@ use switchyard_base::ids::ReplicaId;
     "Disk writes for a new leader",
 ];
 
+/// The older name of [`COMPARISON_ROWS`].
+pub use self::COMPARISON_ROWS as ROSETTA;
+
 /// A human-readable description of a protocol, in English.
 #[derive(Debug)]
 pub struct Profile {
     /// The notation of the protocol's terms.
     pub numbering: Numbering,
-    /// The protocol's column in the comparison table, with one cell per row of [`ROSETTA`]. The
-    /// first is its word for a term.
-    pub rosetta: [&'static str; ROSETTA.len()],
+    /// The protocol's column in the comparison table, with one cell per row of [`COMPARISON_ROWS`].
+    /// The first is its word for a term.
+    pub rosetta: [&'static str; COMPARISON_ROWS.len()],
     /// The labels of the three phases of a failover: while there is a pre-candidate, a candidate,
     /// and a leader that has not yet answered.
     pub failover: [&'static str; 3],
@@ -140,7 +143,7 @@ macro_rules! reasons {
 
         impl $crate::Reason for Why {
             #[allow(unused_variables)]
-            fn milestone(&self) -> $crate::Milestone {
+            fn milestone(&self) -> $crate::DecisionKind {
                 match *self {
                     $(Self::$Name { $($field),* } => $milestone),+
                 }
@@ -184,7 +187,7 @@ macro_rules! mistakes {
 
         impl Mistake {
             pub(super) const PARAM: switchyard_base::policy::Param = switchyard_base::policy::Param {
-                key: $crate::MISTAKE,
+                key: $crate::MISTAKE_PARAM_KEY,
                 help: "Breaks one rule on purpose, to show what it is needed for.",
                 kind: switchyard_base::policy::ParamKind::Choice { options: &["none", $($key,)+ $($($extra_key,)+)?], default: 0 },
             };
@@ -215,8 +218,8 @@ macro_rules! mistakes {
 macro_rules! kinds {
     ($($pattern:pat => $Name:ident, $Purpose:ident, $grants:expr;)+) => {
         impl<C: $crate::Value, S: $crate::Value> $crate::PeerMessage for Message<C, S> {
-            const KINDS: &'static [(&'static str, $crate::Purpose)] =
-                &[$((stringify!($Name), $crate::Purpose::$Purpose)),+];
+            const KINDS: &'static [(&'static str, $crate::MessagePurpose)] =
+                &[$((stringify!($Name), $crate::MessagePurpose::$Purpose)),+];
 
             fn kind(&self) -> u8 {
                 enum Kind {

@@ -25,7 +25,7 @@ pub const fn majority(voters: usize) -> usize {
 
 /// Returns the highest index that a majority of `voters` has reached, or `None`, meaning no limit,
 /// if there are no voters.
-/*>>majority_index*/ pub fn reached_by(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
+pub fn majority_index(voters: ReplicaSet, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
     if voters.is_empty() {
         return None;
     }
@@ -46,12 +46,18 @@ pub const fn majority(voters: usize) -> usize {
     Some(sorted[majority(count) - 1])
 }
 
+/// The older name of [`majority_index`].
+pub use self::majority_index as reached_by;
+
 /// Returns the highest index that a quorum of `membership` has reached, or `None`, meaning no
 /// limit, if there are no voters.
-/*>>quorum_index*/ pub fn reached(membership: &Membership, reached: impl Fn(ReplicaId) -> Index) -> Option<Index> {
-    let incoming = reached_by(membership.voters, &reached);
+pub fn quorum_index(
+    membership: &Membership,
+    reached: impl Fn(ReplicaId) -> Index,
+) -> Option<Index> {
+    let incoming = majority_index(membership.voters, &reached);
     if membership.is_joint() {
-        match (incoming, reached_by(membership.outgoing, &reached)) {
+        match (incoming, majority_index(membership.outgoing, &reached)) {
             (Some(incoming), Some(outgoing)) => Some(incoming.min(outgoing)),
             (incoming, outgoing) => incoming.or(outgoing),
         }
@@ -60,8 +66,15 @@ pub const fn majority(voters: usize) -> usize {
     }
 }
 
+/// The older name of [`quorum_index`].
+pub use self::quorum_index as reached;
+
 /// Returns the current outcome of a majority vote among `voters`.
-/*>>majority_vote_result*/ pub fn vote_among(voters: ReplicaSet, granted: ReplicaSet, refused: ReplicaSet) -> VoteResult {
+pub fn majority_vote_result(
+    voters: ReplicaSet,
+    granted: ReplicaSet,
+    refused: ReplicaSet,
+) -> VoteResult {
     let needed = majority(voters.len());
     let granted = voters.intersection(granted).len();
     let refused = voters.intersection(refused).len();
@@ -74,10 +87,17 @@ pub const fn majority(voters: usize) -> usize {
     }
 }
 
+/// The older name of [`majority_vote_result`].
+pub use self::majority_vote_result as vote_among;
+
 /// Returns the current outcome of a vote in `membership`, which may be joint.
-/*>>vote_result*/ pub fn vote(membership: &Membership, granted: ReplicaSet, refused: ReplicaSet) -> VoteResult {
-    let incoming = vote_among(membership.voters, granted, refused);
-    let outgoing = vote_among(membership.outgoing, granted, refused);
+pub fn vote_result(
+    membership: &Membership,
+    granted: ReplicaSet,
+    refused: ReplicaSet,
+) -> VoteResult {
+    let incoming = majority_vote_result(membership.voters, granted, refused);
+    let outgoing = majority_vote_result(membership.outgoing, granted, refused);
     match (incoming, outgoing) {
         (VoteResult::Lost, _) | (_, VoteResult::Lost) => VoteResult::Lost,
         (VoteResult::Won, VoteResult::Won) => VoteResult::Won,
@@ -85,7 +105,10 @@ pub const fn majority(voters: usize) -> usize {
     }
 }
 
+/// The older name of [`vote_result`].
+pub use self::vote_result as vote;
+
 /// Returns whether `present` contains a quorum of `membership`.
 pub fn is_quorum(membership: &Membership, present: ReplicaSet) -> bool {
-    vote(membership, present, ReplicaSet::EMPTY) == VoteResult::Won
+    vote_result(membership, present, ReplicaSet::EMPTY) == VoteResult::Won
 }

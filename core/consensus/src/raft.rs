@@ -45,7 +45,7 @@ mod transfer;
 mod reason;
 mod view;
 mod preset;
-mod table;
+mod policy_entry;
 mod profile;
 
 #[cfg(test)]
@@ -54,15 +54,15 @@ mod tests;
 pub use crate::{Log, Reads};
 pub use message::{Appended, Campaign, Message, Timer};
 pub use params::{Params, Rules};
-pub use preset::{Setting, SettingRole};
+pub use policy_entry::ENTRY;
+pub use preset::{PresetRole, PresetState, Setting, SettingRole};
 pub use profile::{Mistake, PROFILE};
 pub use reason::{AppendRule, FollowReason, LastEntry, ReadRule, TransferStep, VoteRule, Why};
 pub use storage::{Snapshot, Storage, Write};
-pub use table::ENTRY;
 
 use super::{
-    Boot, Entries, Entry, Index, Membership, Outbox, Payload, Protocol, ReplicaSet, ReplicaView,
-    Request, RequestId, Role, Status, Stored, Term, Value,
+    Entries, Entry, Index, Membership, Outbox, Payload, Protocol, ReplicaSet, ReplicaView, Request,
+    RequestId, Role, StartupConfig, Status, StorageSummary, Term, Value,
 };
 use read::ReadQueue;
 use replication::Peer;
@@ -139,8 +139,8 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
     type Params = Params;
     type Note = Why;
 
-    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let Boot { id, params, membership: initial_membership, storage } = boot;
+    fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
+        let StartupConfig { id, params, membership: initial_membership, storage } = boot;
         let (membership_index, membership) = storage.membership(initial_membership);
         let applied =
             storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index);
@@ -238,7 +238,7 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
             Timer::CheckQuorum if is_leader => self.on_check_quorum(out),
             Timer::Lease(round) if is_leader => self.on_lease_lapsed(round, out),
             Timer::Transfer if is_leader => self.on_transfer_timeout(out),
-            _ => out.note(Why::Ignored {
+            _ => out.record_reason(Why::Ignored {
                 from: None,
                 term: self.storage.current_term,
                 timer: Some(timer),
@@ -316,8 +316,8 @@ impl<C: Value, S: Value> Protocol for Raft<C, S> {
         storage.write(write);
     }
 
-    fn stored(storage: &Storage<C, S>) -> Stored {
-        Stored {
+    fn stored(storage: &Storage<C, S>) -> StorageSummary {
+        StorageSummary {
             term: storage.current_term,
             base: storage.log.base_index(),
             last: storage.log.last_index(),
@@ -402,7 +402,11 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Returns the membership that quorums are computed from.
     fn quorum_membership(&self) -> Membership {
-        if self.params.rules.joint_majorities { self.membership } else { self.membership.settled() }
+        if self.params.rules.joint_majorities {
+            self.membership
+        } else {
+            self.membership.without_outgoing()
+        }
     }
 
     /// Handles a message whose term differs from the current one. Steps down for a later term, and
@@ -447,10 +451,14 @@ impl<C: Value, S: Value> Raft<C, S> {
         let term = self.storage.current_term;
         match message {
             other if !self.params.rules.stale_answered => {
-                out.note(Why::Ignored { from: Some(from), term: other.term(), timer: None });
+                out.record_reason(Why::Ignored {
+                    from: Some(from),
+                    term: other.term(),
+                    timer: None,
+                });
             }
             Message::AppendEntries { prev_log_index, prev_log_term, term: stale, .. } => {
-                out.note(Why::AppendRejected {
+                out.record_reason(Why::AppendRejected {
                     leader: from,
                     rule: AppendRule::StaleTerm,
                     term: stale,
@@ -473,7 +481,11 @@ impl<C: Value, S: Value> Raft<C, S> {
             Message::ReadIndex { id, .. } => {
                 out.send(from, Message::ReadIndexReply { term, id, index: None })
             }
-            other => out.note(Why::Ignored { from: Some(from), term: other.term(), timer: None }),
+            other => out.record_reason(Why::Ignored {
+                from: Some(from),
+                term: other.term(),
+                timer: None,
+            }),
         }
     }
 }

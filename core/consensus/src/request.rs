@@ -17,7 +17,8 @@ pub struct RequestId(pub u64);
 )]
 #[serde(rename_all = "snake_case")]
 pub enum Reads {
-    /// The leader asks a quorum whether it still leads, then answers: linearizable whatever the clocks do. Protocols other than Raft do so by committing a no-op.
+    /// The leader asks a quorum whether it still leads, then answers: linearizable whatever the
+    /// clocks do. Protocols other than Raft do so by committing a no-op.
     #[default]
     ReadIndex,
     /// The leader answers at once while it holds a lease: no messages, but linearizable only while
@@ -50,7 +51,8 @@ pub enum Request<C, S> {
     /// Append several commands with a single response, which is faster than [`Self::ProposeAll`].
     /// [`Response::Proposed`] reports the index of the first, and the others follow it.
     ProposeBatch(RequestId, Batch<C>),
-    /// A read in the configured mode. Unless that is [`Reads::Local`], the read sees every write completed before the request.
+    /// A read in the configured mode. Unless that is [`Reads::Local`], the read sees every write
+    /// completed before the request.
     Read(RequestId),
     /// A read in the given mode, which overrides the configured one. A leader that holds no lease
     /// asks a quorum even for a lease read.
@@ -100,7 +102,8 @@ pub enum Change {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[serde(rename_all = "snake_case")]
 pub enum Response {
-    /// The leader has assigned a log index to the proposal or membership change, which is not committed yet.
+    /// The leader has assigned a log index to the proposal or membership change, which is not
+    /// committed yet.
     Proposed {
         /// The request.
         id: RequestId,

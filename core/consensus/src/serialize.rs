@@ -40,7 +40,7 @@ impl<'de, C: Clone + Deserialize<'de>> Deserialize<'de> for Log<C> {
         if base_index.0.checked_add(entries.len() as u64 + 1).is_none() {
             return Err(D::Error::custom("the log ends beyond the largest index"));
         }
-        let mut log = Self::after(base_index, base_term);
+        let mut log = Self::with_base(base_index, base_term);
         if !entries.is_empty() {
             log.append(base_index, entries);
         }

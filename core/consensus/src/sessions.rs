@@ -13,10 +13,16 @@ use switchyard_base::order::AscendingMap;
 
 /// The maximum number of replies kept per session. A client with this many outstanding must delay
 /// its next command.
-/*>>SESSION_REPLIES_MAX*/ pub const REPLIES: usize = 4_096;
+pub const SESSION_REPLIES_MAX: usize = 4_096;
+
+/// The older name of [`SESSION_REPLIES_MAX`].
+pub use self::SESSION_REPLIES_MAX as REPLIES;
 
 /// The default maximum number of open sessions.
-/*>>DEFAULT_SESSIONS_MAX*/ pub const SESSIONS: usize = 1_000;
+pub const DEFAULT_SESSIONS_MAX: usize = 1_000;
+
+/// The older name of [`DEFAULT_SESSIONS_MAX`].
+pub use self::DEFAULT_SESSIONS_MAX as SESSIONS;
 
 /// A client's session.
 #[derive(
@@ -57,7 +63,8 @@ impl<R> Session<R> {
         // discards them.
         let answered =
             || self.replies.iter().take_while(|(serial, _)| *serial < unanswered).count();
-        self.replies.len() >= REPLIES && self.replies.len() - answered() >= REPLIES
+        self.replies.len() >= SESSION_REPLIES_MAX
+            && self.replies.len() - answered() >= SESSION_REPLIES_MAX
     }
 }
 
@@ -72,7 +79,7 @@ pub struct Sessions<R> {
 
 impl<R> Default for Sessions<R> {
     fn default() -> Self {
-        Self::new(SESSIONS)
+        Self::new(DEFAULT_SESSIONS_MAX)
     }
 }
 
@@ -99,8 +106,13 @@ impl<R> Sessions<R> {
     }
 
     /// Returns the total number of stored replies.
-    /*>>reply_count*/ pub fn replies(&self) -> usize {
+    pub fn reply_count(&self) -> usize {
         self.open.iter().map(|(_, session)| session.replies.len()).sum()
+    }
+
+    /// The older name of [`Self::reply_count`].
+    pub fn replies(&self) -> usize {
+        self.reply_count()
     }
 
     /// Opens the session `id`, and returns the session evicted for it, if any. An already open
@@ -173,7 +185,7 @@ mod tests {
         Stamp { session: SessionId(session), serial, unanswered }
     }
 
-    /*>>table_with_sessions*/ fn opened(capacity: usize, sessions: &[u32]) -> Sessions<&'static str> {
+    fn table_with_sessions(capacity: usize, sessions: &[u32]) -> Sessions<&'static str> {
         let mut table = Sessions::new(capacity);
         for id in sessions {
             table.open(SessionId(*id));
@@ -183,7 +195,7 @@ mod tests {
 
     #[test]
     fn a_retry_gets_the_first_answer() {
-        let mut sessions = opened(4, &[7]);
+        let mut sessions = table_with_sessions(4, &[7]);
         assert_eq!(sessions.admit(stamp(7, 1, 1)), Admission::Fresh);
         sessions.record(stamp(7, 1, 1), "first");
         sessions.record(stamp(7, 2, 1), "second");
@@ -193,7 +205,7 @@ mod tests {
 
     #[test]
     fn commands_may_be_applied_in_another_order_than_they_were_numbered_in() {
-        let mut sessions = opened(4, &[7]);
+        let mut sessions = table_with_sessions(4, &[7]);
         sessions.record(stamp(7, 3, 1), "third");
         assert_eq!(sessions.admit(stamp(7, 1, 1)), Admission::Fresh, "it has no answer yet");
         sessions.record(stamp(7, 1, 1), "first");
@@ -202,18 +214,18 @@ mod tests {
 
     #[test]
     fn answered_commands_are_forgotten_and_not_applied_again() {
-        let mut sessions = opened(4, &[7]);
+        let mut sessions = table_with_sessions(4, &[7]);
         for serial in 1..=100 {
             sessions.record(stamp(7, serial, serial), "done");
         }
-        assert_eq!(sessions.replies(), 1);
+        assert_eq!(sessions.reply_count(), 1);
         assert_eq!(sessions.admit(stamp(7, 99, 99)), Admission::Stale);
         assert_eq!(sessions.admit(stamp(7, 100, 100)), Admission::Duplicate(&"done"));
     }
 
     #[test]
     fn full_table_evicts_the_least_recently_used_session() {
-        let mut sessions = opened(2, &[1, 2]);
+        let mut sessions = table_with_sessions(2, &[1, 2]);
         sessions.record(stamp(1, 1, 1), "busy");
         assert_eq!(sessions.open(SessionId(3)), Some(SessionId(2)));
         assert_eq!(
@@ -228,19 +240,19 @@ mod tests {
 
     #[test]
     fn commands_without_a_number_are_not_tracked() {
-        let mut sessions = opened(2, &[]);
+        let mut sessions = table_with_sessions(2, &[]);
         sessions.record(Stamp::default(), "again");
         assert_eq!(sessions.admit(Stamp::default()), Admission::Fresh);
     }
 
     #[test]
     fn session_with_too_many_outstanding_replies_admits_no_new_command() {
-        let mut sessions = opened(2, &[7]);
-        for serial in 1..=REPLIES as u32 {
+        let mut sessions = table_with_sessions(2, &[7]);
+        for serial in 1..=SESSION_REPLIES_MAX as u32 {
             assert_eq!(sessions.admit(stamp(7, serial, 1)), Admission::Fresh);
             sessions.record(stamp(7, serial, 1), "kept");
         }
-        let next = REPLIES as u32 + 1;
+        let next = SESSION_REPLIES_MAX as u32 + 1;
         assert_eq!(sessions.admit(stamp(7, next, 1)), Admission::Full);
         assert_eq!(
             sessions.admit(stamp(7, next, 2)),

@@ -1,12 +1,15 @@
 //! A replica's state at one point in time, as plain data in the terminology of the papers.
 
-use super::group::Group;
+use super::group::ReplicaGroup;
 use super::{Datum, Index, Membership, Protocol, ReplicaSet, Status, Term};
 use serde::{Deserialize, Serialize};
 use switchyard_base::ids::ReplicaId;
 
 /// The maximum number of trailing log entries whose terms a [`ReplicaView`] includes.
-/*>>VIEW_LOG_TERMS_MAX*/ pub const LOG_SHOWN: usize = 64;
+pub const VIEW_LOG_TERMS_MAX: usize = 64;
+
+/// The older name of [`VIEW_LOG_TERMS_MAX`].
+pub use self::VIEW_LOG_TERMS_MAX as LOG_SHOWN;
 
 /// A replica's role in its cluster.
 #[derive(
@@ -92,8 +95,8 @@ pub struct ReplicaView {
     pub first_index: Index,
     /// Persistent: the last entry in the log.
     pub last_index: Index,
-    /// Persistent: the terms of the last entries, [`LOG_SHOWN`] at most; the last is that of
-    /// `last_index`. A hole has term 0.
+    /// Persistent: the terms of the last entries, [`VIEW_LOG_TERMS_MAX`] at most; the last is that
+    /// of `last_index`. A hole has term 0.
     pub log_terms: Vec<Term>,
     /// Persistent: the last entry in the snapshot and its term.
     pub snapshot: Option<(Index, Term)>,
@@ -120,9 +123,13 @@ pub struct ReplicaView {
 impl ReplicaView {
     /// Builds the view of a replica with a fixed membership from its [`Protocol`] methods.
     /// `support` holds the votes that its campaign has gained.
-    pub(super) fn from_replica(replica: &impl Protocol, group: Group, support: ReplicaSet) -> Self {
+    pub(super) fn from_replica(
+        replica: &impl Protocol,
+        group: ReplicaGroup,
+        support: ReplicaSet,
+    ) -> Self {
         let Status { role, term, leader, commit, base, last } = replica.status();
-        let shown = last.0.saturating_sub(LOG_SHOWN as u64).max(base.0) + 1..=last.0;
+        let shown = last.0.saturating_sub(VIEW_LOG_TERMS_MAX as u64).max(base.0) + 1..=last.0;
         let term_at = |index| replica.term_at(index).unwrap_or_default();
         Self {
             id: group.id,
@@ -131,7 +138,7 @@ impl ReplicaView {
             voted_for: None,
             leader,
             votes: if matches!(role, Role::PreCandidate | Role::Candidate) {
-                group.votes(support)
+                group.vote_tally(support)
             } else {
                 Votes::default()
             },

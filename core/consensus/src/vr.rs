@@ -15,7 +15,7 @@
 //! The paper's client table is [`super::Sessions`], in the replicated state. Left out:
 //! reconfiguration (section 7), witnesses (6.1), reads by lease (6.3).
 
-mod table;
+mod params;
 mod profile;
 mod message;
 mod normal;
@@ -23,15 +23,15 @@ mod view_change;
 mod recovery;
 
 pub use message::{Message, State, Timer};
+pub use params::{ENTRY, Params};
 pub use profile::{Mistake, PROFILE, Why};
-pub use table::{ENTRY, Params};
 
-use super::group::{Acks, Group};
-use super::journal::Executor;
-use super::serve::{CommitWaiters, Serve as _};
+use super::group::{Acks, ReplicaGroup};
+use super::journal::LogExecutor;
+use super::request_handling::{CommitWaiters, Serve as _};
 use super::{
-    Boot, Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaView, Request,
-    Role, Status, Stored, Term, Value,
+    Details, Edit, Entry, Index, Invariant, Journal, Outbox, Protocol, ReplicaView, Request, Role,
+    StartupConfig, Status, StorageSummary, Term, Value,
 };
 use switchyard_base::ids::ReplicaId;
 use view_change::Responses;
@@ -69,21 +69,21 @@ pub enum Mode {
 /// A replica that runs Viewstamped Replication over commands `C` and snapshots `S`.
 #[derive(Clone, Debug, Hash)]
 pub struct Vr<C, S> {
-    group: Group,
+    group: ReplicaGroup,
     params: Params,
     #[doc(hidden)]
     pub numbers: Numbers,
     #[doc(hidden)]
     pub mode: Mode,
     #[doc(hidden)]
-    pub log: Executor<C, S>,
+    pub log: LogExecutor<C, S>,
     acks: Acks,
     responses: Responses<C, S>,
-    /*>>commit_waiters*/ waiting: CommitWaiters,
+    commit_waiters: CommitWaiters,
 }
 
 /// Converts a view number, counted from 0, to a `Term`, counted from 1.
-/*>>view_to_term*/ const fn term(view: u64) -> Term {
+const fn view_to_term(view: u64) -> Term {
     Term(view + 1)
 }
 
@@ -97,16 +97,24 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
     type Params = Params;
     type Note = Why;
 
-    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let group = Group::from_boot(&boot);
+    fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
+        let group = ReplicaGroup::from_boot(&boot);
         let params = boot.params;
         let (numbers, journal) = boot.storage;
-        let log = Executor::start(journal, params.common.snapshot_entries, out);
+        let log = LogExecutor::start(journal, params.common.snapshot_entries, out);
         let acks = Acks::default();
         let responses = Responses::default();
         let waiting = CommitWaiters::default();
-        let mut replica =
-            Self { group, params, numbers, mode: Mode::Normal, log, acks, responses, waiting };
+        let mut replica = Self {
+            group,
+            params,
+            numbers,
+            mode: Mode::Normal,
+            log,
+            acks,
+            responses,
+            commit_waiters: waiting,
+        };
         replica.resume(out);
         replica
     }
@@ -142,7 +150,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
                 self.change_view(self.numbers.view + 1, out)
             }
             (Timer::Heartbeat, Mode::Normal) if self.is_primary() => self.on_heartbeat(out),
-            (Timer::Heartbeat, Mode::ViewChange) => self.ask_for_view(out),
+            (Timer::Heartbeat, Mode::ViewChange) => self.request_view_change(out),
             (Timer::Heartbeat, Mode::Recovering) => self.ask_for_recovery(out),
             _ => {}
         }
@@ -162,7 +170,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         };
         self.log.status(
             role,
-            term(self.numbers.view),
+            view_to_term(self.numbers.view),
             (self.mode == Mode::Normal).then_some(primary),
         )
     }
@@ -187,7 +195,7 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
         };
         let mut view = ReplicaView::from_replica(self, self.group, support);
         if view.role == Role::Leader {
-            view.peers = self.acks.views(self.group.others(), self.log.last());
+            view.peers = self.acks.peer_views(self.group.others(), self.log.last_index());
         }
         view
     }
@@ -199,10 +207,10 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
     fn details(&self) -> Option<Details> {
         let Numbers { starts, view, last_normal_view } = self.numbers;
         let mut durable = vec![("view-number", view.into()), ("nonce", starts.into())];
-        let mut volatile = vec![("commit-number", self.log.commit().into())];
+        let mut volatile = vec![("commit-number", self.log.commit_index().into())];
         let log_fields = if self.params.disk { &mut durable } else { &mut volatile };
         log_fields.extend([
-            ("op-number", self.log.last().into()),
+            ("op-number", self.log.last_index().into()),
             ("last-normal-view", last_normal_view.into()),
         ]);
         let part = match self.mode {
@@ -238,14 +246,14 @@ impl<C: Value, S: Value> Protocol for Vr<C, S> {
 
     fn write(storage: &mut Storage<C, S>, (numbers, edit): Write<C, S>) {
         let (stored_numbers, journal) = storage;
-*stored_numbers = numbers;
+        *stored_numbers = numbers;
         if let Some(edit) = edit {
             journal.edit(edit);
         }
     }
 
-    fn stored((numbers, journal): &Storage<C, S>) -> Stored {
-        journal.stored(term(numbers.view))
+    fn stored((numbers, journal): &Storage<C, S>) -> StorageSummary {
+        journal.storage_summary(view_to_term(numbers.view))
     }
 }
 
@@ -269,7 +277,7 @@ impl<C: Value, S: Value> Vr<C, S> {
 
     /// Returns the log after `op`, with the commit number.
     fn state_after(&self, op: Index) -> State<C, S> {
-        State { log: self.log.suffix_after(op), commit: self.log.commit() }
+        State { log: self.log.suffix_after(op), commit: self.log.commit_index() }
     }
 
     fn persist_log(&self, edit: Edit<C, S>, out: &mut Outbox<Self>) {

@@ -16,7 +16,7 @@
 //! leader trusts any replica that claims to lead; entries are commands, not the state changes that
 //! they cause. Not implemented: observers, membership changes.
 
-mod table;
+mod params;
 mod profile;
 mod message;
 mod storage;
@@ -25,16 +25,16 @@ mod recovery;
 mod broadcast;
 
 pub use message::{History, Message, Timer, Vote, Zxid};
+pub use params::{ENTRY, Params};
 pub use profile::{Mistake, PROFILE, Why};
 pub use storage::{Storage, Write};
-pub use table::{ENTRY, Params};
 
-use super::group::{Acks, Group};
-use super::journal::Executor;
-use super::serve::{CommitWaiters, Serve as _};
+use super::group::{Acks, ReplicaGroup};
+use super::journal::LogExecutor;
+use super::request_handling::{CommitWaiters, Serve as _};
 use super::{
-    Boot, Details, Entry, Index, Invariant, Outbox, Protocol, ReplicaSet, ReplicaView, Request,
-    Role, Status, Stored, Term, Value,
+    Details, Entry, Index, Invariant, Outbox, Protocol, ReplicaSet, ReplicaView, Request, Role,
+    StartupConfig, Status, StorageSummary, Term, Value,
 };
 use election::Election;
 use switchyard_base::clock::Duration;
@@ -71,13 +71,13 @@ struct Followers {
 /// A replica that runs Zab over commands `C` and snapshots `S`.
 #[derive(Clone, Debug, Hash)]
 pub struct Zab<C, S> {
-    group: Group,
+    group: ReplicaGroup,
     params: Params,
     /// The last epoch that this replica has promised.
     accepted_epoch: Term,
     /// The last epoch whose history this replica has adopted.
     current_epoch: Term,
-    history: Executor<C, S>,
+    history: LogExecutor<C, S>,
     last_zxid: Zxid,
     #[doc(hidden)]
     pub phase: Phase,
@@ -98,7 +98,7 @@ pub struct Zab<C, S> {
     best_history: Option<(ReplicaId, Term, History<C, S>)>,
     /// The write of a new history that [`Mistake::AckBeforeDisk`] defers until the next write.
     deferred_write: Option<Write<C, S>>,
-    /*>>commit_waiters*/ waiting: CommitWaiters,
+    commit_waiters: CommitWaiters,
 }
 
 impl<C: Value, S: Value> Protocol for Zab<C, S> {
@@ -111,8 +111,8 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
     type Params = Params;
     type Note = Why;
 
-    fn start(boot: Boot<Self>, out: &mut Outbox<Self>) -> Self {
-        let group = Group::from_boot(&boot);
+    fn start(boot: StartupConfig<Self>, out: &mut Outbox<Self>) -> Self {
+        let group = ReplicaGroup::from_boot(&boot);
         let params = boot.params;
         let Storage { accepted_epoch, current_epoch, history, last_zxid } = boot.storage;
         out.set_timer(Timer::Failure, Duration::ZERO, Duration::ZERO);
@@ -121,7 +121,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             params,
             accepted_epoch,
             current_epoch,
-            history: Executor::start(history, params.common.snapshot_entries, out),
+            history: LogExecutor::start(history, params.common.snapshot_entries, out),
             last_zxid,
             phase: Phase::Election,
             leader: None,
@@ -135,7 +135,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             highest_epoch: Term(0),
             best_history: None,
             deferred_write: None,
-            waiting: CommitWaiters::default(),
+            commit_waiters: CommitWaiters::default(),
         }
     }
 
@@ -170,7 +170,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
                 self.on_ack(from, self.index_of(zxid), out)
             }
             Message::Commit { zxid } if follows_in(zxid.epoch) => {
-                self.history.execute(self.index_of(zxid), out);
+                self.history.commit_up_to(self.index_of(zxid), out);
             }
             Message::Ping { epoch, last, commit } if follows_in(epoch) => {
                 self.on_ping(from, last, commit, out)
@@ -183,7 +183,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
     fn on_timer(&mut self, timer: Timer, out: &mut Outbox<Self>) {
         match (timer, self.status().role) {
             (Timer::Failure, role) if role != Role::Leader => self.on_timeout(out),
-            (Timer::Settle, Role::PreCandidate) => self.on_settled(out),
+            (Timer::Settle, Role::PreCandidate) => self.on_vote_final(out),
             (Timer::Heartbeat, Role::PreCandidate) => self.broadcast_vote(out),
             (Timer::Heartbeat, Role::Leader) => self.ping(out),
             (Timer::Quorum, Role::Leader | Role::Candidate) => self.check_quorum(out),
@@ -224,7 +224,8 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
             Phase::Discovery => self.followers.promised,
             _ => self.followers.synchronized,
         };
-        let peers = self.followers.acks.views(self.followers.synchronized, self.history.last());
+        let peers =
+            self.followers.acks.peer_views(self.followers.synchronized, self.history.last_index());
         ReplicaView {
             peers,
             ..ReplicaView::from_replica(self, self.group, support.with(self.group.id))
@@ -246,7 +247,7 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
                 ("currentEpoch", self.current_epoch.into()),
                 ("lastZxid", self.last_zxid.into()),
             ],
-            volatile: [("delivered", self.history.commit().into())]
+            volatile: [("delivered", self.history.commit_index().into())]
                 .into_iter()
                 .chain(vote)
                 .collect(),
@@ -254,7 +255,9 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         })
     }
 
-    /// Releases a leader's messages early once its epoch is durable, so that they stay in order. `Commit` waits, because it may safely arrive late. A follower's `Pong` is released too, and then acknowledges only durable entries.
+    /// Releases a leader's messages early once its epoch is durable, so that they stay in order.
+    /// `Commit` waits, because it may safely arrive late. A follower's `Pong` is released too, and
+    /// then acknowledges only durable entries.
     fn release_early(message: &mut Message<C, S>, durable: &Storage<C, S>, applied: Index) -> bool {
         match message {
             Message::Leading => true,
@@ -279,8 +282,8 @@ impl<C: Value, S: Value> Protocol for Zab<C, S> {
         storage.write(write);
     }
 
-    fn stored(storage: &Storage<C, S>) -> Stored {
-        storage.history.stored(storage.accepted_epoch)
+    fn stored(storage: &Storage<C, S>) -> StorageSummary {
+        storage.history.storage_summary(storage.accepted_epoch)
     }
 }
 
@@ -297,7 +300,7 @@ impl<C: Value, S: Value> Zab<C, S> {
     ) {
         self.leader = leader;
         self.phase = phase;
-        self.history.execute(commit, &mut Outbox::<Self>::messages_only());
+        self.history.commit_up_to(commit, &mut Outbox::<Self>::messages_only());
         let synchronized = followers.without(self.group.id);
         let has_epoch = phase > Phase::Discovery;
         self.followers =

@@ -5,7 +5,7 @@
 #[path = "../tests/diagram/samples.rs"]
 mod samples;
 
-use switchyard_diagram::{Options, Scale, chances};
+use switchyard_diagram::{Options, TimeScale, draw_failure_probability};
 
 fn main() -> Result<(), Box<dyn std::error::Error>> {
     let arguments: Vec<_> = std::env::args().skip(1).collect();
@@ -24,9 +24,9 @@ fn main() -> Result<(), Box<dyn std::error::Error>> {
     if is_wanted("chances") {
         println!(
             "{}",
-            chances(
-                &samples::curve(&[2, 3, 2, 9, 11, 10, 24, 40, 40, 40]),
-                Scale::Microseconds,
+            draw_failure_probability(
+                &samples::failure_estimates(&[2, 3, 2, 9, 11, 10, 24, 40, 40, 40]),
+                TimeScale::Microseconds,
                 &options
             )
             .svg

@@ -19,7 +19,7 @@ pub(crate) struct Axis {
 }
 
 impl Axis {
-    /*>>linear*/ pub fn to_scale(window: (i64, i64), edges: (f64, f64)) -> Self {
+    pub fn linear(window: (i64, i64), edges: (f64, f64)) -> Self {
         Self::evenly_spaced(&[], window, edges)
     }
 
@@ -27,7 +27,8 @@ impl Axis {
     /// no interval covers are narrower.
     pub fn evenly_spaced(
         intervals: &[[i64; 2]],
-        (start, end): (i64, i64), (left, right): (f64, f64),
+        (start, end): (i64, i64),
+        (left, right): (f64, f64),
     ) -> Self {
         let inside =
             intervals.iter().flatten().copied().filter(|time| (start..=end).contains(time));
@@ -48,7 +49,7 @@ impl Axis {
         }
     }
 
-    /*>>is_linear*/ pub fn is_to_scale(&self) -> bool {
+    pub fn is_linear(&self) -> bool {
         self.knots.len() <= 2
     }
 
@@ -70,7 +71,7 @@ impl Axis {
         let last = self.knots[self.knots.len() - 1];
         // Allow about 56 pixels for each label.
         let max_intervals = (((self.right - self.left) / 56.0) as usize).max(2);
-        let ticks = if self.is_to_scale() {
+        let ticks = if self.is_linear() {
             tick_times(first, last, max_intervals)
         } else {
             self.knots.clone()
@@ -79,7 +80,7 @@ impl Axis {
         let mut previous_label = String::new();
         for tick in ticks {
             let x = self.x(tick);
-            let label = time_format.rounded_tick(tick, (first, last));
+            let label = time_format.rounded_tick_label(tick, (first, last));
             let half_width = font.width(&label) / 2.0;
             if x - half_width >= next_free_x
                 && label != previous_label
@@ -87,14 +88,15 @@ impl Axis {
             {
                 previous_label = label;
                 next_free_x =
-                    x.max(half_width) + half_width + if self.is_to_scale() { 8.0 } else { 28.0 };
+                    x.max(half_width) + half_width + if self.is_linear() { 8.0 } else { 28.0 };
                 canvas.polyline(&[(x, y), (x, y + 4.0)], Style::line(Colour::Strong, 1.0));
             }
         }
     }
 }
 
-/// Returns the multiples of a step that lie in `first..=last`. The step is the smallest of 1, 2 or 5 times a power of ten with which `max_intervals` steps cover the range.
+/// Returns the multiples of a step that lie in `first..=last`. The step is the smallest of 1, 2 or
+/// 5 times a power of ten with which `max_intervals` steps cover the range.
 fn tick_times(first: i64, last: i64, max_intervals: usize) -> Vec<i64> {
     let first = i128::from(first);
     let last = i128::from(last);

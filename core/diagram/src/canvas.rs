@@ -35,8 +35,8 @@ impl Canvas {
     pub fn new(theme: Theme, width: f64) -> Self {
         let paint: fn(Colour) -> &'static str = match theme {
             Theme::Page => Colour::variable,
-            Theme::Light => ColourScheme::Light.paint(),
-            Theme::Dark => ColourScheme::Dark.paint(),
+            Theme::Light => ColourScheme::Light.palette(),
+            Theme::Dark => ColourScheme::Dark.palette(),
             // Colours distinguish the values, so they are kept in print too.
             Theme::Print => |colour| match colour {
                 Colour::Ground | Colour::Text | Colour::Soft | Colour::Line => {
@@ -52,7 +52,7 @@ impl Canvas {
     /// Returns the drawn elements as XML.
     pub fn into_xml(mut self) -> String {
         let mut out = String::new();
-        self.svg.take().iter().for_each(|element| element.write(&mut out));
+        self.svg.take_elements().iter().for_each(|element| element.write(&mut out));
         out
     }
 
@@ -69,8 +69,8 @@ impl Canvas {
 
     /// Draws `text` centred on `(x, y)`.
     pub fn centred_text(&mut self, (x, y): (f64, f64), font: Font, colour: Colour, text: &str) {
-        self.reserve(Area::around((x, y), font.width(text), font.size * 1.2));
-        self.svg.text(x, baseline(y, font), text_style(font, colour).middle(), text);
+        self.reserve(Area::centred_at((x, y), font.width(text), font.size * 1.2));
+        self.svg.text(x, baseline(y, font), text_style(font, colour).centred(), text);
     }
 
     /// Draws `text` at the first free position of `candidates`, shifted sideways to fit the
@@ -114,7 +114,7 @@ impl Canvas {
         let (x, y) = area.middle();
         self.svg.haloed_text(
             (x, baseline(y, font)),
-            text_style(font, colour).middle(),
+            text_style(font, colour).centred(),
             self.background,
             text,
         );
@@ -133,7 +133,7 @@ impl Canvas {
 
     /// Wraps the output of `draw` in the SVG group for the keyboard-focusable `stop`.
     pub fn focus_group(&mut self, stop: &Stop, draw: impl FnOnce(&mut Self)) {
-        let first = self.count();
+        let first = self.element_count();
         let children = vec![Element::with_text("title", &stop.sentence)];
         draw(self);
         self.group_from(
@@ -145,7 +145,7 @@ impl Canvas {
     /// Wraps the output of `draw` in an SVG group with `data-part` set to `name`, by which a page
     /// or a test finds it.
     pub fn named_group(&mut self, name: &str, draw: impl FnOnce(&mut Self)) {
-        let first = self.count();
+        let first = self.element_count();
         draw(self);
         self.group_from(first, Element::new("g").with("data-part", name));
     }
@@ -153,7 +153,7 @@ impl Canvas {
     fn find_free_area(&self, candidates: &[(f64, f64)], font: Font, text: &str) -> Option<Area> {
         let width = font.width(text) + 4.0;
         let clamped_area = |&(x, y): &(f64, f64)| {
-            Area::around(
+            Area::centred_at(
                 (x.min(self.width - width / 2.0).max(width / 2.0), y),
                 width,
                 font.size * 1.2,
@@ -184,7 +184,8 @@ fn text_style(font: Font, colour: Colour) -> TextStyle {
     TextStyle { bold: font.bold, ..TextStyle::new(font.size, colour) }
 }
 
-/// Returns the baseline that centres text on `middle`. Capitals are about 0.7 times as high as the font size.
+/// Returns the baseline that centres text on `middle`. Capitals are about 0.7 times as high as the
+/// font size.
 fn baseline(middle: f64, font: Font) -> f64 {
     middle + font.size * 0.35
 }

@@ -5,13 +5,13 @@ mod findings;
 
 pub(crate) use mismatch::likeliest_source;
 
-use crate::labels::Labels;
+use crate::labels::OperationLabels;
 use crate::time_format::TimeFormat;
-use crate::{Language, Recording, definition_of};
+use crate::{Language, Recording, criterion_definition};
 use serde::{Deserialize, Serialize};
 use switchyard_history::verdict::Caveat;
 use switchyard_history::{Consistency, Criterion, Holds, Outcome, Verdict};
-use switchyard_text::{capitalised, count, translate};
+use switchyard_text::{capitalised, count_with_noun, translate};
 
 /// The explanation of a recording's verdict, in one language.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -89,10 +89,14 @@ pub(crate) fn from_recording(
 }
 
 /// Builds the caption for the verdict on a history.
-pub(crate) fn from_verdict(labels: &Labels, criterion: Criterion, verdict: &Verdict) -> Caption {
+pub(crate) fn from_verdict(
+    labels: &OperationLabels,
+    criterion: Criterion,
+    verdict: &Verdict,
+) -> Caption {
     let language = labels.language;
     let consistency = criterion.consistency();
-    let (name, sentence) = definition_of(criterion);
+    let (name, sentence) = criterion_definition(criterion);
     let name = name.get(language);
     let (_, adjective) = criterion.name_and_adjective();
     // Most models have an adjective in English; the others are satisfied or violated.
@@ -147,7 +151,7 @@ pub(crate) fn from_verdict(labels: &Labels, criterion: Criterion, verdict: &Verd
     caption
 }
 
-fn facts(labels: &Labels, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
+fn facts(labels: &OperationLabels, consistency: Consistency, verdict: &Verdict) -> Vec<String> {
     let language = labels.language;
     let ignores_real_time =
         matches!(consistency, Consistency::Isolation(_)) && verdict.holds == Holds::Yes;
@@ -179,8 +183,8 @@ fn message_summary(recording: &Recording, language: Language) -> String {
     let messages = recording.messages.len();
     let lanes = recording.lanes.len();
 
-    let messages_text = count(messages, "message");
-    let nodes_text = count(lanes, "node");
+    let messages_text = count_with_noun(messages, "message");
+    let nodes_text = count_with_noun(lanes, "node");
     match recording.messages.iter().filter(|message| message.arrived.is_none()).count() {
         0 => translate!(
             language,
@@ -195,13 +199,13 @@ fn message_summary(recording: &Recording, language: Language) -> String {
     }
 }
 
-fn operation_summary(labels: &Labels) -> String {
+fn operation_summary(labels: &OperationLabels) -> String {
     let history = labels.history;
     let language = labels.language;
     let operations = history.operations.len();
     let clients = history.clients.len();
-    let operations_text = count(operations, "operation");
-    let clients_text = count(clients, "client");
+    let operations_text = count_with_noun(operations, "operation");
+    let clients_text = count_with_noun(clients, "client");
     let mut sentence = translate!(
         language,
         "{operations_text} of {clients_text}",

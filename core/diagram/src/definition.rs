@@ -4,13 +4,13 @@
 //! causal; Terry et al. 1994 for sessions; Adya 1999 for isolation.
 
 use crate::{Text, text};
-use switchyard_history::causal::Causal;
+use switchyard_history::causal::CausalVariant;
 use switchyard_history::session::Guarantee;
 use switchyard_history::transactions::Isolation;
 use switchyard_history::{Consistency, Criterion};
 
 /// Returns the name of a consistency model and the sentence that defines it.
-/*>>consistency_definition*/ pub fn definition(consistency: Consistency) -> (Text, Text) {
+pub fn consistency_definition(consistency: Consistency) -> (Text, Text) {
     match consistency {
         Consistency::Linearizable => (
             text!("Linearizability", "线性一致性"),
@@ -26,21 +26,21 @@ use switchyard_history::{Consistency, Criterion};
                 "所有键上的操作存在一个全序，它能解释所有应答，并保持每个客户端自己的操作顺序。"
             ),
         ),
-        Consistency::Causal(Causal::Weak) => (
+        Consistency::Causal(CausalVariant::Weak) => (
             text!("Causal consistency", "因果一致性"),
             text!(
                 "Each read is explained by some order of its causal past in which causes precede their effects.",
                 "每次读都能由其因果历史的某个先因后果的顺序来解释。"
             ),
         ),
-        Consistency::Causal(Causal::Convergent) => (
+        Consistency::Causal(CausalVariant::Convergent) => (
             text!("Causal convergence", "因果收敛"),
             text!(
                 "Each read returns the last write of its causal past, by one order that all clients share and in which causes precede their effects.",
                 "所有客户端共用一个先因后果的顺序，每次读都返回其因果历史中按此顺序最后的写。"
             ),
         ),
-        Consistency::Causal(Causal::Memory) => (
+        Consistency::Causal(CausalVariant::Memory) => (
             text!("Causal memory", "因果内存"),
             text!(
                 "Each client has one order of its own, in which causes precede their effects, that explains all of its reads.",
@@ -86,8 +86,11 @@ use switchyard_history::{Consistency, Criterion};
     }
 }
 
+/// The older name of [`consistency_definition`].
+pub use self::consistency_definition as definition;
+
 /// Returns the name and the defining sentence of any model in [`Criterion::all`].
-/*>>criterion_definition*/ pub fn definition_of(criterion: Criterion) -> (Text, Text) {
+pub fn criterion_definition(criterion: Criterion) -> (Text, Text) {
     match criterion {
         Criterion::ReadUncommitted => (
             text!("Read uncommitted", "读未提交"),
@@ -103,9 +106,12 @@ use switchyard_history::{Consistency, Criterion};
                 "已提交的事务存在一个串行顺序，并且只要 a 在 b 开始之前已经结束，a 就排在 b 之前。"
             ),
         ),
-        _ => definition(criterion.consistency()),
+        _ => consistency_definition(criterion.consistency()),
     }
 }
+
+/// The older name of [`criterion_definition`].
+pub use self::criterion_definition as definition_of;
 
 fn session_definition(guarantees: &[Guarantee]) -> (Text, Text) {
     match guarantees {

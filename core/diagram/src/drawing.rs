@@ -41,8 +41,8 @@ pub struct Options {
     pub language: Language,
     /// The theme, which sets the colours and whether the caption is part of the picture.
     pub theme: Theme,
-    /// The key to show, from [`Judged::keys`](crate::Judged::keys). An absent or unknown key
-    /// selects the first.
+    /// The key to show, from [`JudgedRecording::keys`](crate::JudgedRecording::keys). An absent or
+    /// unknown key selects the first.
     pub key: Option<String>,
     /// The time range to show; chosen automatically if `None`. A range with too many events is
     /// narrowed around its middle.

@@ -16,12 +16,12 @@ pub struct Exploration {
     /// Whether every reachable state was visited.
     pub complete: bool,
     /// The result for each property.
-    pub properties: Vec<Outcome>,
+    pub properties: Vec<PropertyOutcome>,
 }
 
 /// The result of checking one property.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-/*>>PropertyOutcome*/ pub struct Outcome {
+pub struct PropertyOutcome {
     /// The property's name.
     pub name: Text,
     /// The kind of property: `always`, `sometimes` or `eventually`.
@@ -33,3 +33,6 @@ pub struct Exploration {
     /// A shortest counterexample, or for `sometimes` an example, as a scenario.
     pub text: Option<String>,
 }
+
+/// The older name of [`PropertyOutcome`].
+pub use self::PropertyOutcome as Outcome;

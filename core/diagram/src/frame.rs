@@ -2,7 +2,7 @@
 //! legend in a standalone file.
 
 use crate::canvas::Canvas;
-use crate::svg::{Area, Colour, FONT_FAMILY, Font, Style, escaped, number};
+use crate::svg::{Area, Colour, FONT_FAMILY, Font, Style, escape_xml, svg_number};
 use crate::{Caption, Drawing, Language, Options, Stop, Theme};
 
 const MARGIN: f64 = 16.0;
@@ -15,7 +15,7 @@ const ITEMS_MAX: usize = 16;
 pub(crate) struct Picture {
     pub canvas: Canvas,
     pub height: f64,
-    /*>>focus_stops*/ pub stops: Vec<Stop>,
+    pub focus_stops: Vec<Stop>,
     pub window: (i64, i64),
     pub full_range: (i64, i64),
     /// The sentences of the legend.
@@ -27,11 +27,12 @@ impl Picture {
     pub fn empty(options: &Options, sentence: &str) -> Self {
         let mut canvas = new_canvas(options);
         let height =
-            paragraph(&mut canvas, (0.0, 12.0), Font::plain(13.0), Colour::Soft, sentence) + 12.0;
+            draw_paragraph(&mut canvas, (0.0, 12.0), Font::plain(13.0), Colour::Soft, sentence)
+                + 12.0;
         Self {
             canvas,
             height,
-            stops: Vec::new(),
+            focus_stops: Vec::new(),
             window: (0, 0),
             full_range: (0, 0),
             legend: Vec::new(),
@@ -45,31 +46,35 @@ pub(crate) fn new_canvas(options: &Options) -> Canvas {
     Canvas::new(options.theme, width(options) - margins)
 }
 
-/*>>into_drawing*/ pub(crate) fn finish(picture: Picture, caption: &Caption, options: &Options) -> Drawing {
-    let legend = options.language.paragraph(picture.legend);
+pub(crate) fn into_drawing(picture: Picture, caption: &Caption, options: &Options) -> Drawing {
+    let legend = options.language.join_sentences(picture.legend);
     let width = width(options);
-    let title = escaped(&caption.headline);
+    let title = escape_xml(&caption.headline);
     let (height, attributes, content) = if options.theme == Theme::Page {
         (picture.height, format!(r#" aria-label="{title}""#), picture.canvas.into_xml())
     } else {
         let mut canvas = new_canvas(options);
-        let y = paragraph(
+        let y = draw_paragraph(
             &mut canvas,
             (0.0, MARGIN),
             Font::bold(if width < 500.0 { 16.0 } else { 19.0 }),
             Colour::Text,
             &caption.headline,
         );
-        let top = paragraph(
+        let top = draw_paragraph(
             &mut canvas,
             (0.0, y + 2.0),
             Font::plain(13.5),
             Colour::Soft,
             &caption.summary,
         ) + 12.0;
-        let height =
-            footer(&mut canvas, top + picture.height + 10.0, caption, &legend, options.language)
-                + MARGIN;
+        let height = draw_footer(
+            &mut canvas,
+            top + picture.height + 10.0,
+            caption,
+            &legend,
+            options.language,
+        ) + MARGIN;
         let mut background = Canvas::new(options.theme, width);
         background.rect(
             Area::new(0.0, 0.0, width, height.ceil()),
@@ -80,27 +85,33 @@ pub(crate) fn new_canvas(options: &Options) -> Canvas {
             .reasons
             .iter()
             .flat_map(|(question, answer)| [question.clone(), answer.clone()]);
-        let description = escaped(
-            &options.language.paragraph([caption.summary.clone()].into_iter().chain(reasons)),
+        let description = escape_xml(
+            &options.language.join_sentences([caption.summary.clone()].into_iter().chain(reasons)),
         );
         let background = background.into_xml();
         let caption_xml = canvas.into_xml();
         let picture_xml = picture.canvas.into_xml();
-        let top = number(top);
+        let top = svg_number(top);
         let content = format!(
             "<title>{title}</title>\n<desc>{description}</desc>\n{background}\n<g transform=\"translate({MARGIN} 0)\">{caption_xml}</g>\n\
              <g transform=\"translate({MARGIN} {top})\">{picture_xml}</g>"
         );
         (height, String::new(), content)
     };
-    let width = number(width);
-    let height = number(height.ceil());
+    let width = svg_number(width);
+    let height = svg_number(height.ceil());
     let language = if options.language == Language::En { "en" } else { "zh-Hans" };
     let svg = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{width}\" height=\"{height}\" viewBox=\"0 0 {width} {height}\" \
          role=\"img\" lang=\"{language}\" font-family=\"{FONT_FAMILY}\"{attributes}>\n{content}\n</svg>\n"
     );
-    Drawing { svg, stops: picture.stops, window: picture.window, whole: picture.full_range, legend }
+    Drawing {
+        svg,
+        stops: picture.focus_stops,
+        window: picture.window,
+        whole: picture.full_range,
+        legend,
+    }
 }
 
 fn width(options: &Options) -> f64 {
@@ -109,7 +120,7 @@ fn width(options: &Options) -> f64 {
 
 /// Draws the caption's reasons and facts and the legend, and returns the y coordinate below them.
 /// Questions go beside their answers if there is enough width, and above them otherwise.
-/*>>draw_footer*/ fn footer(
+fn draw_footer(
     canvas: &mut Canvas,
     mut y: f64,
     caption: &Caption,
@@ -129,19 +140,23 @@ fn width(options: &Options) -> f64 {
     };
     for (question, answer) in reasons {
         draw_rule(canvas, y);
-        let below = paragraph(canvas, (0.0, y + 9.0), question_font, Colour::Text, question);
-        let start = if question_column_width < canvas.width * 0.4 { (question_column_width, y + 9.0) } else { (0.0, below) };
-        y = paragraph(canvas, start, answer_font, Colour::Text, answer) + 9.0;
+        let below = draw_paragraph(canvas, (0.0, y + 9.0), question_font, Colour::Text, question);
+        let start = if question_column_width < canvas.width * 0.4 {
+            (question_column_width, y + 9.0)
+        } else {
+            (0.0, below)
+        };
+        y = draw_paragraph(canvas, start, answer_font, Colour::Text, answer) + 9.0;
     }
     draw_rule(canvas, y);
-    let facts = language.paragraph(caption.facts.iter().take(ITEMS_MAX).cloned());
-    y = paragraph(canvas, (0.0, y + 9.0), Font::plain(12.0), Colour::Text, &facts);
-    paragraph(canvas, (0.0, y + 2.0), Font::plain(12.0), Colour::Soft, legend)
+    let facts = language.join_sentences(caption.facts.iter().take(ITEMS_MAX).cloned());
+    y = draw_paragraph(canvas, (0.0, y + 9.0), Font::plain(12.0), Colour::Text, &facts);
+    draw_paragraph(canvas, (0.0, y + 2.0), Font::plain(12.0), Colour::Soft, legend)
 }
 
 /// Draws wrapped text from the top-left corner `(x, y)` to the right edge, and returns the y
 /// coordinate below it.
-/*>>draw_paragraph*/ fn paragraph(
+fn draw_paragraph(
     canvas: &mut Canvas,
     (x, mut y): (f64, f64),
     font: Font,

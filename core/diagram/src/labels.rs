@@ -3,14 +3,14 @@
 use crate::Language;
 use crate::time_format::TimeFormat;
 use switchyard_history::{Access, Action, Consistency, History, Model, Operation, Value};
-use switchyard_text::{shortened, translate};
+use switchyard_text::{translate, truncate_with_ellipsis};
 
 /// The maximum number of a transaction's accesses that are listed.
 const ACCESSES_MAX: usize = 6;
 
 /// A formatter for the clients, operations and states of one history, in one language.
 #[derive(Clone, Copy)]
-/*>>OperationLabels*/ pub(crate) struct Labels<'h> {
+pub(crate) struct OperationLabels<'h> {
     pub history: &'h History,
     pub time_format: TimeFormat,
     pub language: Language,
@@ -19,7 +19,7 @@ const ACCESSES_MAX: usize = 6;
 }
 
 /// Returns whether `consistency` must be checked across all keys rather than one key at a time.
-/*>>is_checked_across_keys*/ pub(crate) fn spans_keys(consistency: Consistency) -> bool {
+pub(crate) fn is_checked_across_keys(consistency: Consistency) -> bool {
     !matches!(consistency, Consistency::Linearizable | Consistency::BoundedStaleness)
 }
 
@@ -34,7 +34,7 @@ pub(crate) fn key_name(key: &Value) -> String {
     }
 }
 
-impl<'h> Labels<'h> {
+impl<'h> OperationLabels<'h> {
     pub fn operation(&self, index: usize) -> &'h Operation {
         &self.history.operations[index]
     }
@@ -42,13 +42,13 @@ impl<'h> Labels<'h> {
     /// Returns the name of `client` as a row heading.
     pub fn row_heading(&self, client: usize) -> String {
         match &self.history.clients[client] {
-            Value::Text(name) => shortened(name, 40),
+            Value::Text(name) => truncate_with_ellipsis(name, 40),
             other => other.to_string(),
         }
     }
 
     /// Returns the name of the client of operation `index`, for use in a sentence.
-    /*>>client_name*/ pub fn client(&self, index: usize) -> String {
+    pub fn client_name(&self, index: usize) -> String {
         let client = self.operation(index).client;
         match &self.history.clients[client] {
             Value::Int(number) => translate!(self.language, "client {number}", "客户端 {number}"),
@@ -57,8 +57,8 @@ impl<'h> Labels<'h> {
     }
 
     /// Returns the name of operation `index` with its client, such as `B's read 2`.
-    /*>>label_with_client*/ pub fn name(&self, index: usize) -> String {
-        let client = self.client(index);
+    pub fn label_with_client(&self, index: usize) -> String {
+        let client = self.client_name(index);
         let label = self.label(index);
         match self.operation(index).action {
             Action::Transaction(_) => {
@@ -72,7 +72,7 @@ impl<'h> Labels<'h> {
     pub fn label(&self, index: usize) -> String {
         let operation = self.operation(index);
         if let Action::Transaction(accesses) = &operation.action {
-            return self.accesses(operation, accesses);
+            return self.transaction_label(operation, accesses);
         }
         let verb = self.verb(operation);
         let operand = self.operand(index);
@@ -135,7 +135,7 @@ impl<'h> Labels<'h> {
     }
 
     /// Formats the state of the object at `key`, such as `x = 3`, or `held` for a lock.
-    /*>>state_label*/ pub fn state(&self, key: &Value, state: &Value) -> String {
+    pub fn state_label(&self, key: &Value, state: &Value) -> String {
         match (self.history.model, state, key) {
             (Model::Lock, Value::Flag(true), _) => translate!(self.language, "held", "已占用"),
             (Model::Lock, Value::Flag(false), _) => translate!(self.language, "free", "空闲"),
@@ -173,7 +173,7 @@ impl<'h> Labels<'h> {
         }
     }
 
-    /*>>transaction_label*/ fn accesses(&self, operation: &Operation, accesses: &[Access]) -> String {
+    fn transaction_label(&self, operation: &Operation, accesses: &[Access]) -> String {
         let shown = accesses.iter().take(ACCESSES_MAX).map(|access| {
             let key = key_name(access.key());
             match access {

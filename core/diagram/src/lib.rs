@@ -20,7 +20,7 @@
 //! | `time_format`, `labels`, [`definition()`], [`Caption`] | times, operations, consistency models and verdicts in words |
 //! | `svg`, `canvas`, `frame`, `axis`, `window` | the SVG writer; label placement; title and legend; the time axis; the time window and pages |
 //! | `operations`, `messages`, [`chances()`] | the three pictures |
-//! | [`Judged`] | a recording with its verdict, which produces captions and pictures |
+//! | [`JudgedRecording`] | a recording with its verdict, which produces captions and pictures |
 
 mod recording;
 mod drawing;
@@ -40,18 +40,21 @@ mod axis;
 mod window;
 mod operations;
 mod messages;
-mod chances;
-mod judged;
+mod failure_probability;
+mod judged_recording;
 
 pub use caption::Caption;
-pub use chances::{chances, point_of_no_return};
-pub use definition::{definition, definition_of};
+pub use definition::{consistency_definition, criterion_definition, definition, definition_of};
 pub use drawing::{Drawing, Options, Stop, Theme, View};
-pub use exploration::{Exploration, Outcome};
-pub use judged::Judged;
-pub use read::{Selection, read, read_with};
-pub use recording::{Chance, Mark, Message, Recording, Scale, Severity, Span, ViolatedProperty};
-pub use svg::escaped;
+pub use exploration::{Exploration, Outcome, PropertyOutcome};
+pub use failure_probability::{chances, draw_failure_probability, point_of_no_return};
+pub use judged_recording::{Judged, JudgedRecording};
+pub use read::{LogSelection, Selection, read, read_with};
+pub use recording::{
+    Chance, FailureEstimate, Mark, Message, Recording, Scale, Severity, Span, TimeScale,
+    ViolatedProperty,
+};
+pub use svg::{escape_xml, escaped};
 #[doc(hidden)]
 pub use switchyard_text::fill_template;
 pub use switchyard_text::{Language, Template, Text, text};

@@ -13,11 +13,11 @@ use crate::canvas::Canvas;
 use crate::frame::{self, Picture};
 use crate::svg::{Area, Colour, Font, Style};
 use crate::time_format::TimeFormat;
-use crate::{Mark, Message, Options, Recording, Scale, Severity, Stop, Text, window};
+use crate::{Mark, Message, Options, Recording, Severity, Stop, Text, TimeScale, window};
 use arrows::Arrow;
 use layout::{Event, Layout};
 use scene::{Columns, Scene};
-use switchyard_text::{shortened, translate};
+use switchyard_text::{translate, truncate_with_ellipsis};
 
 /// The number of events that one picture shows of a long recording.
 pub(crate) const PAGE_SIZE: usize = 80;
@@ -63,7 +63,7 @@ pub(crate) fn draw(
         .chain(scene.spans.iter().flat_map(|span| [span.from, span.to]))
         .chain([scene.window.1]);
     let left = times
-        .map(|time| TIME_FONT.width(&time_format.rounded_tick(time, scene.window)))
+        .map(|time| TIME_FONT.width(&time_format.rounded_tick_label(time, scene.window)))
         .fold(12.0, f64::max)
         .min(canvas.width * 0.22)
         + 4.0;
@@ -72,8 +72,11 @@ pub(crate) fn draw(
         width: (canvas.width - left) / scene.lanes.len() as f64,
         count: scene.lanes.len(),
     };
-    let names: Vec<_> =
-        scene.lanes.iter().map(|&lane| shortened(&recording.lanes[lane], 60)).collect();
+    let names: Vec<_> = scene
+        .lanes
+        .iter()
+        .map(|&lane| truncate_with_ellipsis(&recording.lanes[lane], 60))
+        .collect();
     let top = draw_names(&mut canvas, columns, &names, 0.0);
     let layout = layout::lay_out(&scene, columns, top + 4.0, time_format);
     let arrows = arrows::arrows(&scene, &layout, columns);
@@ -90,7 +93,7 @@ pub(crate) fn draw(
     };
     let window = diagram.scene.window;
     let full_range = diagram.scene.full_range;
-    Picture { canvas, height, stops, window, full_range, legend: diagram.legend() }
+    Picture { canvas, height, focus_stops: stops, window, full_range, legend: diagram.legend() }
 }
 
 /// Draws the lane names, alternating between two lines if they are wider than their columns.
@@ -118,9 +121,9 @@ impl Diagram<'_> {
         let mut next_free_y = 0.0;
         let mut previous_tick = String::new();
         let has_grid_lines =
-            self.time_format.scale == Scale::Steps && self.layout.instants.len() <= 60;
+            self.time_format.scale == TimeScale::Steps && self.layout.instants.len() <= 60;
         for &(time, y) in &self.layout.instants {
-            let tick = self.time_format.rounded_tick(time, self.scene.window);
+            let tick = self.time_format.rounded_tick_label(time, self.scene.window);
             if y >= next_free_y
                 && tick != previous_tick
                 && TIME_FONT.width(&tick) < self.columns.left
@@ -164,7 +167,7 @@ impl Diagram<'_> {
                     self.scene.marks[index].tone,
                     9.0,
                 ),
-                Event::Begin(index) => notes::draw(
+                Event::SpanStart(index) => notes::draw(
                     canvas,
                     &self.layout.notes[&event],
                     self.scene.spans[index].tone,
@@ -173,7 +176,7 @@ impl Diagram<'_> {
                 Event::Violation => {
                     canvas.named_group("line", |canvas| self.draw_violation(canvas))
                 }
-                Event::End(_) => {}
+                Event::SpanEnd(_) => {}
             });
         }
         stops
@@ -184,9 +187,10 @@ impl Diagram<'_> {
         let scene = &self.scene;
         let time_format = self.time_format;
         let language = self.time_format.language;
-        let name = |lane: usize| shortened(&self.recording.lanes[lane], 60);
-        let short_text =
-            |text: &Text| shortened(text.get(language).trim_end_matches(['.', '。']), 300);
+        let name = |lane: usize| truncate_with_ellipsis(&self.recording.lanes[lane], 60);
+        let short_text = |text: &Text| {
+            truncate_with_ellipsis(text.get(language).trim_end_matches(['.', '。']), 300)
+        };
         match event {
             Event::Arrive(index) if scene.messages[index].sent >= scene.window.0 => None,
             Event::Send(index) | Event::Arrive(index) => {
@@ -194,7 +198,11 @@ impl Diagram<'_> {
                 let lane = if event == Event::Send(index) { message.from } else { message.to };
                 Some((
                     Some(lane),
-                    arrows::sentence(message, [message.from, message.to].map(name), time_format),
+                    arrows::describe_message(
+                        message,
+                        [message.from, message.to].map(name),
+                        time_format,
+                    ),
                 ))
             }
             Event::Mark(index) => {
@@ -207,7 +215,7 @@ impl Diagram<'_> {
                     translate!(language, "At {at}, {name}: {text}.", "{at}，{name}：{text}。"),
                 ))
             }
-            Event::Begin(index) => {
+            Event::SpanStart(index) => {
                 let span = scene.spans[index];
                 let from = time_format.timestamp(span.from);
                 let to = time_format.timestamp(span.to);
@@ -226,7 +234,7 @@ impl Diagram<'_> {
                     ),
                 ))
             }
-            Event::End(_) => None,
+            Event::SpanEnd(_) => None,
             Event::Violation => {
                 Some((None, self.recording.broken.as_ref()?.text.get(language).to_owned()))
             }
@@ -242,13 +250,14 @@ impl Diagram<'_> {
             .filter(|other| other.lane == span.lane && other.to > span.from);
         let x =
             self.columns.x(self.scene.column(span.lane)) + 4.0 * enclosing.count().min(3) as f64;
-        let from = self.layout.event_y[&Event::Begin(index)];
-        let to = self.layout.event_y.get(&Event::End(index)).copied().unwrap_or(self.layout.bottom);
+        let from = self.layout.event_y[&Event::SpanStart(index)];
+        let to =
+            self.layout.event_y.get(&Event::SpanEnd(index)).copied().unwrap_or(self.layout.bottom);
         let area = Area::new(x - 4.0, from, 8.0, to - from);
         let colour = Colour::for_severity(span.tone);
         canvas.rect(area, 1.0, Style::fill(Colour::Panel));
         canvas.rect(area, 1.0, Style::fill(colour).opacity(0.22));
-        canvas.rect(area, 1.0, notes::outline(Style::default(), span.tone));
+        canvas.rect(area, 1.0, notes::with_severity_outline(Style::default(), span.tone));
     }
 
     fn draw_violation(&self, canvas: &mut Canvas) {
@@ -272,7 +281,9 @@ impl Diagram<'_> {
             self.arrows.iter().zip(&self.scene.messages).partition(|(arrow, _)| arrow.arrives());
         for (arrow, message) in arriving.into_iter().chain(others) {
             let broadcast = (arrow.origin(), &message.label);
-            if !labelled.contains(&broadcast) && arrow.label(canvas, self.columns, &message.label) {
+            if !labelled.contains(&broadcast)
+                && arrow.try_draw_label(canvas, self.columns, &message.label)
+            {
                 labelled.push(broadcast);
             }
         }
@@ -284,7 +295,7 @@ impl Diagram<'_> {
         let undelivered = scene.undelivered_left_out;
         let others = scene.others_left_out;
         let time = match self.time_format.scale {
-            Scale::Steps => translate!(language, "Steps run downwards.", "步骤自上而下。"),
+            TimeScale::Steps => translate!(language, "Steps run downwards.", "步骤自上而下。"),
             _ => translate!(
                 language,
                 "Time runs downwards, not to scale.",

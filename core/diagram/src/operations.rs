@@ -2,31 +2,32 @@
 //! which operations take effect, and a coloured band shows the object's value. A vertical violation
 //! line marks the time after which no valid order exists.
 //!
-//! In a crowded picture the bars lose their labels first, and then the points their numbers. Crowding never removes the violation line, the operations that violate the model or the band.
+//! In a crowded picture the bars lose their labels first, and then the points their numbers.
+//! Crowding never removes the violation line, the operations that violate the model or the band.
 
 mod index;
 mod scene;
 mod bars;
 mod order;
-mod plan;
+mod row_layout;
 mod arrows;
 mod faults;
 mod legend;
 
 pub(crate) use index::HistoryIndex;
-pub(crate) use order::up_to_mismatch;
+pub(crate) use order::without_reads_after_violation;
 
 /// The number of points up to which every point gets a guide line at full opacity.
 const FEW_POINTS: usize = 24;
 
 use crate::canvas::Canvas;
 use crate::frame::{self, Picture};
-use crate::labels::{Labels, key_name, spans_keys};
+use crate::labels::{OperationLabels, is_checked_across_keys, key_name};
 use crate::svg::{Area, Colour, Font, Style};
 use crate::{Mark, Options, Recording, Severity, Stop, Text};
-use bars::Kind;
+use bars::BarKind;
 use order::NUMBER_HEIGHT;
-use plan::RowLayout;
+use row_layout::RowLayout;
 use scene::{ROW_FONT, Scene};
 use std::collections::BTreeSet;
 use switchyard_history::{Consistency, Value, Verdict};
@@ -35,7 +36,7 @@ use switchyard_text::translate;
 /// A history with its consistency verdict and the data derived for drawing it.
 #[derive(Clone, Copy)]
 pub(crate) struct JudgedHistory<'h> {
-    pub labels: Labels<'h>,
+    pub labels: OperationLabels<'h>,
     pub consistency: Consistency,
     pub verdict: &'h Verdict,
     pub index: &'h HistoryIndex,
@@ -48,16 +49,18 @@ pub(crate) fn page_size(width: f64) -> usize {
 
 impl<'h> JudgedHistory<'h> {
     /// Returns the key to show, or `None` if all keys are shown together.
-    /*>>shown_key*/ pub fn key(&self, options: &Options) -> Option<&'h Value> {
+    pub fn shown_key(&self, options: &Options) -> Option<&'h Value> {
         let keys = &self.index.keys;
         let requested =
             options.key.as_ref().and_then(|name| keys.iter().find(|key| key_name(key) == *name));
-        requested.or(keys.first()).filter(|_| keys.len() == 1 || !spans_keys(self.consistency))
+        requested
+            .or(keys.first())
+            .filter(|_| keys.len() == 1 || !is_checked_across_keys(self.consistency))
     }
 
     /// Returns the times that should be visible: the calls of the operations that the caption
     /// mentions, followed by the response that violates the model.
-    /*>>focus_times*/ pub fn focus(&self) -> Vec<i64> {
+    pub fn focus_times(&self) -> Vec<i64> {
         let Some(&culprit) = self.index.culprits.first() else { return Vec::new() };
         let mentioned = || {
             self.index
@@ -77,8 +80,8 @@ impl<'h> JudgedHistory<'h> {
 
     /// Returns a mark for each operation that the caption mentions, at its response time on the
     /// lane named after its client.
-    /*>>cited_marks*/ pub fn cited(&self, lanes: &[String]) -> Vec<Mark> {
-        let labels = Labels { shows_keys: self.index.keys.len() > 1, ..self.labels };
+    pub fn cited_marks(&self, lanes: &[String]) -> Vec<Mark> {
+        let labels = OperationLabels { shows_keys: self.index.keys.len() > 1, ..self.labels };
         let mark = |&operation: &usize| {
             let client = labels.row_heading(labels.operation(operation).client);
             let severity = if self.index.culprits.contains(&operation) {
@@ -115,7 +118,7 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
     let layout = RowLayout::new(judged, &mut scene);
     let mut colours: Vec<_> =
         scene.bars.iter().map(|bar| judged.index.colours[bar.operation]).collect();
-    let band = order::band(judged, &scene, &layout.points, &mut colours);
+    let band = order::value_band(judged, &scene, &layout.points, &mut colours);
     let left = scene.axis.left;
     let right = scene.axis.right;
     let bottom = layout.bottom + if band.is_empty() { 0.0 } else { 32.0 };
@@ -128,7 +131,7 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
         0.0,
         Style::fill(Colour::Text).opacity(0.06),
     );
-    for (&client, &y) in scene.rows.iter().zip(&layout.rows) {
+    for (&client, &y) in scene.rows.iter().zip(&layout.row_centres) {
         canvas.polyline(&[(left, y), (right, y)], Style::line(Colour::Line, 1.0));
         canvas.text(
             (0.0, y),
@@ -144,14 +147,16 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
             order::draw_band(canvas, &band, &judged.band_name(scene.key), area)
         });
     }
-    let faults = faults::faults(recording, judged, &scene);
+    let faults = faults::visible_faults(recording, judged, &scene);
     let fault_stops: Vec<_> = faults
         .iter()
         .zip(scene.bars.len()..)
-        .map(|(fault, id)| fault.stop(judged, &scene, id))
+        .map(|(fault, id)| fault.focus_stop(judged, &scene, id))
         .collect();
     for (fault, stop) in faults.iter().zip(&fault_stops) {
-        canvas.focus_group(stop, |canvas| fault.draw_line(canvas, &scene, layout.rows[fault.row]));
+        canvas.focus_group(stop, |canvas| {
+            fault.draw_line(canvas, &scene, layout.row_centres[fault.row])
+        });
     }
     let stops = [draw_bars(&mut canvas, judged, &scene, &layout, &colours), fault_stops].concat();
     let arrows = arrows::arrows(judged, &scene);
@@ -168,9 +173,9 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
     canvas.named_group("order", |canvas| draw_points(canvas, &scene, &layout));
     arrows.iter().for_each(|(curve, label)| arrows::draw_label(&mut canvas, *curve, label));
     draw_callouts(&mut canvas, judged, &scene, &layout);
-    faults
-        .iter()
-        .for_each(|fault| fault.draw_label(&mut canvas, judged, &scene, layout.rows[fault.row]));
+    faults.iter().for_each(|fault| {
+        fault.draw_label(&mut canvas, judged, &scene, layout.row_centres[fault.row])
+    });
     canvas.polyline(&[(left, bottom + 2.0), (right, bottom + 2.0)], Style::line(Colour::Line, 1.0));
     scene.axis.draw(&mut canvas, judged.labels.time_format, bottom + 2.0);
 
@@ -191,7 +196,7 @@ pub(crate) fn draw(recording: &Recording, judged: &JudgedHistory, options: &Opti
     Picture {
         canvas,
         height: bottom + 26.0,
-        stops,
+        focus_stops: stops,
         window: scene.window,
         full_range: scene.full_range,
         legend,
@@ -223,14 +228,18 @@ fn draw_bars(
             id,
             row: bar.row,
             at: judged.labels.operation(bar.operation).called,
-            sentence: bars::sentence(judged, bar),
+            sentence: bars::describe(judged, bar),
         };
         let kind = bars::kind(judged, scene, bar);
         let draw = |canvas: &mut Canvas| {
             bars::draw(canvas, scene, bar, (kind, colours[bar_index]), &layout.labels[bar_index])
         };
         canvas.focus_group(&stop, |canvas| {
-            if kind == Kind::Culprit { canvas.named_group("culprit", draw) } else { draw(canvas) }
+            if kind == BarKind::Culprit {
+                canvas.named_group("culprit", draw)
+            } else {
+                draw(canvas)
+            }
         });
         stop
     };
@@ -279,7 +288,7 @@ fn draw_points(canvas: &mut Canvas, scene: &Scene, layout: &RowLayout) {
             canvas.circle(
                 (point.x, y + 1.0),
                 2.6,
-                Style::fill(Colour::Text).edge(Colour::Panel, 0.8),
+                Style::fill(Colour::Text).with_outline(Colour::Panel, 0.8),
             )
         }
     }
@@ -300,7 +309,7 @@ fn draw_violation_line(
         &[(x, bottom + 15.0)],
         Font::bold(11.5),
         Colour::Bad,
-        &judged.labels.time_format.tick(time),
+        &judged.labels.time_format.tick_label(time),
     );
 }
 

@@ -9,38 +9,41 @@
 //! | anything else | a history |
 
 mod clocks;
-mod expression;
+mod budgeted_regex;
 mod shiviz;
 mod otlp;
 mod jaeger;
-mod recorded;
+mod recording_json;
 
 use crate::{Recording, Text, text};
-use switchyard_history::{Error, Place};
+use switchyard_history::{Error, SourcePosition};
 
 /// The maximum size of a trace or log, in bytes.
 const BYTES_MAX: usize = 32_000_000;
 /// The maximum number of characters kept of a name or an event's text.
 const TEXT_MAX: usize = 300;
-/*>>START_OF_FILE*/ const START: Place = Place { line: 1, column: 1 };
+const START_OF_FILE: SourcePosition = SourcePosition { line: 1, column: 1 };
 
 /// Options for reading a ShiViz log. The default reads the first execution, using the log's own
 /// regular expression or layout.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-/*>>LogSelection*/ pub struct Selection {
+pub struct LogSelection {
     /// The index of the execution to read, counted from 0.
     pub execution: usize,
     /// A regular expression with the groups `host`, `clock` and `event`.
     pub pattern: Option<String>,
 }
 
+/// The older name of [`LogSelection`].
+pub use self::LogSelection as Selection;
+
 /// Reads a history, a recording, a ShiViz log, or a trace of OpenTelemetry or Jaeger.
 ///
 /// # Errors
 /// Returns an error, with line and column, if `text` is not valid in any of these formats.
 pub fn read(text: &str) -> Result<Recording, Error> {
-    read_with(text, &Selection::default())
+    read_with(text, &LogSelection::default())
 }
 
 /// Reads `text` like [`read()`], with a choice of the execution and regular expression for a ShiViz
@@ -48,12 +51,12 @@ pub fn read(text: &str) -> Result<Recording, Error> {
 ///
 /// # Errors
 /// Returns an error if `text` is invalid, like [`read()`], or if it lacks the selected execution.
-pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> {
+pub fn read_with(text: &str, selection: &LogSelection) -> Result<Recording, Error> {
     let text = text.trim_start_matches('\u{feff}');
-    let is_default = *selection == Selection::default();
+    let is_default = *selection == LogSelection::default();
     let reader: &dyn Fn(&str) -> Result<Recording, Error> =
-        if is_default && recorded::is_recording(text) {
-            &recorded::read
+        if is_default && recording_json::is_recording(text) {
+            &recording_json::read
         } else if is_default && otlp::is_trace(text) {
             &otlp::read
         } else if is_default && jaeger::is_trace(text) {
@@ -61,13 +64,13 @@ pub fn read_with(text: &str, selection: &Selection) -> Result<Recording, Error> 
         } else if !is_default || shiviz::is_log(text) {
             &|text| shiviz::read(text, selection)
         } else {
-            let reading = switchyard_history::read_all(text)?;
+            let reading = switchyard_history::read_with_skipped_lines(text)?;
             let facts = skipped_lines_note(&reading.left_out).into_iter().collect();
             return Ok(Recording { history: Some(reading.history), facts, ..Recording::default() });
         };
     if text.len() > BYTES_MAX {
-        return Err(error(
-            START,
+        return Err(error_at(
+            START_OF_FILE,
             format!("the text is too long: expected at most {} MB", BYTES_MAX / 1_000_000),
         ));
     }
@@ -84,30 +87,30 @@ fn skipped_lines_note(lines: &[usize]) -> Option<Text> {
     ))
 }
 
-/*>>error_at*/ fn error(position: Place, message: impl Into<String>) -> Error {
+fn error_at(position: SourcePosition, message: impl Into<String>) -> Error {
     Error { place: position, message: message.into() }
 }
 
 /// Returns the line and column of the byte `offset` in a text that begins at `start`.
-fn position_at(text: &str, start: Place, offset: usize) -> Place {
+fn position_at(text: &str, start: SourcePosition, offset: usize) -> SourcePosition {
     let before = &text[..text.floor_char_boundary(offset)];
     match before.rsplit_once('\n') {
-        Some((_, last)) => Place {
+        Some((_, last)) => SourcePosition {
             line: start.line + before.matches('\n').count(),
             column: last.chars().count() + 1,
         },
-        None => Place { line: start.line, column: start.column + before.chars().count() },
+        None => SourcePosition { line: start.line, column: start.column + before.chars().count() },
     }
 }
 
 /// Converts a parse error in `json`, which begins at `start`. `serde_json` counts columns in bytes
 /// and repeats the position in its message, so both are adjusted.
-fn json_error(json: &str, start: Place, cause: &serde_json::Error) -> Error {
+fn json_error(json: &str, start: SourcePosition, cause: &serde_json::Error) -> Error {
     let line_offset: usize =
         json.split_inclusive('\n').take(cause.line().saturating_sub(1)).map(str::len).sum();
     let message = cause.to_string();
     let message = message.rsplit_once(" at line ").map_or(&*message, |(message, _)| message);
-    error(
+    error_at(
         position_at(json, start, line_offset + cause.column().saturating_sub(1)),
         sanitised(message),
     )
@@ -115,5 +118,5 @@ fn json_error(json: &str, start: Place, cause: &serde_json::Error) -> Error {
 
 /// Trims and shortens text from an input file, and replaces its control characters by spaces.
 fn sanitised(text: &str) -> String {
-    switchyard_text::shortened(text.trim(), TEXT_MAX).replace(char::is_control, " ")
+    switchyard_text::truncate_with_ellipsis(text.trim(), TEXT_MAX).replace(char::is_control, " ")
 }

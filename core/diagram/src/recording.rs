@@ -2,14 +2,14 @@
 
 use crate::Text;
 use serde::{Deserialize, Serialize};
-use switchyard_history::{History, Question};
+use switchyard_history::{ConsistencyCheck, History};
 
 /// The nodes of a run or trace, their events, and the messages between them. Marks, messages and
 /// spans refer to nodes by their index in `lanes`.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 pub struct Recording {
     /// The unit of all times.
-    pub scale: Scale,
+    pub scale: TimeScale,
     /// The names of the nodes, clients or services; empty for a history read from a file.
     pub lanes: Vec<String>,
     /// The point events, in time order.
@@ -27,7 +27,7 @@ pub struct Recording {
     /// The model that the history is checked against; `None` selects the history's default. A
     /// recording with neither a question nor a history was not checked at all.
     #[serde(skip)]
-    pub question: Option<Question>,
+    pub question: Option<ConsistencyCheck>,
     /// A violation that the history does not show, such as two leaders in one term.
     pub broken: Option<ViolatedProperty>,
     /// General statements about the run, such as how many writes were lost.
@@ -37,7 +37,7 @@ pub struct Recording {
 /// The unit of a recording's times.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-/*>>TimeScale*/ pub enum Scale {
+pub enum TimeScale {
     /// An unknown unit, for a file that specifies none.
     #[default]
     Plain,
@@ -48,6 +48,9 @@ pub struct Recording {
     /// Nanoseconds.
     Nanoseconds,
 }
+
+/// The older name of [`TimeScale`].
+pub use self::TimeScale as Scale;
 
 /// The significance of an event, which determines how it is highlighted.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -110,7 +113,7 @@ pub struct Span {
 impl Span {
     /// The suffix of the English text of a trace's span that was still open. The `to` of such a
     /// span is the end of the trace.
-    /*>>UNFINISHED_SUFFIX*/ pub(crate) const NO_END: &str = " (no end)";
+    pub(crate) const UNFINISHED_SUFFIX: &str = " (no end)";
 }
 
 /// A violated property.
@@ -126,7 +129,7 @@ pub struct ViolatedProperty {
 
 /// An estimate of a run's failure probability, from random continuations sampled at one time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-/*>>FailureEstimate*/ pub struct Chance {
+pub struct FailureEstimate {
     /// The time from which the continuations were sampled.
     pub at: i64,
     /// The number of continuations that failed.
@@ -136,3 +139,6 @@ pub struct ViolatedProperty {
     /// The events between the time of the previous estimate and `at`.
     pub causes: Vec<Text>,
 }
+
+/// The older name of [`FailureEstimate`].
+pub use self::FailureEstimate as Chance;

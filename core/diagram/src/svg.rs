@@ -15,6 +15,6 @@ mod builder;
 pub use area::Area;
 pub use builder::{FONT_FAMILY, SvgBuilder};
 pub use colour::{Colour, ColourScheme};
-pub use element::{Element, escaped, number};
+pub use element::{Element, escape_xml, escaped, svg_number};
 pub use font::Font;
 pub use style::{Anchor, Style, TextStyle};

@@ -14,14 +14,14 @@ pub(crate) struct WindowBudget {
     /// The number of events shown of a longer recording.
     pub page_size: usize,
     /// The maximum number of events in an explicitly requested window.
-    /*>>requested_max*/ pub max: usize,
+    pub requested_max: usize,
 }
 
 impl WindowBudget {
     /// Chooses the time range to show. `starts` holds the events' start times in ascending order,
     /// and `focus` the important times. Unless a range is `requested`, the last time in `focus` is
     /// always included, and the others as far as the budget reaches back from it.
-    /*>>choose_window*/ pub fn window(
+    pub fn choose_window(
         self,
         starts: &[i64],
         full_range: (i64, i64),
@@ -41,7 +41,7 @@ impl WindowBudget {
             let to = a.max(b).clamp(full_range.0, full_range.1);
             let first = count_before(from);
             let end = count_up_to(to);
-            let excess = (end - first).saturating_sub(self.max);
+            let excess = (end - first).saturating_sub(self.requested_max);
             return if excess == 0 {
                 (from, to)
             } else {

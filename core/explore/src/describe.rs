@@ -4,12 +4,12 @@ use crate::Model;
 
 /// A model whose paths can be written down and drawn.
 pub trait Describe: Model {
-    /// Returns the node names, one per lane of a sequence diagram. A [`Description`] refers to
+    /// Returns the node names, one per lane of a sequence diagram. A [`StepDescription`] refers to
     /// nodes by their index in this list.
     fn lanes(&self) -> Vec<String>;
 
     /// Describes `step`, which is enabled in the state `before`.
-    fn tell(&self, before: &Self::State, step: &Self::Step) -> Description;
+    fn tell(&self, before: &Self::State, step: &Self::Step) -> StepDescription;
 
     /// Returns the sender, receiver and label of each message that is in flight before the first
     /// step.
@@ -20,7 +20,7 @@ pub trait Describe: Model {
 
 /// A description of one step. A message has the same label when it is sent and when it is received.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-/*>>StepDescription*/ pub struct Description {
+pub struct StepDescription {
     /// The step as written in a file, such as `deliver Prepare S1 S2`. The text is unique among a
     /// state's steps.
     pub words: String,
@@ -33,3 +33,6 @@ pub trait Describe: Model {
     /// The node's change of state, in English and in Chinese.
     pub becomes: Option<(String, String)>,
 }
+
+/// The older name of [`StepDescription`].
+pub use self::StepDescription as Description;

@@ -19,7 +19,7 @@ pub fn fingerprint(value: &impl Hash) -> u64 {
 
 /// Applies the SplitMix64 finalizer, a bijection that distributes numbers evenly.
 #[inline]
-/*>>splitmix64*/ pub(crate) fn mix(word: u64) -> u64 {
+pub(crate) fn splitmix64(word: u64) -> u64 {
     let word = (word ^ (word >> 30)).wrapping_mul(0xbf58_476d_1ce4_e5b9);
     let word = (word ^ (word >> 27)).wrapping_mul(0x94d0_49bb_1331_11eb);
     word ^ (word >> 31)
@@ -58,6 +58,6 @@ impl Hasher for FoldHasher {
 
     #[inline]
     fn finish(&self) -> u64 {
-        mix(self.0)
+        splitmix64(self.0)
     }
 }

@@ -20,15 +20,17 @@ mod describe;
 pub mod two_phase_commit;
 pub mod paxos;
 
-pub use describe::{Describe, Describe as Told, Description, Description as Telling};
+pub use describe::{
+    Describe, Describe as Told, Description, StepDescription, StepDescription as Telling,
+};
 pub use fingerprint::fingerprint;
 pub use model::{Expect, Model, PROPERTIES_MAX, Property};
-pub use report::{Finding, Limits, Progress, Report};
+pub use report::{Finding, Limits, Progress, PropertyResult, Report, SearchLimits};
 pub use search::explore;
 
 /// Returns the indices of the set bits, lowest first.
 #[inline]
-/*>>set_bit_indices*/ fn set_bits(mut bits: u64) -> impl Iterator<Item = usize> {
+fn set_bit_indices(mut bits: u64) -> impl Iterator<Item = usize> {
     std::iter::from_fn(move || {
         let index = (bits != 0).then(|| bits.trailing_zeros() as usize)?;
         bits &= bits - 1;

@@ -4,7 +4,7 @@ use crate::{Expect, Property};
 
 /// The limits at which a search stops even if unvisited states remain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>SearchLimits*/ pub struct Limits {
+pub struct SearchLimits {
     /// The maximum number of steps from the initial state.
     /// `None` means no limit.
     pub depth: Option<u32>,
@@ -14,8 +14,12 @@ use crate::{Expect, Property};
     pub threads: usize,
 }
 
-impl Default for Limits {
-    /// Returns limits of any depth and 10 million states (about 100 MB), using only the caller's thread.
+/// The older name of [`SearchLimits`].
+pub use self::SearchLimits as Limits;
+
+impl Default for SearchLimits {
+    /// Returns limits of any depth and 10 million states (about 100 MB), using only the caller's
+    /// thread.
     fn default() -> Self {
         Self { depth: None, states: 10_000_000, threads: 1 }
     }
@@ -45,19 +49,23 @@ pub struct Report<S> {
     /// the search.
     pub complete: bool,
     /// The result for each property, in the model's order.
-    pub findings: Vec<Finding<S>>,
+    pub findings: Vec<PropertyResult<S>>,
 }
 
 /// The search result for one property.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>PropertyResult*/ pub struct Finding<S> {
+pub struct PropertyResult<S> {
     /// The property.
     pub property: Property,
-    /// A shortest counterexample, or for [`Expect::Sometimes`] a shortest example; `None` if none was found.
+    /// A shortest counterexample, or for [`Expect::Sometimes`] a shortest example; `None` if none
+    /// was found.
     pub path: Option<Vec<S>>,
 }
 
-impl<S> Finding<S> {
+/// The older name of [`PropertyResult`].
+pub use self::PropertyResult as Finding;
+
+impl<S> PropertyResult<S> {
     /// Returns whether the property holds, given [`Report::complete`], or `None` if the search was
     /// inconclusive.
     pub fn holds(&self, complete: bool) -> Option<bool> {

@@ -1,7 +1,8 @@
 //! Breadth-first search that keeps about ten bytes of each state, however large states are.
 //!
-//! Only a state's fingerprint is stored in [`Seen`], and its parent and step in the [`Tree`]. The
-//! frontier is not stored: its states are recomputed from the tree when they are expanded.
+//! Only a state's fingerprint is stored in [`FingerprintSet`], and its parent and step in the
+//! [`Tree`]. The frontier is not stored: its states are recomputed from the tree when they are
+//! expanded.
 //!
 //! A level is expanded in batches. Threads divide a batch among themselves and only read shared
 //! data. The caller's thread then inserts their results, ordered by parent and step. A
@@ -9,13 +10,15 @@
 
 mod worker;
 mod tree;
-mod seen;
+mod fingerprint_set;
 
-use crate::{Expect, Finding, Limits, Model, PROPERTIES_MAX, Progress, Report, set_bits};
-use seen::Seen;
+use crate::{
+    Expect, Model, PROPERTIES_MAX, Progress, PropertyResult, Report, SearchLimits, set_bit_indices,
+};
+use fingerprint_set::FingerprintSet;
 use std::ops::Range;
 use tree::{Level, Node, Position, Tree};
-use worker::{Batch, Candidate, Expansion, Worker};
+use worker::{Batch, CandidateNode, Expansion, Worker};
 
 const THREADS_MAX: usize = 64;
 /// The ratio of visited states to batch size, between `BATCH_MIN` and `BATCH_MAX`.
@@ -34,7 +37,7 @@ const BATCH_MAX: u64 = 8192;
 /// Panics if the model has more than [`PROPERTIES_MAX`] properties or is not deterministic.
 pub fn explore<M: Model>(
     model: &M,
-    limits: &Limits,
+    limits: &SearchLimits,
     progress: &mut dyn FnMut(Progress) -> bool,
 ) -> Report<M::Step> {
     let properties = model.properties();
@@ -45,7 +48,7 @@ pub fn explore<M: Model>(
             .map(|index| 1 << index)
             .sum()
     };
-    let undecided = OpenProperties {
+    let undecided = UndecidedProperties {
         always: property_mask(Expect::Always),
         sometimes: property_mask(Expect::Sometimes),
     };
@@ -53,9 +56,9 @@ pub fn explore<M: Model>(
     let mut search = Search {
         model,
         limits,
-        open: undecided,
-        seen: Seen::new(),
-        distinct: (start.unmet != 0).then(Seen::new),
+        undecided,
+        seen: FingerprintSet::new(),
+        distinct: (start.unmet != 0).then(FingerprintSet::new),
         tree: Tree::new(start.clone()),
         counts: Progress::default(),
         found: vec![None; properties.len()],
@@ -72,24 +75,24 @@ pub fn explore<M: Model>(
     let findings = properties
         .into_iter()
         .zip(paths)
-        .map(|(property, path)| Finding { property, path })
+        .map(|(property, path)| PropertyResult { property, path })
         .collect();
     Report { states, transitions, depth, complete, findings }
 }
 
 /// Bitsets of the undecided properties that a single state can prove or refute.
 #[derive(Clone, Copy)]
-/*>>UndecidedProperties*/ struct OpenProperties {
+struct UndecidedProperties {
     always: u64,
     sometimes: u64,
 }
 
-impl OpenProperties {
+impl UndecidedProperties {
     /// Returns the bitset of the undecided properties that `state` proves or refutes.
-    /*>>decided_by*/ fn settled_by<M: Model>(self, model: &M, state: &M::State) -> u64 {
+    fn decided_by<M: Model>(self, model: &M, state: &M::State) -> u64 {
         let settles =
             |index: &usize| model.holds(*index, state) == (self.sometimes >> index & 1 == 1);
-        set_bits(self.always | self.sometimes).filter(settles).map(|index| 1 << index).sum()
+        set_bit_indices(self.always | self.sometimes).filter(settles).map(|index| 1 << index).sum()
     }
 }
 
@@ -98,13 +101,13 @@ struct Stopped;
 
 struct Search<'a, M: Model> {
     model: &'a M,
-    limits: &'a Limits,
-    /*>>undecided*/ open: OpenProperties,
+    limits: &'a SearchLimits,
+    undecided: UndecidedProperties,
     /// The keys of the tree's nodes.
-    seen: Seen,
+    seen: FingerprintSet,
     /// The fingerprints of the nodes' states. Present only if `Eventually` properties can give one
     /// state several nodes.
-    distinct: Option<Seen>,
+    distinct: Option<FingerprintSet>,
     tree: Tree<M>,
     counts: Progress,
     /// The first node that proved or refuted each property.
@@ -120,8 +123,8 @@ impl<M: Model> Search<'_, M> {
             distinct.insert(fingerprint);
         }
         self.counts.states = 1;
-        self.settle(
-            self.open.settled_by(self.model, &start.state),
+        self.record_witness(
+            self.undecided.decided_by(self.model, &start.state),
             Position { depth: 0, index: 0 },
         );
     }
@@ -130,7 +133,7 @@ impl<M: Model> Search<'_, M> {
         let mut workers: Vec<_> =
             (0..self.limits.threads.clamp(1, THREADS_MAX)).map(|_| Worker::new()).collect();
         while !self.refuted {
-            if self.tree.width() == 0 {
+            if self.tree.frontier_size() == 0 {
                 return Ok(());
             }
             let mut level = Level::default();
@@ -153,19 +156,23 @@ impl<M: Model> Search<'_, M> {
         let is_last = self.limits.depth.is_some_and(|limit| self.tree.depth() >= limit as usize);
         let mut has_more = false;
         let mut parents = 0..0;
-        workers.iter_mut().for_each(Worker::rewind);
-        while parents.end < self.tree.width() {
+        workers.iter_mut().for_each(Worker::start_level);
+        while parents.end < self.tree.frontier_size() {
             if !progress(self.counts) || (has_more && self.distinct.is_none()) {
                 return Err(Stopped);
             }
             parents = self.batch_from(parents.end);
-            let batch =
-                Batch { model: self.model, tree: &self.tree, seen: &self.seen, open: self.open };
-            for Expansion { transitions, ends, candidates } in
+            let batch = Batch {
+                model: self.model,
+                tree: &self.tree,
+                seen: &self.seen,
+                undecided: self.undecided,
+            };
+            for Expansion { transitions, terminal_nodes: ends, candidates } in
                 batch.expand(parents.clone(), workers)
             {
                 for (index, unmet) in ends {
-                    self.settle(unmet, Position { depth: self.tree.depth(), index });
+                    self.record_witness(unmet, Position { depth: self.tree.depth(), index });
                 }
                 if is_last {
                     has_more |= !candidates.is_empty();
@@ -183,11 +190,11 @@ impl<M: Model> Search<'_, M> {
     /// memory.
     fn batch_from(&self, first: usize) -> Range<usize> {
         let size = (self.counts.states / BATCH_DIVISOR).clamp(BATCH_MIN, BATCH_MAX) as usize;
-        first..self.tree.width().min(first + size)
+        first..self.tree.frontier_size().min(first + size)
     }
 
-    fn admit(&mut self, candidate: &Candidate, level: &mut Level) -> Result<(), Stopped> {
-        let &Candidate { key, fingerprint, edge, settles } = candidate;
+    fn admit(&mut self, candidate: &CandidateNode, level: &mut Level) -> Result<(), Stopped> {
+        let &CandidateNode { key, fingerprint, edge, decided_properties: settles } = candidate;
         if self.counts.states >= self.limits.states
             && !self.distinct.as_ref().unwrap_or(&self.seen).contains(fingerprint)
         {
@@ -196,7 +203,7 @@ impl<M: Model> Search<'_, M> {
         if self.seen.insert(key) {
             let position = Position { depth: self.tree.depth() + 1, index: level.width() };
             level.push(edge);
-            self.settle(settles, position);
+            self.record_witness(settles, position);
             if self.distinct.as_mut().is_none_or(|distinct| distinct.insert(fingerprint)) {
                 self.counts.states += 1;
                 self.counts.depth = u32::try_from(position.depth).unwrap_or(u32::MAX);
@@ -207,13 +214,13 @@ impl<M: Model> Search<'_, M> {
 
     /// Records the node at `position` as the example or counterexample of each undecided property
     /// in the bitset `properties`.
-    /*>>record_witness*/ fn settle(&mut self, properties: u64, position: Position) {
-        for index in set_bits(properties) {
+    fn record_witness(&mut self, properties: u64, position: Position) {
+        for index in set_bit_indices(properties) {
             if self.found[index].is_none() {
                 self.found[index] = Some(position);
-                self.refuted |= self.open.sometimes >> index & 1 == 0;
-                self.open.always &= !(1 << index);
-                self.open.sometimes &= !(1 << index);
+                self.refuted |= self.undecided.sometimes >> index & 1 == 0;
+                self.undecided.always &= !(1 << index);
+                self.undecided.sometimes &= !(1 << index);
             }
         }
     }

@@ -6,7 +6,7 @@
 //! its decision. A message stays in the network forever, so loss is modelled as never receiving it.
 //! Nothing crashes.
 
-use crate::{Describe, Description, Expect, Model, Property};
+use crate::{Describe, Expect, Model, Property, StepDescription};
 
 /// The minimum number of resource managers.
 pub const MANAGERS_MIN: u8 = 1;
@@ -93,7 +93,8 @@ impl Model for TwoPhaseCommit {
     #[inline]
     fn steps(&self, state: &State, steps: &mut Vec<Step>) {
         let members = |set: u16| {
-            crate::set_bits(u64::from(set & self.all_managers())).map(|manager| manager as u8)
+            crate::set_bit_indices(u64::from(set & self.all_managers()))
+                .map(|manager| manager as u8)
         };
         let working = !(state.voted | state.committed | state.aborted);
         steps.extend(members(working).map(Step::Prepare));
@@ -156,7 +157,7 @@ impl Model for TwoPhaseCommit {
     #[inline]
     fn holds(&self, property: usize, state: &State) -> bool {
         // `property` is an index into the list that `properties` returns.
-match property {
+        match property {
             0 => state.committed == 0 || state.aborted == 0,
             1 => state.committed == self.all_managers(),
             _ => state.aborted == self.all_managers(),
@@ -172,7 +173,7 @@ impl Describe for TwoPhaseCommit {
             .collect()
     }
 
-    fn tell(&self, _: &State, step: &Step) -> Description {
+    fn tell(&self, _: &State, step: &Step) -> StepDescription {
         let lane = match *step {
             Step::Count(_) | Step::Decide(_) => 0,
             Step::Prepare(manager) | Step::Refuse(manager) | Step::Learn(manager, _) => {
@@ -208,7 +209,7 @@ impl Describe for TwoPhaseCommit {
                 .collect(),
             _ => Vec::new(),
         };
-        Description {
+        StepDescription {
             words: text,
             lane,
             received,

@@ -1,7 +1,9 @@
 //! Solvers for exercises on histories and stores. Each takes a case as JSON and returns the answer
 //! as JSON.
 //!
-//! This module only converts a case into a [`History`](crate::History) or into commands for a [`store`](crate::store). If a search exhausts its work budget, its field of the answer is null, except that `history/staleness` returns an error.
+//! This module only converts a case into a [`History`](crate::History) or into commands for a
+//! [`store`](crate::store). If a search exhausts its work budget, its field of the answer is null,
+//! except that `history/staleness` returns an error.
 
 mod json_input;
 mod linearizability;
@@ -57,8 +59,9 @@ type OnLookup<'a> = &'a dyn Fn(&Json, &str);
 /// report unused fields.
 #[doc(hidden)]
 pub fn solve_observed(kind: &str, case: &Json, on_lookup: OnLookup) -> Result<Json, Problem> {
-    let case = JsonInput::case(case, on_lookup);
+    let case = JsonInput::root(case, on_lookup);
     let found = KINDS.iter().find(|(name, _)| *name == kind);
-    let (_, solver) = found.ok_or_else(|| case.problem(format!("there is no kind {}", crate::Value::from(kind))))?;
-solver(&case)
+    let (_, solver) = found
+        .ok_or_else(|| case.problem(format!("there is no kind {}", crate::Value::from(kind))))?;
+    solver(&case)
 }

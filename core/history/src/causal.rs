@@ -15,14 +15,14 @@
 use crate::graph::Graph;
 use crate::reads_from::TracedHistory;
 use crate::verdict::Finding;
-use crate::work::Exhausted;
-use crate::{Error, History, Verdict, Work};
+use crate::work_budget::BudgetExhausted;
+use crate::{Error, History, Verdict, WorkBudget};
 use std::collections::BTreeMap;
 
 /// A variant of causal consistency. `Convergent` and `Memory` each imply `Weak`, but not each
 /// other.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>CausalVariant*/ pub enum Causal {
+pub enum CausalVariant {
     /// CC: each read is explained by some order of its causal past.
     Weak,
     /// CCv: all reads are explained by one order of the writes, as with last-writer-wins.
@@ -31,16 +31,23 @@ use std::collections::BTreeMap;
     Memory,
 }
 
+/// The older name of [`CausalVariant`].
+pub use self::CausalVariant as Causal;
+
 /// Checks `history` for the given variant of causal consistency.
 ///
 /// # Errors
 /// Returns an error if a value is written twice, or if an operation is neither a read nor a write.
-pub fn check(history: &History, variant: Causal, mut work: Work) -> Result<Verdict, Error> {
+pub fn check(
+    history: &History,
+    variant: CausalVariant,
+    mut work: WorkBudget,
+) -> Result<Verdict, Error> {
     let traced = TracedHistory::new(history)?;
     let found = match Checker::new(&traced).check(variant, &mut work) {
         Ok(()) => Ok(None),
         Err(Stop::Found(finding)) => Ok(Some(finding)),
-        Err(Stop::Exhausted) => Err(Exhausted),
+        Err(Stop::Exhausted) => Err(BudgetExhausted),
     };
     Ok(Verdict::from_findings(found))
 }
@@ -50,8 +57,8 @@ enum Stop {
     Exhausted,
 }
 
-impl From<Exhausted> for Stop {
-    fn from(_: Exhausted) -> Self {
+impl From<BudgetExhausted> for Stop {
+    fn from(_: BudgetExhausted) -> Self {
         Self::Exhausted
     }
 }
@@ -75,31 +82,31 @@ impl<'t> Checker<'t> {
         let mut session_of = vec![0; traced.reads.len()];
         let mut writes = vec![BTreeMap::new(); traced.key_count];
         for (session_index, session) in traced.sessions.iter().enumerate() {
-            session.windows(2).for_each(|pair| causal_order.add(pair[0], pair[1], pair[0]));
+            session.windows(2).for_each(|pair| causal_order.add_edge(pair[0], pair[1], pair[0]));
             for &operation in session {
                 session_of[operation] = session_index;
                 if let Some(key) = traced.written_keys[operation] {
                     writes[key].entry(session_index).or_insert_with(Vec::new).push(operation);
                 }
                 for write in traced.reads[operation].iter().filter_map(|(_, write)| *write) {
-                    causal_order.add(write, operation, write);
+                    causal_order.add_edge(write, operation, write);
                 }
             }
         }
         Self { traced, causal_order, session_of, writes }
     }
 
-    fn check(&self, variant: Causal, work: &mut Work) -> Result<(), Stop> {
-        if let Some(finding) = &self.traced.thin_air {
+    fn check(&self, variant: CausalVariant, work: &mut WorkBudget) -> Result<(), Stop> {
+        if let Some(finding) = &self.traced.thin_air_read {
             return Err(Stop::Found(finding.clone()));
         }
         let clocks = self.clocks(&self.causal_order, work)?;
         let mut arbitration = self.causal_order.clone();
         self.order_competing_writes(0..clocks.len(), &clocks, &mut arbitration, work)?;
         match variant {
-            Causal::Weak => Ok(()),
-            Causal::Convergent => check_acyclic(&arbitration, work),
-            Causal::Memory => self
+            CausalVariant::Weak => Ok(()),
+            CausalVariant::Convergent => check_acyclic(&arbitration, work),
+            CausalVariant::Memory => self
                 .traced
                 .sessions
                 .iter()
@@ -111,7 +118,7 @@ impl<'t> Checker<'t> {
         &self,
         session: &[usize],
         causal: &Clocks,
-        work: &mut Work,
+        work: &mut WorkBudget,
     ) -> Result<(), Stop> {
         work.spend(16 * causal.len())?;
         let mut session_order = self.causal_order.clone();
@@ -134,7 +141,7 @@ impl<'t> Checker<'t> {
         reads: impl Iterator<Item = usize>,
         clocks: &Clocks,
         graph: &mut Graph,
-        work: &mut Work,
+        work: &mut WorkBudget,
     ) -> Result<bool, Stop> {
         let is_after = |later: usize, earlier: usize| {
             clocks[later][self.session_of[earlier]] as usize > earlier
@@ -154,7 +161,7 @@ impl<'t> Checker<'t> {
                     None => return Err(Stop::Found(Finding::Missed { read, missed: competing })),
                     Some(source) if is_after(source, competing) => {}
                     Some(source) => {
-                        graph.add(competing, source, competing);
+                        graph.add_edge(competing, source, competing);
                         has_new_edge = true;
                     }
                 }
@@ -163,7 +170,7 @@ impl<'t> Checker<'t> {
         Ok(has_new_edge)
     }
 
-    fn clocks(&self, graph: &Graph, work: &mut Work) -> Result<Clocks, Stop> {
+    fn clocks(&self, graph: &Graph, work: &mut WorkBudget) -> Result<Clocks, Stop> {
         check_acyclic(graph, work)?;
         let count = self.session_of.len();
         let width = self.traced.sessions.len().max(1);
@@ -184,6 +191,8 @@ impl<'t> Checker<'t> {
     }
 }
 
-fn check_acyclic(graph: &Graph, work: &mut Work) -> Result<(), Stop> {
-    graph.cycle(work)?.map_or(Ok(()), |operations| Err(Stop::Found(Finding::Circle { operations })))
+fn check_acyclic(graph: &Graph, work: &mut WorkBudget) -> Result<(), Stop> {
+    graph
+        .find_cycle(work)?
+        .map_or(Ok(()), |operations| Err(Stop::Found(Finding::Circle { operations })))
 }

@@ -1,7 +1,7 @@
 //! The table of all consistency models that can be selected by name.
 
 use crate::transactions::{self, Isolation};
-use crate::{Consistency, Error, History, Question, Verdict, judge};
+use crate::{Consistency, ConsistencyCheck, Error, History, Verdict, judge};
 
 /// A consistency model: a [`Consistency`], or one of the isolation levels that have no variant
 /// there.
@@ -30,7 +30,7 @@ impl Criterion {
     }
 
     /// Looks up a model by its name, or by its name in the Elle checker.
-    /*>>from_name*/ pub fn named(name: &str) -> Option<Self> {
+    pub fn from_name(name: &str) -> Option<Self> {
         let name = if name == "strong-serializable" {
             Self::StrictSerializable.name_and_adjective().0
         } else {
@@ -38,7 +38,12 @@ impl Criterion {
         };
         Self::all()
             .find(|model| model.name_and_adjective().0 == name)
-            .or_else(|| Consistency::named(name).map(Self::Plain))
+            .or_else(|| Consistency::from_name(name).map(Self::Plain))
+    }
+
+    /// The older name of [`Self::from_name`].
+    pub fn named(name: &str) -> Option<Self> {
+        Self::from_name(name)
     }
 
     /// Returns the model's name, and the adjective for a history that satisfies it.
@@ -69,10 +74,10 @@ impl Criterion {
     /// # Errors
     /// Returns an error if the model is not defined for an operation. The error points to the first
     /// such operation.
-    pub fn judge(self, history: &History, question: &Question) -> Result<Verdict, Error> {
+    pub fn judge(self, history: &History, question: &ConsistencyCheck) -> Result<Verdict, Error> {
         match self {
             Self::ReadUncommitted => transactions::read_uncommitted(history, question.work),
-            _ => judge(history, &Question { consistency: self.consistency(), ..*question }),
+            _ => judge(history, &ConsistencyCheck { consistency: self.consistency(), ..*question }),
         }
     }
 }

@@ -3,15 +3,17 @@
 
 mod findings;
 
-use crate::judge::has_lists;
-use crate::verdict::{Alternative, Caveat, Mismatch, Obstacle, Point};
-use crate::{Access, Action, Consistency, History, Holds, Model, Outcome, Place, Value, Verdict};
+use crate::judge::has_list_appends;
+use crate::verdict::{Caveat, LinearizationPoint, Mismatch, Obstacle, RuledOutSource};
+use crate::{
+    Access, Action, Consistency, History, Holds, Model, Outcome, SourcePosition, Value, Verdict,
+};
 use std::collections::BTreeMap;
 
 /// Maximum length of an order that is shown in full.
 const ORDER_MAX: usize = 20;
 /// Number of final operations shown from a longer order that ends at a mismatch.
-/*>>ORDER_TAIL_LENGTH*/ const TAIL: usize = 8;
+const ORDER_TAIL_LENGTH: usize = 8;
 /// Maximum number of accesses shown for a transaction.
 const ACCESSES_MAX: usize = 6;
 
@@ -44,12 +46,15 @@ pub fn describe_as(
         (Holds::Unknown, _) => format!("Unknown whether the history is {adjective}."),
         (Holds::No, None) => format!("Not {adjective}."),
         (Holds::No, Some(mismatch)) if consistency == Consistency::Linearizable => {
-            format!("Not {adjective}: {} fits nowhere.", describer.name(mismatch.operation))
+            format!(
+                "Not {adjective}: {} fits nowhere.",
+                describer.operation_label(mismatch.operation)
+            )
         }
         (Holds::No, Some(mismatch)) => {
             format!(
                 "Not {adjective}: the longest order ends before {}.",
-                describer.name(mismatch.operation)
+                describer.operation_label(mismatch.operation)
             )
         }
     }];
@@ -60,14 +65,14 @@ pub fn describe_as(
     };
     paragraph(describer.order(verdict));
     paragraph(verdict.misfit.iter().flat_map(|mismatch| describer.mismatch(mismatch)).collect());
-    verdict.findings.iter().for_each(|finding| paragraph(describer.finding(finding)));
+    verdict.findings.iter().for_each(|finding| paragraph(describer.describe_finding(finding)));
     lines
 }
 
 fn caveat(history: &History, caveat: Caveat) -> &'static str {
     match caveat {
         Caveat::OutOfWork => "The search reached its bound before it had tried everything.",
-        Caveat::VersionsOpen if has_lists(history) => {
+        Caveat::VersionsOpen if has_list_appends(history) => {
             "No anomaly was found, but registers, or reads of a list that disagree, leave the order of versions open."
         }
         Caveat::VersionsOpen => {
@@ -119,20 +124,27 @@ impl Describer<'_> {
             }
             Holds::Yes => (0, "This order explains every answer:".to_owned()),
             _ if length > ORDER_MAX => (
-                length - TAIL,
+                length - ORDER_TAIL_LENGTH,
                 format!("Up to there {count_text} have a valid order, which ends with:"),
             ),
             _ => (0, "Up to there this order explains the answers:".to_owned()),
         };
         let mut states = BTreeMap::new();
         let mut rows = Vec::new();
-        for (position, &Point { operation: index, .. }) in verdict.order.iter().enumerate() {
+        for (position, &LinearizationPoint { operation: index, .. }) in
+            verdict.order.iter().enumerate()
+        {
             let operation = &self.history.operations[index];
-            let state =
-                states.entry(&operation.key).or_insert_with(|| self.history.start(&operation.key));
+            let state = states
+                .entry(&operation.key)
+                .or_insert_with(|| self.history.initial_state(&operation.key));
             self.history.model.apply(state, operation);
             if position >= hidden {
-                rows.push((position + 1, self.name(index), self.state(&operation.key, state)));
+                rows.push((
+                    position + 1,
+                    self.operation_label(index),
+                    self.state(&operation.key, state),
+                ));
             }
         }
         let width = rows.iter().map(|(_, name, _)| name.chars().count()).max().unwrap_or(0);
@@ -156,12 +168,12 @@ impl Describer<'_> {
         } else {
             format!("It needs {required}. Where could that come from?")
         });
-        for &Alternative { source, obstacle } in &mismatch.alternatives {
+        for &RuledOutSource { source, obstacle } in &mismatch.alternatives {
             let reason = match obstacle {
                 Obstacle::Failed => "that one failed".to_owned(),
                 Obstacle::TooLate => "that one was called only after the answer".to_owned(),
                 Obstacle::Between(other) => {
-                    format!("{} has to lie between the two", self.name(other))
+                    format!("{} has to lie between the two", self.operation_label(other))
                 }
                 Obstacle::OtherAnswers => {
                     "every such order leaves another answer unexplained".to_owned()
@@ -169,7 +181,7 @@ impl Describer<'_> {
             };
             lines.push(format!(
                 "  From {}? No: {reason}.",
-                source.map_or("the initial state".to_owned(), |index| self.name(index))
+                source.map_or("the initial state".to_owned(), |index| self.operation_label(index))
             ));
         }
         lines
@@ -192,7 +204,7 @@ impl Describer<'_> {
     }
 
     /// Describes the operation at `index`, for example as `B's read x → 2 (line 12)`.
-    /*>>operation_label*/ fn name(&self, index: usize) -> String {
+    fn operation_label(&self, index: usize) -> String {
         let operation = &self.history.operations[index];
         let mut text = match &self.history.clients[operation.client] {
             Value::Int(number) => format!("client {number}'s {}", operation.name),
@@ -224,7 +236,7 @@ impl Describer<'_> {
     }
 
     fn location(&self, index: usize) -> String {
-        let Place { line, column } = self.history.operations[index].place;
+        let SourcePosition { line, column } = self.history.operations[index].place;
         if self.shares_lines {
             format!("line {line}, column {column}")
         } else {
@@ -249,7 +261,7 @@ fn accesses(parts: &[Access]) -> String {
 
 /// Formats a duration in the history's time units as a decimal number, on the scale of the source
 /// file.
-/*>>format_duration*/ fn duration(history: &History, units: i64) -> String {
+fn format_duration(history: &History, units: i64) -> String {
     let decimals = history.decimals as usize;
     let digits = format!("{units:0width$}", width = decimals + 1);
     let (integer, fraction) = digits.split_at(digits.len() - decimals);

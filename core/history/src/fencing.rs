@@ -58,7 +58,9 @@ pub fn check(history: &History) -> Result<Verdict, Error> {
 
 fn find_duplicate(grants: &[(usize, i64)]) -> Option<[(usize, i64); 2]> {
     let mut seen = BTreeMap::new();
-    grants.iter().find_map(|&(index, token)| Some([seen.insert(token, (index, token))?, (index, token)]))
+    grants
+        .iter()
+        .find_map(|&(index, token)| Some([seen.insert(token, (index, token))?, (index, token)]))
 }
 
 /// Finds an operation and a second one that has a lower token, although it was called after the

@@ -1,7 +1,7 @@
 //! Directed graphs with integer nodes: topological order, strongly connected components and
 //! shortest paths. None of the algorithms recurses.
 
-use crate::work::{Exhausted, Work};
+use crate::work_budget::{BudgetExhausted, WorkBudget};
 use std::collections::{BTreeMap, VecDeque};
 
 /// A directed graph. Each edge has an integer label chosen by the caller, and paths are returned as
@@ -17,7 +17,7 @@ impl Graph {
         Self { outgoing: vec![Vec::new(); nodes] }
     }
 
-    /*>>add_edge*/ pub(crate) fn add(&mut self, from: usize, to: usize, label: usize) {
+    pub(crate) fn add_edge(&mut self, from: usize, to: usize, label: usize) {
         self.outgoing[from].push((to, label));
     }
 
@@ -57,7 +57,7 @@ impl Graph {
     pub(crate) fn components(&self) -> Vec<usize> {
         let mut reversed = Self::new(self.outgoing.len());
         for (from, to) in self.edges().map(|(from, to, _)| (from, to)) {
-            reversed.add(to, from, 0);
+            reversed.add_edge(to, from, 0);
         }
         let mut components = vec![usize::MAX; self.outgoing.len()];
         let mut stack = Vec::new();
@@ -74,7 +74,10 @@ impl Graph {
     }
 
     /// Returns the edge labels of some cycle, which is the shortest one through its first edge.
-    /*>>find_cycle*/ pub(crate) fn cycle(&self, work: &mut Work) -> Result<Option<Vec<usize>>, Exhausted> {
+    pub(crate) fn find_cycle(
+        &self,
+        work: &mut WorkBudget,
+    ) -> Result<Option<Vec<usize>>, BudgetExhausted> {
         work.spend(8 * (self.outgoing.len() + self.edges().count()))?;
         let components = self.components();
         let Some((from, to, label)) =
@@ -83,18 +86,18 @@ impl Graph {
             return Ok(None);
         };
         Ok(self
-            .path((to, from), &components, work)?
+            .shortest_path((to, from), &components, work)?
             .map(|return_path| [vec![label], return_path].concat()))
     }
 
     /// Returns the edge labels of a shortest path from `start` to `goal`. `components` must be this
     /// graph's; components after the goal's are skipped.
-    /*>>shortest_path*/ pub(crate) fn path(
+    pub(crate) fn shortest_path(
         &self,
         (start, goal): (usize, usize),
         components: &[usize],
-        work: &mut Work,
-    ) -> Result<Option<Vec<usize>>, Exhausted> {
+        work: &mut WorkBudget,
+    ) -> Result<Option<Vec<usize>>, BudgetExhausted> {
         let mut came_from = BTreeMap::new();
         let mut queue = VecDeque::from([start]);
         while let Some(mut node) = queue.pop_front() {

@@ -43,7 +43,7 @@ pub struct Operation {
     /// outcome is unknown.
     pub answered: Option<i64>,
     /// The position of the call in the source file.
-    pub place: Place,
+    pub place: SourcePosition,
 }
 
 /// An action that a client can request.
@@ -105,25 +105,28 @@ pub enum Outcome {
 
 /// A position in a source file.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
-/*>>SourcePosition*/ pub struct Place {
+pub struct SourcePosition {
     /// The line number, starting at 1.
     pub line: usize,
     /// The column in characters, starting at 1.
     pub column: usize,
 }
 
+/// The older name of [`SourcePosition`].
+pub use self::SourcePosition as Place;
+
 /// An error from parsing a history, or from applying a check that is not defined for it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Error {
     /// The position of the error in the source file.
-    pub place: Place,
+    pub place: SourcePosition,
     /// A description of the error and of the expected input.
     pub message: String,
 }
 
 impl History {
     /// Returns the value of `key` before the first write.
-    /*>>initial_value*/ pub fn initial_of(&self, key: &Value) -> &Value {
+    pub fn initial_value(&self, key: &Value) -> &Value {
         match &self.initial {
             Value::Map(keys) => keys
                 .iter()
@@ -133,14 +136,24 @@ impl History {
         }
     }
 
+    /// The older name of [`Self::initial_value`].
+    pub fn initial_of(&self, key: &Value) -> &Value {
+        self.initial_value(key)
+    }
+
     /// Returns the initial state of the object `key`, in the form that [`Model::apply`] expects.
-    /*>>initial_state*/ pub fn start(&self, key: &Value) -> Value {
+    pub fn initial_state(&self, key: &Value) -> Value {
         if self.model != Model::Transactions {
-            return self.model.canonical_state(self.initial_of(key));
+            return self.model.canonical_state(self.initial_value(key));
         }
         let keys = self.operations.iter().flat_map(Operation::accesses).map(Access::key);
-        let keys: BTreeMap<_, _> = keys.map(|key| (key, self.initial_of(key))).collect();
+        let keys: BTreeMap<_, _> = keys.map(|key| (key, self.initial_value(key))).collect();
         Value::Map(keys.into_iter().map(|(key, value)| (key.clone(), value.clone())).collect())
+    }
+
+    /// The older name of [`Self::initial_state`].
+    pub fn start(&self, key: &Value) -> Value {
+        self.initial_state(key)
     }
 }
 
@@ -193,7 +206,7 @@ impl Access {
     }
 }
 
-impl Place {
+impl SourcePosition {
     pub(crate) fn error(self, message: impl Into<String>) -> Error {
         Error { place: self, message: message.into() }
     }

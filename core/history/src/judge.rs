@@ -1,16 +1,19 @@
 //! Consistency models, and the dispatch to their checkers.
 
-use crate::causal::{self, Causal};
+use crate::causal::{self, CausalVariant};
 use crate::session::{self, Guarantee};
-use crate::staleness::{self, Bound};
+use crate::staleness::{self, StalenessBound};
 use crate::transactions::{self, Isolation};
 use crate::verdict::Caveat;
 use crate::{
-    Access, Action, Error, History, Holds, Model, Operation, Value, Verdict, Work, fencing, order,
+    Access, Action, Error, History, Holds, Model, Operation, Value, Verdict, WorkBudget, fencing,
+    order,
 };
 
-/// Maximum number of transactions for which a search supplements cycle detection, by adding an order or a mismatch, or by deciding an isolation level that cycles leave open. Undecided strict serializability is searched at any length.
-/*>>SEARCHED_TRANSACTIONS_MAX*/ const SEARCHED_MAX: usize = 200;
+/// Maximum number of transactions for which a search supplements cycle detection, by adding an
+/// order or a mismatch, or by deciding an isolation level that cycles leave open. Undecided strict
+/// serializability is searched at any length.
+const SEARCHED_TRANSACTIONS_MAX: usize = 200;
 
 /// A consistency model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -21,10 +24,10 @@ pub enum Consistency {
     /// A total order that respects each client's order explains all responses.
     Sequential,
     /// Causal consistency: causes are ordered before their effects.
-    Causal(Causal),
+    Causal(CausalVariant),
     /// All of the listed session guarantees hold.
     Session(&'static [Guarantee]),
-    /// Reads lag within [`Question::bound`].
+    /// Reads lag within [`ConsistencyCheck::bound`].
     BoundedStaleness,
     /// No write is accepted after one with a higher token.
     Fencing,
@@ -38,9 +41,9 @@ impl Consistency {
     pub const ALL: [(&str, Self, &str); 15] = [
         ("linearizable", Self::Linearizable, "linearizable"),
         ("sequential", Self::Sequential, "sequentially consistent"),
-        ("causal", Self::Causal(Causal::Weak), "causally consistent"),
-        ("causal-convergence", Self::Causal(Causal::Convergent), "causally convergent"),
-        ("causal-memory", Self::Causal(Causal::Memory), "causal memory"),
+        ("causal", Self::Causal(CausalVariant::Weak), "causally consistent"),
+        ("causal-convergence", Self::Causal(CausalVariant::Convergent), "causally convergent"),
+        ("causal-memory", Self::Causal(CausalVariant::Memory), "causal memory"),
         (
             "read-your-writes",
             Self::Session(&[Guarantee::ReadYourWrites]),
@@ -71,12 +74,12 @@ impl Consistency {
 
     /// Eventual consistency, which every response satisfies. It is a property of replicas, which a
     /// history does not show. A caller that has not observed the replicas converge passes a
-    /// [`Work`] budget of zero, which makes the verdict unknown.
+    /// [`WorkBudget`] budget of zero, which makes the verdict unknown.
     pub const EVENTUAL: Self = Self::Session(&[]);
 
     /// Looks up a model by its name in [`Self::ALL`] or in the Elle checker. Repeatable read maps
     /// to serializable, because they are equal without predicate reads.
-    /*>>from_name*/ pub fn named(name: &str) -> Option<Self> {
+    pub fn from_name(name: &str) -> Option<Self> {
         let name = match name {
             "strict-serializable" | "strong-serializable" => "linearizable",
             "repeatable-read" => "serializable",
@@ -86,6 +89,11 @@ impl Consistency {
             .iter()
             .find(|(candidate, ..)| *candidate == name)
             .map(|(_, consistency, _)| *consistency)
+    }
+
+    /// The older name of [`Self::from_name`].
+    pub fn named(name: &str) -> Option<Self> {
+        Self::from_name(name)
     }
 
     /// Returns the model's name, and the adjective for a history that satisfies it.
@@ -108,21 +116,24 @@ impl Consistency {
 
 /// The parameters of a consistency check.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>ConsistencyCheck*/ pub struct Question {
+pub struct ConsistencyCheck {
     /// The model to check.
     pub consistency: Consistency,
     /// The permitted lag for [`Consistency::BoundedStaleness`].
-    pub bound: Bound,
+    pub bound: StalenessBound,
     /// The work budget after which the check gives up.
-    pub work: Work,
+    pub work: WorkBudget,
 }
 
-impl Question {
+/// The older name of [`ConsistencyCheck`].
+pub use self::ConsistencyCheck as Question;
+
+impl ConsistencyCheck {
     /// Returns the default check for `history`: serializability for list appends, fencing for
     /// writes under a lock, and otherwise linearizability.
-    /*>>default_for*/ pub fn about(history: &History) -> Self {
+    pub fn default_for(history: &History) -> Self {
         let has = |test: fn(&Operation) -> bool| history.operations.iter().any(test);
-        let consistency = if has_lists(history) {
+        let consistency = if has_list_appends(history) {
             Consistency::Isolation(Isolation::Serializable)
         } else if has(|operation| operation.action == Action::Acquire)
             && has(|operation| matches!(operation.action, Action::Write(_)))
@@ -131,7 +142,16 @@ impl Question {
         } else {
             Consistency::Linearizable
         };
-        Self { consistency, bound: Bound { versions: Some(0), behind: None }, work: Work::DEFAULT }
+        Self {
+            consistency,
+            bound: StalenessBound { versions: Some(0), behind: None },
+            work: WorkBudget::DEFAULT,
+        }
+    }
+
+    /// The older name of [`Self::default_for`].
+    pub fn about(history: &History) -> Self {
+        Self::default_for(history)
     }
 }
 
@@ -140,7 +160,7 @@ impl Question {
 /// # Errors
 /// Returns an error if the model is not defined for an operation. The error points to the first
 /// such operation.
-pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
+pub fn judge(history: &History, question: &ConsistencyCheck) -> Result<Verdict, Error> {
     let work = question.work;
     let verdict = match question.consistency {
         Consistency::Linearizable if history.model == Model::Transactions => {
@@ -169,7 +189,7 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
     let is_undecided = verdict.as_ref().is_ok_and(|verdict| verdict.holds == Holds::Unknown);
     if let Consistency::Isolation(level) = question.consistency
         && is_undecided
-        && history.operations.len() <= SEARCHED_MAX
+        && history.operations.len() <= SEARCHED_TRANSACTIONS_MAX
         && let Ok(serial) = search_serializable(history, work)
         && (serial.holds == Holds::Yes
             || (serial.holds == Holds::No && level == Isolation::Serializable))
@@ -184,7 +204,7 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
         .map_or(verdict, Ok)
 }
 
-/*>>has_list_appends*/ pub(crate) fn has_lists(history: &History) -> bool {
+pub(crate) fn has_list_appends(history: &History) -> bool {
     history
         .operations
         .iter()
@@ -194,8 +214,8 @@ pub fn judge(history: &History, question: &Question) -> Result<Verdict, Error> {
 
 /// Checks strict serializability. Cycle detection decides list-append histories of any length. The
 /// search places no restrictions on the written values, and explains a short history better.
-fn check_strict_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
-    let is_short = history.operations.len() <= SEARCHED_MAX;
+fn check_strict_serializable(history: &History, work: WorkBudget) -> Result<Verdict, Error> {
+    let is_short = history.operations.len() <= SEARCHED_TRANSACTIONS_MAX;
     let by_cycles = || {
         transactions::strictly_serializable(history, work)
             .ok()
@@ -203,10 +223,10 @@ fn check_strict_serializable(history: &History, work: Work) -> Result<Verdict, E
     };
     let can_use_cycles = has_distinct_initial_versions(history);
     let cycles =
-        if can_use_cycles && (!is_short || has_lists(history)) { by_cycles() } else { None };
+        if can_use_cycles && (!is_short || has_list_appends(history)) { by_cycles() } else { None };
     let searched = match cycles {
         Some(cycles) if !is_short => return Ok(cycles),
-        Some(_) => order::linearizable(history, Work(work.0 / 10))?,
+        Some(_) => order::linearizable(history, WorkBudget(work.0 / 10))?,
         None => order::linearizable(history, work)?,
     };
     Ok(match (searched.holds, cycles) {
@@ -222,7 +242,7 @@ fn check_strict_serializable(history: &History, work: Work) -> Result<Verdict, E
 /// cycle detection requires.
 fn has_distinct_initial_versions(history: &History) -> bool {
     history.operations.iter().flat_map(Operation::accesses).all(|access| {
-        let initial = history.initial_of(access.key());
+        let initial = history.initial_value(access.key());
         match access {
             Access::Write(_, value) => value != initial && !value.is_empty(),
             Access::Append(..) => initial.is_empty(),
@@ -233,7 +253,7 @@ fn has_distinct_initial_versions(history: &History) -> bool {
 
 /// Checks serializability by search, as sequential consistency with a separate client for each
 /// transaction.
-fn search_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
+fn search_serializable(history: &History, work: WorkBudget) -> Result<Verdict, Error> {
     let mut independent = history.clone();
     independent.clients = vec![Value::Nil; independent.operations.len()];
     independent
@@ -241,7 +261,7 @@ fn search_serializable(history: &History, work: Work) -> Result<Verdict, Error> 
         .iter_mut()
         .enumerate()
         .for_each(|(client, operation)| operation.client = client);
-    let mut verdict = order::sequential(&independent, Work(work.0 / 4))?;
+    let mut verdict = order::sequential(&independent, WorkBudget(work.0 / 4))?;
     // The alternatives in a mismatch are based on client order, which does not apply here.
     verdict.misfit.iter_mut().for_each(|mismatch| {
         mismatch.needs = None;

@@ -1,8 +1,8 @@
 //! Consistency checkers for histories, which record the calls and responses of client operations.
 //!
 //! The same history gives the same verdict on every platform. This crate uses no clock, thread,
-//! file or simulator, and every search stops with the verdict "unknown" when its [`Work`] budget
-//! runs out.
+//! file or simulator, and every search stops with the verdict "unknown" when its [`WorkBudget`]
+//! budget runs out.
 //!
 //! ```
 //! use switchyard_history::{Holds, Question, judge, read};
@@ -25,7 +25,7 @@
 //! | module | what it is |
 //! | --- | --- |
 //! | [`Value`], [`History`], [`Model`] | stored values; the operations of clients; sequential specifications |
-//! | [`Work`], [`verdict`] | the bound on a search; a checker's result |
+//! | [`WorkBudget`], [`verdict`] | the bound on a search; a checker's result |
 //! | [`order`] | linearizability and sequential consistency |
 //! | [`causal`], [`session`], [`staleness`] | weaker models, for values that are written once |
 //! | [`fencing`] | fencing tokens |
@@ -39,7 +39,7 @@
 mod value;
 mod history;
 mod model;
-mod work;
+mod work_budget;
 pub mod verdict;
 pub mod order;
 mod graph;
@@ -59,12 +59,12 @@ pub mod cases;
 
 pub use criterion::Criterion;
 pub use describe::{describe, describe_as};
-pub use history::{Access, Action, Error, History, Operation, Outcome, Place};
-pub use judge::{Consistency, Question, judge};
+pub use history::{Access, Action, Error, History, Operation, Outcome, Place, SourcePosition};
+pub use judge::{Consistency, ConsistencyCheck, Question, judge};
 pub use model::Model;
-pub use read::{Reading, read, read_all};
+pub use read::{ParsedHistory, Reading, read, read_all, read_with_skipped_lines};
 // Aliases kept for compatibility with earlier releases.
 pub use describe::{describe as tell, describe_as as tell_as};
 pub use value::Value;
 pub use verdict::{Holds, Verdict};
-pub use work::Work;
+pub use work_budget::{Work, WorkBudget};

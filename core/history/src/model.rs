@@ -43,7 +43,7 @@ impl Model {
     ];
 
     /// Looks up a model by its name in this crate, Knossos, Elle or porcupine.
-    /*>>from_name*/ pub fn named(name: &str) -> Option<Self> {
+    pub fn from_name(name: &str) -> Option<Self> {
         match &*name.replace('_', "-") {
             "cas-register" | "cas" | "etcd" => Some(Self::Register),
             "kv" => Some(Self::KeyValue),
@@ -54,6 +54,11 @@ impl Model {
                 Self::ALL.iter().find(|(candidate, _)| *candidate == name).map(|(_, model)| *model)
             }
         }
+    }
+
+    /// The older name of [`Self::from_name`].
+    pub fn named(name: &str) -> Option<Self> {
+        Self::from_name(name)
     }
 
     /// Returns the model's name in [`Self::ALL`].

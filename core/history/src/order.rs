@@ -16,11 +16,11 @@ mod items;
 mod search;
 mod registers;
 mod mismatch;
-mod key;
+mod key_search;
 
-use crate::verdict::{Caveat, Point};
-use crate::{Error, History, Holds, Outcome, Value, Verdict, Work};
-use key::KeySearch;
+use crate::verdict::{Caveat, LinearizationPoint};
+use crate::{Error, History, Holds, Outcome, Value, Verdict, WorkBudget};
+use key_search::KeySearch;
 use search::{DeadEnd, Search, SearchOutcome};
 use std::collections::BTreeMap;
 
@@ -44,7 +44,7 @@ enum OrderConstraints {
 ///
 /// # Errors
 /// Returns an error if the history's model does not support an operation.
-pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error> {
+pub fn linearizable(history: &History, mut work: WorkBudget) -> Result<Verdict, Error> {
     let mut keys: BTreeMap<(u64, &Value), Vec<usize>> = BTreeMap::new();
     for index in relevant_operations(history)? {
         let key = &history.operations[index].key;
@@ -61,11 +61,13 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
             let mut search = search.unwrap_or_else(|| {
                 KeySearch::new(
                     history,
-                    called_by(history, indices, earliest.as_ref().and_then(answered)),
+                    called_no_later_than(history, indices, earliest.as_ref().and_then(answered)),
                 )
             });
             match search.take_turn(&mut work, work_per_operation) {
-                Some(SearchOutcome::Found(found)) => order.extend(points(history, &found)),
+                Some(SearchOutcome::Found(found)) => {
+                    order.extend(linearization_points(history, &found))
+                }
                 Some(SearchOutcome::Stuck(dead_end)) => {
                     earliest = earliest.into_iter().chain([dead_end]).min_by_key(answered)
                 }
@@ -75,7 +77,7 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
         if let Some(earliest) = earliest {
             let mismatch = Some(mismatch::explain(history, &earliest, OrderConstraints::RealTime));
             return Ok(Verdict {
-                order: points(history, &earliest.prefix),
+                order: linearization_points(history, &earliest.prefix),
                 misfit: mismatch,
                 ..Verdict::from_holds(Holds::No)
             });
@@ -83,7 +85,7 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
         if work.0 == 0 && !undecided.is_empty() {
             let blocker = undecided
                 .iter()
-                .filter_map(|(_, search)| search.as_ref()?.blocker)
+                .filter_map(|(_, search)| search.as_ref()?.blocking_operation)
                 .min_by_key(|&blocker| history.operations[blocker].answered);
             let holds = if blocker.is_some() { Holds::No } else { Holds::Unknown };
             let mismatch = blocker.map(|blocker| mismatch::explain_unreached(history, blocker));
@@ -99,17 +101,18 @@ pub fn linearizable(history: &History, mut work: Work) -> Result<Verdict, Error>
 ///
 /// # Errors
 /// Returns an error if the history's model does not support an operation.
-pub fn sequential(history: &History, mut work: Work) -> Result<Verdict, Error> {
+pub fn sequential(history: &History, mut work: WorkBudget) -> Result<Verdict, Error> {
     // Real time narrows the search, and most linearizations keep each client's order too.
-    let linear = linearizable(history, Work(work.0 / 4))?;
+    let linear = linearizable(history, WorkBudget(work.0 / 4))?;
     if linear.holds == Holds::Yes && keeps_client_order(history, &linear.order) {
         return Ok(linear);
     }
-    let untimed_points =
-        |order: &[usize]| order.iter().map(|&operation| Point { operation, at: None }).collect();
+    let untimed_points = |order: &[usize]| {
+        order.iter().map(|&operation| LinearizationPoint { operation, at: None }).collect()
+    };
     Ok(
         match Search::new(history, &relevant_operations(history)?, OrderConstraints::ClientOrder)
-            .run(&mut work, Work(0))
+            .run(&mut work, WorkBudget(0))
         {
             Some(SearchOutcome::Found(order)) => {
                 Verdict { order: untimed_points(&order), ..Verdict::from_holds(Holds::Yes) }
@@ -151,7 +154,11 @@ fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
 
 /// Returns the prefix of `indices` that was called no later than `time`. Once a violation is known,
 /// only an earlier one matters.
-/*>>called_no_later_than*/ fn called_by<'h>(history: &History, indices: &'h [usize], time: Option<i64>) -> &'h [usize] {
+fn called_no_later_than<'h>(
+    history: &History,
+    indices: &'h [usize],
+    time: Option<i64>,
+) -> &'h [usize] {
     time.map_or(indices, |time| {
         &indices[..indices.partition_point(|&index| history.operations[index].called <= time)]
     })
@@ -159,11 +166,11 @@ fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
 
 /// Assigns each operation a linearization point midway between the earliest and latest times that
 /// `order` allows. Both bounds are non-decreasing along the order, so the midpoints are too.
-/*>>linearization_points*/ fn points(history: &History, order: &[usize]) -> Vec<Point> {
+fn linearization_points(history: &History, order: &[usize]) -> Vec<LinearizationPoint> {
     let mut earliest = i64::MIN;
     let earliest_point = |&operation: &usize| {
         earliest = earliest.max(history.operations[operation].called);
-        Point { operation, at: Some(earliest) }
+        LinearizationPoint { operation, at: Some(earliest) }
     };
     let mut points: Vec<_> = order.iter().map(earliest_point).collect();
     let mut latest = None;
@@ -176,7 +183,7 @@ fn relevant_operations(history: &History) -> Result<Vec<usize>, Error> {
 
 /// Returns whether a linearization respects each client's order. It can fail to only where
 /// operations on two keys touch at one instant.
-fn keeps_client_order(history: &History, order: &[Point]) -> bool {
+fn keeps_client_order(history: &History, order: &[LinearizationPoint]) -> bool {
     let mut latest = vec![0; history.clients.len()];
     order.iter().all(|point| {
         let operation = &history.operations[point.operation];

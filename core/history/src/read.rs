@@ -14,18 +14,18 @@ mod jepsen;
 mod table;
 mod drain;
 
-use crate::{Access, Action, Error, History, Model, Operation, Place, Value};
+use crate::{Access, Action, Error, History, Model, Operation, SourcePosition, Value};
 
 /// Maximum input size in bytes. The parsed values take up to twenty times as much memory.
 const BYTES_MAX: usize = if usize::BITS < 64 { 64_000_000 } else { 256_000_000 };
-/*>>START_OF_FILE*/ const START: Place = Place { line: 1, column: 1 };
-/// Maximum number of skipped lines that [`Reading::note`] lists.
+const START_OF_FILE: SourcePosition = SourcePosition { line: 1, column: 1 };
+/// Maximum number of skipped lines that [`ParsedHistory::skipped_lines_message`] lists.
 const LISTED_LINES_MAX: usize = 5;
 
 /// A parsed history, with the lines of its file that were skipped.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-/*>>ParsedHistory*/ pub struct Reading {
+pub struct ParsedHistory {
     /// The parsed history.
     pub history: History,
     /// The ascending numbers of the skipped lines: events of the nemesis (Jepsen's fault injector),
@@ -33,9 +33,12 @@ const LISTED_LINES_MAX: usize = 5;
     pub left_out: Vec<usize>,
 }
 
-impl Reading {
+/// The older name of [`ParsedHistory`].
+pub use self::ParsedHistory as Reading;
+
+impl ParsedHistory {
     /// Returns a sentence that describes [`Self::left_out`], or `None` if no line was skipped.
-    /*>>skipped_lines_message*/ pub fn note(&self) -> Option<String> {
+    pub fn skipped_lines_message(&self) -> Option<String> {
         let lines: Vec<_> =
             self.left_out.iter().take(LISTED_LINES_MAX).map(usize::to_string).collect();
         let lines = lines.join(", ");
@@ -48,6 +51,11 @@ impl Reading {
             )),
         }
     }
+
+    /// The older name of [`Self::skipped_lines_message`].
+    pub fn note(&self) -> Option<String> {
+        self.skipped_lines_message()
+    }
 }
 
 /// Parses a history. Its model and initial value are inferred, and the caller may override them.
@@ -56,16 +64,16 @@ impl Reading {
 /// Returns an error with line and column if `text` is not a history or has no operations. A file
 /// with only events of Jepsen's nemesis is accepted as an empty history.
 pub fn read(text: &str) -> Result<History, Error> {
-    read_all(text).map(|reading| reading.history)
+    read_with_skipped_lines(text).map(|reading| reading.history)
 }
 
 /// Parses a history, and also reports which lines were skipped.
 ///
 /// # Errors
 /// Returns an error in the same cases as [`read()`].
-/*>>read_with_skipped_lines*/ pub fn read_all(text: &str) -> Result<Reading, Error> {
+pub fn read_with_skipped_lines(text: &str) -> Result<ParsedHistory, Error> {
     if text.len() > BYTES_MAX {
-        return Err(START.error(format!(
+        return Err(START_OF_FILE.error(format!(
             "the text is too long: expected at most {} MB",
             BYTES_MAX / 1_000_000
         )));
@@ -73,12 +81,12 @@ pub fn read(text: &str) -> Result<History, Error> {
     let text = text.trim_start_matches('\u{feff}');
     let text = if text.contains('\n') { text } else { &text.replace('\r', "\n") };
     let mut left_out = Vec::new();
-    let mut history = if edn::has_maps(text) {
+    let mut history = if edn::starts_with_map(text) {
         jepsen::read_maps(text, &mut left_out)?
     } else if jepsen::is_log(text) {
-        with_operations(jepsen::read_log(text, &mut left_out)?)?
+        require_operations(jepsen::read_log(text, &mut left_out)?)?
     } else {
-        let history = with_operations(table::read(text)?)?;
+        let history = require_operations(table::read(text)?)?;
         left_out = skipped_lines(text, &history);
         history
     };
@@ -87,8 +95,11 @@ pub fn read(text: &str) -> Result<History, Error> {
     history.initial = infer_initial(&history);
     left_out.sort_unstable();
     left_out.dedup();
-    Ok(Reading { history, left_out })
+    Ok(ParsedHistory { history, left_out })
 }
+
+/// The older name of [`read_with_skipped_lines`].
+pub use self::read_with_skipped_lines as read_all;
 
 /// Returns the lines of a table that contain text but no operation. Comments and the header (the
 /// last such line above the operations) are excluded.
@@ -115,13 +126,15 @@ impl Value {
     /// # Errors
     /// Returns an error if `text` is not exactly one value.
     pub fn read(text: &str) -> Result<Self, Error> {
-        edn::parse_single(text, START)
+        edn::parse_single(text, START_OF_FILE)
     }
 }
 
-/*>>require_operations*/ fn with_operations(history: History) -> Result<History, Error> {
+fn require_operations(history: History) -> Result<History, Error> {
     if history.operations.is_empty() {
-        return Err(START.error("there is no operation of a client here: expected a history"));
+        return Err(
+            START_OF_FILE.error("there is no operation of a client here: expected a history")
+        );
     }
     Ok(history)
 }

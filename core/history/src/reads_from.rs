@@ -13,13 +13,15 @@ pub(crate) struct TracedHistory {
     /// read. If its client continued, the write may have taken effect later, so it forms a separate
     /// session.
     pub(crate) sessions: Vec<Vec<usize>>,
-    /// The index of the key that each operation writes; `None` unless it is a write that took effect.
+    /// The index of the key that each operation writes; `None` unless it is a write that took
+    /// effect.
     pub(crate) written_keys: Vec<Option<usize>>,
-    /// The keys that each operation reads, each with the write whose value it returns (`None` for the initial value and for a value that was never written).
+    /// The keys that each operation reads, each with the write whose value it returns (`None` for
+    /// the initial value and for a value that was never written).
     pub(crate) reads: Vec<Vec<(usize, Option<usize>)>>,
     pub(crate) key_count: usize,
     /// The first read of a value that was never written.
-    /*>>thin_air_read*/ pub(crate) thin_air: Option<Finding>,
+    pub(crate) thin_air_read: Option<Finding>,
 }
 
 impl TracedHistory {
@@ -66,12 +68,19 @@ impl TracedHistory {
         }
         sessions.retain(|session| !session.is_empty());
         sessions.iter_mut().for_each(|session| session.reverse());
-        Ok(Self { sessions, written_keys, reads, key_count: keys.names.len(), thin_air })
+        Ok(Self {
+            sessions,
+            written_keys,
+            reads,
+            key_count: keys.names.len(),
+            thin_air_read: thin_air,
+        })
     }
 }
 
 fn is_initial(history: &History, key: &Value, value: &Value) -> bool {
-    history.model.canonical_state(value) == history.model.canonical_state(history.initial_of(key))
+    history.model.canonical_state(value)
+        == history.model.canonical_state(history.initial_value(key))
 }
 
 /// Returns the index of the operation that wrote each key-value pair.

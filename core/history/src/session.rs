@@ -8,8 +8,8 @@
 
 use crate::reads_from::TracedHistory;
 use crate::verdict::Finding;
-use crate::work::Exhausted;
-use crate::{Error, History, Verdict, Work};
+use crate::work_budget::BudgetExhausted;
+use crate::{Error, History, Verdict, WorkBudget};
 
 /// A session guarantee.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -44,7 +44,7 @@ pub fn check(
     history: &History,
     order: &[usize],
     guarantees: &[Guarantee],
-    mut work: Work,
+    mut work: WorkBudget,
 ) -> Result<Verdict, Error> {
     let traced = TracedHistory::new(history)?;
     let mut rank = vec![None; history.operations.len()];
@@ -68,10 +68,12 @@ pub fn check(
             .for_each(|(position, &operation)| positions[operation] = (session_index, position));
     }
     let checker = Checker { traced: &traced, guarantees, rank, positions };
-    Ok(Verdict::from_findings(match traced.thin_air.clone().or_else(|| checker.find_reordered()) {
-        Some(finding) => Ok(Some(finding)),
-        None => checker.find_missed(&mut work),
-    }))
+    Ok(Verdict::from_findings(
+        match traced.thin_air_read.clone().or_else(|| checker.find_reordered()) {
+            Some(finding) => Ok(Some(finding)),
+            None => checker.find_missed(&mut work),
+        },
+    ))
 }
 
 struct Checker<'a> {
@@ -128,7 +130,7 @@ impl Checker<'_> {
         None
     }
 
-    fn find_missed(&self, work: &mut Work) -> Result<Option<Finding>, Exhausted> {
+    fn find_missed(&self, work: &mut WorkBudget) -> Result<Option<Finding>, BudgetExhausted> {
         for session in &self.traced.sessions {
             // The writes forced by the session's past only accumulate, while those added for one
             // read apply only to that read.
@@ -166,8 +168,8 @@ impl Checker<'_> {
         &self,
         set: &mut WriteSet,
         mut writes: Vec<usize>,
-        work: &mut Work,
-    ) -> Result<(), Exhausted> {
+        work: &mut WorkBudget,
+    ) -> Result<(), BudgetExhausted> {
         let follows = self.guarantees.contains(&MonotonicWrites)
             || self.guarantees.contains(&WritesFollowReads);
         while let Some(write) = writes.pop() {

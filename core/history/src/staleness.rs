@@ -6,18 +6,21 @@
 
 use crate::reads_from::TracedHistory;
 use crate::verdict::Finding;
-use crate::work::Exhausted;
-use crate::{Error, History, Verdict, Work};
+use crate::work_budget::BudgetExhausted;
+use crate::{Error, History, Verdict, WorkBudget};
 
 /// Limits on the staleness of a read. Every limit that is set must be met.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-/*>>StalenessBound*/ pub struct Bound {
+pub struct StalenessBound {
     /// Maximum number of writes that a read may miss.
     pub versions: Option<usize>,
     /// Maximum time from the completion of the first missed write to the read's call, in the
     /// history's units.
     pub behind: Option<i64>,
 }
+
+/// The older name of [`StalenessBound`].
+pub use self::StalenessBound as Bound;
 
 /// The staleness of one read of one key.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -37,9 +40,9 @@ pub struct Lag {
 /// # Errors
 /// Returns an error if a value is written twice, a value is read but never written, or an operation
 /// is neither a read nor a write.
-pub fn lags(history: &History, mut work: Work) -> Result<Option<Vec<Lag>>, Error> {
+pub fn lags(history: &History, mut work: WorkBudget) -> Result<Option<Vec<Lag>>, Error> {
     let traced = TracedHistory::new(history)?;
-    if let Some(Finding::ThinAir { read }) = traced.thin_air {
+    if let Some(Finding::ThinAir { read }) = traced.thin_air_read {
         return Err(history.operations[read]
             .place
             .error("a value is read that no operation wrote"));
@@ -52,7 +55,11 @@ pub fn lags(history: &History, mut work: Work) -> Result<Option<Vec<Lag>>, Error
 ///
 /// # Errors
 /// Returns an error if a value is written twice, or if an operation is neither a read nor a write.
-pub fn check(history: &History, bound: Bound, mut work: Work) -> Result<Verdict, Error> {
+pub fn check(
+    history: &History,
+    bound: StalenessBound,
+    mut work: WorkBudget,
+) -> Result<Verdict, Error> {
     let traced = TracedHistory::new(history)?;
     let operations = &history.operations;
     let is_early = |&read: &usize| {
@@ -62,7 +69,7 @@ pub fn check(history: &History, bound: Bound, mut work: Work) -> Result<Verdict,
             .any(|write| operations[read].precedes(&operations[write]))
     };
     let early = (0..operations.len()).find(is_early).map(|read| Finding::ThinAir { read });
-    if let Some(finding) = traced.thin_air.clone().or(early) {
+    if let Some(finding) = traced.thin_air_read.clone().or(early) {
         return Ok(Verdict::from_findings(Ok([finding])));
     }
     let exceeds_bound = |lag: &Lag| {
@@ -79,8 +86,8 @@ pub fn check(history: &History, bound: Bound, mut work: Work) -> Result<Verdict,
 fn measure(
     history: &History,
     traced: &TracedHistory,
-    work: &mut Work,
-) -> Result<Vec<Lag>, Exhausted> {
+    work: &mut WorkBudget,
+) -> Result<Vec<Lag>, BudgetExhausted> {
     let operations = &history.operations;
     let mut writes = vec![Vec::new(); traced.key_count];
     for (write, key) in

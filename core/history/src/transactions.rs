@@ -19,8 +19,8 @@ pub(crate) use real_time::strictly_serializable_by_reads;
 
 use crate::graph::Graph;
 use crate::verdict::{Anomaly, Caveat, Dependency, Edge, Finding};
-use crate::work::Exhausted;
-use crate::{Error, History, Holds, Value, Verdict, Work};
+use crate::work_budget::BudgetExhausted;
+use crate::{Error, History, Holds, Value, Verdict, WorkBudget};
 use dependencies::Dependencies;
 use std::collections::BTreeMap;
 use versions::Versions;
@@ -42,12 +42,17 @@ pub enum Isolation {
 
 impl Anomaly {
     /// Returns the weakest isolation level that forbids this anomaly.
-    /*>>weakest_forbidding_level*/ pub fn forbidden_from(self) -> Isolation {
+    pub fn weakest_forbidding_level(self) -> Isolation {
         match self {
             Self::LostUpdate | Self::GSingle | Self::GNonadjacent => Isolation::Snapshot,
             Self::WriteSkew | Self::G2 => Isolation::Serializable,
             _ => Isolation::ReadCommitted,
         }
+    }
+
+    /// The older name of [`Self::weakest_forbidding_level`].
+    pub fn forbidden_from(self) -> Isolation {
+        self.weakest_forbidding_level()
     }
 }
 
@@ -64,12 +69,12 @@ pub fn check(
     history: &History,
     order: Option<&VersionOrder>,
     level: Isolation,
-    work: Work,
+    work: WorkBudget,
 ) -> Result<Verdict, Error> {
     let versions = Versions::new(history, order)?;
     let (dependencies, searched) = search(history, &versions, level, work);
-    Ok(verdict(
-        dependencies.findings(|anomaly| anomaly.forbidden_from() <= level),
+    Ok(build_verdict(
+        dependencies.findings(|anomaly| anomaly.weakest_forbidding_level() <= level),
         searched,
         versions.is_order_partial,
     ))
@@ -80,13 +85,13 @@ pub fn check(
 ///
 /// # Errors
 /// Returns an error in the same cases as [`check`].
-pub fn read_uncommitted(history: &History, work: Work) -> Result<Verdict, Error> {
+pub fn read_uncommitted(history: &History, work: WorkBudget) -> Result<Verdict, Error> {
     let versions = Versions::new(history, None)?;
     let (dependencies, searched) = search(history, &versions, Isolation::ReadCommitted, work);
     // Reads of a list that disagree are allowed here, and hide the order of its versions.
     let is_order_partial = versions.is_order_partial
         || dependencies.anomalies.contains_key(&Anomaly::IncompatibleOrder);
-    Ok(verdict(
+    Ok(build_verdict(
         dependencies.findings(|anomaly| matches!(anomaly, Anomaly::G0 | Anomaly::Duplicate)),
         searched,
         is_order_partial,
@@ -97,34 +102,34 @@ fn search(
     history: &History,
     versions: &Versions,
     level: Isolation,
-    work: Work,
-) -> (Dependencies, Result<(), Exhausted>) {
+    work: WorkBudget,
+) -> (Dependencies, Result<(), BudgetExhausted>) {
     let mut dependencies = Dependencies::default();
-    let mut work = with_pass_budget(history, work);
+    let mut work = plus_linear_pass_cost(history, work);
     let searched = dependencies
         .collect(history, versions, &mut work)
-        .and_then(|()| cycles(history, &mut dependencies, level, &mut work));
+        .and_then(|()| record_cycle_anomalies(history, &mut dependencies, level, &mut work));
     (dependencies, searched)
 }
 
 /// Adds to `work` the cost of the linear passes over the history, so that the caller's budget
 /// limits only the search.
-/*>>plus_linear_pass_cost*/ fn with_pass_budget(history: &History, work: Work) -> Work {
+fn plus_linear_pass_cost(history: &History, work: WorkBudget) -> WorkBudget {
     /// The maximum graph-processing cost of an access that has few edges.
     const ACCESS_COST: u64 = 256;
     let accesses: usize =
         history.operations.iter().map(|operation| operation.accesses().len()).sum();
-    Work(work.0.saturating_add(ACCESS_COST * accesses as u64))
+    WorkBudget(work.0.saturating_add(ACCESS_COST * accesses as u64))
 }
 
-/*>>build_verdict*/ fn verdict(
+fn build_verdict(
     findings: Vec<Finding>,
-    searched: Result<(), Exhausted>,
+    searched: Result<(), BudgetExhausted>,
     is_order_partial: bool,
 ) -> Verdict {
     let mut verdict = Verdict::from_findings(Ok(findings));
     verdict.caveat = match searched {
-        Err(Exhausted) => Some(Caveat::OutOfWork),
+        Err(BudgetExhausted) => Some(Caveat::OutOfWork),
         Ok(()) => (is_order_partial && verdict.holds == Holds::Yes).then_some(Caveat::VersionsOpen),
     };
     if verdict.holds == Holds::Yes && verdict.caveat.is_some() {
@@ -133,19 +138,19 @@ fn search(
     verdict
 }
 
-/*>>record_cycle_anomalies*/ fn cycles(
+fn record_cycle_anomalies(
     history: &History,
     dependencies: &mut Dependencies,
     level: Isolation,
-    work: &mut Work,
-) -> Result<(), Exhausted> {
+    work: &mut WorkBudget,
+) -> Result<(), BudgetExhausted> {
     use Dependency::{Rw, Wr, Ww};
     let count = history.operations.len();
     let edges = &dependencies.edges;
     let graph = |kinds: &[Dependency]| {
         let mut graph = Graph::new(count);
         let chosen = edges.iter().enumerate().filter(|(_, edge)| kinds.contains(&edge.dependency));
-        chosen.for_each(|(edge_index, edge)| graph.add(edge.from, edge.to, edge_index));
+        chosen.for_each(|(edge_index, edge)| graph.add_edge(edge.from, edge.to, edge_index));
         graph
     };
     let mut record = |anomaly, cycle: Option<Vec<usize>>| {
@@ -157,8 +162,8 @@ fn search(
         is_found
     };
     let flow_graph = graph(&[Ww, Wr]);
-    record(Anomaly::G0, graph(&[Ww]).cycle(work)?);
-    let is_circular = record(Anomaly::G1c, flow_graph.cycle(work)?);
+    record(Anomaly::G0, graph(&[Ww]).find_cycle(work)?);
+    let is_circular = record(Anomaly::G1c, flow_graph.find_cycle(work)?);
     // Read committed allows every cycle with an anti-dependency, and the search for those is not
     // linear.
     if level == Isolation::ReadCommitted {
@@ -175,7 +180,7 @@ fn search(
     if !record(Anomaly::GSingle, close_cycle(&flow_graph, edges, &candidates, work)?)
         && !is_circular
     {
-        record(Anomaly::GNonadjacent, doubled_graph(count, edges).cycle(work)?);
+        record(Anomaly::GNonadjacent, doubled_graph(count, edges).find_cycle(work)?);
     }
     Ok(())
 }
@@ -185,13 +190,15 @@ fn close_cycle(
     graph: &Graph,
     edges: &[Edge],
     candidates: &[usize],
-    work: &mut Work,
-) -> Result<Option<Vec<usize>>, Exhausted> {
+    work: &mut WorkBudget,
+) -> Result<Option<Vec<usize>>, BudgetExhausted> {
     let components = graph.components();
     for &edge_index in candidates {
-        if let Some(return_path) =
-            graph.path((edges[edge_index].to, edges[edge_index].from), &components, work)?
-        {
+        if let Some(return_path) = graph.shortest_path(
+            (edges[edge_index].to, edges[edge_index].from),
+            &components,
+            work,
+        )? {
             return Ok(Some([vec![edge_index], return_path].concat()));
         }
     }
@@ -221,10 +228,10 @@ fn doubled_graph(count: usize, edges: &[Edge]) -> Graph {
     let mut graph = Graph::new(2 * count);
     for (edge_index, edge) in edges.iter().enumerate() {
         if edge.dependency == Dependency::Rw {
-            graph.add(edge.from, count + edge.to, edge_index);
+            graph.add_edge(edge.from, count + edge.to, edge_index);
         } else {
-            graph.add(edge.from, edge.to, edge_index);
-            graph.add(count + edge.from, edge.to, edge_index);
+            graph.add_edge(edge.from, edge.to, edge_index);
+            graph.add_edge(count + edge.from, edge.to, edge_index);
         }
     }
     graph

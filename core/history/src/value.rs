@@ -7,7 +7,7 @@ use serde::{Serialize, Serializer};
 use std::fmt;
 
 /// Maximum number of characters of a value shown in a message.
-/*>>DISPLAY_LENGTH_MAX*/ const SHOWN_MAX: usize = 60;
+const DISPLAY_LENGTH_MAX: usize = 60;
 
 /// A key, a value or the name of a client.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -78,7 +78,8 @@ impl Value {
         }
     }
 
-    /// Returns the [`Work`](crate::Work) cost of copying the value: one unit for every four bytes.
+    /// Returns the [`WorkBudget`](crate::WorkBudget) cost of copying the value: one unit for every
+    /// four bytes.
     pub(crate) fn copy_cost(&self) -> usize {
         8 + match self {
             Self::Text(text) => text.len() / 4,
@@ -135,9 +136,9 @@ impl fmt::Display for Value {
         let mut text = String::new();
         self.write(&mut text);
         let length = text.chars().count();
-        if length > SHOWN_MAX {
-            let head = SHOWN_MAX / 3;
-            let tail = length - SHOWN_MAX * 2 / 3;
+        if length > DISPLAY_LENGTH_MAX {
+            let head = DISPLAY_LENGTH_MAX / 3;
+            let tail = length - DISPLAY_LENGTH_MAX * 2 / 3;
             text = text.chars().take(head).chain(['…']).chain(text.chars().skip(tail)).collect();
         }
         out.pad(&text)

@@ -4,7 +4,7 @@
 //! Verdicts contain no text; [`describe`](crate::describe()) produces that.
 
 use crate::Value;
-use crate::work::Exhausted;
+use crate::work_budget::BudgetExhausted;
 use serde::Serialize;
 
 // Alias kept for compatibility with earlier releases.
@@ -15,8 +15,10 @@ pub use self::Mismatch as Misfit;
 pub struct Verdict {
     /// Whether the history satisfies the model.
     pub holds: Holds,
-    /// An order that explains every response; empty if the checker did not search for one. If there is a mismatch, this is the longest valid prefix of an order, which under linearizability covers only the mismatch's key.
-    pub order: Vec<Point>,
+    /// An order that explains every response; empty if the checker did not search for one. If there
+    /// is a mismatch, this is the longest valid prefix of an order, which under linearizability
+    /// covers only the mismatch's key.
+    pub order: Vec<LinearizationPoint>,
     /// The operation that no valid order can include.
     pub misfit: Option<Mismatch>,
     /// Other violations: one example of each kind.
@@ -33,7 +35,8 @@ pub enum Holds {
     Yes,
     /// The history violates the model.
     No,
-    /// The checker could not decide. [`Verdict::caveat`] gives the reason, except for eventual consistency.
+    /// The checker could not decide. [`Verdict::caveat`] gives the reason, except for eventual
+    /// consistency.
     Unknown,
 }
 
@@ -52,13 +55,16 @@ pub enum Caveat {
 
 /// The point at which an operation takes effect in an order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-/*>>LinearizationPoint*/ pub struct Point {
+pub struct LinearizationPoint {
     /// The operation's index in the history.
     pub operation: usize,
     /// A time between the operation's call and response, never earlier than the preceding point.
     /// `None` in an order that ignores real time.
     pub at: Option<i64>,
 }
+
+/// The older name of [`LinearizationPoint`].
+pub use self::LinearizationPoint as Point;
 
 /// An operation whose response no valid order explains.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -72,19 +78,22 @@ pub struct Mismatch {
     pub needs: Option<Value>,
     /// The nearest sources of the required value, each with the reason why it is ruled out. Empty
     /// if there are none.
-    pub alternatives: Vec<Alternative>,
+    pub alternatives: Vec<RuledOutSource>,
 }
 
 /// A ruled-out explanation in which the mismatched operation gets its value from `source`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
-/*>>RuledOutSource*/ pub struct Alternative {
+pub struct RuledOutSource {
     /// The index of the writing operation, or `None` for the initial value.
     pub source: Option<usize>,
     /// The reason why this source is impossible.
     pub obstacle: Obstacle,
 }
 
-/// The reason why an [`Alternative`] is impossible.
+/// The older name of [`RuledOutSource`].
+pub use self::RuledOutSource as Alternative;
+
+/// The reason why an [`RuledOutSource`] is impossible.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 pub enum Obstacle {
@@ -179,14 +188,15 @@ pub enum Dependency {
     Wr,
     /// The later transaction overwrites what the earlier one read: an anti-dependency.
     Rw,
-    /// Both transactions read. This implies no order, and only identifies two reads that disagree, or one read with a duplicate item.
+    /// Both transactions read. This implies no order, and only identifies two reads that disagree,
+    /// or one read with a duplicate item.
     Rr,
 }
 
 impl Finding {
     /// Returns the real-time steps of a cycle. In each pair, the first transaction returned before
     /// the second was called.
-    /*>>real_time_edges*/ pub fn real_time(&self) -> Vec<(usize, usize)> {
+    pub fn real_time_edges(&self) -> Vec<(usize, usize)> {
         let Self::Anomaly {
             anomaly: Anomaly::G0 | Anomaly::G1c | Anomaly::GSingle | Anomaly::G2,
             edges,
@@ -199,7 +209,13 @@ impl Finding {
         steps.filter(|(earlier, later)| earlier != later).collect()
     }
 
-    /// Returns Elle's name for the anomaly, such as `G-single-realtime`, or `None` if the finding is not a [`Finding::Anomaly`].
+    /// The older name of [`Self::real_time_edges`].
+    pub fn real_time(&self) -> Vec<(usize, usize)> {
+        self.real_time_edges()
+    }
+
+    /// Returns Elle's name for the anomaly, such as `G-single-realtime`, or `None` if the finding
+    /// is not a [`Finding::Anomaly`].
     pub fn elle_name(&self) -> Option<String> {
         let Self::Anomaly { anomaly, .. } = self else { return None };
         let name = match anomaly {
@@ -215,7 +231,7 @@ impl Finding {
             Anomaly::GNonadjacent => "G-nonadjacent",
             Anomaly::WriteSkew | Anomaly::G2 => "G2-item",
         };
-        Some(name.to_owned() + if self.real_time().is_empty() { "" } else { "-realtime" })
+        Some(name.to_owned() + if self.real_time_edges().is_empty() { "" } else { "-realtime" })
     }
 }
 
@@ -229,7 +245,7 @@ impl Verdict {
     }
 
     pub(crate) fn from_findings(
-        findings: Result<impl IntoIterator<Item = Finding>, Exhausted>,
+        findings: Result<impl IntoIterator<Item = Finding>, BudgetExhausted>,
     ) -> Self {
         let Ok(findings) = findings else { return Self::unknown(Caveat::OutOfWork) };
         let findings: Vec<_> = findings.into_iter().collect();

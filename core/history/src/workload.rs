@@ -51,13 +51,13 @@ mod lin_kv;
 mod kafka;
 mod txn;
 
-pub use calls::operations;
+pub use calls::{operation_entry_indices, operations};
 pub use edn::Edn;
 pub use entry::{Entry, Failure, Kind, Process};
 pub use files::{history_edn, history_txt, results_edn};
-pub use report::{Finding, Latencies, Missing, Report, Rules};
+pub use report::{Finding, Latencies, Missing, MissingValue, Report, Rules};
 
-use crate::{Criterion, Work};
+use crate::{Criterion, WorkBudget};
 
 /// A Maelstrom workload: the service that clients request from the nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -101,8 +101,13 @@ impl Workload {
     ];
 
     /// Looks up a workload by its name in [`Self::ALL`].
-    /*>>from_name*/ pub fn named(name: &str) -> Option<Self> {
+    pub fn from_name(name: &str) -> Option<Self> {
         Self::ALL.iter().find(|(candidate, _)| *candidate == name).map(|(_, workload)| *workload)
+    }
+
+    /// The older name of [`Self::from_name`].
+    pub fn named(name: &str) -> Option<Self> {
+        Self::from_name(name)
     }
 
     /// Returns the workload's name in [`Self::ALL`].
@@ -120,8 +125,9 @@ pub struct Options {
     pub consistency_models: Vec<Criterion>,
     /// The minimum fraction of operations that must be `ok`. Maelstrom's `total` availability is 1.
     pub availability: Option<f64>,
-    /// The work budget for a search. `lin-kv` divides it among its keys by their numbers of operations.
-    pub work: Work,
+    /// The work budget for a search. `lin-kv` divides it among its keys by their numbers of
+    /// operations.
+    pub work: WorkBudget,
 }
 
 impl Default for Options {
@@ -129,7 +135,7 @@ impl Default for Options {
         Self {
             consistency_models: vec![Criterion::StrictSerializable],
             availability: None,
-            work: Work::DEFAULT,
+            work: WorkBudget::DEFAULT,
         }
     }
 }
@@ -147,7 +153,7 @@ impl Options {
     /// Looks up an isolation level by its name in [`Self::CONSISTENCY_MODELS`], or by an alias that
     /// Elle uses.
     pub fn consistency_model(name: &str) -> Option<Criterion> {
-        Criterion::named(name)
+        Criterion::from_name(name)
             .filter(|model| Self::CONSISTENCY_MODELS.contains(&model.name_and_adjective().0))
     }
 }

@@ -24,13 +24,14 @@ mod merge;
 mod profiles;
 mod project;
 mod restart;
-mod text;
+mod scalars;
 mod variables;
 
 use super::defaults;
 use super::quantity::parse_memory;
 use super::tree::{
-    entries, field, labels, note_unused_keys, read, read_each, required, text as word, unexpected,
+    field, map_entries, note_unused_keys, read_each, read_label_map, read_optional, read_required,
+    read_string as word, unexpected_value_error,
 };
 use super::{FileLoader, Imported};
 use files::Files;
@@ -102,7 +103,7 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     merge::strip_merge_tags(&mut root);
     let mut services = match field(&root, "services") {
         None if root.get("services").is_some() || files.has_missing_file => Vec::new(),
-        _ => required(&root, "services", |node| services(node, files))?,
+        _ => read_required(&root, "services", |node| services(node, files))?,
     };
     if services.is_empty() {
         let missing = if files.has_missing_file {
@@ -122,18 +123,18 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
     project.variables.note_unset(&mut files.ignored);
     note_unused_keys(&root, &SILENT_KEYS, "the file", &mut files.ignored)?;
     let mut services: Vec<_> = services.into_iter().map(|service| service.spec).collect();
-    let nodes = defaults::nodes(&services, defaults::HOST_CAPACITY);
-    defaults::assumptions_note(&nodes).into_iter().for_each(|note| files.ignored.add(note));
+    let nodes = defaults::generate_nodes(&services, defaults::HOST_CAPACITY);
+    defaults::generated_nodes_note(&nodes).into_iter().for_each(|note| files.ignored.add(note));
     let count = nodes.iter().map(|node| node.count).sum();
     services.iter_mut().for_each(|service| deploy::cap_replicas_per_node(service, count));
-    let title = read(&root, "name", word)?.unwrap_or_else(|| name.to_owned());
-    let count = switchyard_text::count(services.len(), "service");
+    let title = read_optional(&root, "name", word)?.unwrap_or_else(|| name.to_owned());
+    let count = switchyard_text::count_with_noun(services.len(), "service");
     let summary = format!(
         "{count} of a Compose file. It says nothing of machines, sizes of images and times to start: {}.",
         defaults::ASSUMPTIONS_NOTE
     );
-    let scenario = Scenario { title, summary, nodes, ..defaults::scenario(services) };
-    Ok(Imported { scenario, ignored: std::mem::take(&mut files.ignored).sentences() })
+    let scenario = Scenario { title, summary, nodes, ..defaults::base_scenario(services) };
+    Ok(Imported { scenario, ignored: std::mem::take(&mut files.ignored).into_notes() })
 }
 
 /// Returns whether YAML `text`, which is not a scenario, is a Compose file. `keys` are its
@@ -147,8 +148,8 @@ pub(super) fn is_compose(keys: &[String], text: &str) -> bool {
     } else if has("version") {
         false
     } else {
-        yaml::documents(text)
-            .is_ok_and(|documents| documents.first().is_some_and(project::is_first_version))
+        yaml::parse_documents(text)
+            .is_ok_and(|documents| documents.first().is_some_and(project::is_version_1_format))
     }
 }
 
@@ -158,9 +159,11 @@ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
         !pair.key.starts_with("x-")
             || ["image", "build", "provider"].iter().any(|key| pair.node.get(key).is_some())
     };
-    let pairs: Vec<&Pair> = entries(node)?.iter().filter(is_service).collect();
+    let pairs: Vec<&Pair> = map_entries(node)?.iter().filter(is_service).collect();
     let names: BTreeSet<&str> = pairs.iter().map(|pair| pair.key.as_ref()).collect();
-    let read = |pair: &&Pair| service(pair, &names, files).map_err(|error| error.within(&pair.key));
+    let read = |pair: &&Pair| {
+        service(pair, &names, files).map_err(|error| error.with_parent_key(&pair.key))
+    };
     let mut services = pairs.iter().map(read).collect::<Result<Vec<_>, _>>()?;
     // A service must terminate if another waits for it to complete, so it becomes a job.
     let awaited = |service: &Service| {
@@ -185,7 +188,9 @@ fn services(node: &Node, files: &mut Files) -> Result<Vec<Service>, ReadError> {
     Ok(services)
 }
 
-/// Adds a default health check, assumed to come from the image, to each service that has none although another service waits for it to become healthy. A wait for a `provider` becomes a wait for its start instead, and a disabled health check is an error.
+/// Adds a default health check, assumed to come from the image, to each service that has none
+/// although another service waits for it to become healthy. A wait for a `provider` becomes a wait
+/// for its start instead, and a disabled health check is an error.
 fn add_health_checks(
     services: &mut [Service],
     pairs: &[&Pair],
@@ -217,9 +222,9 @@ fn add_health_checks(
                 let message =
                     format!("the healthcheck of {name} is disabled, so it never becomes healthy");
                 return Err(ReadError::at(error_node.mark, message)
-                    .within(&name)
-                    .within("depends_on")
-                    .within(&pair.key));
+                    .with_parent_key(&name)
+                    .with_parent_key("depends_on")
+                    .with_parent_key(&pair.key));
             }
             assumed.insert(other);
         }
@@ -229,7 +234,7 @@ fn add_health_checks(
         files
             .ignored
             .add(format!("{} has no healthcheck, so that of its image is assumed", spec.name));
-        spec.health = Some(health::default_health());
+        spec.health = Some(health::default_health_check());
     }
     Ok(())
 }
@@ -242,41 +247,44 @@ fn service(pair: &Pair, names: &BTreeSet<&str>, files: &mut Files) -> Result<Ser
         replicas: 1,
         start: defaults::START_DELAY,
         image: image(name, node, files)?,
-        update: deploy::one_by_one(),
+        update: deploy::default_update_strategy(),
         restart: restart::docker_default(),
         ..ServiceSpec::default()
     };
     if field(node, "provider").is_some() {
         spec.start = Duration::ZERO;
     }
-    read(node, "restart", |policy| restart::restart(policy, &mut spec.restart))?;
+    read_optional(node, "restart", |policy| restart::read_restart(policy, &mut spec.restart))?;
     let dependencies = depends::read_dependencies(pair, names, files)?;
     spec.depends_on = dependencies.conditions;
     let ignored = &mut files.ignored;
-    spec.health = read(node, "healthcheck", |check| health::health(check, ignored))?.flatten();
-    spec.labels = read(node, "labels", labels)?.unwrap_or_default();
-    spec.limits.cpu = read(node, "cpus", deploy::cpus)?;
-    spec.limits.memory = read(node, "mem_limit", parse_memory)?;
-    spec.requests.memory = read(node, "mem_reservation", parse_memory)?;
-    spec.replicas = read(node, "scale", deploy::replica_count)?.unwrap_or(1);
-    read(node, "deploy", |part| deploy::deploy(part, &mut spec, ignored))?;
+    spec.health =
+        read_optional(node, "healthcheck", |check| health::read_health_check(check, ignored))?
+            .flatten();
+    spec.labels = read_optional(node, "labels", read_label_map)?.unwrap_or_default();
+    spec.limits.cpu = read_optional(node, "cpus", deploy::parse_cpus)?;
+    spec.limits.memory = read_optional(node, "mem_limit", parse_memory)?;
+    spec.requests.memory = read_optional(node, "mem_reservation", parse_memory)?;
+    spec.replicas = read_optional(node, "scale", deploy::replica_count)?.unwrap_or(1);
+    read_optional(node, "deploy", |part| deploy::read_deploy(part, &mut spec, ignored))?;
     if field(node, "gpus").is_some() {
-        deploy::require(
+        deploy::require_node_label(
             &mut spec,
             Expression { key: "gpu".to_owned(), operator: Operator::Exists, values: Vec::new() },
         );
     }
     deploy::clamp_requests(&mut spec);
     note_unused_keys(node, &USED_KEYS, "a service", ignored)?;
-    let profiles = read(node, "profiles", |list| read_each(list, word))?.unwrap_or_default();
+    let profiles =
+        read_optional(node, "profiles", |list| read_each(list, word))?.unwrap_or_default();
     Ok(Service { spec, profiles, optional: dependencies.optional })
 }
 
 fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError> {
     let named = |name: String| Image { name, size: defaults::IMAGE_MB };
     if let Some(provider) = field(node, "provider") {
-        let kind = read(provider, "type", word)
-            .map_err(|error| error.within("provider"))?
+        let kind = read_optional(provider, "type", word)
+            .map_err(|error| error.with_parent_key("provider"))?
             .unwrap_or_default();
         files
             .ignored
@@ -285,7 +293,7 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
     }
     // The image name may have no letters or digits left if its variables are unset.
     if let Some(image) =
-        read(node, "image", word)?.filter(|image| image.contains(char::is_alphanumeric))
+        read_optional(node, "image", word)?.filter(|image| image.contains(char::is_alphanumeric))
     {
         return Ok(named(image));
     }
@@ -302,6 +310,6 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
         Value::Map(_) => {
             Err(ReadError::at(node.mark, "this service has neither an image nor a build"))
         }
-        _ => Err(unexpected(node, "a map of a service's settings")),
+        _ => Err(unexpected_value_error(node, "a map of a service's settings")),
     }
 }

@@ -13,7 +13,7 @@
 
 mod periodic;
 
-use super::Contents;
+use super::ImportedConfig;
 use super::table::{self, ColumnMap, ParsedTable, Table, TableError, TableKind};
 use std::collections::BTreeSet;
 use switchyard_base::policy::Policy;
@@ -24,9 +24,14 @@ use switchyard_scenario::{
 /// The maximum number of task classes. Each class needs a colour and a line in every list.
 const CLASSES_MAX: usize = 100;
 
-pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, TableError> {
-    let ParsedTable { table: Table { tasks, mut notes }, mut additions, kind, last_note, .. } =
-        table::parse_table(text, map)?;
+pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedConfig, TableError> {
+    let ParsedTable {
+        table: Table { tasks, mut notes },
+        mut additions,
+        kind,
+        trailing_note: last_note,
+        ..
+    } = table::parse_table(text, map)?;
     let count = tasks.len();
     let nodes = nodes(&tasks);
     if kind == TableKind::Log {
@@ -39,13 +44,13 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, 
         notes.extend(periodic::overload_note(&tasks, &nodes));
         notes.extend(
             (std::mem::take(&mut additions) != Additions::default())
-                .then(|| table::NO_BURSTS.to_owned()),
+                .then(|| table::BURSTS_DROPPED_NOTE.to_owned()),
         );
     }
     let policies = policies(&tasks, &mut notes);
     let (until, workload) = match kind {
         TableKind::Periodic => {
-            (Some(periodic::horizon(&tasks, &mut notes)), periodic::sources(tasks)?)
+            (Some(periodic::end_time(&tasks, &mut notes)), periodic::sources(tasks)?)
         }
         TableKind::Tasks | TableKind::Log => (None, sources(tasks, !additions.is_empty())?),
     };
@@ -55,7 +60,7 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, 
         title: name.to_owned(),
         summary: format!(
             "{} of a table, on a machine that just holds the largest.",
-            switchyard_text::count(count, "task")
+            switchyard_text::count_with_noun(count, "task")
         ),
         seed: 1,
         nodes,
@@ -64,7 +69,7 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<Contents, 
         policies,
         ..Scenario::default()
     };
-    Ok(Contents { config: RunConfig::new(scenario, additions), ignored: notes })
+    Ok(ImportedConfig { config: RunConfig::new(scenario, additions), ignored: notes })
 }
 
 /// Returns the scenario's policies. If any task has an estimate, predictions use the estimates,
@@ -115,10 +120,10 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
     let class_indices: Vec<u8> = arrivals.iter().map(|(_, class)| *class).collect();
     arrivals.sort_unstable();
     let has_ties = arrivals.windows(2).any(|pair| {
-let (time, class) = pair[0];
-let (next_time, next_class) = pair[1];
-time == next_time && class != next_class
-});
+        let (time, class) = pair[0];
+        let (next_time, next_class) = pair[1];
+        time == next_time && class != next_class
+    });
     if has_ties || keeps_indices {
         for (task, class_index) in
             tasks.iter_mut().zip(class_indices).filter(|(_, class_index)| *class_index > 0)

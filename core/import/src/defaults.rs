@@ -4,14 +4,14 @@
 mod labels;
 mod machines;
 
+pub(super) use labels::add_kubelet_labels;
 use labels::is_default_label;
-pub(super) use labels::label_as_kubelet;
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 
-use machines::{Machine, eligible_machines, machines};
+use machines::{Machine, eligible_machines, generate_machines};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{
     Detect, Network, NodeSpec, Policies, Scenario, ServiceKind, ServiceSpec, VERSION,
 };
@@ -30,7 +30,7 @@ pub(super) const HOST_CAPACITY: Capacity = Capacity { cpu: 4.0, memory: 16_384.0
 /// The assumed size of a container image, in megabytes.
 pub(super) const IMAGE_MB: f64 = 100.0;
 /// The assumed rate at which a node pulls images, in megabytes per second.
-/*>>PULL_BANDWIDTH*/ const BANDWIDTH: f64 = 100.0;
+const PULL_BANDWIDTH: f64 = 100.0;
 /// The assumed delay from a container's start until it serves requests.
 pub(super) const START_DELAY: Duration = Duration::SECOND;
 /// The assumed running time of a job.
@@ -45,8 +45,8 @@ pub(super) const ASSUMPTIONS_NOTE: &str = "an image is taken to be 100 MB and to
 
 /// Generates nodes on which every service can be scheduled. They have the labels that the services
 /// require, and enough capacity for the largest container and for all containers together.
-/*>>generate_nodes*/ pub(super) fn nodes(services: &[ServiceSpec], min_capacity: Capacity) -> Vec<NodeSpec> {
-    let machines = machines(services);
+pub(super) fn generate_nodes(services: &[ServiceSpec], min_capacity: Capacity) -> Vec<NodeSpec> {
+    let machines = generate_machines(services);
     let min_capacity = RESOURCES
         .map(str::to_owned)
         .into_iter()
@@ -73,7 +73,7 @@ pub(super) const ASSUMPTIONS_NOTE: &str = "an image is taken to be 100 MB and to
                     .iter()
                     .filter(|(name, size)| !RESOURCES.contains(&name.as_str()) && **size > 0.0)
                     .map(|(name, size)| (name.clone(), *size as u64))
-                    .gather(),
+                    .collect_ordered(),
                 ..NodeSpec::default()
             }),
         }
@@ -88,7 +88,8 @@ type Amounts = BTreeMap<String, f64>;
 
 /// Returns the capacity that each machine needs of each resource, which is at least `min_capacity`.
 fn sizes(services: &[ServiceSpec], machines: &[Machine], min_capacity: &Amounts) -> Amounts {
-    let mut largest = min_capacity.keys().map(|name| (name.clone(), 0.0)).gather::<Amounts>();
+    let mut largest =
+        min_capacity.keys().map(|name| (name.clone(), 0.0)).collect_ordered::<Amounts>();
     let mut loads = vec![Amounts::new(); machines.len()];
     for service in services {
         let eligible = eligible_machines(service, machines);
@@ -113,7 +114,7 @@ fn sizes(services: &[ServiceSpec], machines: &[Machine], min_capacity: &Amounts)
         let limit = if RESOURCES.contains(&name.as_str()) { 4_000_000.0 } else { 1e15 };
         (name, (needed.min(limit) + 0.999).floor().max(min_capacity.floor()))
     };
-    largest.into_iter().map(size).gather()
+    largest.into_iter().map(size).collect_ordered()
 }
 
 /// Returns the resources that each container of `service` reserves on a machine.
@@ -131,13 +132,13 @@ fn amounts(service: &ServiceSpec) -> Amounts {
         .map(|(name, amount)| (name.to_owned(), amount.unwrap_or(0.0)));
     common
         .chain(requests.extended.iter().map(|(name, amount)| (name.clone(), *amount as f64)))
-        .gather()
+        .collect_ordered()
 }
 
 /// Returns a note that lists the labels and extended resources of the generated nodes, or `None` if
 /// there are none. Default kubelet labels are omitted, and so are node names, which come from the
 /// imported file.
-/*>>generated_nodes_note*/ pub(super) fn assumptions_note(nodes: &[NodeSpec]) -> Option<String> {
+pub(super) fn generated_nodes_note(nodes: &[NodeSpec]) -> Option<String> {
     const SHOWN_MAX: usize = 8;
     let mut labels: BTreeMap<&str, BTreeSet<&str>> = BTreeMap::new();
     for (key, value) in nodes
@@ -158,11 +159,14 @@ fn amounts(service: &ServiceSpec) -> Amounts {
         items.join(separator)
     };
     let format_label = |(key, values): (&&str, &BTreeSet<&str>)| {
-        let values =
-            values.iter().filter(|value| !value.is_empty()).map(|value| short(value)).collect();
+        let values = values
+            .iter()
+            .filter(|value| !value.is_empty())
+            .map(|value| truncate_for_message(value))
+            .collect();
         match shorten(values, "|") {
-            values if values.is_empty() => short(key),
-            values => format!("{}={values}", short(key)),
+            values if values.is_empty() => truncate_for_message(key),
+            values => format!("{}={values}", truncate_for_message(key)),
         }
     };
     let list = shorten(labels.iter().map(format_label).collect(), ", ");
@@ -170,7 +174,7 @@ fn amounts(service: &ServiceSpec) -> Amounts {
 }
 
 /// Builds a scenario that runs `services`. The caller adds the nodes.
-/*>>base_scenario*/ pub(super) fn scenario(services: Vec<ServiceSpec>) -> Scenario {
+pub(super) fn base_scenario(services: Vec<ServiceSpec>) -> Scenario {
     // Extend the run by the longest time that a health check can take to fail, up to one day.
     let slowest = services.iter().filter_map(|service| service.health.as_ref()).map(|health| {
         let retry_time =
@@ -182,7 +186,7 @@ fn amounts(service: &ServiceSpec) -> Amounts {
         version: VERSION,
         seed: 1,
         until: Some(Time((RUN_LENGTH_MIN + slowest).0)),
-        network: Network { bandwidth: Some(BANDWIDTH), ..Network::default() },
+        network: Network { bandwidth: Some(PULL_BANDWIDTH), ..Network::default() },
         policies: Policies {
             detect: Some(Detect { heartbeat: Duration::SECOND, timeout: Duration::from_secs(5) }),
             ..Policies::default()

@@ -11,20 +11,20 @@
 //! larger than all the web page's other importers together, and its errors have no source
 //! positions.
 
-mod arrows;
+mod edge_meaning;
 mod label;
 mod parser;
-mod token;
+mod lexer;
 
 use super::Imported;
-use super::tree::Ignored;
-pub(super) use arrows::Arrows;
+use super::tree::ImportNotes;
+pub(super) use edge_meaning::EdgeMeaning;
 use parser::{Graph, Vertex};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_base::policy::Policy;
-use switchyard_base::yaml::{Mark, ReadError};
+use switchyard_base::yaml::{ReadError, SourcePosition};
 use switchyard_scenario::{
     Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION,
 };
@@ -66,28 +66,28 @@ const STYLE_ATTRIBUTES: [&str; 24] = [
 pub(super) fn read_file(
     name: &str,
     text: &str,
-    arrows: Option<Arrows>,
+    arrows: Option<EdgeMeaning>,
 ) -> Result<Imported, ScenarioError> {
     let mut graph = parser::parse(text)?;
     if graph.vertices.is_empty() {
         return Err(ScenarioError::without_position("there are no vertices in this graph"));
     }
-    let mut ignored = Ignored::default();
+    let mut ignored = ImportNotes::default();
     let (arrows, note) = match arrows {
         Some(arrows) => (arrows, None),
-        None => arrows::detect(&graph)?,
+        None => edge_meaning::detect(&graph)?,
     };
-    if arrows == Arrows::DependsOn {
+    if arrows == EdgeMeaning::DependsOn {
         reverse_edges(&mut graph);
     }
-    let names = label::names(&graph);
+    let names = label::unique_names(&graph);
     // Remove self-loops. Bazel emits one if a source file has the same name as its target.
     let loops: Vec<_> = (0..names.len())
         .filter(|index| graph.vertices[*index].predecessors.remove(index))
         .collect();
     if let Some(first) = loops.first() {
         let count = loops.len();
-        let first = short(&names[*first]);
+        let first = truncate_for_message(&names[*first]);
         ignored.add(format!("self-loops are left out: {count}, the first at {first:?}"));
     }
     let mut sources: Vec<Source> = Vec::new();
@@ -118,8 +118,8 @@ pub(super) fn read_file(
         title: if graph.name.is_empty() { name.to_owned() } else { graph.name.clone() },
         summary: format!(
             "{} of a graph, {} between them, on four nodes that each hold the largest.",
-            switchyard_text::count(graph.vertices.len(), "task"),
-            switchyard_text::count(edges, "dependency")
+            switchyard_text::count_with_noun(graph.vertices.len(), "task"),
+            switchyard_text::count_with_noun(edges, "dependency")
         ),
         seed: 1,
         nodes: vec![node],
@@ -131,7 +131,7 @@ pub(super) fn read_file(
         },
         ..Scenario::default()
     };
-    Ok(Imported { scenario, ignored: note.into_iter().chain(ignored.sentences()).collect() })
+    Ok(Imported { scenario, ignored: note.into_iter().chain(ignored.into_notes()).collect() })
 }
 
 /// Reverses the direction of every edge.
@@ -151,7 +151,7 @@ fn task(
     vertex: &Vertex,
     name: &str,
     names: &[String],
-    ignored: &mut Ignored,
+    ignored: &mut ImportNotes,
 ) -> Result<(String, TaskSpec), ReadError> {
     let attribute = |key: &str| vertex.attributes.get(key);
     let work = WORK_ATTRIBUTES.iter().find_map(|key| attribute(key));
@@ -165,13 +165,14 @@ fn task(
         attribute(key)
             .map(|(value, mark)| number(value, *mark))
             .transpose()
-            .map_err(|error: ReadError| error.within(key))
+            .map_err(|error: ReadError| error.with_parent_key(key))
     };
     for key in vertex.attributes.keys() {
         let used = WORK_ATTRIBUTES.contains(&key.as_str())
             || ["cpu", "memory", "output", "class"].contains(&key.as_str());
         if !used && !STYLE_ATTRIBUTES.contains(&key.as_str()) {
-            ignored.add(format!("not used: the attribute {} of a vertex", short(key)));
+            ignored
+                .add(format!("not used: the attribute {} of a vertex", truncate_for_message(key)));
         }
     }
     let task = TaskSpec {
@@ -186,13 +187,16 @@ fn task(
     Ok((attribute("class").map_or_else(|| "tasks".to_owned(), |(class, _)| class.clone()), task))
 }
 
-fn number(text: &str, mark: Mark) -> Result<f64, ReadError> {
+fn number(text: &str, mark: SourcePosition) -> Result<f64, ReadError> {
     let parsed =
         text.trim().parse::<f64>().ok().filter(|number| number.is_finite() && *number >= 0.0);
     parsed.ok_or_else(|| {
-        ReadError::at(mark, format!("{:?} where a number from 0 up was expected", short(text)))
+        ReadError::at(
+            mark,
+            format!("{:?} where a number from 0 up was expected", truncate_for_message(text)),
+        )
     })
 }
 
 /// Attributes by name, each with its value and source position.
-type Attributes = BTreeMap<String, (String, Mark)>;
+type Attributes = BTreeMap<String, (String, SourcePosition)>;

@@ -52,13 +52,15 @@ fn decode_8_bit(bytes: &[u8]) -> Option<Cow<'_, str>> {
         invalid += usize::from(!chunk.invalid().is_empty());
     }
     if valid > 4 * invalid {
-        // More than 80 % of the non-ASCII sequences are valid, so the text is UTF-8 with a few corrupted characters.
+        // More than 80 % of the non-ASCII sequences are valid, so the text is UTF-8 with a few
+        // corrupted characters.
         return Some(String::from_utf8_lossy(bytes));
     }
     let non_ascii = bytes.iter().filter(|byte| !byte.is_ascii()).count();
     let in_pairs =
         bytes.windows(2).filter(|pair| !pair[0].is_ascii() && !pair[1].is_ascii()).count();
-    // Accented Latin letters are rarely adjacent, whereas GBK and similar encodings use two bytes per character.
+    // Accented Latin letters are rarely adjacent, whereas GBK and similar encodings use two bytes
+    // per character.
     let is_western = in_pairs < 2 || in_pairs * 3 < non_ascii;
     is_western.then(|| Cow::Owned(bytes.iter().map(|byte| windows_1252(*byte)).collect()))
 }

@@ -14,7 +14,7 @@
 //! - **Nodes**, with the labels that a kubelet sets. If there are none, machines are generated on
 //!   which every pod can be scheduled.
 //! - **A live cluster**: an owner and its dependents are one service, and pods stay on their nodes
-//!   (`live`).
+//!   (`live_cluster`).
 //!
 //! Other kinds are listed as unused. Memory and disk are counted in mebibytes. Values that a
 //! simulation needs and a manifest lacks are assumed, and reported in the summary. Unrendered
@@ -42,22 +42,22 @@ mod constraints;
 mod pod;
 mod workload;
 mod job;
-mod live;
+mod live_cluster;
 mod creation;
 mod rules;
 
-use super::tree::{Ignored, read, read_each, unexpected};
+use super::tree::{ImportNotes, read_each, read_optional, unexpected_value_error};
 use super::{Imported, defaults};
 use admission::Admission;
-use object::{Key, Object};
+use object::{Object, ObjectKey};
 use pod::ConvertedService;
-use rules::Rules;
+use rules::WorkloadRules;
 pub(super) use source::{is_kubernetes, starts_as_manifest};
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_algorithms::kube::{self, HOSTNAME, Labels};
+use switchyard_algorithms::kube::{self, HOSTNAME_LABEL, Labels};
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::hint::short;
-use switchyard_base::order::Gather as _;
+use switchyard_base::hint::truncate_for_message;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{self, Node, ReadError, Value};
 use switchyard_scenario::{Detect, NodeSpec, Policies, Scenario, ScenarioError, ServiceSpec};
 
@@ -74,7 +74,7 @@ const RUN_LENGTH_MIN: Duration = Duration::from_secs(600);
 /// The state shared by the object parsers: facts about the whole file, and notes on ignored input.
 #[derive(Default)]
 struct Context {
-    ignored: Ignored,
+    ignored: ImportNotes,
     admission: Admission,
     nodes: BTreeMap<String, kube::Node>,
     /// The namespaces that have pods, with their labels.
@@ -85,7 +85,7 @@ struct Context {
 
 impl Context {
     /// Records `error` as a note, for a field or object that the simulation does not need.
-    /*>>note_unreadable*/ fn leave_out(&mut self, error: ReadError) -> Result<(), ReadError> {
+    fn note_unreadable(&mut self, error: ReadError) -> Result<(), ReadError> {
         self.ignored.add(format!("left out, as it cannot be read: {}", ScenarioError::from(error)));
         Ok(())
     }
@@ -94,7 +94,7 @@ impl Context {
     fn hostname(&self, name: &str) -> String {
         self.nodes
             .get(name)
-            .and_then(|node| node.labels.get(HOSTNAME))
+            .and_then(|node| node.labels.get(HOSTNAME_LABEL))
             .map_or(name, String::as_str)
             .to_owned()
     }
@@ -103,38 +103,41 @@ impl Context {
 /// A service with the namespace, kind and name of the workload that it comes from.
 struct NamespacedService {
     converted: ConvertedService,
-    key: Key,
+    key: ObjectKey,
 }
 
 pub(super) fn read_file(name: &str, text: &str) -> Result<Imported, ScenarioError> {
     // Try the pruned text first. If that fails, parse the full text so that errors refer to the
     // original.
     if let Some(pruned) = prune::prune(text)
-        && let Ok(documents) = yaml::documents(&pruned)
+        && let Ok(documents) = yaml::parse_documents(&pruned)
         && let Ok(imported) = read_documents(name, documents)
     {
         return Ok(imported);
     }
-    let documents = yaml::documents(text).map_err(|error| source::explain(text, error.into()))?;
-    read_documents(name, documents).map_err(|error| source::explain_value(text, error.into()))
+    let documents = yaml::parse_documents(text)
+        .map_err(|error| source::explain_syntax_error(text, error.into()))?;
+    read_documents(name, documents).map_err(|error| source::explain_value_error(text, error.into()))
 }
 
 fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, ReadError> {
     if documents.is_empty() {
         return Err(ReadError::unlocated("there is nothing in this file but comments"));
     }
-    documents.iter_mut().try_for_each(parameters::fill)?;
-    let objects = object::objects(&documents)?;
-    let mut rules = Rules::default();
+    documents.iter_mut().try_for_each(parameters::substitute)?;
+    let objects = object::find_objects(&documents)?;
+    let mut rules = WorkloadRules::default();
     let mut nodes = Vec::new();
     let mut rest = Vec::new();
     let mut cx = Context::default();
     for object in objects {
         let is_handled = match object.kind.as_str() {
-            "Node" => node::node(&object, &mut cx).map(|node| nodes.push(node)).map(|()| true),
+            "Node" => {
+                node::convert_node(&object, &mut cx).map(|node| nodes.push(node)).map(|()| true)
+            }
             _ => rules.try_add(&object, &mut cx),
         };
-        if !is_handled.map_err(|error| object.locate(error))? {
+        if !is_handled.map_err(|error| object.locate_error(error))? {
             rest.push(object);
         }
     }
@@ -163,16 +166,18 @@ fn read_workloads(
     objects: &[Object],
     cx: &mut Context,
 ) -> Result<Vec<NamespacedService>, ReadError> {
-    let cluster = live::group_by_owner(objects)?;
+    let cluster = live_cluster::group_by_owner(objects)?;
     let mut namespaces = BTreeSet::new();
-    for (object, _) in cluster.roots.iter().filter(|(object, _)| live::makes_pods(object)) {
-        namespaces.insert(object.namespace().map_err(|error| object.locate(error))?);
+    for (object, _) in cluster.roots.iter().filter(|(object, _)| live_cluster::makes_pods(object)) {
+        namespaces.insert(object.namespace().map_err(|error| object.locate_error(error))?);
     }
     namespaces.extend(cluster.orphans.keys().map(|owner| owner.namespace.clone()));
     cx.namespaces = label_namespaces(namespaces, objects);
-    if cluster.finished > 0 {
-        cx.ignored
-            .add(format!("pods and jobs that have finished hold no room: {}", cluster.finished));
+    if cluster.finished_count > 0 {
+        cx.ignored.add(format!(
+            "pods and jobs that have finished hold no room: {}",
+            cluster.finished_count
+        ));
     }
     let mut services = Vec::new();
     let mut unused_kinds = BTreeSet::new();
@@ -180,10 +185,10 @@ fn read_workloads(
     for (object, pods) in &cluster.roots {
         let mut read_object = || {
             cx.namespace = object.namespace()?;
-            let Some(workloads) = workload::workload(object, cx)? else {
+            let Some(workloads) = workload::convert_workload(object, cx)? else {
                 unused_kinds.extend(
                     (object.kind != "Namespace" || cx.nodes.is_empty())
-                        .then(|| short(&object.kind)),
+                        .then(|| truncate_for_message(&object.kind)),
                 );
                 return Ok(());
             };
@@ -192,17 +197,17 @@ fn read_workloads(
             }
             for mut converted in workloads {
                 source::check_rendered(&converted.service, object.node.mark)?;
-                live::place_existing_pods(&mut converted, object, pods, cx)?;
+                live_cluster::place_existing_pods(&mut converted, object, pods, cx)?;
                 services.push(NamespacedService { converted, key: object.key()? });
             }
             Ok(())
         };
-        read_object().map_err(|error| object.locate(error))?;
+        read_object().map_err(|error| object.locate_error(error))?;
     }
     note_unused_and_bare(unused_kinds, &bare_pods, &mut cx.ignored);
     for (owner, pods) in cluster.orphans {
         cx.namespace.clone_from(&owner.namespace);
-        for converted in live::orphan_services(&owner, pods, cx)? {
+        for converted in live_cluster::orphan_services(&owner, pods, cx)? {
             services.push(NamespacedService { converted, key: owner.clone() });
         }
     }
@@ -214,18 +219,25 @@ fn read_workloads(
 fn label_namespaces(names: BTreeSet<String>, objects: &[Object]) -> BTreeMap<String, Labels> {
     let labelled =
         |object: &Object| Some((object.name().ok()?, value::metadata_labels(object.node).ok()?));
-    let mut declared: BTreeMap<_, _> =
-        objects.iter().filter(|object| object.kind == "Namespace").filter_map(labelled).gather();
+    let mut declared: BTreeMap<_, _> = objects
+        .iter()
+        .filter(|object| object.kind == "Namespace")
+        .filter_map(labelled)
+        .collect_ordered();
     let with_labels = |name: String| {
         let mut labels = declared.remove(&name).unwrap_or_default();
         labels.insert(NAMESPACE_LABEL.to_owned(), name.clone());
         (name, labels)
     };
-    names.into_iter().map(with_labels).gather()
+    names.into_iter().map(with_labels).collect_ordered()
 }
 
 /// Adds notes about the kinds that create no pods, and about bare pods, which have no controller.
-fn note_unused_and_bare(unused_kinds: BTreeSet<String>, bare: &[String], ignored: &mut Ignored) {
+fn note_unused_and_bare(
+    unused_kinds: BTreeSet<String>,
+    bare: &[String],
+    ignored: &mut ImportNotes,
+) {
     const SHOWN_MAX: usize = 8;
     if !unused_kinds.is_empty() {
         let kinds = if unused_kinds.len() == 1 { "kind" } else { "kinds" };
@@ -235,7 +247,8 @@ fn note_unused_and_bare(unused_kinds: BTreeSet<String>, bare: &[String], ignored
         ));
     }
     if !bare.is_empty() {
-        let names: Vec<_> = bare.iter().take(SHOWN_MAX).map(|name| short(name)).collect();
+        let names: Vec<_> =
+            bare.iter().take(SHOWN_MAX).map(|name| truncate_for_message(name)).collect();
         let ellipsis = if bare.len() > SHOWN_MAX { ", ..." } else { "" };
         let names = names.join(", ");
         ignored.add(format!(
@@ -246,12 +259,17 @@ fn note_unused_and_bare(unused_kinds: BTreeSet<String>, bare: &[String], ignored
 
 /// Builds the error for a file that has no workload to run.
 fn no_workload_error(objects: &[Object]) -> ReadError {
-    if let Some(object) = objects.iter().find(|object| source::explain_object(object).is_some()) {
-        return ReadError::at(object.node.mark, source::explain_object(object).unwrap_or_default());
+    if let Some(object) = objects.iter().find(|object| source::kustomization_hint(object).is_some())
+    {
+        return ReadError::at(
+            object.node.mark,
+            source::kustomization_hint(object).unwrap_or_default(),
+        );
     }
-    let kinds: BTreeSet<_> = objects.iter().map(|object| short(&object.kind)).collect();
+    let kinds: BTreeSet<_> =
+        objects.iter().map(|object| truncate_for_message(&object.kind)).collect();
     const LISTED_KINDS_MAX: usize = 8;
-let kinds: Vec<_> = kinds.into_iter().take(LISTED_KINDS_MAX).collect();
+    let kinds: Vec<_> = kinds.into_iter().take(LISTED_KINDS_MAX).collect();
     let found = if kinds.iter().any(|kind| kind == "Pod" || kind == "Job") {
         "; its pods and jobs have finished".to_owned()
     } else if kinds.is_empty() {
@@ -266,7 +284,7 @@ let kinds: Vec<_> = kinds.into_iter().take(LISTED_KINDS_MAX).collect();
 
 /// Returns a service name that is not yet `taken`, and reserves it: `web`, `web (staging)`,
 /// `web (2)`, ...
-fn unique_name(name: &str, key: &Key, taken: &mut BTreeSet<String>) -> String {
+fn unique_name(name: &str, key: &ObjectKey, taken: &mut BTreeSet<String>) -> String {
     let mut names = std::iter::once(name.to_owned())
         .chain((key.namespace != "default").then(|| format!("{name} ({})", key.namespace)))
         .chain((2..).map(|number| format!("{name} ({number})")));
@@ -277,7 +295,7 @@ fn finish(
     name: &str,
     mut services: Vec<ServiceSpec>,
     mut nodes: Vec<NodeSpec>,
-    mut ignored: Ignored,
+    mut ignored: ImportNotes,
 ) -> Imported {
     let mut assumptions = defaults::ASSUMPTIONS_NOTE.to_owned();
     if nodes.is_empty() {
@@ -285,24 +303,24 @@ fn finish(
         if !has_bound_pods {
             drop_absent_affinity(&mut services, &mut ignored);
         }
-        nodes = defaults::nodes(&services, defaults::HOST_CAPACITY);
+        nodes = defaults::generate_nodes(&services, defaults::HOST_CAPACITY);
         let count: u32 = nodes.iter().map(|node| u32::from(node.count)).sum();
         assumptions.push_str(&if has_bound_pods {
             format!("; the file has no nodes, so they are the {count} on which its pods are")
         } else {
             format!("; the file has no nodes, so there are {count}")
         });
-        defaults::assumptions_note(&nodes).into_iter().for_each(|note| ignored.add(note));
+        defaults::generated_nodes_note(&nodes).into_iter().for_each(|note| ignored.add(note));
         for node in &mut nodes {
-            defaults::label_as_kubelet(&mut node.labels);
+            defaults::add_kubelet_labels(&mut node.labels);
             node.containers = Some(DEFAULT_POD_CAPACITY);
         }
     }
-    let count = switchyard_text::count(services.len(), "workload");
+    let count = switchyard_text::count_with_noun(services.len(), "workload");
     let summary = format!(
         "{count} of a Kubernetes manifest. What it does not say is assumed: {assumptions}."
     );
-    let assumed = defaults::scenario(services);
+    let assumed = defaults::base_scenario(services);
     let scenario = Scenario {
         title: name.to_owned(),
         summary,
@@ -318,12 +336,12 @@ fn finish(
         },
         ..assumed
     };
-    Imported { scenario, ignored: ignored.sentences() }
+    Imported { scenario, ignored: ignored.into_notes() }
 }
 
 /// Removes required affinities to pods that are not in the file, which would otherwise keep a pod
 /// pending forever.
-fn drop_absent_affinity(services: &mut [ServiceSpec], ignored: &mut Ignored) {
+fn drop_absent_affinity(services: &mut [ServiceSpec], ignored: &mut ImportNotes) {
     let labels: Vec<_> = services.iter().map(|service| service.labels.clone()).collect();
     for service in services {
         let required = &mut service.affinity.pod.required;
@@ -342,13 +360,13 @@ fn drop_absent_affinity(services: &mut [ServiceSpec], ignored: &mut Ignored) {
     }
 }
 
-/*>>read_priority*/ fn priority(node: &Node) -> Result<i32, ReadError> {
+fn read_priority(node: &Node) -> Result<i32, ReadError> {
     let value = match node.value {
         Value::Unsigned(value) => i32::try_from(value).ok(),
         Value::Negative(value) => i32::try_from(value).ok(),
         _ => None,
     };
-    value.ok_or_else(|| unexpected(node, "a whole number of 32 bits"))
+    value.ok_or_else(|| unexpected_value_error(node, "a whole number of 32 bits"))
 }
 
 /// Reads each item of the list under `key` with `reader`. An absent key yields an empty list.
@@ -357,5 +375,5 @@ pub fn read_list<'a, T>(
     key: &str,
     reader: impl FnMut(&Node<'a>) -> Result<T, ReadError>,
 ) -> Result<Vec<T>, ReadError> {
-    Ok(read(node, key, |list| read_each(list, reader))?.unwrap_or_default())
+    Ok(read_optional(node, key, |list| read_each(list, reader))?.unwrap_or_default())
 }

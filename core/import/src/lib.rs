@@ -14,9 +14,9 @@ mod compose;
 mod csv;
 mod dot;
 mod encoding;
-mod foreign;
+mod unsupported;
 mod gzip;
-mod incoming;
+mod input_stream;
 #[doc(hidden)]
 pub mod kubernetes;
 mod locate;
@@ -36,10 +36,10 @@ use switchyard_scenario::{
 };
 use table::{ColumnMap, TableError};
 
-#[doc(hidden)]
-pub use foreign::ForeignFile;
-pub use incoming::{Incoming, open_long_config, open_long_scenario};
+pub use input_stream::{Incoming, InputStream, open_long_config, open_long_scenario};
 pub use multi_file::open_several;
+#[doc(hidden)]
+pub use unsupported::UnsupportedFormat;
 
 // `Beside` is the name of `FileLoader` in earlier releases.
 pub use self::FileLoader as Beside;
@@ -57,23 +57,23 @@ pub struct Imported {
 /// An import result like [`Imported`] that also holds the keys for which [`Scenario`] has no field.
 #[doc(hidden)]
 #[derive(Clone, Debug, PartialEq)]
-/*>>ImportedConfig*/ pub struct Contents {
+pub struct ImportedConfig {
     pub config: RunConfig,
     pub ignored: Vec<String>,
 }
 
-impl From<Imported> for Contents {
+impl From<Imported> for ImportedConfig {
     fn from(Imported { scenario, ignored }: Imported) -> Self {
         Self { config: scenario.into(), ignored }
     }
 }
 
-impl Contents {
+impl ImportedConfig {
     /// Converts to the released [`Imported`] type, with a note if that drops I/O bursts.
     fn into_imported(self) -> Imported {
         let Self { config: RunConfig { mut scenario, additions, .. }, mut ignored } = self;
         for notes in [&mut ignored, &mut scenario.notes] {
-            notes.extend((!additions.is_empty()).then(|| table::NO_BURSTS.to_owned()));
+            notes.extend((!additions.is_empty()).then(|| table::BURSTS_DROPPED_NOTE.to_owned()));
         }
         Imported { scenario, ignored }
     }
@@ -121,7 +121,7 @@ pub type FileLoader<'a> = &'a dyn Fn(&str) -> Option<Vec<u8>>;
 /// Returns an error if the file is invalid, with the position of the problem. For an unsupported
 /// format, the error describes what the file appears to be.
 pub fn open(name: &str, bytes: &[u8]) -> Result<Imported, ScenarioError> {
-    open_beside(None, name, bytes, &|_| None)
+    open_with_loader(None, name, bytes, &|_| None)
 }
 
 /// Imports a file that may refer to other files, as Compose files do, and loads those through
@@ -129,64 +129,88 @@ pub fn open(name: &str, bytes: &[u8]) -> Result<Imported, ScenarioError> {
 ///
 /// # Errors
 /// Returns an error if the file is invalid or unsupported, as [`open`] does.
-/*>>open_with_loader*/ pub fn open_beside(
+pub fn open_with_loader(
     format: Option<Format>,
     name: &str,
     bytes: &[u8],
     loader: FileLoader,
 ) -> Result<Imported, ScenarioError> {
-    ForeignFile::refuse(bytes).map_err(|kind| ScenarioError::without_position(kind.to_string()))?;
-    let incoming = Incoming::new(bytes).map_err(incoming::scenario_error)?;
-    if let Some(format) = incoming.log(format, name) {
-        incoming::check_unpacked(bytes)?;
+    UnsupportedFormat::reject_if_detected(bytes)
+        .map_err(|kind| ScenarioError::without_position(kind.to_string()))?;
+    let incoming = InputStream::new(bytes).map_err(input_stream::scenario_error)?;
+    if let Some(format) = incoming.log_format(format, name) {
+        input_stream::check_decompressed_size(bytes)?;
         return open_log(format, name, incoming);
     }
     let bytes =
-        incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(incoming::scenario_error)?;
-    let text = text(&bytes)?;
+        incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(input_stream::scenario_error)?;
+    let text = decode_file(&bytes)?;
     let format = format.or_else(|| format_of(name, &text)).ok_or_else(|| {
         ScenarioError::without_position(
             "this is neither a scenario (YAML or JSON), nor a workload in SWF or CSV, a Compose file, a Kubernetes \
              manifest, a WfCommons workflow or a DOT graph",
         )
     })?;
-    read(format, name, &text, loader)
+    import_text(format, name, &text, loader)
 }
 
-/// Imports a workload log of any length from a stream. `format` is the result of [`Incoming::log_format`].
+/// The older name of [`open_with_loader`].
+pub use self::open_with_loader as open_beside;
+
+/// Imports a workload log of any length from a stream. `format` is the result of
+/// [`InputStream::log_format`].
 ///
 /// # Errors
 /// Returns an error if the file is invalid or unsupported, as [`open`] does.
-pub fn open_log(format: Format, name: &str, incoming: Incoming) -> Result<Imported, ScenarioError> {
-    Ok(open_rows(format, name, incoming, &ColumnMap::default())?.into_imported())
+pub fn open_log(
+    format: Format,
+    name: &str,
+    incoming: InputStream,
+) -> Result<Imported, ScenarioError> {
+    Ok(open_log_with_columns(format, name, incoming, &ColumnMap::default())?.into_imported())
 }
 
 /// Imports a log like [`open_log`], using `map` to assign table headings to columns. The error
 /// identifies a missing column.
 #[doc(hidden)]
-/*>>open_log_with_columns*/ pub fn open_rows(
+pub fn open_log_with_columns(
     format: Format,
     name: &str,
-    incoming: Incoming,
+    incoming: InputStream,
     map: &ColumnMap,
-) -> Result<Contents, TableError> {
+) -> Result<ImportedConfig, TableError> {
     if format != Format::Csv {
-        return Ok(finish(format, "", swf::read(title(name), &mut incoming.lines())?)?.into());
+        return Ok(add_notes_and_validate(
+            format,
+            "",
+            swf::read(title(name), &mut incoming.lines())?,
+        )?
+        .into());
     }
     // Detecting the number format needs the whole table.
-    let bytes = incoming.bytes(usize::MAX).map_err(incoming::scenario_error)?;
-    let Contents { config: RunConfig { scenario, additions, .. }, ignored } =
+    let bytes = incoming.bytes(usize::MAX).map_err(input_stream::scenario_error)?;
+    let ImportedConfig { config: RunConfig { scenario, additions, .. }, ignored } =
         csv::read(title(name), &decode_text(&bytes)?, map)?;
     drop(bytes);
-    let Imported { scenario, ignored } = finish(Format::Csv, "", Imported { scenario, ignored })?;
-    Ok(Contents { config: RunConfig::new(scenario, additions), ignored })
+    let Imported { scenario, ignored } =
+        add_notes_and_validate(Format::Csv, "", Imported { scenario, ignored })?;
+    Ok(ImportedConfig { config: RunConfig::new(scenario, additions), ignored })
 }
 
 /// Imports a table from memory, using `map` to assign headings to columns.
 #[doc(hidden)]
-/*>>open_table_with_columns*/ pub fn open_mapped(name: &str, bytes: &[u8], map: &ColumnMap) -> Result<Contents, ScenarioError> {
-    incoming::check_unpacked(bytes)?;
-    Ok(open_rows(Format::Csv, name, Incoming::new(bytes).map_err(incoming::scenario_error)?, map)?)
+pub fn open_table_with_columns(
+    name: &str,
+    bytes: &[u8],
+    map: &ColumnMap,
+) -> Result<ImportedConfig, ScenarioError> {
+    input_stream::check_decompressed_size(bytes)?;
+    Ok(open_log_with_columns(
+        Format::Csv,
+        name,
+        InputStream::new(bytes).map_err(input_stream::scenario_error)?,
+        map,
+    )?)
 }
 
 /// Detects the format of a file from its extension, or else from its content.
@@ -202,7 +226,7 @@ fn format_by_keys(text: &str) -> Format {
     if kubernetes::starts_as_manifest(text) {
         return Format::Kubernetes;
     }
-    let keys = yaml::top_keys(text);
+    let keys = yaml::top_level_keys(text);
     let has = |key: &str| keys.iter().any(|candidate| candidate == key);
     if has("kind") || has("apiVersion") {
         Format::Kubernetes
@@ -222,10 +246,10 @@ fn format_by_keys(text: &str) -> Format {
 /// # Errors
 /// Returns an error if the file is invalid, with the position of the problem.
 pub fn open_as(format: Format, name: &str, bytes: &[u8]) -> Result<Imported, ScenarioError> {
-    open_beside(Some(format), name, bytes, &|_| None)
+    open_with_loader(Some(format), name, bytes, &|_| None)
 }
 
-/*>>import_text*/ fn read(
+fn import_text(
     format: Format,
     name: &str,
     text: &str,
@@ -245,19 +269,23 @@ pub fn open_as(format: Format, name: &str, bytes: &[u8]) -> Result<Imported, Sce
         Format::Kubernetes => kubernetes::read_file(title, text)?,
         Format::Wfcommons => wfcommons::read_file(title, text)?,
         Format::Dot => dot::read_file(title, text, None)?,
-        Format::Dependencies => dot::read_file(title, text, Some(dot::Arrows::DependsOn))?,
+        Format::Dependencies => dot::read_file(title, text, Some(dot::EdgeMeaning::DependsOn))?,
     };
-    finish(format, text, imported)
+    add_notes_and_validate(format, text, imported)
 }
 
 fn title(name: &str) -> &str {
     name.rsplit(['/', '\\']).next().unwrap_or(name)
 }
 
-/*>>add_notes_and_validate*/ fn finish(format: Format, text: &str, imported: Imported) -> Result<Imported, ScenarioError> {
+fn add_notes_and_validate(
+    format: Format,
+    text: &str,
+    imported: Imported,
+) -> Result<Imported, ScenarioError> {
     let Imported { mut scenario, ignored } = imported;
     scenario.notes.extend(ignored.iter().cloned());
-    scenario.check().map_err(|problem| locate::locate(format, text, &scenario, problem))?;
+    scenario.check().map_err(|problem| locate::locate_problem(format, text, &scenario, problem))?;
     Ok(Imported { scenario, ignored })
 }
 
@@ -266,7 +294,7 @@ fn title(name: &str) -> &str {
 /// # Errors
 /// Returns an error if the file is too long, binary or in another encoding. The message describes
 /// what the file appears to be.
-/*>>decode_file*/ pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
+pub fn decode_file(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if bytes.len() > TEXT_LIMIT {
         let size_mb = bytes.len().div_ceil(1_000_000);
         let limit_mb = TEXT_LIMIT / 1_000_000;
@@ -276,6 +304,9 @@ fn title(name: &str) -> &str {
     }
     decode_text(bytes)
 }
+
+/// The older name of [`decode_file`].
+pub use self::decode_file as text;
 
 /// Decodes a file, or a block of whole lines from it, without a size limit.
 #[doc(hidden)]
@@ -311,7 +342,7 @@ pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
 /// Recognises binary formats that users mistake for text, and returns a description with advice.
 fn binary_file_hint(bytes: &[u8]) -> Option<&'static str> {
     const SAMPLE_BYTES: usize = 4_000;
-let head = &bytes[..bytes.len().min(SAMPLE_BYTES)];
+    let head = &bytes[..bytes.len().min(SAMPLE_BYTES)];
     let has = |name: &[u8]| head.windows(name.len()).any(|part| part == name);
     const SIGNATURES: [(&[u8], &str); 4] = [
         (b"\x1f\x8b", "packed by gzip: unpack it first"),
@@ -346,7 +377,7 @@ fn format_by_content(text: &str) -> Option<Format> {
     let first =
         text.lines().map(str::trim).find(|line| !line.is_empty() && !line.starts_with('#'))?;
     // An SWF log starts with a comment or with the 18 numbers of a job.
-if first.starts_with(';')
+    if first.starts_with(';')
         || (first.split_whitespace().count() == 18 && first.split_whitespace().all(is_number))
     {
         return Some(Format::Swf);

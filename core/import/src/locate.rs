@@ -2,12 +2,12 @@
 //! service or manifest by name. Errors in a table or graph get the task's name instead.
 
 use super::Format;
-use switchyard_base::yaml::{self, Mark, Node, Value};
+use switchyard_base::yaml::{self, Node, SourcePosition, Value};
 use switchyard_scenario::{Problem, Scenario, ScenarioError};
 
 /// Converts a validation `problem` of `scenario` to an error located in `text`, from which the
 /// scenario was imported.
-/*>>locate_problem*/ pub(super) fn locate(
+pub(super) fn locate_problem(
     format: Format,
     text: &str,
     scenario: &Scenario,
@@ -23,11 +23,11 @@ use switchyard_scenario::{Problem, Scenario, ScenarioError};
     let Some((name, rest)) = split_named_path(scenario, &problem.path) else {
         return unlocated(problem);
     };
-    let Ok(documents) = yaml::documents(text) else { return unlocated(problem) };
+    let Ok(documents) = yaml::parse_documents(text) else { return unlocated(problem) };
     let found = match format {
         Format::Compose => documents.first().map(|file| {
             let path = format!("services.{name}.{rest}");
-            (file.mark_at(&path), path)
+            (file.position_at(&path), path)
         }),
         Format::Kubernetes => manifests(&documents)
             .into_iter()
@@ -38,7 +38,7 @@ use switchyard_scenario::{Problem, Scenario, ScenarioError};
             }),
         _ => None,
     };
-    let Some((Mark { line, column }, path)) = found else { return unlocated(problem) };
+    let Some((SourcePosition { line, column }, path)) = found else { return unlocated(problem) };
     ScenarioError {
         line,
         column,
@@ -57,7 +57,7 @@ fn task_path(scenario: &Scenario, path: &str) -> Option<String> {
         .get(source.parse::<usize>().ok()?)?
         .tasks
         .get(task.parse::<usize>().ok()?)?;
-    Some(format!("{}.{rest}", switchyard_base::hint::short(task.name.as_ref()?)))
+    Some(format!("{}.{rest}", switchyard_base::hint::truncate_for_message(task.name.as_ref()?)))
 }
 
 /// Splits a path such as `services.0.requests.cpu` into the name of the service or node and the

@@ -5,10 +5,10 @@
 //! positions are mapped back to the original files. If two files define the same Kubernetes object
 //! as a document, the later one wins.
 
-use super::kubernetes::object::{self, Key};
-use super::{FileLoader, Format, Imported, read};
+use super::kubernetes::object::{self, ObjectKey};
+use super::{FileLoader, Format, Imported, import_text};
 use std::collections::BTreeMap;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node};
 use switchyard_scenario::{ScenarioError, repair_yaml};
 
@@ -18,7 +18,7 @@ struct InputFile<'a> {
     /// The file's lines, including their newlines. The lines of a superseded document are blanked.
     lines: Vec<String>,
     /// The 1-based number of the first line of each document.
-    /*>>document_start_lines*/ documents: Vec<u32>,
+    document_start_lines: Vec<u32>,
 }
 
 /// Reads Kubernetes manifests or Compose files, given by their names and texts, into a scenario
@@ -39,12 +39,12 @@ pub fn open_several(
     for &(name, text) in files {
         let text = repair_yaml(text);
         // Prefer the importer's error, which can explain invalid YAML such as a template.
-        let explained = |error| read(format, name, &text, loader).err().unwrap_or(error);
-        let documents =
-            yaml::documents(&text).map_err(|error| prefix_error(name, &explained(error.into())))?;
+        let explained = |error| import_text(format, name, &text, loader).err().unwrap_or(error);
+        let documents = yaml::parse_documents(&text)
+            .map_err(|error| prefix_error(name, &explained(error.into())))?;
         for document in documents.iter().filter(|_| format == Format::Kubernetes) {
             let Some(key) = key(document) else { continue };
-            let object = short(&format!("{} {}", key.kind, key.name));
+            let object = truncate_for_message(&format!("{} {}", key.kind, key.name));
             if let Some((file, line)) = definitions.insert(key, (parts.len(), document.mark.line))
                 && let Some(earlier) = parts.get_mut(file)
             {
@@ -59,26 +59,28 @@ pub fn open_several(
         parts.push(InputFile {
             name,
             lines,
-            documents: documents.iter().map(|document| document.mark.line).collect(),
+            document_start_lines: documents.iter().map(|document| document.mark.line).collect(),
         });
     }
-    let joined: String =
-        parts.iter().flat_map(|part| part.lines.iter().map(String::as_str).chain([END])).collect();
-    let mut imported =
-        read(format, title, &joined, loader).map_err(|error| locate_error(title, &parts, error))?;
+    let joined: String = parts
+        .iter()
+        .flat_map(|part| part.lines.iter().map(String::as_str).chain([DOCUMENT_END]))
+        .collect();
+    let mut imported = import_text(format, title, &joined, loader)
+        .map_err(|error| locate_error(title, &parts, error))?;
     imported.scenario.notes.extend(notes.iter().cloned());
     imported.ignored.extend(notes);
     Ok(imported)
 }
 
 /// The YAML document end marker, which lets the next file begin in any way.
-/*>>DOCUMENT_END*/ const END: &str = "...\n";
+const DOCUMENT_END: &str = "...\n";
 
 /// Returns the key of a document that is a single named object. Objects with `generateName` are
 /// always distinct, so they have none.
-fn key(document: &Node) -> Option<Key> {
+fn key(document: &Node) -> Option<ObjectKey> {
     document.get("metadata")?.get("name")?;
-    match &object::objects(std::slice::from_ref(document)).ok()?[..] {
+    match &object::find_objects(std::slice::from_ref(document)).ok()?[..] {
         [object] if object.node.mark == document.mark => object.key().ok(),
         _ => None,
     }
@@ -104,11 +106,11 @@ fn locate_error(title: &str, parts: &[InputFile], mut error: ScenarioError) -> S
         } else if error.line > 0 {
             if let Some(numbered) = error.path.strip_prefix(DOCUMENT) {
                 let path = numbered.trim_start_matches(|ch: char| ch == ' ' || ch.is_ascii_digit());
-                error.path = match part.documents.len() {
+                error.path = match part.document_start_lines.len() {
                     1 => path.trim_start_matches('.').to_owned(),
                     _ => format!(
                         "{DOCUMENT} {}{path}",
-                        part.documents.partition_point(|line| *line <= error.line)
+                        part.document_start_lines.partition_point(|line| *line <= error.line)
                     ),
                 };
             }

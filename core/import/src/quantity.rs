@@ -1,8 +1,8 @@
 //! Amounts as other programs write them: Kubernetes' quantities (`100m`, `1.5Gi`, `1e3`) and
 //! Compose's bytes (`512m`, `1gb`).
 
-use super::tree::unexpected;
-use switchyard_base::hint::short;
+use super::tree::unexpected_value_error;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// The number of bytes in a mebibyte, the unit of memory and disk in imported scenarios.
@@ -29,17 +29,17 @@ const SUFFIXES: [(&str, f64); 16] = [
 ];
 
 /// Parses a non-negative Kubernetes quantity.
-/*>>read_quantity*/ pub fn quantity(node: &Node) -> Result<f64, ReadError> {
+pub fn read_quantity(node: &Node) -> Result<f64, ReadError> {
     let value = match &node.value {
         Value::Unsigned(value) => *value as f64,
         Value::Negative(value) => *value as f64,
         Value::Real(value) => *value,
         Value::Text(text) => parse(text).map_err(|message| ReadError::at(node.mark, message))?,
-        _ => return Err(unexpected(node, "a quantity such as 100m, 0.5 or 1.5Gi")),
+        _ => return Err(unexpected_value_error(node, "a quantity such as 100m, 0.5 or 1.5Gi")),
     };
     match value {
         value if !value.is_finite() => {
-            Err(unexpected(node, "a quantity such as 100m, 0.5 or 1.5Gi"))
+            Err(unexpected_value_error(node, "a quantity such as 100m, 0.5 or 1.5Gi"))
         }
         value if value < 0.0 => Err(ReadError::at(
             node.mark,
@@ -50,13 +50,15 @@ const SUFFIXES: [(&str, f64); 16] = [
 }
 
 fn format_value(node: &Node) -> String {
-    super::tree::text(node).map_or_else(|_| "it".to_owned(), |text| short(&text))
+    super::tree::read_string(node)
+        .map_or_else(|_| "it".to_owned(), |text| truncate_for_message(&text))
 }
 
 /// Parses `<sign><digits>[.<digits>]<suffix>`, where the suffix is one or two letters, or an
 /// exponent.
 fn parse(text: &str) -> Result<f64, String> {
-    let invalid = |reason: String| format!("{:?} is not a quantity: {reason}", short(text));
+    let invalid =
+        |reason: String| format!("{:?} is not a quantity: {reason}", truncate_for_message(text));
     let end = text.find(|c: char| !c.is_ascii_digit() && !"+-.".contains(c)).unwrap_or(text.len());
     let (number, suffix) = text.split_at(end);
     let parsed: f64 = number.parse().map_err(|_| {
@@ -74,7 +76,7 @@ fn parse(text: &str) -> Result<f64, String> {
                 SUFFIXES.iter().map(|(name, _)| *name).filter(|name| !name.is_empty()).collect();
             Err(invalid(format!(
                 "there is no suffix {:?}: expected one of {}, or an exponent such as e3",
-                short(suffix),
+                truncate_for_message(suffix),
                 suffixes.join(", ")
             )))
         }
@@ -88,11 +90,11 @@ pub(super) fn parse_memory(node: &Node) -> Result<f64, ReadError> {
     let text = match &node.value {
         Value::Unsigned(value) => return Ok(*value as f64 / MEBIBYTE),
         Value::Text(text) => text.trim().to_ascii_lowercase(),
-        _ => return Err(unexpected(node, EXPECTED)),
+        _ => return Err(unexpected_value_error(node, EXPECTED)),
     };
     let end = text.find(|c: char| !c.is_ascii_digit() && c != '.').unwrap_or(text.len());
     let (number, suffix) = text.split_at(end);
-    let number: f64 = number.parse().map_err(|_| unexpected(node, EXPECTED))?;
+    let number: f64 = number.parse().map_err(|_| unexpected_value_error(node, EXPECTED))?;
     let factor = match suffix.trim() {
         "" | "b" => 1.0,
         "k" | "kb" | "ki" | "kib" => 1_024.0,
@@ -100,8 +102,10 @@ pub(super) fn parse_memory(node: &Node) -> Result<f64, ReadError> {
         "g" | "gb" | "gi" | "gib" => 1_073_741_824.0,
         "t" | "tb" | "ti" | "tib" => 1_099_511_627_776.0,
         other => {
-            let message =
-                format!("there is no unit {:?}: expected one of b, k, m, g, t", short(other));
+            let message = format!(
+                "there is no unit {:?}: expected one of b, k, m, g, t",
+                truncate_for_message(other)
+            );
             return Err(ReadError::at(node.mark, message));
         }
     };
@@ -114,7 +118,7 @@ mod tests {
 
     fn read(text: &str) -> Result<f64, String> {
         let node = switchyard_base::yaml::parse(text).expect("it is YAML");
-        quantity(&node).map_err(|error| error.to_string())
+        read_quantity(&node).map_err(|error| error.to_string())
     }
 
     #[test]

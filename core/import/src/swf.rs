@@ -17,12 +17,12 @@
 mod job;
 
 use super::table::UNIX_TIME_RANGE;
-use super::{Imported, incoming};
+use super::{Imported, input_stream};
 use job::Job;
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::BufRead;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::policy::Policy;
 use switchyard_scenario::{
     Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION,
@@ -38,7 +38,7 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
     let mut jobs = Vec::new();
     let mut line = String::new();
     let mut line_number = 0;
-    while lines.read_line(&mut line).map_err(incoming::scenario_error)? > 0 {
+    while lines.read_line(&mut line).map_err(input_stream::scenario_error)? > 0 {
         line_number += 1;
         let trimmed = line.trim();
         if let Some(comment) = trimmed.strip_prefix([';', '#']) {
@@ -56,7 +56,7 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
         ));
     }
     let mut ignored = Vec::new();
-    let mut jobs = usable(jobs, &mut ignored);
+    let mut jobs = runnable_jobs(jobs, &mut ignored);
     if jobs.is_empty() {
         let reason = "none of them started, or their submit and run times are unknown";
         return Err(ScenarioError::without_position(format!(
@@ -74,18 +74,19 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
 }
 
 /// Returns the jobs that can be simulated, and adds notes that count the others.
-/*>>runnable_jobs*/ fn usable(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
+fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
     let total = jobs.len();
     let mut note = |count: usize, description: &str| {
         if count > 0 {
             ignored.push(format!("{count} of {total} jobs {description}"));
         }
     };
-    if jobs.iter().any(Job::is_part) {
+    if jobs.iter().any(Job::is_partial_execution) {
         let summarised: BTreeSet<i64> =
-            jobs.iter().filter(|job| !job.is_part()).map(|job| job.number).collect();
-        let covered =
-            remove_where(&mut jobs, |job| job.is_part() && summarised.contains(&job.number));
+            jobs.iter().filter(|job| !job.is_partial_execution()).map(|job| job.number).collect();
+        let covered = remove_where(&mut jobs, |job| {
+            job.is_partial_execution() && summarised.contains(&job.number)
+        });
         note(
             covered,
             "left out: partial executions (status 2 to 4) of jobs that have a summary line",
@@ -121,13 +122,13 @@ fn merge_parts(jobs: Vec<Job>) -> Vec<Job> {
     let mut first_indices = BTreeMap::new();
     let mut joined: Vec<Job> = Vec::with_capacity(jobs.len());
     for job in jobs {
-        let index = if job.is_part() {
+        let index = if job.is_partial_execution() {
             *first_indices.entry(job.number).or_insert(joined.len())
         } else {
             joined.len()
         };
         match joined.get_mut(index) {
-            Some(first) => first.join(&job),
+            Some(first) => first.merge_partial_execution(&job),
             None => joined.push(job),
         }
     }
@@ -157,8 +158,12 @@ fn scenario(
     // Give each processor the most memory that any was seen to use, so that memory never runs out
     // before processors do.
     let megabytes = |kilobytes: f64| kilobytes / 1024.0;
-    let per_processor =
-        jobs.iter().filter_map(|job| job.memory).map(megabytes).fold(0.0, f64::max).ceil();
+    let per_processor = jobs
+        .iter()
+        .filter_map(|job| job.kilobytes_per_processor)
+        .map(megabytes)
+        .fold(0.0, f64::max)
+        .ceil();
     let memory = f64::from(processors) * per_processor;
     let with_memory = memory <= MEMORY_MAX;
     if !with_memory {
@@ -173,8 +178,8 @@ fn scenario(
         version: VERSION,
         summary: format!(
             "{} of a parallel machine with {}, as they were recorded.",
-            switchyard_text::count(jobs.len(), "job"),
-            switchyard_text::count(processors as usize, "processor")
+            switchyard_text::count_with_noun(jobs.len(), "job"),
+            switchyard_text::count_with_noun(processors as usize, "processor")
         ),
         title,
         seed: 1,
@@ -204,8 +209,8 @@ fn header_value<'h>(header: &'h [String], key: &str) -> Option<&'h str> {
         chars.map(|ch| ch.to_ascii_lowercase()).eq(key.chars().map(|ch| ch.to_ascii_lowercase()))
     };
     let (_, value) =
-header.iter().find_map(|line| line.split_once(':').filter(|(word, _)| is_key(word)))?;
-let value = value.trim();
+        header.iter().find_map(|line| line.split_once(':').filter(|(word, _)| is_key(word)))?;
+    let value = value.trim();
     (!value.is_empty()).then_some(value)
 }
 
@@ -232,10 +237,10 @@ fn sources(header: &[String], jobs: &[Job], with_memory: bool) -> Vec<Source> {
         jobs.iter().map(|job| (job.submit_time, classes.class_index(job))).collect();
     submits.sort_unstable();
     let has_ties = submits.windows(2).any(|pair| {
-let (time, class) = pair[0];
-let (next_time, next_class) = pair[1];
-time == next_time && class != next_class
-});
+        let (time, class) = pair[0];
+        let (next_time, next_class) = pair[1];
+        time == next_time && class != next_class
+    });
     let mut counts = BTreeMap::<_, usize>::new();
     submits.iter().for_each(|(_, class)| *counts.entry(*class).or_default() += 1);
     if has_ties && let Some(&first) = counts.keys().next() {
@@ -251,7 +256,7 @@ time == next_time && class != next_class
     let source = |(class, count)| {
         (class, Source::from_tasks(classes.name(class), Vec::with_capacity(count)))
     };
-    let mut sources: BTreeMap<i64, Source> = counts.into_iter().map(source).gather();
+    let mut sources: BTreeMap<i64, Source> = counts.into_iter().map(source).collect_ordered();
     for job in jobs {
         if let Some(source) = sources.get_mut(&classes.class_index(job)) {
             source.tasks.push(task(job, with_memory));
@@ -269,7 +274,7 @@ fn task(job: &Job, with_memory: bool) -> TaskSpec {
         estimate: job.requested_time,
         cpu: Some(processors.into()),
         memory: job
-            .memory
+            .kilobytes_per_processor
             .filter(|_| with_memory)
             .map(|kilobytes| kilobytes / 1024.0 * f64::from(processors)),
         tenant: job.user.map(|user| format!("user {user}")),
@@ -292,7 +297,7 @@ impl Classes {
             return Self::Sizes;
         }
         let mut names: BTreeMap<_, _> =
-            queues.into_iter().map(|queue| (queue, format!("queue {queue}"))).gather();
+            queues.into_iter().map(|queue| (queue, format!("queue {queue}"))).collect_ordered();
         // The header names a queue as in `; Queue: 0 interactive`.
         for line in header.iter().filter_map(|line| line.strip_prefix("Queue:")) {
             let mut words = line.split_whitespace();
@@ -301,7 +306,7 @@ impl Classes {
                 && let Some(queue_name) = names.get_mut(&number)
             {
                 const NAME_CHARS_MAX: usize = 40;
-*queue_name = name.chars().take(NAME_CHARS_MAX).collect();
+                *queue_name = name.chars().take(NAME_CHARS_MAX).collect();
             }
         }
         Self::Queues(names)

@@ -14,7 +14,7 @@
 //! In errors, `column` is the 1-based index of the cell in its row, and `path` is the column's
 //! name.
 
-mod blanks;
+mod space_separated;
 mod bursts;
 mod calendar;
 mod chooser;
@@ -29,35 +29,35 @@ mod notes;
 mod row;
 mod sheet;
 mod slurm;
-mod survey;
+mod conventions;
 mod unit_notes;
 mod units;
 
 use columns::Heading;
+use conventions::{Epoch, TableConventions};
 use csv::StringRecord;
-use notes::{Notes, Remark};
+use notes::{JobAnomaly, Notes};
 use row::{AMOUNT_MAX, Row};
-use sheet::{Sheet, is_rule};
+use sheet::{Sheet, is_blank_or_divider};
 use slurm::RowKind;
 use std::collections::BTreeMap;
-use survey::{Epoch, Survey};
-use switchyard_scenario::{Additions, ScenarioError, TASKS, TaskSpec};
+use switchyard_scenario::{Additions, LISTED_TASKS_MAX, ScenarioError, TaskSpec};
 
+pub(super) use conventions::UNIX_TIME_RANGE;
 pub(super) use sheet::{is_table, resembles_table};
-pub(super) use survey::UNIX_TIME_RANGE;
 #[doc(hidden)]
 pub use {
     chooser::ColumnChooser,
     devices::parse_burst_list,
     error::TableError,
     map::ColumnMap,
-    sheet::{known_column_count, records},
+    sheet::{known_column_count, split_records},
     units::{attach_units, split_unit, unit_symbol},
 };
 
 /// The maximum size of a table exported from a course management system, in bytes.
 #[doc(hidden)]
-/*>>COURSE_EXPORT_BYTES_MAX*/ pub const EXPORT_MAX: usize = 4_000_000;
+pub const COURSE_EXPORT_BYTES_MAX: usize = 4_000_000;
 
 /// The start of the line above each sheet, when a workbook with several sheets is converted to one
 /// text. The sheet's name follows it.
@@ -85,8 +85,8 @@ pub struct Table {
 /// Returns an error if the table is invalid, with the position of the problem. If the header row is
 /// missing, the message suggests one.
 pub fn read(text: &str) -> Result<Table, ScenarioError> {
-    let MappedTable { mut table, additions, .. } = read_mapped(text, &ColumnMap::default())?;
-    table.notes.extend((!additions.is_empty()).then(|| NO_BURSTS.to_owned()));
+    let MappedTable { mut table, additions, .. } = read_with_columns(text, &ColumnMap::default())?;
+    table.notes.extend((!additions.is_empty()).then(|| BURSTS_DROPPED_NOTE.to_owned()));
     Ok(table)
 }
 
@@ -95,12 +95,13 @@ pub fn read(text: &str) -> Result<Table, ScenarioError> {
 pub fn sheet_note(name: &str) -> String {
     format!(
         "only the sheet {:?} of the workbook is read: to read another, hide the rest",
-        switchyard_base::hint::short(name)
+        switchyard_base::hint::truncate_for_message(name)
     )
 }
 
 /// The note added when the result cannot hold I/O bursts.
-/*>>BURSTS_DROPPED_NOTE*/ pub(super) const NO_BURSTS: &str = "the I/O bursts are left out: each task's CPU bursts are one";
+pub(super) const BURSTS_DROPPED_NOTE: &str =
+    "the I/O bursts are left out: each task's CPU bursts are one";
 
 /// A table with the details that the released [`Table`] has no field for.
 #[doc(hidden)]
@@ -116,8 +117,9 @@ pub struct MappedTable {
 
 /// Reads a table, using the user's `map` to assign headings to columns.
 #[doc(hidden)]
-/*>>read_with_columns*/ pub fn read_mapped(text: &str, map: &ColumnMap) -> Result<MappedTable, TableError> {
-    let ParsedTable { mut table, last_note, additions, time_units, .. } = parse_table(text, map)?;
+pub fn read_with_columns(text: &str, map: &ColumnMap) -> Result<MappedTable, TableError> {
+    let ParsedTable { mut table, trailing_note: last_note, additions, time_units, .. } =
+        parse_table(text, map)?;
     table.notes.extend(last_note);
     Ok(MappedTable { table, additions, time_units })
 }
@@ -129,7 +131,7 @@ pub(super) struct ParsedTable {
     pub kind: TableKind,
     pub time_units: Vec<f64>,
     /// The note that matters least, to go after those about the scenario.
-    /*>>trailing_note*/ pub last_note: Option<String>,
+    pub trailing_note: Option<String>,
 }
 
 /// The meaning of a table's rows.
@@ -146,10 +148,13 @@ pub(super) enum TableKind {
 pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, TableError> {
     let mut sheet = Sheet::find(text, map)?;
     name_from_first_column(&mut sheet);
-    let survey = Survey::from_sheet(&mut sheet);
+    let survey = TableConventions::from_sheet(&mut sheet);
     let mut notes = Notes::default();
     let (rows_above_header, _) = sheet.rows();
-rows_above_header.iter().filter(|row| !is_excel_mark(row)).for_each(|row| notes.note_skipped(row));
+    rows_above_header
+        .iter()
+        .filter(|row| !is_separator_directive(row))
+        .for_each(|row| notes.note_skipped(row));
     notes.note_header(&sheet, &survey);
     if !sheet.columns.has("arrival") {
         notes.add("no column says when tasks arrive: all do at 0 s");
@@ -163,7 +168,7 @@ rows_above_header.iter().filter(|row| !is_excel_mark(row)).for_each(|row| notes.
         })
         .into());
     }
-    if survey.epoch != Epoch::Run {
+    if survey.epoch != Epoch::RunStart {
         let first = tasks.iter().map(|task| task.arrival.0).min().unwrap_or_default();
         tasks.iter_mut().for_each(|task| task.arrival.0 -= first);
     }
@@ -184,14 +189,20 @@ rows_above_header.iter().filter(|row| !is_excel_mark(row)).for_each(|row| notes.
     }
     let last_note = notes.trailing_note.take();
     let time_units = notes.units.units();
-    let notes = notes.sentences(&tasks, &sheet, survey.epoch);
-    Ok(ParsedTable { table: Table { tasks, notes }, additions, kind, time_units, last_note })
+    let notes = notes.into_notes(&tasks, &sheet, survey.epoch);
+    Ok(ParsedTable {
+        table: Table { tasks, notes },
+        additions,
+        kind,
+        time_units,
+        trailing_note: last_note,
+    })
 }
 
 /// Parses the rows below the header into tasks and their I/O bursts.
 fn tasks(
     sheet: &Sheet,
-    survey: &Survey,
+    survey: &TableConventions,
     notes: &mut Notes,
 ) -> Result<(Vec<TaskSpec>, Additions), ScenarioError> {
     let mut additions = Additions::default();
@@ -205,32 +216,34 @@ fn tasks(
         let row = Row { record: &record, columns: &sheet.columns, survey };
         let is_last =
             || !matches!(rows.peek(), Some(Ok(next)) if next.iter().any(|cell| !cell.is_empty()));
-        if is_rule(&record)
+        if is_blank_or_divider(&record)
             || record == sheet.header
             || record.position().map(csv::Position::line) == survey.units_line
         {
             continue;
         }
-        if row.is_logged() && !is_runnable(&row, &mut last_job_id, notes) {
+        if row.is_log_entry() && !is_runnable(&row, &mut last_job_id, notes) {
             continue;
         }
-        if row.is_no_task(is_last) {
+        if row.is_comment_or_summary(is_last) {
             notes.note_skipped(&record);
             continue;
         }
         let bursts = row.bursts()?;
-        let task = row.task(bursts.as_ref().map(|parsed| parsed.bursts.work))?;
+        let task = row.to_task(bursts.as_ref().map(|parsed| parsed.bursts.work))?;
         notes.note_row(&row, bursts.as_ref(), &sheet.header);
         additions.set_io_bursts(
             0,
             tasks.len(),
             bursts.map(|parsed| parsed.bursts.io).unwrap_or_default(),
         );
-        if tasks.len() == TASKS {
-            return Err(ScenarioError::without_position(format!("more than {TASKS} tasks")));
+        if tasks.len() == LISTED_TASKS_MAX {
+            return Err(ScenarioError::without_position(format!(
+                "more than {LISTED_TASKS_MAX} tasks"
+            )));
         }
         if let (Some(id), Some(name)) =
-            (row.text("id").filter(|_| sheet.columns.has("after")), &task.name)
+            (row.cell_text("id").filter(|_| sheet.columns.has("after")), &task.name)
         {
             ids.insert(id.to_owned(), name.clone());
         }
@@ -240,33 +253,33 @@ fn tasks(
         tasks.push(task);
     }
     slurm::rank_priorities(&mut tasks, &priorities);
-    name_predecessors(&mut tasks, &ids);
+    resolve_predecessors(&mut tasks, &ids);
     Ok((tasks, additions))
 }
 
 /// Returns whether a log row is a job that can be simulated. `last_job_id` tracks the ID of the
 /// last row that was not a job step.
 fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
-    let id = row.text("id");
+    let id = row.cell_text("id");
     let slurm = row.survey.slurm.as_ref();
     let kind =
-        slurm.map_or(RowKind::Job, |slurm| slurm.row_kind(id, row.text("name"), last_job_id));
+        slurm.map_or(RowKind::Job, |slurm| slurm.row_kind(id, row.cell_text("name"), last_job_id));
     if kind == RowKind::Step {
         notes.step_rows += 1;
         return false;
     }
     id.unwrap_or_default().clone_into(last_job_id);
     if let Some(reason) = row.skip_reason() {
-        notes.remark(reason);
+        notes.count_anomaly(reason);
         return false;
     }
     if row.is_unfinished() {
-        notes.remark(Remark::Unfinished);
+        notes.count_anomaly(JobAnomaly::Unfinished);
     }
     match kind {
-        RowKind::Component => notes.remark(Remark::Component),
-        RowKind::LoneStep => notes.remark(Remark::LoneStep),
-        RowKind::Truncated => notes.remark(Remark::Truncated),
+        RowKind::HeterogeneousComponent => notes.count_anomaly(JobAnomaly::HeterogeneousComponent),
+        RowKind::StepWithoutJob => notes.count_anomaly(JobAnomaly::StepWithoutJob),
+        RowKind::TruncatedId => notes.count_anomaly(JobAnomaly::TruncatedId),
         RowKind::Job | RowKind::Step => {}
     }
     true
@@ -276,8 +289,9 @@ fn is_runnable(row: &Row, last_job_id: &mut String, notes: &mut Notes) -> bool {
 /// column has non-zero times, each row is a single job instead.
 fn has_phases(sheet: &Sheet, tasks: &[TaskSpec]) -> bool {
     let Some((index, _)) = sheet.columns.position_of("arrival") else { return true };
-    let is_in_first_period = |task: &TaskSpec| task.period.is_none_or(|period| task.arrival.0 < period.0);
-    let is_release = Heading::parse(&sheet.header[index]).word.starts_with("release");
+    let is_in_first_period =
+        |task: &TaskSpec| task.period.is_none_or(|period| task.arrival.0 < period.0);
+    let is_release = Heading::parse(&sheet.header[index]).normalised_name.starts_with("release");
     sheet.columns.has("phase")
         || is_release && tasks.iter().all(is_in_first_period)
         || tasks.iter().all(|task| task.arrival.0 == 0)
@@ -294,12 +308,12 @@ fn name_from_first_column(sheet: &mut Sheet) {
 }
 
 /// Returns whether `row` is an Excel separator directive such as `sep=;`.
-/*>>is_separator_directive*/ fn is_excel_mark(row: &StringRecord) -> bool {
+fn is_separator_directive(row: &StringRecord) -> bool {
     row.get(0).is_some_and(|first| first.to_ascii_lowercase().starts_with("sep="))
 }
 
 /// Splits each task's `after` list at semicolons or commas, and replaces IDs with task names.
-/*>>resolve_predecessors*/ fn name_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) {
+fn resolve_predecessors(tasks: &mut [TaskSpec], ids: &BTreeMap<String, String>) {
     if tasks.iter().all(|task| task.after.is_empty()) {
         return;
     }

@@ -2,22 +2,23 @@
 //! are reported at the end.
 
 use std::collections::BTreeMap;
-use switchyard_base::hint::{hint, short};
-use switchyard_base::order::Gather as _;
+use switchyard_base::hint::{spelling_hint, truncate_for_message};
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
 
-/// Notes on the parts of a file that are unused, approximated or assumed, each with its number of occurrences.
+/// Notes on the parts of a file that are unused, approximated or assumed, each with its number of
+/// occurrences.
 #[derive(Debug, Default)]
-/*>>ImportNotes*/ pub(super) struct Ignored(BTreeMap<String, u32>);
+pub(super) struct ImportNotes(BTreeMap<String, u32>);
 
-impl Ignored {
+impl ImportNotes {
     /// Records one occurrence of `note`.
     pub fn add(&mut self, note: impl Into<String>) {
         *self.0.entry(note.into()).or_default() += 1;
     }
 
     /// Returns the notes, with a count after those that occurred more than once.
-    /*>>into_notes*/ pub fn sentences(self) -> Vec<String> {
+    pub fn into_notes(self) -> Vec<String> {
         let sentence = |(note, times): (String, u32)| match times {
             1 => note,
             times => format!("{note} ({times} times)"),
@@ -26,14 +27,14 @@ impl Ignored {
     }
 }
 
-/*>>unexpected_value_error*/ pub fn unexpected(node: &Node, expected: &str) -> ReadError {
+pub fn unexpected_value_error(node: &Node, expected: &str) -> ReadError {
     let found = match &node.value {
         Value::Null => "nothing".to_owned(),
         Value::Bool(value) => value.to_string(),
         Value::Unsigned(value) => value.to_string(),
         Value::Negative(value) => value.to_string(),
         Value::Real(value) => value.to_string(),
-        Value::Text(text) => format!("the text {:?}", short(text)),
+        Value::Text(text) => format!("the text {:?}", truncate_for_message(text)),
         Value::List(_) => "a list".to_owned(),
         Value::Map(_) => "a map".to_owned(),
     };
@@ -41,20 +42,20 @@ impl Ignored {
 }
 
 /// Returns the entries of a map. Null counts as an empty map.
-/*>>map_entries*/ pub fn entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], ReadError> {
+pub fn map_entries<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Pair<'a>], ReadError> {
     match &node.value {
         Value::Map(pairs) => Ok(pairs),
         Value::Null => Ok(&[]),
-        _ => Err(unexpected(node, "a map")),
+        _ => Err(unexpected_value_error(node, "a map")),
     }
 }
 
 /// Returns the items of a list. Null counts as an empty list.
-/*>>list_items*/ pub fn items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadError> {
+pub fn list_items<'n, 'a>(node: &'n Node<'a>) -> Result<&'n [Node<'a>], ReadError> {
     match &node.value {
         Value::List(items) => Ok(items),
         Value::Null => Ok(&[]),
-        _ => Err(unexpected(node, "a list")),
+        _ => Err(unexpected_value_error(node, "a list")),
     }
 }
 
@@ -63,25 +64,27 @@ pub fn read_each<'a, T>(
     node: &Node<'a>,
     mut read: impl FnMut(&Node<'a>) -> Result<T, ReadError>,
 ) -> Result<Vec<T>, ReadError> {
-    let numbered = items(node)?.iter().enumerate();
-    numbered.map(|(index, item)| read(item).map_err(|error| error.within_list(index))).collect()
+    let numbered = list_items(node)?.iter().enumerate();
+    numbered
+        .map(|(index, item)| read(item).map_err(|error| error.with_parent_index(index)))
+        .collect()
 }
 
 /// Reads a string. Numbers and booleans are converted, as most programs do.
-/*>>read_string*/ pub fn text(node: &Node) -> Result<String, ReadError> {
+pub fn read_string(node: &Node) -> Result<String, ReadError> {
     match &node.value {
         Value::Text(text) => Ok(text.to_string()),
         Value::Bool(value) => Ok(value.to_string()),
         Value::Unsigned(value) => Ok(value.to_string()),
         Value::Negative(value) => Ok(value.to_string()),
         Value::Real(value) => Ok(value.to_string()),
-        _ => Err(unexpected(node, "text")),
+        _ => Err(unexpected_value_error(node, "text")),
     }
 }
 
 /// Reads an integer from 0 to `max`.
-/*>>read_u32*/ pub fn whole_number(node: &Node, max: u32) -> Result<u32, ReadError> {
-    let expected = || unexpected(node, &format!("a whole number from 0 to {max}"));
+pub fn read_u32(node: &Node, max: u32) -> Result<u32, ReadError> {
+    let expected = || unexpected_value_error(node, &format!("a whole number from 0 to {max}"));
     let value = match &node.value {
         Value::Unsigned(value) => *value,
         Value::Real(value) if *value >= 0.0 && *value == f64::from(*value as u32) => *value as u64,
@@ -91,10 +94,10 @@ pub fn read_each<'a, T>(
 }
 
 /// Reads a boolean.
-/*>>read_bool*/ pub fn flag(node: &Node) -> Result<bool, ReadError> {
+pub fn read_bool(node: &Node) -> Result<bool, ReadError> {
     match node.value {
         Value::Bool(value) => Ok(value),
-        _ => Err(unexpected(node, "true or false")),
+        _ => Err(unexpected_value_error(node, "true or false")),
     }
 }
 
@@ -104,56 +107,63 @@ pub fn field<'n, 'a>(node: &'n Node<'a>, key: &str) -> Option<&'n Node<'a>> {
 }
 
 /// Reads the value of `key`, if it is present.
-/*>>read_optional*/ pub fn read<'a, T>(
+pub fn read_optional<'a, T>(
     node: &Node<'a>,
     key: &str,
     read: impl FnOnce(&Node<'a>) -> Result<T, ReadError>,
 ) -> Result<Option<T>, ReadError> {
-    field(node, key).map(read).transpose().map_err(|error| error.within(key))
+    field(node, key).map(read).transpose().map_err(|error| error.with_parent_key(key))
 }
 
 /// Reads the value of `key`, and fails if it is absent.
-/*>>read_required*/ pub fn required<'a, T>(
+pub fn read_required<'a, T>(
     node: &Node<'a>,
     key: &str,
     reader: impl FnOnce(&Node<'a>) -> Result<T, ReadError>,
 ) -> Result<T, ReadError> {
-    read(node, key, reader)?.ok_or_else(|| ReadError::at(node.mark, format!("{key:?} is missing")))
+    read_optional(node, key, reader)?
+        .ok_or_else(|| ReadError::at(node.mark, format!("{key:?} is missing")))
 }
 
 /// Reads a string that must be one of `choices`, and returns its associated value.
-/*>>read_choice*/ pub fn one_of<T: Copy>(node: &Node, choices: &[(&str, T)]) -> Result<T, ReadError> {
-    let word = text(node)?;
+pub fn read_choice<T: Copy>(node: &Node, choices: &[(&str, T)]) -> Result<T, ReadError> {
+    let word = read_string(node)?;
     let found = choices.iter().find(|(name, _)| *name == word);
     found.map(|(_, value)| *value).ok_or_else(|| {
         let names: Vec<_> = choices.iter().map(|(name, _)| *name).collect();
-        let hint = hint(&word, &names);
+        let hint = spelling_hint(&word, &names);
         ReadError::at(
             node.mark,
-            format!("{:?} is not known: expected one of {}{hint}", short(&word), names.join(", ")),
+            format!(
+                "{:?} is not known: expected one of {}{hint}",
+                truncate_for_message(&word),
+                names.join(", ")
+            ),
         )
     })
 }
 
 /// Reads labels from a map of strings or a list of `key=value` entries.
-/*>>read_label_map*/ pub fn labels(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
+pub fn read_label_map(node: &Node) -> Result<BTreeMap<String, String>, ReadError> {
     match &node.value {
-        Value::List(_) => Ok(read_each(node, text)?
+        Value::List(_) => Ok(read_each(node, read_string)?
             .into_iter()
             .map(|label| match label.split_once('=') {
                 Some((key, value)) => (key.to_owned(), value.to_owned()),
                 None => (label, String::new()),
             })
-            .gather()),
+            .collect_ordered()),
         _ => {
             let read = |pair: &Pair| {
                 let value = match pair.node.value {
                     Value::Null => String::new(),
-                    _ => text(&pair.node).map_err(|error| error.within(&pair.key))?,
+                    _ => {
+                        read_string(&pair.node).map_err(|error| error.with_parent_key(&pair.key))?
+                    }
                 };
                 Ok((pair.key.to_string(), value))
             };
-            entries(node)?.iter().map(read).try_gather()
+            map_entries(node)?.iter().map(read).try_collect_ordered()
         }
     }
 }
@@ -163,11 +173,11 @@ pub(super) fn note_unused_keys(
     node: &Node,
     used: &[&str],
     context: &str,
-    ignored: &mut Ignored,
+    ignored: &mut ImportNotes,
 ) -> Result<(), ReadError> {
-    for pair in entries(node)? {
+    for pair in map_entries(node)? {
         if !used.contains(&pair.key.as_ref()) && !pair.key.starts_with("x-") {
-            ignored.add(format!("not used: {} of {context}", short(&pair.key)));
+            ignored.add(format!("not used: {} of {context}", truncate_for_message(&pair.key)));
         }
     }
     Ok(())

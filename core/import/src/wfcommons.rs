@@ -9,36 +9,41 @@
 //! memory (which is recorded in inconsistent units) are ignored.
 
 use super::Imported;
-use super::tree::{Ignored, field, note_unused_keys, read, read_each, required, text, unexpected};
+use super::tree::{
+    ImportNotes, field, note_unused_keys, read_each, read_optional, read_required, read_string,
+    unexpected_value_error,
+};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_base::policy::Policy;
 use switchyard_base::yaml::{self, Node, ReadError, Value};
 use switchyard_scenario::{
-    Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TASKS, TaskSpec, VERSION,
+    Binding, LISTED_TASKS_MAX, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec,
+    VERSION,
 };
 
 /// Bytes in a megabyte.
 const MEGABYTE: f64 = 1e6;
 
 pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, ScenarioError> {
-    let mut documents = yaml::documents(contents)?;
+    let mut documents = yaml::parse_documents(contents)?;
     if documents.len() != 1 {
         return Err(ScenarioError::without_position("one workflow was expected"));
     }
     let root = documents.remove(0);
-    let mut ignored = Ignored::default();
-    let workflow = required(&root, "workflow", |workflow| Workflow::read(workflow, &mut ignored))?;
-    let title = read(&root, "name", text)?.unwrap_or_else(|| name.to_owned());
+    let mut ignored = ImportNotes::default();
+    let workflow =
+        read_required(&root, "workflow", |workflow| Workflow::read(workflow, &mut ignored))?;
+    let title = read_optional(&root, "name", read_string)?.unwrap_or_else(|| name.to_owned());
     let mut notes = Vec::new();
     for key in ["description", "schemaVersion", "createdAt"] {
         notes.extend(
-            read(&root, key, text)?
+            read_optional(&root, key, read_string)?
                 .map(|value| format!("{key}: {}", value.chars().take(1_000).collect::<String>())),
         );
     }
-    notes.push(format!("files: {}", workflow.files));
+    notes.push(format!("files: {}", workflow.file_count));
     notes.extend(
         workflow.makespan.map(|seconds| format!("makespan as it was recorded: {seconds} s")),
     );
@@ -61,8 +66,8 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
         title,
         summary: format!(
             "{} of a workflow, {} between them, as they were recorded.",
-            switchyard_text::count(tasks, "task"),
-            switchyard_text::count(edges, "dependency")
+            switchyard_text::count_with_noun(tasks, "task"),
+            switchyard_text::count_with_noun(edges, "dependency")
         ),
         seed: 1,
         nodes: workflow.nodes,
@@ -75,14 +80,14 @@ pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, Scenario
         notes,
         ..Scenario::default()
     };
-    Ok(Imported { scenario, ignored: ignored.sentences() })
+    Ok(Imported { scenario, ignored: ignored.into_notes() })
 }
 
 struct Workflow {
     tasks: Vec<TaskSpec>,
     nodes: Vec<NodeSpec>,
     /// The number of files in the workflow's specification.
-    /*>>file_count*/ files: usize,
+    file_count: usize,
     makespan: Option<f64>,
 }
 
@@ -97,71 +102,76 @@ struct TaskDescription {
     /// The size of the output files in bytes. Older versions store this and `run` with the task,
     /// and newer ones in separate lists.
     output: f64,
-    run: Run,
+    run: TaskExecution,
 }
 
 /// The measurements from a task's execution.
 #[derive(Clone, Copy, Default)]
-/*>>TaskExecution*/ struct Run {
+struct TaskExecution {
     seconds: Option<f64>,
     cores: Option<f64>,
 }
 
 impl Workflow {
-    fn read(node: &Node, ignored: &mut Ignored) -> Result<Self, ReadError> {
+    fn read(node: &Node, ignored: &mut ImportNotes) -> Result<Self, ReadError> {
         let specification = field(node, "specification");
         let execution = field(node, "execution").unwrap_or(node);
         let described = match specification {
-            Some(part) => required(part, "tasks", |tasks| read_each(tasks, task_description))
-                .map_err(|error| error.within("specification"))?,
+            Some(part) => read_required(part, "tasks", |tasks| read_each(tasks, task_description))
+                .map_err(|error| error.with_parent_key("specification"))?,
             None => {
                 let key = if field(node, "tasks").is_some() { "tasks" } else { "jobs" };
-                required(node, key, |tasks| read_each(tasks, task_description))?
+                read_required(node, key, |tasks| read_each(tasks, task_description))?
             }
         };
         if described.is_empty() {
             return Err(ReadError::at(node.mark, "there are no tasks in this workflow"));
         }
-        if described.len() > TASKS {
-            return Err(ReadError::at(node.mark, format!("more than {TASKS} tasks")));
+        if described.len() > LISTED_TASKS_MAX {
+            return Err(ReadError::at(node.mark, format!("more than {LISTED_TASKS_MAX} tasks")));
         }
         let sizes = match specification {
-            Some(part) => read(part, "files", sizes)?.unwrap_or_default(),
+            Some(part) => read_optional(part, "files", sizes)?.unwrap_or_default(),
             None => BTreeMap::new(),
         };
         let runs = match field(node, "execution") {
-            Some(part) => read(part, "tasks", runs)
-                .map_err(|error| error.within("execution"))?
+            Some(part) => read_optional(part, "tasks", runs)
+                .map_err(|error| error.with_parent_key("execution"))?
                 .unwrap_or_default(),
             None => BTreeMap::new(),
         };
-        let makespan = match read(execution, "makespanInSeconds", number)? {
-            None => read(execution, "makespan", number)?,
+        let makespan = match read_optional(execution, "makespanInSeconds", number)? {
+            None => read_optional(execution, "makespan", number)?,
             some => some,
         };
         let max_cores = described
             .iter()
             .map(|task| runs.get(&task.id).copied().unwrap_or(task.run).cores.unwrap_or(1.0));
         let max_cores = max_cores.fold(1.0, f64::max);
-        let nodes =
-            read(execution, "machines", |list| read_each(list, machine))?.unwrap_or_default();
+        let nodes = read_optional(execution, "machines", |list| read_each(list, machine))?
+            .unwrap_or_default();
         let tasks = Self::tasks(node, described, &runs, &sizes, ignored)?;
-        Ok(Self { tasks, nodes: machines(nodes, max_cores, ignored), files: sizes.len(), makespan })
+        Ok(Self {
+            tasks,
+            nodes: machines(nodes, max_cores, ignored),
+            file_count: sizes.len(),
+            makespan,
+        })
     }
 
     fn tasks(
         node: &Node,
         described: Vec<TaskDescription>,
-        runs: &BTreeMap<String, Run>,
+        runs: &BTreeMap<String, TaskExecution>,
         sizes: &BTreeMap<String, f64>,
-        ignored: &mut Ignored,
+        ignored: &mut ImportNotes,
     ) -> Result<Vec<TaskSpec>, ReadError> {
         let mut indices = BTreeMap::new();
         for (index, task) in described.iter().enumerate() {
             if indices.insert(task.id.clone(), index).is_some() {
                 return Err(ReadError::at(
                     node.mark,
-                    format!("two tasks are called {:?}", short(&task.id)),
+                    format!("two tasks are called {:?}", truncate_for_message(&task.id)),
                 ));
             }
         }
@@ -174,8 +184,13 @@ impl Workflow {
         }
         let mut predecessors: Vec<BTreeSet<usize>> = vec![BTreeSet::new(); described.len()];
         let find = |task: &TaskDescription, other: &str| {
-            let message =
-                || format!("{:?} names {:?}, which is not a task", short(&task.id), short(other));
+            let message = || {
+                format!(
+                    "{:?} names {:?}, which is not a task",
+                    truncate_for_message(&task.id),
+                    truncate_for_message(other)
+                )
+            };
             let index = indices.get(other).copied().or_else(|| names.get(other).copied().flatten());
             index.ok_or_else(|| ReadError::at(node.mark, message()))
         };
@@ -188,7 +203,7 @@ impl Workflow {
             }
         }
         let task = |(task, predecessors): (&TaskDescription, &BTreeSet<usize>)| {
-            let Run { seconds, cores } = runs.get(&task.id).copied().unwrap_or(task.run);
+            let TaskExecution { seconds, cores } = runs.get(&task.id).copied().unwrap_or(task.run);
             if seconds.is_none() {
                 ignored.add("a task without a run time takes 0 s");
             }
@@ -197,7 +212,10 @@ impl Workflow {
             Ok(TaskSpec {
                 name: Some(task.id.clone()),
                 work: work.ok_or_else(|| {
-                    ReadError::at(node.mark, format!("{} has no valid run time", short(&task.id)))
+                    ReadError::at(
+                        node.mark,
+                        format!("{} has no valid run time", truncate_for_message(&task.id)),
+                    )
                 })?,
                 cpu: cores.filter(|cores| *cores > 0.0),
                 after: predecessors.iter().map(|other| described[*other].id.clone()).collect(),
@@ -211,23 +229,26 @@ impl Workflow {
 
 fn task_description(node: &Node) -> Result<TaskDescription, ReadError> {
     let names = |key: &str| {
-        Ok::<_, ReadError>(read(node, key, |list| read_each(list, text))?.unwrap_or_default())
+        Ok::<_, ReadError>(
+            read_optional(node, key, |list| read_each(list, read_string))?.unwrap_or_default(),
+        )
     };
-    let name = read(node, "name", text)?;
-    let id = match read(node, "id", text)? {
+    let name = read_optional(node, "name", read_string)?;
+    let id = match read_optional(node, "id", read_string)? {
         Some(id) => id,
         None => name.clone().ok_or_else(|| ReadError::at(node.mark, "\"id\" is missing"))?,
     };
     // Before version 1.5, each task lists its files with their sizes.
     let output = |file: &Node| {
-        let writes = read(file, "link", text)?.is_some_and(|link| link == "output");
-        let size = match read(file, "sizeInBytes", number)? {
-            None => read(file, "size", number)?,
+        let writes = read_optional(file, "link", read_string)?.is_some_and(|link| link == "output");
+        let size = match read_optional(file, "sizeInBytes", number)? {
+            None => read_optional(file, "size", number)?,
             some => some,
         };
         Ok(if writes { size.unwrap_or(0.0) } else { 0.0 })
     };
-    let output = read(node, "files", |files| read_each(files, output))?.unwrap_or_default();
+    let output =
+        read_optional(node, "files", |files| read_each(files, output))?.unwrap_or_default();
     Ok(TaskDescription {
         id,
         name,
@@ -239,38 +260,39 @@ fn task_description(node: &Node) -> Result<TaskDescription, ReadError> {
     })
 }
 
-fn run(node: &Node) -> Result<Run, ReadError> {
-    let either = |new: &str, old: &str| match read(node, new, number)? {
-        None => read(node, old, number),
+fn run(node: &Node) -> Result<TaskExecution, ReadError> {
+    let either = |new: &str, old: &str| match read_optional(node, new, number)? {
+        None => read_optional(node, old, number),
         some => Ok(some),
     };
-    Ok(Run {
+    Ok(TaskExecution {
         seconds: either("runtimeInSeconds", "runtime")?,
         cores: either("coreCount", "cores")?,
     })
 }
 
-fn runs(node: &Node) -> Result<BTreeMap<String, Run>, ReadError> {
-    let entries = read_each(node, |task| Ok((required(task, "id", text)?, run(task)?)))?;
+fn runs(node: &Node) -> Result<BTreeMap<String, TaskExecution>, ReadError> {
+    let entries =
+        read_each(node, |task| Ok((read_required(task, "id", read_string)?, run(task)?)))?;
     Ok(entries.into_iter().collect())
 }
 
 fn sizes(node: &Node) -> Result<BTreeMap<String, f64>, ReadError> {
     let entries = read_each(node, |file| {
-        let size = read(file, "sizeInBytes", number)?;
-        Ok((required(file, "id", text)?, size.unwrap_or(0.0)))
+        let size = read_optional(file, "sizeInBytes", number)?;
+        Ok((read_required(file, "id", read_string)?, size.unwrap_or(0.0)))
     })?;
     Ok(entries.into_iter().collect())
 }
 
 /// Parses a machine's name and number of processors.
 fn machine(node: &Node) -> Result<NodeSpec, ReadError> {
-    let cores = read(node, "cpu", |cpu| match read(cpu, "coreCount", number)? {
-        None => read(cpu, "count", number),
+    let cores = read_optional(node, "cpu", |cpu| match read_optional(cpu, "coreCount", number)? {
+        None => read_optional(cpu, "count", number),
         some => Ok(some),
     })?;
     Ok(NodeSpec {
-        name: read(node, "nodeName", text)?,
+        name: read_optional(node, "nodeName", read_string)?,
         cpu: cores.flatten().unwrap_or(1.0).clamp(1.0, 4_000_000.0),
         ..NodeSpec::default()
     })
@@ -278,7 +300,7 @@ fn machine(node: &Node) -> Result<NodeSpec, ReadError> {
 
 /// Returns the recorded machines if they have unique names and fit every task, or else one machine
 /// that fits.
-fn machines(recorded: Vec<NodeSpec>, max_cores: f64, ignored: &mut Ignored) -> Vec<NodeSpec> {
+fn machines(recorded: Vec<NodeSpec>, max_cores: f64, ignored: &mut ImportNotes) -> Vec<NodeSpec> {
     let mut names = BTreeSet::new();
     let has_unique_names = recorded
         .iter()
@@ -303,5 +325,5 @@ fn number(node: &Node) -> Result<f64, ReadError> {
     };
     number
         .filter(|number| number.is_finite() && *number >= 0.0)
-        .ok_or_else(|| unexpected(node, "a number from 0 up"))
+        .ok_or_else(|| unexpected_value_error(node, "a number from 0 up"))
 }

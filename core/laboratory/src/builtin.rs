@@ -53,7 +53,7 @@ pub struct Builtin {
 
 /// The English title and summary in a built-in's file.
 #[derive(Default, Deserialize)]
-/*>>TitleAndSummary*/ struct Head {
+struct TitleAndSummary {
     title: String,
     summary: String,
 }
@@ -61,25 +61,25 @@ pub struct Builtin {
 impl Builtin {
     /// Returns the display title.
     pub fn title(&self) -> Text {
-let [chinese_title, _] = self.chinese;
+        let [chinese_title, _] = self.chinese;
         Text {
-            en: from_text::<Head>(self.text).unwrap_or_default().title,
+            en: from_text::<TitleAndSummary>(self.text).unwrap_or_default().title,
             zh: chinese_title.to_owned(),
         }
     }
 
     /// Returns a summary of what the experiment demonstrates.
     pub fn summary(&self) -> Text {
-let [_, chinese_summary] = self.chinese;
+        let [_, chinese_summary] = self.chinese;
         Text {
-            en: from_text::<Head>(self.text).unwrap_or_default().summary,
+            en: from_text::<TitleAndSummary>(self.text).unwrap_or_default().summary,
             zh: chinese_summary.to_owned(),
         }
     }
 
     /// Returns the search condition of a built-in that demonstrates a liveness failure, which
     /// violates no safety property.
-    /*>>liveness_condition*/ pub(super) fn condition(&self) -> Option<Text> {
+    pub(super) fn liveness_condition(&self) -> Option<Text> {
         match self.name {
             "live-partial-5" => {
                 Some(text!("time > 9s and on leader change", "9 秒之后领导者仍在更替"))

@@ -16,7 +16,7 @@ struct EventKey {
 }
 
 /// The rank of messages and timers within an instant.
-/*>>DEFAULT_TIE_BREAK_RANK*/ pub(super) const DEFAULT_RANK: u8 = 1;
+pub(super) const DEFAULT_TIE_BREAK_RANK: u8 = 1;
 
 /// A queue of pending events `E`, each for one lane (the index of a node). `T` identifies a
 /// replica's timers.
@@ -24,12 +24,12 @@ struct EventKey {
 pub(super) struct EventQueue<E, T> {
     events: BTreeMap<EventKey, (usize, E)>,
     timers: BTreeMap<(usize, T), EventKey>,
-    /*>>last_sequence_number*/ last_number: u64,
+    last_sequence_number: u64,
 }
 
 impl<E, T: Copy + Ord> EventQueue<E, T> {
     pub fn new() -> Self {
-        Self { events: BTreeMap::new(), timers: BTreeMap::new(), last_number: 0 }
+        Self { events: BTreeMap::new(), timers: BTreeMap::new(), last_sequence_number: 0 }
     }
 
     pub fn len(&self) -> usize {
@@ -37,13 +37,13 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
     }
 
     /// Returns a fresh sequence number.
-    /*>>next_sequence_number*/ pub fn next_number(&mut self) -> u64 {
-        self.last_number += 1;
-        self.last_number
+    pub fn next_sequence_number(&mut self) -> u64 {
+        self.last_sequence_number += 1;
+        self.last_sequence_number
     }
 
     pub fn push(&mut self, at: Time, rank: u8, lane: usize, event: E) {
-        let key = EventKey { time: at, rank, sequence_number: self.next_number() };
+        let key = EventKey { time: at, rank, sequence_number: self.next_sequence_number() };
         self.events.insert(key, (lane, event));
     }
 
@@ -56,7 +56,7 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
     }
 
     /// Removes a lane's timers and events, except the events for which `survives` returns true.
-    /*>>clear_lane*/ pub fn crash(&mut self, lane: usize, survives: impl Fn(&E) -> bool) {
+    pub fn clear_lane(&mut self, lane: usize, survives: impl Fn(&E) -> bool) {
         self.events.retain(|_, (owner, event)| *owner != lane || survives(event));
         self.timers.retain(|(owner, _), _| *owner != lane);
     }
@@ -74,8 +74,8 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
         self.cancel_timer(lane, timer);
         let key = EventKey {
             time: now + Duration(min.0 + rng.below(max.0.saturating_sub(min.0) + 1)),
-            rank: DEFAULT_RANK,
-            sequence_number: self.next_number(),
+            rank: DEFAULT_TIE_BREAK_RANK,
+            sequence_number: self.next_sequence_number(),
         };
         self.events.insert(key, (lane, event(timer, key.sequence_number)));
         self.timers.insert((lane, timer), key);
@@ -89,7 +89,7 @@ impl<E, T: Copy + Ord> EventQueue<E, T> {
 
     /// Returns whether the timer with this sequence number has not been reset or cancelled since
     /// its event was popped.
-    /*>>is_timer_current*/ pub fn is_current(&self, lane: usize, timer: T, number: u64) -> bool {
+    pub fn is_timer_current(&self, lane: usize, timer: T, number: u64) -> bool {
         self.timers.get(&(lane, timer)).is_some_and(|key| key.sequence_number == number)
     }
 }

@@ -3,11 +3,11 @@
 //! A link is `x1.` followed by the base64url encoding of zlib-compressed text. The text may be any
 //! input that the laboratory can open.
 
-use super::model::Textbook;
+use super::model::TextbookModel;
 use super::replicas::Step;
 use super::schedule::Schedule;
 use super::store::Store;
-use super::threat::Threat;
+use super::threat::ThreatScenario;
 use serde::{Deserialize, Serialize};
 use switchyard_scenario::is_default;
 use switchyard_scenario::{Problem, ScenarioError, read_checked, to_yaml};
@@ -15,7 +15,7 @@ use switchyard_session::link::{LINK_LIMIT, pack, unpack};
 
 /// The keys that distinguish an experiment from a scenario of the scheduler. A file has one of
 /// them.
-/*>>SYSTEM_KEYS*/ pub(super) const SYSTEMS: [&str; 4] = ["store", "schedule", "model", "threat"];
+pub(super) const SYSTEM_KEYS: [&str; 4] = ["store", "schedule", "model", "threat"];
 const LINK_PREFIX: &str = "x1.";
 /// The maximum length of a text that gets a link: browsers accept URLs of about 2 MB.
 const LINK_TEXT_MAX: usize = 1_000_000;
@@ -43,10 +43,10 @@ pub struct Experiment {
     pub schedule: Option<Schedule>,
     /// A model from a textbook.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub model: Option<Textbook>,
+    pub model: Option<TextbookModel>,
     /// A scheduler and its attacker.
     #[serde(default, skip_serializing_if = "Option::is_none")]
-    pub threat: Option<Threat>,
+    pub threat: Option<ThreatScenario>,
 }
 
 /// The system that an experiment runs.
@@ -54,8 +54,8 @@ pub struct Experiment {
 pub(super) enum System<'a> {
     Store(&'a Store),
     Schedule(&'a Schedule),
-    Model(&'a Textbook),
-    Threat(&'a Threat),
+    Model(&'a TextbookModel),
+    Threat(&'a ThreatScenario),
 }
 
 impl Experiment {
@@ -91,7 +91,7 @@ impl Experiment {
         let only = systems.next().filter(|_| systems.next().is_none());
         only.ok_or_else(|| Problem {
             path: String::new(),
-            message: format!("expected exactly one of {}", SYSTEMS.join(", ")),
+            message: format!("expected exactly one of {}", SYSTEM_KEYS.join(", ")),
         })
     }
 
@@ -115,13 +115,13 @@ impl Experiment {
     }
 }
 
-/*>>encode_link*/ pub(super) fn to_link(text: &str) -> Option<String> {
+pub(super) fn encode_link(text: &str) -> Option<String> {
     (text.len() <= LINK_TEXT_MAX).then(|| format!("{LINK_PREFIX}{}", pack(text.as_bytes())))
 }
 
 /// Decodes the text in a laboratory link, or in a URL that ends in one. Returns `None` for any
 /// other input.
-/*>>decode_link*/ pub(super) fn from_link(link: &str) -> Option<Result<String, String>> {
+pub(super) fn decode_link(link: &str) -> Option<Result<String, String>> {
     let payload = link
         .rsplit('#')
         .next()?

@@ -49,7 +49,7 @@ impl Guarantee {
     }
 
     /// Returns the verdict for a run that violates this property, naming `node` if it is known.
-    /*>>violation_verdict*/ pub fn headline(self, node: Option<&str>) -> Text {
+    pub fn violation_verdict(self, node: Option<&str>) -> Text {
         let Text { en: name, zh: zh_name } = self.name();
         let Text { en, zh } = self.violation_text();
         match (self, node) {

@@ -12,21 +12,23 @@
 
 use super::builtin::builtins;
 use super::condition::Condition;
-use super::experiment::{Experiment, to_link};
+use super::experiment::{Experiment, encode_link};
 use super::guarantee::Guarantee;
+use super::random_params::{self, LEASE_KEYS};
 use super::report::Counterexample;
 use super::schedule::Schedule;
-use super::wide_params::{self, LEASE_KEYS};
-use super::{protocol_params, script};
+use super::{protocol_params, scenario_search};
 use std::ops::Range;
 use switchyard_base::rng::Rng;
-use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
+use switchyard_consensus::{CONTROL_NODES_MAX, ControlPolicy};
 use switchyard_scenario::{Scenario, VERSION};
 
-/// The number of initial seeds that leave a schedule's parameters unchanged: about half a second of random walks.
-/*>>UNVARIED_SCHEDULE_SEEDS*/ const UNVARIED_WALKS: u64 = 3_000;
-/// The number of initial seeds that leave a scenario's parameters unchanged: about half a second of runs.
-/*>>UNVARIED_SCENARIO_SEEDS*/ const UNVARIED_WORLDS: u64 = 128;
+/// The number of initial seeds that leave a schedule's parameters unchanged: about half a second of
+/// random walks.
+const UNVARIED_SCHEDULE_SEEDS: u64 = 3_000;
+/// The number of initial seeds that leave a scenario's parameters unchanged: about half a second of
+/// runs.
+const UNVARIED_SCENARIO_SEEDS: u64 = 128;
 /// The number of random walks that replace one run of a scenario.
 const WALKS_PER_WORLD: usize = 8;
 /// The injected bug that harms only liveness.
@@ -36,27 +38,29 @@ const LIVENESS_BUILTIN: &str = "live-stuck-candidate";
 
 /// The system that is searched.
 #[derive(Clone, Copy)]
-/*>>SearchTarget*/ pub(super) enum Target<'a> {
+pub(super) enum SearchTarget<'a> {
     Schedule(&'a Experiment, &'a Schedule),
     World(&'a Scenario),
 }
 
-/*>>CounterexampleSearch*/ pub(super) struct Hunt<'a> {
-    target: Target<'a>,
+pub(super) struct CounterexampleSearch<'a> {
+    target: SearchTarget<'a>,
     condition: Condition,
     /// YAML whose keys name the parameters that must not be varied. `None` disables all variation.
     fixed_yaml: Option<&'a str>,
 }
 
-impl<'a> Hunt<'a> {
+impl<'a> CounterexampleSearch<'a> {
     pub fn new(
-        target: Target<'a>,
+        target: SearchTarget<'a>,
         condition: &str,
         fixed_yaml: Option<&'a str>,
     ) -> Result<Self, String> {
         let condition = match target {
-            Target::Schedule(_, schedule) => schedule.parse_condition(condition)?,
-            Target::World(scenario) => Condition::parse(condition, &scenario.names())?,
+            SearchTarget::Schedule(_, schedule) => schedule.parse_condition(condition)?,
+            SearchTarget::World(scenario) => {
+                Condition::parse(condition, &scenario.condition_names())?
+            }
         };
         let is_about_safety = !matches!(
             condition,
@@ -76,35 +80,39 @@ impl<'a> Hunt<'a> {
 
     fn attempt(&self, seed: u64) -> Result<Option<Counterexample>, String> {
         let (original, unvaried_seeds) = match self.target {
-            Target::Schedule(_, schedule) => (Some(&schedule.control), UNVARIED_WALKS),
-            Target::World(scenario) => {
-                (scenario.control.as_ref().filter(|_| scenario.is_replicated()), UNVARIED_WORLDS)
+            SearchTarget::Schedule(_, schedule) => {
+                (Some(&schedule.control), UNVARIED_SCHEDULE_SEEDS)
             }
+            SearchTarget::World(scenario) => (
+                scenario.control.as_ref().filter(|_| scenario.is_replicated()),
+                UNVARIED_SCENARIO_SEEDS,
+            ),
         };
         let mut rng = Rng::stream(seed, "parameters");
         match (
             self.target,
             original.filter(|_| seed >= unvaried_seeds && self.fixed_yaml.is_some()),
         ) {
-            (Target::Schedule(_, schedule), None) => {
+            (SearchTarget::Schedule(_, schedule), None) => {
                 Ok(self.walk(schedule, schedule.clone(), seed))
             }
-            (Target::World(scenario), None) => script::counterexample(
+            (SearchTarget::World(scenario), None) => scenario_search::find_counterexample(
                 scenario,
                 None,
-                script::random_faults(scenario, seed),
+                scenario_search::random_faults(scenario, seed),
                 &self.condition,
                 seed,
             ),
-            (_, Some(original)) if original.mistake().is_none() && seed % 2 == 1 => {
-                self.wide_attempt(original, seed, &mut rng)
+            (_, Some(original)) if original.injected_bug().is_none() && seed % 2 == 1 => {
+                self.attempt_with_wide_params(original, seed, &mut rng)
             }
-            // With an injected bug, a quarter of the seeds simulate only the control plane. One in 16 runs the user's scenario, if there is one, and the rest are random walks.
-            (_, Some(original)) if original.mistake().is_some() && seed % 4 == 3 => {
+            // With an injected bug, a quarter of the seeds simulate only the control plane. One in
+            // 16 runs the user's scenario, if there is one, and the rest are random walks.
+            (_, Some(original)) if original.injected_bug().is_some() && seed % 4 == 3 => {
                 self.run_control_plane(original, seed, &mut rng)
             }
-            (Target::World(scenario), Some(original))
-                if original.mistake().is_none() || seed.is_multiple_of(16) =>
+            (SearchTarget::World(scenario), Some(original))
+                if original.injected_bug().is_none() || seed.is_multiple_of(16) =>
             {
                 // The script refers to nodes by name, so their number must not change.
                 let control = protocol_params::vary(
@@ -113,47 +121,52 @@ impl<'a> Hunt<'a> {
                     &mut rng,
                 );
                 let varied = Scenario { control: Some(control), ..scenario.clone() };
-                script::counterexample(
+                scenario_search::find_counterexample(
                     &varied,
                     Some(original),
-                    script::random_faults(&varied, seed),
+                    scenario_search::random_faults(&varied, seed),
                     &self.safety_condition(),
                     seed,
                 )
             }
-            (Target::World(_), Some(original)) => {
+            (SearchTarget::World(_), Some(original)) => {
                 Ok(self.varied_walk(&Schedule::new(original.clone()), seed, &mut rng))
             }
-            (Target::Schedule(_, schedule), Some(_)) => {
+            (SearchTarget::Schedule(_, schedule), Some(_)) => {
                 Ok(self.varied_walk(schedule, seed, &mut rng))
             }
         }
     }
 
-    /*>>attempt_with_wide_params*/ fn wide_attempt(
+    fn attempt_with_wide_params(
         &self,
         original: &ControlPolicy,
         seed: u64,
         rng: &mut Rng,
     ) -> Result<Option<Counterexample>, String> {
         match self.target {
-            Target::Schedule(_, schedule) => Ok(self.wide_walk(schedule, seed, rng)),
-            Target::World(_) if seed % 4 == 1 => {
+            SearchTarget::Schedule(_, schedule) => {
+                Ok(self.walk_with_wide_params(schedule, seed, rng))
+            }
+            SearchTarget::World(_) if seed % 4 == 1 => {
                 let schedule = Schedule::new(original.clone());
-                let found =
-                    (0..WALKS_PER_WORLD).find_map(|_| self.wide_walk(&schedule, rng.bits(), rng));
+                let found = (0..WALKS_PER_WORLD)
+                    .find_map(|_| self.walk_with_wide_params(&schedule, rng.next_u64(), rng));
                 Ok(found.map(|found| Counterexample { seed, ..found }))
             }
-            Target::World(scenario) => {
+            SearchTarget::World(scenario) => {
                 // The scenario's own faults name its nodes, and may upset the clocks that a lease
                 // would rely on.
                 let has_faults = !scenario.script.is_empty() || scenario.faults.is_some();
                 let is_fixed =
                     |key: &str| key == "nodes" || has_faults && LEASE_KEYS.contains(&key);
-                let control =
-                    wide_params::draw(original, |key| !is_fixed(key) && self.can_vary(key), rng);
+                let control = random_params::randomise_params(
+                    original,
+                    |key| !is_fixed(key) && self.can_vary(key),
+                    rng,
+                );
                 let varied = Scenario { control: Some(control), ..scenario.clone() };
-                let faults = script::faults_with_late_messages(&varied, seed);
+                let faults = scenario_search::faults_with_late_messages(&varied, seed);
                 // A value or a delay may conflict with the rest of the scenario, which is no error
                 // of its author.
                 if (Scenario { script: [&varied.script[..], &faults].concat(), ..varied.clone() })
@@ -162,7 +175,7 @@ impl<'a> Hunt<'a> {
                 {
                     return Ok(None);
                 }
-                script::counterexample(
+                scenario_search::find_counterexample(
                     &varied,
                     Some(original),
                     faults,
@@ -173,14 +186,20 @@ impl<'a> Hunt<'a> {
         }
     }
 
-    /*>>walk_with_wide_params*/ fn wide_walk(&self, original: &Schedule, seed: u64, rng: &mut Rng) -> Option<Counterexample> {
-        let control = wide_params::draw(&original.control, |key| self.can_vary(key), rng);
-        self.walk(original, self.vary_learners(original, control, rng).timed(), seed)
+    fn walk_with_wide_params(
+        &self,
+        original: &Schedule,
+        seed: u64,
+        rng: &mut Rng,
+    ) -> Option<Counterexample> {
+        let control =
+            random_params::randomise_params(&original.control, |key| self.can_vary(key), rng);
+        self.walk(original, self.vary_learners(original, control, rng).with_timing_model(), seed)
     }
 
     fn can_vary(&self, key: &str) -> bool {
         // Other values might allow less drift than the schedule has.
-        if matches!(self.target, Target::Schedule(_, schedule) if schedule.is_timed())
+        if matches!(self.target, SearchTarget::Schedule(_, schedule) if schedule.is_timed())
             && LEASE_KEYS.contains(&key)
         {
             return false;
@@ -190,7 +209,7 @@ impl<'a> Hunt<'a> {
         };
         // A scenario has `nodes` for its workers, too.
         let unrelated_matches =
-            usize::from(key == "nodes" && matches!(self.target, Target::World(_)));
+            usize::from(key == "nodes" && matches!(self.target, SearchTarget::World(_)));
         self.fixed_yaml.is_some_and(|fixed_yaml| {
             fixed_yaml.match_indices(key).filter(|(offset, _)| is_key(fixed_yaml, *offset)).count()
                 <= unrelated_matches
@@ -210,7 +229,8 @@ impl<'a> Hunt<'a> {
         self.walk(original, self.vary_learners(original, control, rng), seed)
     }
 
-    /// Returns `original` with `control` and, one time in 8, a learner if that is allowed. Returns it unchanged if that would make too many replicas.
+    /// Returns `original` with `control` and, one time in 8, a learner if that is allowed. Returns
+    /// it unchanged if that would make too many replicas.
     fn vary_learners(
         &self,
         original: &Schedule,
@@ -225,21 +245,21 @@ impl<'a> Hunt<'a> {
             learners: original.learners.max(adds_learner.into()),
             ..original.clone()
         };
-        let fits =
-            varied.control.build().nodes() + usize::from(varied.learners) <= CONTROL_NODES as usize;
+        let fits = varied.control.build().nodes() + usize::from(varied.learners)
+            <= CONTROL_NODES_MAX as usize;
         if fits { varied } else { original.clone() }
     }
 
     fn walk(&self, original: &Schedule, varied: Schedule, seed: u64) -> Option<Counterexample> {
-        let shrunk = varied.counterexample(original, &self.condition, seed)?;
+        let shrunk = varied.find_counterexample(original, &self.condition, seed)?;
         let template = match self.target {
-            Target::Schedule(experiment, _) => experiment.empty_copy(),
-            Target::World(_) => Experiment { version: VERSION, ..Experiment::default() },
+            SearchTarget::Schedule(experiment, _) => experiment.empty_copy(),
+            SearchTarget::World(_) => Experiment { version: VERSION, ..Experiment::default() },
         };
         let steps_before = shrunk.steps_before;
         let steps = shrunk.schedule.steps.len();
         let text = Experiment { schedule: Some(shrunk.schedule), ..template }.to_yaml();
-        let link = to_link(&text).unwrap_or_default();
+        let link = encode_link(&text).unwrap_or_default();
         Some(Counterexample {
             seed,
             steps_before,
@@ -259,17 +279,18 @@ impl<'a> Hunt<'a> {
         seed: u64,
         rng: &mut Rng,
     ) -> Result<Option<Counterexample>, String> {
-        let seeks_liveness_failure = original.mistake() == Some(LIVENESS_MISTAKE)
+        let seeks_liveness_failure = original.injected_bug() == Some(LIVENESS_MISTAKE)
             && matches!(self.condition, Condition::AnyViolation);
         let control = protocol_params::vary(
             original,
             |key| self.can_vary(key) && (!seeks_liveness_failure || key == "pre_vote"),
             rng,
         );
-        let Some(builtin) = builtins().find(|builtin| seeks_liveness_failure && builtin.name == LIVENESS_BUILTIN)
+        let Some(builtin) =
+            builtins().find(|builtin| seeks_liveness_failure && builtin.name == LIVENESS_BUILTIN)
         else {
-            let (scenario, faults) = script::control_plane_scenario(control, seed)?;
-            return script::counterexample(
+            let (scenario, faults) = scenario_search::control_plane_scenario(control, seed)?;
+            return scenario_search::find_counterexample(
                 &scenario,
                 Some(original),
                 faults,
@@ -279,12 +300,14 @@ impl<'a> Hunt<'a> {
         };
         let scenario = Scenario::parse(builtin.text).map_err(|error| error.to_string())?;
         let scenario = Scenario { control: Some(control), ..scenario };
-        let condition =
-            Condition::parse(&builtin.condition().unwrap_or_default().en, &scenario.names())?;
-        script::counterexample(
+        let condition = Condition::parse(
+            &builtin.liveness_condition().unwrap_or_default().en,
+            &scenario.condition_names(),
+        )?;
+        scenario_search::find_counterexample(
             &scenario,
             Some(original),
-            script::random_faults(&scenario, seed),
+            scenario_search::random_faults(&scenario, seed),
             &condition,
             seed,
         )

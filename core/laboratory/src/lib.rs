@@ -18,9 +18,9 @@
 //! | `guarantee`, `condition` | safety and liveness properties; what a search looks for |
 //! | `report` | the results of searches |
 //! | `shrink` | delta debugging |
-//! | `protocol_params`, `wide_params` | other parameters for a protocol, and their description in a verdict |
-//! | [`storm`], `script` | random faults for the scheduler's world, and the searches through them |
-//! | `replicas`, `walk`, `timed_walk`, `schedule` | a protocol's replicas driven by explicit steps; random steps; the searches through them |
+//! | `protocol_params`, `random_params` | other parameters for a protocol, and their description in a verdict |
+//! | [`storm`], `scenario_search` | random faults for the scheduler's world, and the searches through them |
+//! | `replicas`, `random_walk`, `timed_walk`, `schedule` | a protocol's replicas driven by explicit steps; random steps; the searches through them |
 //! | `model` | two-phase commit and Paxos as textbook models |
 //! | `event_queue` | the event queue and the timers of the next three |
 //! | [`store`] | a timed simulation of a replicated store with clients, locks and coordination recipes |
@@ -28,7 +28,7 @@
 //! | `workbench` | external programs as nodes, under the workloads and rules of Maelstrom |
 //! | `experiment`, `builtin` | the laboratory's files and links, and those that come with the program |
 //! | `hunt` | the random search for counterexamples |
-//! | `subject` | the one interface to all of them |
+//! | `lab_input` | the one interface to all of them |
 //!
 //! This crate must not depend on the importers. Programs use it through the `switchyard` crate,
 //! which has an overview of all crates; used directly, it has no compatibility guarantee.
@@ -38,11 +38,11 @@ mod condition;
 mod report;
 mod shrink;
 mod protocol_params;
-mod wide_params;
+mod random_params;
 pub mod storm;
-mod script;
+mod scenario_search;
 mod replicas;
-mod walk;
+mod random_walk;
 mod timed_walk;
 mod schedule;
 mod model;
@@ -55,17 +55,17 @@ pub mod workbench;
 mod experiment;
 mod builtin;
 mod hunt;
-mod subject;
+mod lab_input;
 
 pub use builtin::{Builtin, Group, builtins};
 pub use experiment::Experiment;
-pub use model::Textbook;
+pub use lab_input::LabInput;
+pub use model::{Textbook, TextbookModel};
 pub use replicas::{EtcdTrace, Step};
-pub use report::{About, Counterexample, Counterexample as Catch};
+pub use report::{About, Counterexample, Counterexample as Catch, LabInputInfo};
 pub use schedule::Schedule;
-pub use subject::LabInput;
-pub use switchyard_diagram::{Exploration, Outcome};
-pub use switchyard_explore::{Limits, Progress};
+pub use switchyard_diagram::{Exploration, Outcome, PropertyOutcome};
+pub use switchyard_explore::{Limits, Progress, SearchLimits};
 
 // An alias kept for compatibility with earlier releases.
 pub use self::LabInput as Subject;
@@ -74,7 +74,7 @@ pub use self::LabInput as Subject;
 fn never_happens_error(condition: &str) -> String {
     format!(
         "{:?} does not happen in this run: hunt for one in which it does",
-        switchyard_base::hint::short(condition)
+        switchyard_base::hint::truncate_for_message(condition)
     )
 }
 

@@ -2,11 +2,15 @@
 //! interleaving.
 
 use super::Exploration;
-use super::report::exploration;
+use super::report::exploration_from_report;
 use serde::{Deserialize, Serialize};
-use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Text, ViolatedProperty, text};
+use switchyard_diagram::{
+    Mark, Message, Recording, Severity, Text, TimeScale, ViolatedProperty, text,
+};
 use switchyard_explore::two_phase_commit::{self, TwoPhaseCommit};
-use switchyard_explore::{Describe, Description, Expect, Limits, Progress, explore, paxos};
+use switchyard_explore::{
+    Describe, Expect, Progress, SearchLimits, StepDescription, explore, paxos,
+};
 use switchyard_scenario::Problem;
 use switchyard_scenario::is_default;
 
@@ -15,7 +19,7 @@ const STEPS_MAX: usize = 200;
 /// A model with its settings, and the steps that it takes.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, rename_all = "snake_case")]
-/*>>TextbookModel*/ pub enum Textbook {
+pub enum TextbookModel {
     /// Two-phase commit as specified by Gray and Lamport.
     TwoPhaseCommit {
         /// The number of resource managers.
@@ -43,15 +47,18 @@ const STEPS_MAX: usize = 200;
     },
 }
 
-/// Evaluates `$work` with the concrete model and the steps of either `Textbook` variant.
+/// The older name of [`TextbookModel`].
+pub use self::TextbookModel as Textbook;
+
+/// Evaluates `$work` with the concrete model and the steps of either `TextbookModel` variant.
 macro_rules! with_model {
     ($textbook:expr, |$model:ident, $steps:ident| $work:expr) => {
         match *$textbook {
-            Textbook::TwoPhaseCommit { managers, symmetry, hasty, steps: ref $steps } => {
+            TextbookModel::TwoPhaseCommit { managers, symmetry, hasty, steps: ref $steps } => {
                 let $model = &TwoPhaseCommit { managers, symmetry, hasty };
                 $work
             }
-            Textbook::Paxos { clients, own_value, steps: ref $steps } => {
+            TextbookModel::Paxos { clients, own_value, steps: ref $steps } => {
                 let $model = &paxos::Paxos { clients, own_value };
                 $work
             }
@@ -59,7 +66,7 @@ macro_rules! with_model {
     };
 }
 
-impl Textbook {
+impl TextbookModel {
     pub(super) fn check(&self) -> Result<(), Problem> {
         let (key, count_key, count, max, steps) = match self {
             Self::TwoPhaseCommit { managers, steps, .. } => {
@@ -88,7 +95,7 @@ impl Textbook {
     /// that was found.
     pub(super) fn explore(
         &self,
-        limits: &Limits,
+        limits: &SearchLimits,
         progress: &mut dyn FnMut(Progress) -> bool,
         to_yaml: impl Fn(Self) -> String,
     ) -> Exploration {
@@ -100,13 +107,17 @@ impl Textbook {
         };
         with_model!(self, |model, _steps| {
             let report = explore(model, limits, progress);
-            let names = report.findings.iter().map(|finding| name(finding.property.name)).collect();
-            exploration(report, names, |path| with_steps(step_labels(model, &path)))
+            let names = report
+                .findings
+                .iter()
+                .map(|finding| property_label(finding.property.name))
+                .collect();
+            exploration_from_report(report, names, |path| with_steps(step_labels(model, &path)))
         })
     }
 }
 
-/*>>property_label*/ fn name(property: &str) -> Text {
+fn property_label(property: &str) -> Text {
     match property {
         "consistent" => text!("no manager commits while another aborts", "不会有的提交、有的中止"),
         "all_commit" => text!("all managers commit", "所有参与者都提交"),
@@ -130,8 +141,12 @@ fn step_labels<M: Describe>(model: &M, path: &[M::Step]) -> Vec<String> {
 fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
     let initial_message = |(from, to, label)| Message { from, to, sent: 0, arrived: None, label };
     let messages = model.sent_at_start().into_iter().map(initial_message).collect();
-    let mut recording =
-        Recording { scale: Scale::Steps, lanes: model.lanes(), messages, ..Recording::default() };
+    let mut recording = Recording {
+        scale: TimeScale::Steps,
+        lanes: model.lanes(),
+        messages,
+        ..Recording::default()
+    };
     let mut state = model.start();
     let properties = model.properties();
     for (at, label) in (1..).zip(steps) {
@@ -149,11 +164,11 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
             continue;
         };
         state = next;
-        draw(&mut recording, description, at);
+        record_step(&mut recording, description, at);
         let mut always =
             properties.iter().enumerate().filter(|(_, property)| property.expect == Expect::Always);
         if let Some((_, property)) = always.find(|(index, _)| !model.holds(*index, &state)) {
-            let Text { en, zh } = name(property.name);
+            let Text { en, zh } = property_label(property.name);
             let text = text!(
                 "Safety violated at step {at}: expected that {en}.",
                 "安全性在第 {at} 步被违反：本应{zh}。"
@@ -165,9 +180,9 @@ fn record<M: Describe>(model: &M, steps: &[String]) -> Recording {
     recording
 }
 
-/*>>record_step*/ fn draw(
+fn record_step(
     recording: &mut Recording,
-    Description { lane, received, sent, becomes: change, .. }: Description,
+    StepDescription { lane, received, sent, becomes: change, .. }: StepDescription,
     at: i64,
 ) {
     if let Some((from, label)) = received {

@@ -14,7 +14,7 @@ use switchyard_diagram::{Text, text};
 
 /// The variations: a parameter, an alternative value, and its probability in eighths. If two
 /// entries for one parameter are drawn, the later wins.
-/*>>VARIATIONS*/ const VARIED: [(&str, Value, u64); 13] = [
+const VARIATIONS: [(&str, Value, u64); 13] = [
     ("nodes", Value::Integer(4), 2),
     ("nodes", Value::Integer(5), 2),
     ("pre_vote", Value::Flag(false), 7),
@@ -30,14 +30,15 @@ use switchyard_diagram::{Text, text};
     ("drift", Value::Real(0.25), 7),
 ];
 
-/// Returns `original` with alternative values for some of the parameters that `can_vary` allows, or unchanged if the values drawn are invalid together.
+/// Returns `original` with alternative values for some of the parameters that `can_vary` allows, or
+/// unchanged if the values drawn are invalid together.
 pub(super) fn vary(
     original: &ControlPolicy,
     can_vary: impl Fn(&str) -> bool,
     rng: &mut Rng,
 ) -> ControlPolicy {
     let mut control = original.clone();
-    for (key, value, eighths) in VARIED {
+    for (key, value, eighths) in VARIATIONS {
         if rng.below(8) < eighths
             && original.entry().params.iter().any(|param| param.key == key)
             && can_vary(key)
@@ -48,7 +49,8 @@ pub(super) fn vary(
     if control.build().check().is_ok() { control } else { original.clone() }
 }
 
-/// Resets each parameter of `found` to its value in `original`, unless the parameters would become invalid or `holds` would become false.
+/// Resets each parameter of `found` to its value in `original`, unless the parameters would become
+/// invalid or `holds` would become false.
 pub(super) fn revert_unneeded(
     original: &ControlPolicy,
     mut found: ControlPolicy,
@@ -91,7 +93,7 @@ pub(super) fn excess_drift_text() -> Text {
 /// Returns the explanations for `violation` that follow from the protocol's parameters.
 pub(super) fn violation_causes(control: &ControlPolicy, violation: Option<Guarantee>) -> Vec<Text> {
     let rules = profile(control.key()).map_or(&[][..], |profile| profile.mistakes);
-    let rule = rules.iter().find(|rule| Some(rule.key) == control.mistake()).map(|rule| {
+    let rule = rules.iter().find(|rule| Some(rule.key) == control.injected_bug()).map(|rule| {
         let key = rule.key;
         let question = rule.question;
         text!("The rule that is broken on purpose: {key} ({question})", "被故意打破的规则：{key}。")
@@ -169,6 +171,6 @@ pub(super) fn describe_term(control: &ControlPolicy, term: Term) -> Text {
     let translations =
         [("ballot", "提案号"), ("lock", "锁编号"), ("view", "视图"), ("epoch", "纪元")];
     let zh = translations.iter().find(|(english, _)| *english == en).map_or("任期", |(_, zh)| zh);
-    let number = control.numbering().label(term);
+    let number = control.term_numbering().label(term);
     text!("{en} {number}", "{zh} {number}")
 }

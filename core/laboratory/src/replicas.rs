@@ -17,7 +17,7 @@ mod etcd;
 
 pub use etcd::EtcdTrace;
 pub(super) use etcd::etcd_trace;
-pub(super) use record::{record, storyboard};
+pub(super) use record::{describe_steps, record_steps};
 pub use step::Step;
 
 use super::guarantee::Guarantee;
@@ -29,16 +29,18 @@ use std::sync::Arc;
 use step::MessageRef;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    Alarm, AnyMessage, AnyParams, AnyTimer, ControlPolicy, Index, Membership, Named as _, Proposal,
-    Protocol as _, ReplicaSet, Request, RequestId, Role, Settings as _, Stamp,
+    AnyMessage, AnyParams, AnyTimer, ControlPolicy, Index, Membership, Proposal, Protocol as _,
+    ProtocolParams as _, ProtocolTimer as _, ReplicaSet, Request, RequestId, Role, Stamp,
+    TimerPurpose,
 };
 use switchyard_trace::check::LogChecker;
 use switchyard_trace::predicate::{EventCategories, EventCategory};
 
 /// The maximum number of messages in flight. Further messages are lost.
-/*>>IN_FLIGHT_MAX*/ const NETWORK_MAX: usize = 250;
-/// The maximum number of deliveries in one `talk` step, or of replies in one `exchange` step, since some protocols never stop sending.
-/*>>DELIVERIES_PER_STEP_MAX*/ const TALK_MAX: usize = 200;
+const IN_FLIGHT_MAX: usize = 250;
+/// The maximum number of deliveries in one `talk` step, or of replies in one `exchange` step, since
+/// some protocols never stop sending.
+const DELIVERIES_PER_STEP_MAX: usize = 200;
 
 #[derive(Clone, Debug)]
 struct Envelope {
@@ -71,9 +73,9 @@ pub(super) struct Replicas {
     /// The last entry that any replica but a follower has committed.
     decided_index: Index,
     /// The log index of the latest write that a client has observed.
-    /*>>latest_observed_write*/ read_floor: Index,
+    latest_observed_write: Index,
     /// The number of steps taken of each kind, indexed by `Step::kind_index`.
-    pub step_counts: [u8; Step::VERB_COUNT],
+    pub step_counts: [u8; Step::KIND_COUNT],
     pub violation: Option<(Guarantee, ReplicaId)>,
     /// The categories of the events that the last step caused.
     pub last_events: EventCategories,
@@ -88,7 +90,7 @@ impl Hash for Replicas {
             &self.network,
             &self.checker,
             self.decided_index,
-            self.read_floor,
+            self.latest_observed_write,
             self.violation,
         )
             .hash(state);
@@ -106,10 +108,10 @@ impl Replicas {
         let plan = control.build();
         let params = plan.params().expect("a checked schedule has a protocol");
         let voters = plan.nodes();
-        let (voters, all) = (ReplicaSet::first(voters), ReplicaSet::first(voters + learners));
+        let (voters, all) = (ReplicaSet::first_n(voters), ReplicaSet::first_n(voters + learners));
         let mut replicas = Self {
             params,
-            mistake: control.mistake(),
+            mistake: control.injected_bug(),
             membership: Membership {
                 learners: all.difference(voters),
                 ..Membership::from_voters(voters)
@@ -120,22 +122,22 @@ impl Replicas {
             lease_clock: drift_ppm.map(LeaseClock::new),
             checker: LogChecker::default(),
             decided_index: Index::ZERO,
-            read_floor: Index::ZERO,
-            step_counts: [0; Step::VERB_COUNT],
+            latest_observed_write: Index::ZERO,
+            step_counts: [0; Step::KIND_COUNT],
             violation: None,
             last_events: EventCategories::default(),
             events: recorded.then(Vec::new),
         };
-        all.iter().for_each(|id| replicas.start(id));
+        all.iter().for_each(|id| replicas.start_replica(id));
         replicas
     }
 
     pub fn replica_set(&self) -> ReplicaSet {
-        self.membership.everybody()
+        self.membership.all_members()
     }
 
     pub fn has_answered_a_write(&self) -> bool {
-        self.read_floor > Index::ZERO
+        self.latest_observed_write > Index::ZERO
     }
 
     /// Appends every enabled step except the compound ones: `exchange`, `drop` and `talk`.
@@ -144,8 +146,8 @@ impl Replicas {
             return;
         }
         self.node_steps(steps);
-        for (_, message_ref) in self.deliverable() {
-            steps.extend((!self.is_ordered()).then(|| Step::Duplicate(message_ref.clone())));
+        for (_, message_ref) in self.deliverable_messages() {
+            steps.extend((!self.has_ordered_links()).then(|| Step::Duplicate(message_ref.clone())));
             steps.push(Step::Deliver(message_ref));
         }
     }
@@ -156,20 +158,22 @@ impl Replicas {
             let is_leader = node.replica.status().role == Role::Leader;
             steps.push(if is_leader { Step::Write(id) } else { Step::Campaign(id) });
             steps.extend([Step::Read(id), Step::Restart(id)]);
-            steps.extend(node.timers(Alarm::Election).next().map(|_| Step::Timeout(id)));
-            steps.extend(node.timers(Alarm::Heartbeat).next().map(|_| Step::Heartbeat(id)));
+            steps.extend(node.timers(TimerPurpose::Election).next().map(|_| Step::Timeout(id)));
+            steps.extend(node.timers(TimerPurpose::Heartbeat).next().map(|_| Step::Heartbeat(id)));
             steps.extend(
-                (0..).zip(node.timers(Alarm::Other)).map(|(index, _)| Step::Timer(id, index)),
+                (0..)
+                    .zip(node.timers(TimerPurpose::Other))
+                    .map(|(index, _)| Step::Timer(id, index)),
             );
         }
     }
 
     /// Returns the messages that can arrive next, each with its serial number.
-    /*>>deliverable_messages*/ pub fn deliverable(&self) -> impl Iterator<Item = (usize, MessageRef)> {
+    pub fn deliverable_messages(&self) -> impl Iterator<Item = (usize, MessageRef)> {
         let links =
             self.network.chunk_by(|left, right| (left.from, left.to) == (right.from, right.to));
         links.flat_map(|link| {
-            let eligible = if self.is_ordered() { &link[..1] } else { link };
+            let eligible = if self.has_ordered_links() { &link[..1] } else { link };
             eligible.iter().enumerate().map(|(index, Envelope { from, to, message, serial })| {
                 let ordinal = link[..index]
                     .iter()
@@ -188,22 +192,23 @@ impl Replicas {
         })
     }
 
-    /// Applies `step`. Returns false if the step is not enabled or a property is already violated; then only `last_events` is cleared.
+    /// Applies `step`. Returns false if the step is not enabled or a property is already violated;
+    /// then only `last_events` is cleared.
     pub fn take_step(&mut self, step: &Step) -> bool {
         self.last_events = EventCategories::default();
         let taken = self.violation.is_none() && self.try_to_take(step).is_some();
-        self.step_counts[step.verb_index()] =
-            self.step_counts[step.verb_index()].saturating_add(taken.into());
+        self.step_counts[step.kind_index()] =
+            self.step_counts[step.kind_index()].saturating_add(taken.into());
         taken
     }
 
     fn try_to_take(&mut self, step: &Step) -> Option<()> {
         let node = |id: &ReplicaId| self.nodes.get(id.index());
-        let number = self.step_counts[step.verb_index()].checked_add(1);
+        let number = self.step_counts[step.kind_index()].checked_add(1);
         match step {
             Step::Campaign(id) => {
                 let node = node(id).filter(|node| node.replica.status().role != Role::Leader)?;
-                let timer = node.timers(Alarm::Election).next();
+                let timer = node.timers(TimerPurpose::Election).next();
                 if self.lease_clock.is_none() {
                     self.end_leases();
                 } else if let Some(timer) = timer {
@@ -211,9 +216,9 @@ impl Replicas {
                 }
                 self.call_handler(*id, |replica, out| replica.on_request(Request::Campaign, out));
             }
-            Step::Timeout(id) => self.fire_nth(*id, Alarm::Election, 0)?,
-            Step::Heartbeat(id) => self.fire_nth(*id, Alarm::Heartbeat, 0)?,
-            Step::Timer(id, index) => self.fire_nth(*id, Alarm::Other, *index)?,
+            Step::Timeout(id) => self.fire_nth(*id, TimerPurpose::Election, 0)?,
+            Step::Heartbeat(id) => self.fire_nth(*id, TimerPurpose::Heartbeat, 0)?,
+            Step::Timer(id, index) => self.fire_nth(*id, TimerPurpose::Other, *index)?,
             Step::Write(id) => {
                 node(id).filter(|node| node.replica.status().role == Role::Leader)?;
                 let proposal =
@@ -228,7 +233,7 @@ impl Replicas {
                 let request = node(id).and(number).map(|number| RequestId(number.into()))?;
                 Arc::make_mut(&mut self.nodes[id.index()])
                     .pending_reads
-                    .push((request, self.read_floor));
+                    .push((request, self.latest_observed_write));
                 self.record_event(Event::ReadCalled(*id, request));
                 self.call_handler(*id, |replica, out| {
                     replica.on_request(Request::Read(request), out)
@@ -236,28 +241,31 @@ impl Replicas {
             }
             Step::Restart(id) => {
                 node(id)?;
-                if self.is_ordered() {
+                if self.has_ordered_links() {
                     self.network.retain(|envelope| envelope.from != *id && envelope.to != *id);
                 }
-                self.checker.crashed(*id);
+                self.checker.record_crash(*id);
                 self.record_event(Event::Restarted(*id));
                 self.last_events = EventCategory::Crash.into();
-                self.start(*id);
+                self.start_replica(*id);
             }
             Step::Deliver(message_ref) => self.deliver(self.index_of(message_ref)?),
             Step::Exchange(message_ref) => {
                 let sent = self.sent_count;
                 self.deliver(self.index_of(message_ref)?);
                 // On an ordered link, the messages ahead of the reply arrive with it.
-                let reply_serials =
-                    if self.is_ordered() { 0..self.sent_count } else { sent..self.sent_count };
+                let reply_serials = if self.has_ordered_links() {
+                    0..self.sent_count
+                } else {
+                    sent..self.sent_count
+                };
                 self.deliver_all(|envelope| {
                     (envelope.from, envelope.to) == (message_ref.to, message_ref.from)
                         && reply_serials.contains(&envelope.serial)
                 });
             }
             Step::Duplicate(message_ref) => {
-                let index = self.index_of(message_ref).filter(|_| !self.is_ordered())?;
+                let index = self.index_of(message_ref).filter(|_| !self.has_ordered_links())?;
                 self.send(
                     message_ref.from,
                     message_ref.to,
@@ -266,7 +274,7 @@ impl Replicas {
             }
             Step::Drop(from, to) => {
                 let is_on_link = |envelope: &Envelope| (envelope.from, envelope.to) == (*from, *to);
-                self.network.iter().position(is_on_link).filter(|_| !self.is_ordered())?;
+                self.network.iter().position(is_on_link).filter(|_| !self.has_ordered_links())?;
                 self.network.retain(|envelope| !is_on_link(envelope));
             }
             Step::Talk(nodes) => {
@@ -280,7 +288,7 @@ impl Replicas {
         Some(())
     }
 
-    /*>>has_ordered_links*/ pub fn is_ordered(&self) -> bool {
+    pub fn has_ordered_links(&self) -> bool {
         self.params.abilities().ordered_links
     }
 
@@ -288,7 +296,7 @@ impl Replicas {
         let link = self.network.iter().enumerate().filter(|(_, envelope)| {
             (envelope.from, envelope.to) == (message_ref.from, message_ref.to)
         });
-        let eligible = link.take(if self.is_ordered() { 1 } else { NETWORK_MAX });
+        let eligible = link.take(if self.has_ordered_links() { 1 } else { IN_FLIGHT_MAX });
         eligible
             .filter(|(_, envelope)| envelope.message.name().name() == message_ref.kind)
             .nth(message_ref.ordinal.into())
@@ -296,7 +304,7 @@ impl Replicas {
     }
 
     fn send(&mut self, from: ReplicaId, to: ReplicaId, message: Arc<AnyMessage<u8, Register>>) {
-        if self.network.len() < NETWORK_MAX {
+        if self.network.len() < IN_FLIGHT_MAX {
             self.record_event(Event::Sent(from, to, Arc::clone(&message)));
             let index =
                 self.network.partition_point(|envelope| (envelope.from, envelope.to) <= (from, to));
@@ -318,7 +326,7 @@ impl Replicas {
     }
 
     fn deliver_all(&mut self, is_due: impl Fn(&Envelope) -> bool) {
-        for _ in 0..TALK_MAX {
+        for _ in 0..DELIVERIES_PER_STEP_MAX {
             let due = self.network.iter().enumerate().filter(|(_, envelope)| is_due(envelope));
             match due.min_by_key(|(_, envelope)| envelope.serial) {
                 Some((index, _)) if self.violation.is_none() => self.deliver(index),
@@ -327,7 +335,7 @@ impl Replicas {
         }
     }
 
-    fn fire_nth(&mut self, id: ReplicaId, alarm: Alarm, index: u8) -> Option<()> {
+    fn fire_nth(&mut self, id: ReplicaId, alarm: TimerPurpose, index: u8) -> Option<()> {
         let timer = self.nodes.get(id.index())?.timers(alarm).nth(index.into())?;
         self.wait_for(id, timer);
         self.fire(id, timer);
@@ -337,10 +345,10 @@ impl Replicas {
     /// Ends the leases that are over when `timer` is due.
     fn wait_for(&mut self, id: ReplicaId, timer: AnyTimer) {
         if let Some(clock) = &mut self.lease_clock {
-            for (holder, lease) in clock.wait_for((id, timer)) {
+            for (holder, lease) in clock.advance_until_due((id, timer)) {
                 self.fire(holder, lease);
             }
-        } else if timer.alarm() != Alarm::Heartbeat && !ends_a_lease(timer) {
+        } else if timer.alarm() != TimerPurpose::Heartbeat && !ends_a_lease(timer) {
             self.end_leases();
         }
     }

@@ -1,12 +1,12 @@
 //! The results of the laboratory, as plain data.
 
 use serde::{Deserialize, Serialize};
-use switchyard_diagram::{Exploration, Outcome, Text};
+use switchyard_diagram::{Exploration, PropertyOutcome, Text};
 use switchyard_explore::{Expect, Report};
 
 /// A description of a laboratory input, and of the searches that it supports.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-/*>>LabInputInfo*/ pub struct About {
+pub struct LabInputInfo {
     /// The display title.
     pub title: Text,
     /// A description in one or two sentences.
@@ -23,6 +23,9 @@ use switchyard_explore::{Expect, Report};
     /// Whether all interleavings can be explored.
     pub explorable: bool,
 }
+
+/// The older name of [`LabInputInfo`].
+pub use self::LabInputInfo as About;
 
 /// A counterexample: a shrunk run in which a condition holds.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -45,19 +48,19 @@ pub struct Counterexample {
 
 /// Converts a model checker's report into an `Exploration`. `names` has one name per finding, and
 /// `to_yaml` turns a path into a scenario file.
-/*>>exploration_from_report*/ pub(super) fn exploration<S>(
+pub(super) fn exploration_from_report<S>(
     report: Report<S>,
     names: Vec<Text>,
     to_yaml: impl Fn(Vec<S>) -> String,
 ) -> Exploration {
     let Report { states, transitions, depth, complete, findings } = report;
-    let outcome = |(finding, name): (switchyard_explore::Finding<S>, Text)| {
+    let outcome = |(finding, name): (switchyard_explore::PropertyResult<S>, Text)| {
         let (expect, path_is_example) = match finding.property.expect {
             Expect::Always => ("always", false),
             Expect::Sometimes => ("sometimes", true),
             Expect::Eventually => ("eventually", false),
         };
-        Outcome {
+        PropertyOutcome {
             name,
             expect: expect.to_owned(),
             holds: if finding.path.is_some() {

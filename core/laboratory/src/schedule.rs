@@ -1,18 +1,20 @@
 //! Schedules, which are explicit step sequences for a protocol's replicas, and the random and
 //! exhaustive searches over them.
 
-use super::condition::{Condition, any_violation};
+use super::condition::{Condition, any_violation_text};
 use super::guarantee::Guarantee;
 use super::protocol_params;
-use super::replicas::{Replicas, Step, etcd_trace, record, storyboard};
+use super::random_walk::{random_walk, replay_until, shrink_steps};
+use super::replicas::{Replicas, Step, describe_steps, etcd_trace, record_steps};
 use super::timed_walk::timed_walk;
-use super::walk::{replay, shorten, walk};
 use serde::{Deserialize, Serialize};
-use switchyard_base::hint::{hint, short};
+use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::rng::Rng;
-use switchyard_consensus::{CONTROL_NODES, ControlPolicy, Invariant, messages, profile};
-use switchyard_diagram::{Chance, Recording, Text, text};
-use switchyard_explore::{Expect, Limits, Model, Progress, Property, Report, explore, fingerprint};
+use switchyard_consensus::{CONTROL_NODES_MAX, ControlPolicy, Invariant, message_names, profile};
+use switchyard_diagram::{FailureEstimate, Recording, Text, text};
+use switchyard_explore::{
+    Expect, Model, Progress, Property, Report, SearchLimits, explore, fingerprint,
+};
 use switchyard_scenario::Problem;
 use switchyard_scenario::is_default;
 
@@ -91,7 +93,7 @@ impl Default for Budget {
 impl Budget {
     /// Returns the limits indexed by [`Step::kind_index`], with `None` for the steps that deliver
     /// or drop messages.
-    /*>>by_step_kind*/ fn by_verb(self) -> [Option<u8>; Step::VERB_COUNT] {
+    fn by_step_kind(self) -> [Option<u8>; Step::KIND_COUNT] {
         let Self {
             campaigns,
             timeouts,
@@ -156,10 +158,10 @@ impl Schedule {
         if self.learners > 0 && !abilities.membership {
             return invalid("learners", "this protocol has no learners".to_owned());
         }
-        if plan.nodes() + usize::from(self.learners) > CONTROL_NODES as usize {
+        if plan.nodes() + usize::from(self.learners) > CONTROL_NODES_MAX as usize {
             return invalid(
                 "learners",
-                format!("expected at most {CONTROL_NODES} replicas in all"),
+                format!("expected at most {CONTROL_NODES_MAX} replicas in all"),
             );
         }
         if self.steps.len() > STEPS_MAX {
@@ -169,7 +171,7 @@ impl Schedule {
             return invalid("at_most.drift", format!("expected 0 to {DRIFT_MAX}"));
         }
         self.check_messages()?;
-        let names = self.start(false).names();
+        let names = self.initial_replicas(false).names();
         for (key, _, predicates) in self.predicates() {
             if predicates.len() > PROPERTIES_MAX {
                 return invalid(key, format!("expected at most {PROPERTIES_MAX}"));
@@ -184,7 +186,7 @@ impl Schedule {
     }
 
     fn check_messages(&self) -> Result<(), Problem> {
-        let message_kinds: Vec<_> = messages(&self.control).collect();
+        let message_kinds: Vec<_> = message_names(&self.control).collect();
         for (index, step) in self.steps.iter().enumerate() {
             if let Step::Deliver(message_ref)
             | Step::Exchange(message_ref)
@@ -192,11 +194,11 @@ impl Schedule {
                 && !message_kinds.contains(&&*message_ref.kind)
             {
                 let key = self.control.key();
-                let kind = short(&message_ref.kind);
+                let kind = truncate_for_message(&message_ref.kind);
                 let expected = message_kinds.join(", ");
                 let message = format!(
                     "{key} has no message {kind:?}: expected one of {expected}{}",
-                    hint(&message_ref.kind, &message_kinds)
+                    spelling_hint(&message_ref.kind, &message_kinds)
                 );
                 return Err(Problem { path: format!("schedule.steps.{index}"), message });
             }
@@ -212,7 +214,7 @@ impl Schedule {
         ]
     }
 
-    /*>>initial_replicas*/ fn start(&self, recorded: bool) -> Replicas {
+    fn initial_replicas(&self, recorded: bool) -> Replicas {
         Replicas::new(&self.control, self.learners.into(), self.drift_ppm(), recorded)
     }
 
@@ -222,7 +224,7 @@ impl Schedule {
 
     /// Returns this schedule with the timing model enabled. The drift defaults to what the protocol
     /// allows, rounded down to a whole percent.
-    /*>>with_timing_model*/ pub(super) fn timed(&self) -> Self {
+    pub(super) fn with_timing_model(&self) -> Self {
         let percent = self.control.build().drift_allowed_ppm().unwrap_or(0) / 10_000;
         self.with_drift(self.at_most.drift.or(Some(DRIFT_MAX.min(f64::from(percent) / 100.0))))
     }
@@ -258,9 +260,9 @@ impl Schedule {
             )
     }
 
-    /*>>suggested_conditions*/ pub(super) fn conditions(&self) -> Vec<Text> {
+    pub(super) fn suggested_conditions(&self) -> Vec<Text> {
         let violations = self.guarantees().map(Guarantee::violation_text);
-        [any_violation()]
+        [any_violation_text()]
             .into_iter()
             .chain(violations)
             .chain([text!("two leaders", "同时有两个领导者")])
@@ -268,22 +270,22 @@ impl Schedule {
     }
 
     pub(super) fn recording(&self) -> Recording {
-        let mut recording = record(self.start(true), &self.control, &self.steps);
+        let mut recording = record_steps(self.initial_replicas(true), &self.control, &self.steps);
         recording.facts.extend(self.drifts_too_far().then(protocol_params::excess_drift_text));
         recording
     }
 
     pub(super) fn etcd_trace(&self) -> crate::EtcdTrace {
-        etcd_trace(self.start(true), &self.steps)
+        etcd_trace(self.initial_replicas(true), &self.steps)
     }
 
     pub(super) fn parse_condition(&self, text: &str) -> Result<Condition, String> {
-        Condition::parse(text, &self.start(false).names())
+        Condition::parse(text, &self.initial_replicas(false).names())
     }
 
     /// Runs the random walk for `seed`. If it meets `condition`, returns it shrunk, with the
     /// parameters reset to those of `original` where possible.
-    /*>>find_counterexample*/ pub(super) fn counterexample(
+    pub(super) fn find_counterexample(
         mut self,
         original: &Self,
         condition: &Condition,
@@ -295,19 +297,18 @@ impl Schedule {
         let condition = if allows_stale_reads { &except_stale_reads } else { condition };
         let mut rng = Rng::stream(seed, "walk");
         let steps = if self.is_timed() {
-            timed_walk(self.start(false), condition, &mut rng)?
+            timed_walk(self.initial_replicas(false), condition, &mut rng)?
         } else {
-            walk(self.start(false), condition, WALK_STEPS, &mut rng)?
+            random_walk(self.initial_replicas(false), condition, WALK_STEPS, &mut rng)?
         };
         let steps_before = steps.len();
-        let steps = shorten(&self.start(false), steps, condition);
+        let steps = shrink_steps(&self.initial_replicas(false), steps, condition);
         self.revert_unneeded(original, |schedule| {
-            replay(&schedule.start(false), &steps, condition).is_some()
+            replay_until(&schedule.initial_replicas(false), &steps, condition).is_some()
         });
-        self.steps = shorten(&self.start(false), steps, condition);
-        let (final_state, _) = replay(&self.start(false), &self.steps, condition)?;
-let violation = final_state.violation
-            .map(|(guarantee, _)| guarantee);
+        self.steps = shrink_steps(&self.initial_replicas(false), steps, condition);
+        let (final_state, _) = replay_until(&self.initial_replicas(false), &self.steps, condition)?;
+        let violation = final_state.violation.map(|(guarantee, _)| guarantee);
         let learners =
             (self.learners != original.learners).then(|| format!("learners: {}", self.learners));
         let drift = self
@@ -320,17 +321,19 @@ let violation = final_state.violation
             &self.control,
             learners.into_iter().chain(drift),
         );
-        let verdict = [condition.met_text(violation)]
+        let verdict = [condition.verdict_text(violation)]
             .into_iter()
             .chain(protocol_params::violation_causes(&self.control, violation))
             .chain(changes)
             .chain(self.drifts_too_far().then(protocol_params::excess_drift_text));
-        let mut storyboard = storyboard(self.start(false), &self.control, &self.steps);
+        let mut storyboard =
+            describe_steps(self.initial_replicas(false), &self.control, &self.steps);
         storyboard.push(protocol_params::join_sentences(verdict));
         Some(ShrunkWalk { schedule: self, steps_before, storyboard })
     }
 
-    /// Restores each setting of `original` under which `holds` stays true. If the original drift cannot be restored, tries a drift of 0.
+    /// Restores each setting of `original` under which `holds` stays true. If the original drift
+    /// cannot be restored, tries a drift of 0.
     fn revert_unneeded(&mut self, original: &Self, holds: impl Fn(&Self) -> bool) {
         if holds(&Self { learners: original.learners, ..self.clone() }) {
             self.learners = original.learners;
@@ -355,10 +358,14 @@ let violation = final_state.violation
 
     /// Estimates the probability of `condition` after each step, from random walks that are a
     /// little longer than the rest of the run.
-    /*>>estimate_probabilities*/ pub(super) fn futures(&self, condition: &str, samples: u32) -> Result<Vec<Chance>, String> {
-        let mut replicas = self.start(false);
+    pub(super) fn estimate_probabilities(
+        &self,
+        condition: &str,
+        samples: u32,
+    ) -> Result<Vec<FailureEstimate>, String> {
+        let mut replicas = self.initial_replicas(false);
         let parsed = Condition::parse(condition, &replicas.names())?;
-        let (_, length) = replay(&replicas, &self.steps, &parsed)
+        let (_, length) = replay_until(&replicas, &self.steps, &parsed)
             .ok_or_else(|| super::never_happens_error(condition))?;
         let estimate = |taken: usize| {
             let last = taken
@@ -367,7 +374,7 @@ let violation = final_state.violation
                 .filter(|step| replicas.take_step(step));
             let remaining = (length - taken + EXTRA_STEPS).min(WALK_STEPS);
             let meets_condition = |sample: &u32| {
-                walk(
+                random_walk(
                     replicas.clone(),
                     &parsed,
                     remaining,
@@ -376,7 +383,7 @@ let violation = final_state.violation
                 .is_some()
             };
             let hits = (0..samples).filter(meets_condition).count() as u32;
-            Chance {
+            FailureEstimate {
                 at: taken as i64,
                 hits,
                 samples,
@@ -388,9 +395,9 @@ let violation = final_state.violation
 
     /// Returns the states that can follow `prefix`, whose steps do not count against the budget.
     pub(super) fn state_space(&self, prefix: &[Step]) -> Result<StateSpace, String> {
-        let mut start = self.start(false);
+        let mut start = self.initial_replicas(false);
         let prefix = prefix.iter().filter(|step| start.take_step(step)).cloned().collect();
-        let limits = self.at_most.by_verb();
+        let limits = self.at_most.by_step_kind();
         let budget = std::array::from_fn(|verb| {
             limits[verb].map(|max| max.saturating_add(start.step_counts[verb]))
         });
@@ -436,7 +443,7 @@ pub(super) struct StateSpace {
     /// The steps that lead to `start`.
     prefix: Vec<Step>,
     start: Replicas,
-    budget: [Option<u8>; Step::VERB_COUNT],
+    budget: [Option<u8>; Step::KIND_COUNT],
     properties: Vec<(Text, Expect, PropertyCheck)>,
 }
 
@@ -445,7 +452,7 @@ impl StateSpace {
     /// steps that expose a stale read.
     pub fn explore(
         &self,
-        limits: &Limits,
+        limits: &SearchLimits,
         progress: &mut dyn FnMut(Progress) -> bool,
     ) -> Report<Step> {
         let mut report = explore(self, limits, progress);
@@ -460,7 +467,7 @@ impl StateSpace {
         report
     }
 
-    /*>>property_names*/ pub fn names(&self) -> Vec<Text> {
+    pub fn property_names(&self) -> Vec<Text> {
         self.properties.iter().map(|(name, ..)| name.clone()).collect()
     }
 }
@@ -476,8 +483,8 @@ impl Model for StateSpace {
     fn steps(&self, state: &Replicas, steps: &mut Vec<Step>) {
         state.enabled_steps(steps);
         steps.retain(|step| {
-            self.budget[step.verb_index()]
-                .is_none_or(|max| state.step_counts[step.verb_index()] < max)
+            self.budget[step.kind_index()]
+                .is_none_or(|max| state.step_counts[step.kind_index()] < max)
         });
     }
 
@@ -489,7 +496,7 @@ impl Model for StateSpace {
     /// Hashes the state with the budget used, which determines the enabled steps, and with the
     /// predicates' values, which can depend on the last step's events.
     fn fingerprint(&self, state: &Replicas) -> u64 {
-        let used: [u8; Step::VERB_COUNT] =
+        let used: [u8; Step::KIND_COUNT] =
             std::array::from_fn(|verb| self.budget[verb].map_or(0, |_| state.step_counts[verb]));
         let met = self.properties.iter().fold(0_u64, |bits, (.., check)| match check {
             PropertyCheck::Meets(condition) => bits << 1 | u64::from(state.meets(condition)),
@@ -514,7 +521,7 @@ impl Model for StateSpace {
 
     fn holds(&self, property: usize, state: &Replicas) -> bool {
         let (.., check) = &self.properties[property];
-match check {
+        match check {
             PropertyCheck::NotViolated(Guarantee::Linearizability)
                 if state.probe_stale_read().is_some() =>
             {

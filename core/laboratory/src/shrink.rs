@@ -4,7 +4,8 @@
 pub(super) fn shrink<T: Clone>(mut items: Vec<T>, holds: &mut dyn FnMut(&[T]) -> bool) -> Vec<T> {
     loop {
         let count = items.len();
-        // Ranges of more than 4 items are tried only at multiples of their length, and shorter ones at every position.
+        // Ranges of more than 4 items are tried only at multiples of their length, and shorter ones
+        // at every position.
         let halves = std::iter::successors(Some(count), |length| (*length > 4).then(|| length / 2));
         for length in halves.chain([3, 2, 1]).filter(|length| *length > 0) {
             for first in (0..count).rev().filter(|first| length <= 4 || first % length == 0) {

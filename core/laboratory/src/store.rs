@@ -7,19 +7,19 @@
 //! the delays of the others; shrinking relies on that. The manual describes the fields and the
 //! rules.
 
-mod level;
+mod consistency_level;
 mod settings;
-mod mistake;
+mod raw_recipe;
 mod script;
 mod check;
-mod machine;
+mod state_machine;
 mod sim;
 mod network;
 mod faults;
 mod workload;
 mod quorum;
 mod host;
-mod serve;
+mod server;
 mod call;
 mod recipe;
 mod wait_queue;
@@ -28,21 +28,24 @@ mod report;
 mod condition;
 mod shrink;
 mod hunt;
-mod futures;
+mod probability;
 mod builtin;
 #[cfg(test)]
 mod tests;
 
 pub use builtin::BUILTINS;
+pub use consistency_level::{ConsistencyLevel, Level};
 pub use hunt::{Counterexample, Counterexample as Caught};
-pub use level::Level;
-pub use script::{Cas, Slow, Step, Transaction};
-pub use settings::{Clients, Kind, Mix, Network, Quorum, Recipe, Style, Versions};
+pub use script::{Cas, LinkDelay, Slow, Step, Transaction};
+pub use settings::{
+    Clients, ConflictResolution, DataModel, Kind, Mix, Network, OperationMix, Quorum, Recipe,
+    RecipeKind, Style, Versions,
+};
 
 use serde::{Deserialize, Serialize};
-use settings::is_millis;
+use settings::equals_millis;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_consensus::{ControlPolicy, Plan};
+use switchyard_consensus::{ControlPlaneConfig, ControlPolicy};
 use switchyard_diagram::{Recording, Text};
 use switchyard_scenario::is_default;
 
@@ -51,7 +54,7 @@ use switchyard_scenario::is_default;
 #[serde(default, deny_unknown_fields)]
 pub struct Store {
     /// The maximum duration of the run.
-    #[serde(skip_serializing_if = "is_millis::<10_000>")]
+    #[serde(skip_serializing_if = "equals_millis::<10_000>")]
     pub until: Duration,
     /// The consensus protocol that replicates the store's log. If neither this nor `quorum` is set,
     /// there is one node.
@@ -62,12 +65,12 @@ pub struct Store {
     pub quorum: Option<Quorum>,
     /// The consistency level of reads from a log-based store, unless a step overrides it.
     #[serde(skip_serializing_if = "is_default")]
-    pub consistency: Level,
+    pub consistency: ConsistencyLevel,
     /// The consistency model that the history is checked against; `consistency` if none is given.
     #[serde(skip_serializing_if = "is_default")]
-    pub promise: Option<Level>,
+    pub promise: Option<ConsistencyLevel>,
     /// The maximum staleness of a read under bounded staleness.
-    #[serde(skip_serializing_if = "is_millis::<100>")]
+    #[serde(skip_serializing_if = "equals_millis::<100>")]
     pub staleness: Duration,
     /// The network's latency settings.
     #[serde(skip_serializing_if = "is_default")]
@@ -89,7 +92,7 @@ impl Default for Store {
             until: Duration::from_secs(10),
             control: None,
             quorum: None,
-            consistency: Level::default(),
+            consistency: ConsistencyLevel::default(),
             promise: None,
             staleness: Duration::from_millis(100),
             network: Network::default(),
@@ -113,16 +116,21 @@ impl Store {
     }
 
     /// Returns the consistency model that the history is checked against.
-    /*>>checked_consistency*/ pub fn promised(&self) -> Level {
+    pub fn checked_consistency(&self) -> ConsistencyLevel {
         self.promise.unwrap_or(self.consistency)
     }
 
-    /*>>control_plan*/ fn plan(&self) -> Plan {
-        self.control.as_ref().map_or(Plan::None, |control| *control.build())
+    /// The older name of [`Self::checked_consistency`].
+    pub fn promised(&self) -> ConsistencyLevel {
+        self.checked_consistency()
+    }
+
+    fn control_plan(&self) -> ControlPlaneConfig {
+        self.control.as_ref().map_or(ControlPlaneConfig::None, |control| *control.build())
     }
 
     fn node_count(&self) -> usize {
-        self.quorum.as_ref().map_or_else(|| self.plan().nodes().max(1), Quorum::ring_size)
+        self.quorum.as_ref().map_or_else(|| self.control_plan().nodes().max(1), Quorum::ring_size)
     }
 
     /// Returns the names of the diagram's lanes: the clients, the nodes, and then the resource that
@@ -132,11 +140,11 @@ impl Store {
         let nodes = (1..=self.node_count()).map(|number| format!("n{number}"));
         clients
             .chain(nodes)
-            .chain(self.has_recipe(Kind::Lock).then(|| "resource".to_owned()))
+            .chain(self.has_recipe(RecipeKind::Lock).then(|| "resource".to_owned()))
             .collect()
     }
 
-    fn has_recipe(&self, kind: Kind) -> bool {
+    fn has_recipe(&self, kind: RecipeKind) -> bool {
         self.recipe.as_ref().is_some_and(|recipe| recipe.kind == kind)
     }
 
@@ -149,7 +157,10 @@ impl Store {
     /// weaker models need.
     fn reads_identify_writes(&self) -> bool {
         self.has_only_reads_and_writes()
-            && self.quorum.as_ref().is_none_or(|quorum| quorum.versions != Versions::Vectors)
+            && self
+                .quorum
+                .as_ref()
+                .is_none_or(|quorum| quorum.versions != ConflictResolution::Vectors)
     }
 
     /// Returns whether clients only read and write single keys.

@@ -6,21 +6,24 @@
 
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
-use switchyard_scenario::{All, ChangeWay, DirectedLink, Impair, Input, Slow, Step};
+use switchyard_scenario::{All, DirectedLink, Impair, Input, MembershipMethod, Slow, Step};
 
 /// A fault generator, which appends one turn's steps to a storm's script.
-/*>>FaultGenerator*/ pub type Kind = fn(&mut Storm);
+pub type FaultGenerator = fn(&mut FaultStorm);
+
+/// The older name of [`FaultGenerator`].
+pub use self::FaultGenerator as Kind;
 
 /// Fault generators that test the safety of a replicated log.
-/*>>LOG_SAFETY_FAULTS*/ pub const AGAINST_SAFETY: [Kind; 11] = [
-    |storm| _ = storm.split(),
+pub const LOG_SAFETY_FAULTS: [FaultGenerator; 11] = [
+    |storm| _ = storm.partition_off_majority(),
     |storm| storm.on_random_node(Input::Timeout),
-    Storm::lead_a_majority,
-    Storm::lead_shifting_majorities,
-    Storm::write,
-    Storm::write_while_isolated,
-    Storm::reboot,
-    Storm::delay,
+    FaultStorm::campaign_in_majority,
+    FaultStorm::campaign_in_shifting_majorities,
+    FaultStorm::write,
+    FaultStorm::write_while_isolated,
+    FaultStorm::reboot,
+    FaultStorm::delay,
     |storm| storm.add(Input::Heal(All::All)),
     |storm| {
         let rate = storm.one_of(&[0.8, 1.25]);
@@ -29,13 +32,16 @@ use switchyard_scenario::{All, ChangeWay, DirectedLink, Impair, Input, Slow, Ste
     |storm| {
         let count = storm.one_of(&[1, 2, 3]).min(storm.nodes.len());
         let voters = storm.shuffled_nodes()[..count].to_vec();
-        storm.add(Input::SetReplicas { voters, way: ChangeWay::Joint });
+        storm.add(Input::SetReplicas { voters, way: MembershipMethod::Joint });
     },
 ];
 
+/// The older name of [`LOG_SAFETY_FAULTS`].
+pub use self::LOG_SAFETY_FAULTS as AGAINST_SAFETY;
+
 /// Fault generators that test the reads and the liveness of a replicated log.
-/*>>READ_AND_LIVENESS_FAULTS*/ pub const AGAINST_CLIENTS: [Kind; 7] = [
-    Storm::cut_link,
+pub const READ_AND_LIVENESS_FAULTS: [FaultGenerator; 7] = [
+    FaultStorm::cut_link,
     |storm| {
         let drop_incoming = |to| Impair {
             from: "all".to_owned(),
@@ -46,22 +52,25 @@ use switchyard_scenario::{All, ChangeWay, DirectedLink, Impair, Input, Slow, Ste
         };
         storm.on_random_node(|node| Input::Impair(drop_incoming(node)));
     },
-    Storm::read_after_timeout,
+    FaultStorm::read_after_timeout,
     |storm| storm.on_random_node(Input::Read),
     |storm| storm.on_random_node(Input::Isolate),
     |storm| storm.temporary_fault(Input::Pause, Input::Resume),
     |storm| storm.temporary_fault(Input::Crash, Input::Restart),
 ];
 
+/// The older name of [`READ_AND_LIVENESS_FAULTS`].
+pub use self::READ_AND_LIVENESS_FAULTS as AGAINST_CLIENTS;
+
 /// Fault generators that test the removal of one member at a time.
-/*>>MEMBERSHIP_FAULTS*/ pub(super) const AGAINST_MEMBERS: [Kind; 3] = [
-    Storm::remove_under_two_leaders,
+pub(super) const MEMBERSHIP_FAULTS: [FaultGenerator; 3] = [
+    FaultStorm::remove_under_two_leaders,
     |storm| storm.on_random_node(Input::RemoveMember),
-    Storm::lead_a_majority,
+    FaultStorm::campaign_in_majority,
 ];
 
 /// Fault generators for workers.
-/*>>WORKER_FAULTS*/ pub const AGAINST_WORKERS: [Kind; 4] = [
+pub const WORKER_FAULTS: [FaultGenerator; 4] = [
     |storm| storm.temporary_fault(Input::Crash, Input::Restart),
     |storm| storm.temporary_fault(Input::Pause, Input::Resume),
     |storm| storm.temporary_fault(Input::Isolate, |_| Input::Heal(All::All)),
@@ -73,8 +82,11 @@ use switchyard_scenario::{All, ChangeWay, DirectedLink, Impair, Input, Slow, Ste
     },
 ];
 
+/// The older name of [`WORKER_FAULTS`].
+pub use self::WORKER_FAULTS as AGAINST_WORKERS;
+
 /// A builder of a random fault script.
-/*>>FaultStorm*/ pub struct Storm {
+pub struct FaultStorm {
     rng: Rng,
     /// The names of the nodes that faults can target. Invariant: not empty.
     nodes: Vec<String>,
@@ -84,7 +96,10 @@ use switchyard_scenario::{All, ChangeWay, DirectedLink, Impair, Input, Slow, Ste
     writes: u8,
 }
 
-impl Storm {
+/// The older name of [`FaultStorm`].
+pub use self::FaultStorm as Storm;
+
+impl FaultStorm {
     /// Creates a storm on `nodes` that begins at `now`. `hop_delay` is the latency of one message.
     pub fn new(rng: Rng, nodes: Vec<String>, now: Time, hop_delay: Duration) -> Self {
         Self {
@@ -101,8 +116,8 @@ impl Storm {
     /// of `kinds`. Returns the script and the time at which the last turn ends.
     pub fn generate(
         mut self,
-        kinds: &[Kind],
-        always_enabled: Kind,
+        kinds: &[FaultGenerator],
+        always_enabled: FaultGenerator,
         turns: usize,
     ) -> (Vec<Step>, Time) {
         const KINDS_PER_STORM: usize = 6;
@@ -110,14 +125,19 @@ impl Storm {
             (0..KINDS_PER_STORM).map(|_| self.one_of(kinds)).chain([always_enabled]).collect();
         let max_gap_hops = self.one_of(&[2, 4, 8, 16]);
         for _ in 0..turns {
-            self.wait(max_gap_hops);
+            self.wait_up_to_hops(max_gap_hops);
             self.one_of(&kinds)(&mut self);
         }
         (self.script, self.now)
     }
 
     /// The older name of [`Self::generate`].
-    pub fn blow(self, kinds: &[Kind], always_enabled: Kind, turns: usize) -> (Vec<Step>, Time) {
+    pub fn blow(
+        self,
+        kinds: &[FaultGenerator],
+        always_enabled: FaultGenerator,
+        turns: usize,
+    ) -> (Vec<Step>, Time) {
         self.generate(kinds, always_enabled, turns)
     }
 
@@ -127,12 +147,13 @@ impl Storm {
 
     fn shuffled_nodes(&mut self) -> Vec<String> {
         let mut nodes = self.nodes.clone();
-        nodes.sort_by_cached_key(|_| self.rng.bits());
+        nodes.sort_by_cached_key(|_| self.rng.next_u64());
         nodes
     }
 
-    /// Advances time by a random number of whole milliseconds, from 1 ms up to `hops` message delays.
-    /*>>wait_up_to_hops*/ fn wait(&mut self, hops: u64) {
+    /// Advances time by a random number of whole milliseconds, from 1 ms up to `hops` message
+    /// delays.
+    fn wait_up_to_hops(&mut self, hops: u64) {
         self.now =
             self.now + Duration::from_millis(1 + self.rng.below(hops * self.hop_delay.0 / 1_000));
     }
@@ -147,7 +168,7 @@ impl Storm {
     }
 
     /// Partitions a bare majority from the other nodes, and returns one node of that majority.
-    /*>>partition_off_majority*/ fn split(&mut self) -> String {
+    fn partition_off_majority(&mut self) -> String {
         let mut majority = self.shuffled_nodes();
         let rest = majority.split_off(self.nodes.len() / 2 + 1);
         let member = majority[0].clone();
@@ -156,16 +177,16 @@ impl Storm {
         member
     }
 
-    /*>>campaign_in_majority*/ fn lead_a_majority(&mut self) {
-        let node = self.split();
+    fn campaign_in_majority(&mut self) {
+        let node = self.partition_off_majority();
         self.add(Input::Timeout(node));
-        self.wait(8);
+        self.wait_up_to_hops(8);
     }
 
     /// Starts an election in which the candidate reaches a different majority in each round trip,
     /// and finally none.
-    /*>>campaign_in_shifting_majorities*/ fn lead_shifting_majorities(&mut self) {
-        let node = self.split();
+    fn campaign_in_shifting_majorities(&mut self) {
+        let node = self.partition_off_majority();
         self.add(Input::Timeout(node.clone()));
         self.now = self.now + Duration::from_millis(1);
         for reachable_peers in [self.one_of(&[0, self.nodes.len() / 2]), 0] {
@@ -194,13 +215,13 @@ impl Storm {
         self.add(Input::Cut(DirectedLink { from: second.clone(), to: removed.clone() }));
         self.now = self.now + self.hop_delay;
         self.add(Input::RemoveMember(removed.clone()));
-        self.wait(8);
+        self.wait_up_to_hops(8);
         self.add(Input::Heal(All::All));
         let others = [second].into_iter().chain(rest).cloned().collect();
         self.add(Input::Partition(vec![vec![first.clone(), removed.clone()], others]));
-        self.wait(40);
+        self.wait_up_to_hops(40);
         self.add(Input::Timeout(first.clone()));
-        self.wait(8);
+        self.wait_up_to_hops(8);
     }
 
     /// Adds a client write of the next letter of the alphabet.
@@ -256,7 +277,7 @@ impl Storm {
         let node = self.shuffled_nodes().remove(0);
         let now = self.now;
         self.add(begin(node.clone()));
-        self.wait(200);
+        self.wait_up_to_hops(200);
         self.add(end(node));
         self.now = now;
     }

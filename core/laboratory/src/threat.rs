@@ -25,7 +25,9 @@ mod builtin;
 mod tests;
 
 pub use builtin::BUILTINS;
-pub use script::{Action, Attack, Attacker, Attempt, Link, Policy, Power, Step};
+pub use script::{
+    Action, Attack, Attacker, Attempt, Capability, Link, Policy, Power, ScheduledAttack, Step,
+};
 
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeSet;
@@ -37,36 +39,36 @@ use switchyard_scenario::is_default;
 /// A cluster, its defences, what its clients do, and what an attacker can do and tries.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields, default)]
-/*>>ThreatScenario*/ pub struct Threat {
+pub struct ThreatScenario {
     /// The length of the run. Default 1 s.
-    #[serde(skip_serializing_if = "is_millis::<1000>")]
+    #[serde(skip_serializing_if = "equals_millis::<1000>")]
     pub until: Duration,
     /// The minimum delay of a link. Each link adds a random amount of up to a fifth. Default 20 ms.
-    #[serde(skip_serializing_if = "is_millis::<20>")]
+    #[serde(skip_serializing_if = "equals_millis::<20>")]
     pub latency: Duration,
     /// The clients, which send commands.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     pub clients: Vec<Client>,
     /// The number of control nodes, `n1`, `n2` and so on, which run Raft. Default 1.
-    #[serde(skip_serializing_if = "is::<1>")]
+    #[serde(skip_serializing_if = "equals_number::<1>")]
     pub control_nodes: u8,
     /// The number of workers, `w1`, `w2` and so on; each runs one task at a time. Default 1.
-    #[serde(skip_serializing_if = "is::<1>")]
+    #[serde(skip_serializing_if = "equals_number::<1>")]
     pub workers: u8,
     /// The defences that are on.
     #[serde(skip_serializing_if = "BTreeSet::is_empty")]
     pub defences: BTreeSet<Defence>,
     /// The lifetime of a node's certificate. Default 60 s.
-    #[serde(skip_serializing_if = "is_millis::<60_000>")]
+    #[serde(skip_serializing_if = "equals_millis::<60_000>")]
     pub certificate_lifetime: Duration,
     /// The lifetime of a client's token. Default 60 s.
-    #[serde(skip_serializing_if = "is_millis::<60_000>")]
+    #[serde(skip_serializing_if = "equals_millis::<60_000>")]
     pub token_lifetime: Duration,
     /// The maximum number of unfinished tasks per client under [`Defence::Quotas`]. Default 1.
-    #[serde(skip_serializing_if = "is::<1>")]
+    #[serde(skip_serializing_if = "equals_number::<1>")]
     pub quota: u8,
     /// The time within which a submitted task must start. Default 500 ms.
-    #[serde(skip_serializing_if = "is_millis::<500>")]
+    #[serde(skip_serializing_if = "equals_millis::<500>")]
     pub patience: Duration,
     /// The scripted actions of clients and nodes.
     #[serde(skip_serializing_if = "Vec::is_empty")]
@@ -75,6 +77,9 @@ use switchyard_scenario::is_default;
     #[serde(skip_serializing_if = "is_default")]
     pub attacker: Attacker,
 }
+
+/// The older name of [`ThreatScenario`].
+pub use self::ThreatScenario as Threat;
 
 /// A sender of commands.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -122,7 +127,7 @@ pub enum Defence {
     AuditChain,
 }
 
-impl Threat {
+impl ThreatScenario {
     /// Runs the scenario. The recording's `facts` list what the attacker knows and has done, and
     /// which defences would change the outcome if toggled. A scenario that fails [`Self::check`]
     /// gives an empty recording.
@@ -140,8 +145,9 @@ impl Threat {
         Self { defences: &self.defences ^ &BTreeSet::from([defence]), ..self.clone() }
     }
 
-    /// Returns the names of the clients, control nodes and workers. An index into this list is called a lane. The attacker is not listed, and has the lane after the last worker.
-    /*>>participant_names*/ fn names(&self) -> Vec<String> {
+    /// Returns the names of the clients, control nodes and workers. An index into this list is
+    /// called a lane. The attacker is not listed, and has the lane after the last worker.
+    fn participant_names(&self) -> Vec<String> {
         let numbered = |prefix, count| (1..=count).map(move |number| format!("{prefix}{number}"));
         let clients = self.clients.iter().map(|client| client.name.clone());
         clients
@@ -163,7 +169,7 @@ impl Threat {
     }
 }
 
-impl Default for Threat {
+impl Default for ThreatScenario {
     fn default() -> Self {
         Self {
             until: Duration::from_secs(1),
@@ -211,10 +217,10 @@ impl Defence {
 }
 
 /// Returns whether `value` equals `DEFAULT`, for `skip_serializing_if`.
-/*>>equals_number*/ fn is<const DEFAULT: u8>(value: &u8) -> bool {
+fn equals_number<const DEFAULT: u8>(value: &u8) -> bool {
     *value == DEFAULT
 }
 
-/*>>equals_millis*/ fn is_millis<const DEFAULT: u64>(value: &Duration) -> bool {
+fn equals_millis<const DEFAULT: u64>(value: &Duration) -> bool {
     *value == Duration::from_millis(DEFAULT)
 }

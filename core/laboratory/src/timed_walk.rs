@@ -6,8 +6,8 @@
 //! out together, and random steps follow.
 
 use super::condition::Condition;
+use super::random_walk::{choose_weighted_step, replay_until};
 use super::replicas::{Replicas, Step};
-use super::walk::{choose, replay};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::ReplicaSet;
 
@@ -19,8 +19,8 @@ const EPISODE_STEPS: usize = 16;
 /// The maximum number of election timeouts for which a message is held back.
 const HELD_TIMEOUTS_MAX: u64 = 4;
 
-/// The weights that a walk can give to each kind of step, in the order of [`Step::verb_index`].
-const WEIGHTS: [[u64; 4]; Step::VERB_COUNT] = [
+/// The weights that a walk can give to each kind of step, in the order of [`Step::kind_index`].
+const WEIGHTS: [[u64; 4]; Step::KIND_COUNT] = [
     [1, 1, 1, 2],     // campaign
     [0, 0, 1, 4],     // timeout
     [2, 4, 8, 12],    // heartbeat
@@ -53,7 +53,7 @@ pub(super) fn timed_walk(
     let mut next_episode = 0;
     while !replicas.meets(condition) {
         if let Some(probe) = replicas.probe_stale_read()
-            && replay(&replicas, &probe, condition).is_some()
+            && replay_until(&replicas, &probe, condition).is_some()
         {
             return Some([steps, probe].concat());
         }
@@ -62,13 +62,15 @@ pub(super) fn timed_walk(
         }
         if steps.len() >= next_episode {
             next_episode = steps.len() + EPISODE_STEPS + rng.below(EPISODE_STEPS as u64) as usize;
-            planned = opening_steps(replicas.replica_set(), rng).into_iter();
+            planned = episode_opening_steps(replicas.replica_set(), rng).into_iter();
             delays.stall_links(replicas.replica_set(), rng);
         }
         let step = match planned.find(|step| replicas.take_step(step)) {
             Some(step) => step,
             None => {
-                let step = choose(&delays.enabled_steps(&replicas, rng), &weights, rng)?.clone();
+                let step =
+                    choose_weighted_step(&delays.enabled_steps(&replicas, rng), &weights, rng)?
+                        .clone();
                 replicas.take_step(&step);
                 step
             }
@@ -81,8 +83,9 @@ pub(super) fn timed_walk(
     Some(steps)
 }
 
-/// Returns the steps that begin an episode: a round of heartbeats and each replica's timeout, each with probability 3/4. The walk skips those that are not possible.
-/*>>episode_opening_steps*/ fn opening_steps(all: ReplicaSet, rng: &mut Rng) -> Vec<Step> {
+/// Returns the steps that begin an episode: a round of heartbeats and each replica's timeout, each
+/// with probability 3/4. The walk skips those that are not possible.
+fn episode_opening_steps(all: ReplicaSet, rng: &mut Rng) -> Vec<Step> {
     let mut steps = Vec::new();
     if rng.below(4) > 0 {
         steps.extend(all.iter().map(Step::Heartbeat));
@@ -116,13 +119,13 @@ impl Delays {
     fn enabled_steps(&mut self, replicas: &Replicas, rng: &mut Rng) -> Vec<Step> {
         let mut steps = Vec::new();
         replicas.node_steps(&mut steps);
-        for (serial, message) in replicas.deliverable() {
+        for (serial, message) in replicas.deliverable_messages() {
             if self.stalled.contains(&ReplicaSet::from_iter([message.from, message.to]))
                 || !self.is_released(serial, rng)
             {
                 continue;
             }
-            if !replicas.is_ordered() {
+            if !replicas.has_ordered_links() {
                 steps.extend([
                     Step::Drop(message.from, message.to),
                     Step::Duplicate(message.clone()),

@@ -7,7 +7,7 @@ use zip::ZipArchive;
 
 const FILES_MAX: usize = 20_000;
 /// The maximum size of an archive in bytes, both packed and unpacked.
-/*>>ARCHIVE_BYTES_MAX*/ pub const ARCHIVE_MAX: usize = 500_000_000;
+pub const ARCHIVE_BYTES_MAX: usize = 500_000_000;
 /// Names of files and folders that tools generate next to a student's files.
 const IGNORED_NAMES: [&str; 5] =
     ["__MACOSX", "__pycache__", "node_modules", "Thumbs.db", "desktop.ini"];
@@ -24,14 +24,14 @@ impl UnpackBudget {
     ///
     /// # Errors
     /// Returns an error if a limit would be exceeded. The budget is then unchanged.
-    /*>>charge*/ pub fn take(&mut self, files: usize, bytes: u64) -> Result<()> {
+    pub fn charge(&mut self, files: usize, bytes: u64) -> Result<()> {
         let files = self.files + files;
         let bytes = self.bytes.saturating_add(bytes);
         ensure!(files <= FILES_MAX, "it holds more than {FILES_MAX} files");
         ensure!(
-            bytes <= ARCHIVE_MAX as u64,
+            bytes <= ARCHIVE_BYTES_MAX as u64,
             "it unpacks to more than {} MB",
-            ARCHIVE_MAX / 1_000_000
+            ARCHIVE_BYTES_MAX / 1_000_000
         );
         *self = Self { files, bytes };
         Ok(())
@@ -44,11 +44,11 @@ impl UnpackBudget {
 
     /// Returns the files inside `file` if it is an archive, and otherwise `file` itself. A rejected
     /// archive is returned as one unreadable file.
-    /*>>unpack_if_archive*/ pub fn expand(&mut self, file: File) -> Vec<File> {
+    pub fn unpack_if_archive(&mut self, file: File) -> Vec<File> {
         let Some(bytes) = file.bytes.as_ref().ok().filter(|bytes| is_archive(bytes)) else {
             return vec![file];
         };
-        let files = entries(&file.path, bytes, self);
+        let files = read_entries(&file.path, bytes, self);
         files.unwrap_or_else(|error| {
             vec![File { path: file.path, bytes: Err(format!("{error:#}")) }]
         })
@@ -63,27 +63,39 @@ pub fn is_zip(head: &[u8]) -> bool {
 
 /// Returns whether `bytes` are a zip archive other than an office document.
 pub fn is_archive(bytes: &[u8]) -> bool {
-    is_zip(bytes) && office_part(bytes).is_none()
+    is_zip(bytes) && office_marker_entry(bytes).is_none()
 }
 
 /// Returns the name of the zip entry that identifies `bytes` as an office document, if any.
-/*>>office_marker_entry*/ pub(crate) fn office_part(bytes: &[u8]) -> Option<&'static str> {
-    let can_open = is_zip(bytes) && bytes.len() <= ARCHIVE_MAX;
+pub(crate) fn office_marker_entry(bytes: &[u8]) -> Option<&'static str> {
+    let can_open = is_zip(bytes) && bytes.len() <= ARCHIVE_BYTES_MAX;
     let archive = ZipArchive::new(Cursor::new(can_open.then_some(bytes)?)).ok()?;
     let parts = ["xl/workbook.xml", "[Content_Types].xml", "META-INF/manifest.xml"];
     parts.into_iter().find(|part| archive.index_for_name(part).is_some())
 }
 
-/// Returns the files of the archive in `bytes`, including those in archives directly inside it. Their paths are prefixed with `path`.
+/// Returns the files of the archive in `bytes`, including those in archives directly inside it.
+/// Their paths are prefixed with `path`.
 ///
 /// # Errors
 /// Returns an error if the archive is damaged, is too large, or has a path that escapes its folder.
 pub fn unpack(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Result<Vec<File>> {
-    Ok(entries(path, bytes, budget)?.into_iter().flat_map(|file| budget.expand(file)).collect())
+    Ok(read_entries(path, bytes, budget)?
+        .into_iter()
+        .flat_map(|file| budget.unpack_if_archive(file))
+        .collect())
 }
 
-/*>>read_entries*/ pub(crate) fn entries(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Result<Vec<File>> {
-    ensure!(bytes.len() <= ARCHIVE_MAX, "the archive has more than {} MB", ARCHIVE_MAX / 1_000_000);
+pub(crate) fn read_entries(
+    path: &str,
+    bytes: &[u8],
+    budget: &mut UnpackBudget,
+) -> Result<Vec<File>> {
+    ensure!(
+        bytes.len() <= ARCHIVE_BYTES_MAX,
+        "the archive has more than {} MB",
+        ARCHIVE_BYTES_MAX / 1_000_000
+    );
     let mut archive = ZipArchive::new(Cursor::new(bytes)).context("the archive is damaged")?;
     let mut listed = Vec::new();
     let mut total = 0_u64;
@@ -104,7 +116,7 @@ pub fn unpack(path: &str, bytes: &[u8], budget: &mut UnpackBudget) -> Result<Vec
             listed.push((index, parts.join("/"), entry.size()));
         }
     }
-    budget.take(archive.len(), total).context("the archive is refused")?;
+    budget.charge(archive.len(), total).context("the archive is refused")?;
     let read = |(index, name, size): (usize, String, u64)| {
         let mut bytes = Vec::new();
         let read = archive

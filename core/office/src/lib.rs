@@ -4,16 +4,16 @@
 //! not carry its dependencies. Its own API has no compatibility guarantee.
 
 mod archive;
-mod download;
+mod submissions;
 mod table;
 mod workbook;
 
 use anyhow::{Result, ensure};
 use switchyard_import::decode_text;
 
-pub use archive::{ARCHIVE_MAX, UnpackBudget, is_archive, is_zip, unpack};
-pub use download::{Author, StudentFiles, by_student, submissions_csv};
-pub use switchyard_import::table::EXPORT_MAX as TEXT_MAX;
+pub use archive::{ARCHIVE_BYTES_MAX, UnpackBudget, is_archive, is_zip, unpack};
+pub use submissions::{Author, StudentFiles, group_by_student, submissions_csv};
+pub use switchyard_import::table::COURSE_EXPORT_BYTES_MAX as TEXT_MAX;
 pub use table::{TableContent, WorkbookTable, read_table};
 
 /// A file in memory.
@@ -43,27 +43,27 @@ impl File {
     /// # Errors
     /// Returns an error if the file is unreadable, too large or not text.
     pub fn decode_text(&self) -> Result<String> {
-        text(self.bytes.as_ref().map_err(|error| anyhow::anyhow!("{error}"))?)
+        decode_file(self.bytes.as_ref().map_err(|error| anyhow::anyhow!("{error}"))?)
     }
 }
 
-/// Decodes a file in UTF-8, UTF-16, Windows-1252 or GB18030. A workbook or an archive of submissions
-/// becomes CSV.
+/// Decodes a file in UTF-8, UTF-16, Windows-1252 or GB18030. A workbook or an archive of
+/// submissions becomes CSV.
 ///
 /// # Errors
 /// Returns an error if the bytes cannot be converted to text. The message describes what they
 /// appear to be.
-/*>>decode_file_or_archive*/ pub fn class_text(bytes: &[u8]) -> Result<String> {
+pub fn decode_file_or_archive(bytes: &[u8]) -> Result<String> {
     if is_archive(bytes) {
         submissions_csv(&unpack("", bytes, &mut UnpackBudget::default())?)
     } else {
-        text(bytes)
+        decode_file(bytes)
     }
 }
 
-/*>>decode_file*/ fn text(bytes: &[u8]) -> Result<String> {
+fn decode_file(bytes: &[u8]) -> Result<String> {
     ensure!(bytes.len() <= TEXT_MAX, "the file has more than {} MB", TEXT_MAX / 1_000_000);
-    match archive::office_part(bytes) {
+    match archive::office_marker_entry(bytes) {
         Some("xl/workbook.xml") => return workbook::to_csv(bytes),
         Some(_) => {
             anyhow::bail!("the file is an office document: expected plain text, CSV or xlsx")

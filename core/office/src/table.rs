@@ -56,7 +56,7 @@ pub struct WorkbookTable {
 /// # Errors
 /// Returns an error if the workbook is damaged, empty or too large.
 pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<WorkbookTable>> {
-    if archive::office_part(bytes) != Some("xl/workbook.xml") {
+    if archive::office_marker_entry(bytes) != Some("xl/workbook.xml") {
         // A download that was cut off lacks the directory at the archive's end.
         if archive::is_zip(bytes)
             && bytes.windows(SHEET_FOLDER.len()).any(|part| part == SHEET_FOLDER)
@@ -68,7 +68,7 @@ pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<Workbook
     let mut sheets = workbook::read_sheets(bytes)?;
     sheets.retain(|sheet| !sheet.csv.trim().is_empty());
     let sheet =
-        sheets.iter().take(SHEETS_MAX).min_by_key(|sheet| Reverse(likeness(sheet, content)));
+        sheets.iter().take(SHEETS_MAX).min_by_key(|sheet| Reverse(match_signals(sheet, content)));
     let sheet = sheet.context("the workbook has no visible sheet with cells")?;
     Ok(Some(WorkbookTable {
         text: to_text(&sheet.csv, content)?,
@@ -79,7 +79,7 @@ pub fn read_table(bytes: &[u8], content: TableContent) -> Result<Option<Workbook
 
 /// Returns signs that a sheet holds `content`, the strongest first. Rows are not validated, so that
 /// a mistake in a cell is reported instead of leading to another sheet.
-/*>>match_signals*/ fn likeness(sheet: &workbook::Sheet, content: TableContent) -> [bool; 3] {
+fn match_signals(sheet: &workbook::Sheet, content: TableContent) -> [bool; 3] {
     let csv = sheet.csv.trim_start();
     let has_numbers = first_rows(csv).any(|row| row.iter().any(|cell| cell.parse::<f64>().is_ok()));
     match content {

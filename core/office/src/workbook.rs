@@ -34,7 +34,7 @@ pub(crate) fn to_csv(bytes: &[u8]) -> Result<String> {
 /// bytes of text.
 pub(crate) fn read_sheets(bytes: &[u8]) -> Result<Vec<Sheet>> {
     // The xlsx reader has no size limit, so unpack the workbook within a budget first.
-    for part in archive::entries("", bytes, &mut UnpackBudget::default())? {
+    for part in archive::read_entries("", bytes, &mut UnpackBudget::default())? {
         part.bytes.map_err(|error| anyhow!("the workbook is damaged: {error}"))?;
     }
     let mut workbook = Xlsx::new(Cursor::new(bytes)).context("the workbook is damaged")?;

@@ -5,14 +5,14 @@
 //! | Module | Job |
 //! | --- | --- |
 //! | `sheets`, `totals` | choose the sheets and rows that are students |
-//! | `export`, `headings`, `pasted` | read a table by its headings, or any other text |
+//! | `exported_table`, `headings`, `pasted` | read a table by its headings, or any other text |
 //! | `student`, `id`, `matching`, `roster` | decide who is who, and whose a code is |
 //! | `notes`, `report` | report the guesses, and write tables and CSV |
 //!
 //! This file replays the codes. Identical codes without a student ID are flagged but still count,
 //! because a small exercise has few solutions.
 
-mod export;
+mod exported_table;
 mod headings;
 mod id;
 mod matching;
@@ -27,20 +27,22 @@ mod totals;
 use crate::markup::Lang;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_base::hint::short;
-use switchyard_base::order::Gather as _;
-use switchyard_import::table::EXPORT_MAX;
-use switchyard_session::exercise::{self, Assignment, Refused, Replayed, name_in, puzzle};
+use switchyard_base::hint::truncate_for_message;
+use switchyard_base::order::CollectOrdered as _;
+use switchyard_import::table::COURSE_EXPORT_BYTES_MAX;
+use switchyard_session::exercise::{
+    self, Assignment, CodeError, ReplayMatch, exercise_name_in_code, puzzle,
+};
 
-pub(crate) use export::starts_with_header;
+pub(crate) use exported_table::starts_with_header;
 #[doc(hidden)]
 pub use {
-    export::Attempt,
-    notes::{Note, Notes},
+    exported_table::Attempt,
+    notes::{NoteKind, Notes},
     pasted::{INVISIBLE_CHARS, extract_codes},
     roster::{Ownership, Roster},
     sheets::{is_class_table, is_table, read_attempts},
-    student::{Origin, RosterRow, Student},
+    student::{IdentitySource, RosterRow, Student},
 };
 
 /// The maximum number of entries read from one text.
@@ -48,13 +50,16 @@ const ENTRIES_MAX: usize = 10_000;
 
 /// The verified completion codes of a class of students.
 #[derive(Clone, Debug)]
-/*>>GradedClass*/ pub struct Class {
+pub struct GradedClass {
     lang: Lang,
     entries: Vec<ClassEntry>,
     /// The index of the first student who may be the same person, for each student.
     duplicate_groups: Vec<usize>,
     notes: Vec<String>,
 }
+
+/// The older name of [`GradedClass`].
+pub use self::GradedClass as Class;
 
 /// One completion code of one student, or a student without a code.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -118,7 +123,7 @@ impl CodeVerdict {
     }
 }
 
-impl Class {
+impl GradedClass {
     /// Checks the completion codes in `text` against the built-in exercises and the teacher's
     /// `custom_exercises`.
     ///
@@ -126,13 +131,13 @@ impl Class {
     /// Returns an error if the text is too long or contains no code.
     pub fn new(text: &str, custom_exercises: &[Assignment], lang: Lang) -> Result<Self, String> {
         let too_long = || {
-            let megabytes = EXPORT_MAX / 1_000_000;
+            let megabytes = COURSE_EXPORT_BYTES_MAX / 1_000_000;
             lang.pick(
                 format!("expected at most {ENTRIES_MAX} entries and {megabytes} MB"),
                 format!("最多 {ENTRIES_MAX} 条、{megabytes} MB"),
             )
         };
-        if text.len() > EXPORT_MAX {
+        if text.len() > COURSE_EXPORT_BYTES_MAX {
             return Err(too_long());
         }
         let mut notes = Notes::default();
@@ -153,7 +158,7 @@ impl Class {
         }
         let has_submission = |found: &&FoundCode| !found.code.is_empty() || found.is_unreadable;
         let submitters: BTreeSet<_> =
-            found.iter().filter(has_submission).map(|found| found.student).gather();
+            found.iter().filter(has_submission).map(|found| found.student).collect_ordered();
         let mut entries = Vec::new();
         let mut seen = BTreeSet::new();
         let mut verdicts = BTreeMap::new();
@@ -165,25 +170,25 @@ impl Class {
             {
                 continue;
             }
-            let exercise = name_in(&code).unwrap_or_default();
+            let exercise = exercise_name_in_code(&code).unwrap_or_default();
             let custom = custom_exercises
                 .iter()
                 .find(|custom| custom.is_custom() && custom.name() == exercise);
             let title =
                 custom.map_or("", |custom| custom.file().title.translate(lang.code())).to_owned();
-            let issued_to = exercise::student_in(&code).unwrap_or_default();
+            let issued_to = exercise::student_id_in_code(&code).unwrap_or_default();
             let identity = &roster.students()[student];
             let name = match identity.label() {
                 "" => lang.pick(format!("line {line}"), format!("第 {line} 行")),
                 label => label.to_owned(),
             };
             let mut replay =
-                || *verdicts.entry(code.clone()).or_insert_with(|| verdict(&code, custom));
+                || *verdicts.entry(code.clone()).or_insert_with(|| verify_code(&code, custom));
             let verdict = match roster.ownership(student, &issued_to) {
                 _ if is_unreadable => CodeVerdict::NotRead,
                 Ownership::Classmate => CodeVerdict::OtherStudent,
                 Ownership::Unclear if replay().is_solved() => {
-                    notes.add(Note::UnclearOwner, &name);
+                    notes.add(NoteKind::UnclearOwner, &name);
                     CodeVerdict::NotRead
                 }
                 Ownership::Unclear | Ownership::Accepted => replay(),
@@ -191,7 +196,7 @@ impl Class {
             entries.push(ClassEntry {
                 line,
                 name,
-                exercise: short(exercise),
+                exercise: truncate_for_message(exercise),
                 title,
                 verdict,
                 identical: None,
@@ -244,16 +249,16 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
     for Attempt { line, student, origin, answers, read_error } in attempts {
         let mut codes: Vec<_> =
             answers.iter().flat_map(|answer| pasted::codes_in_answer(answer)).collect();
-        let holds_class = origin == Origin::File
+        let holds_class = origin == IdentitySource::File
             && answers.iter().any(|file| is_class_table(file, &pasted::has_code));
         if holds_class {
-            notes.add(Note::ClassTableAsSubmission, student.label());
+            notes.add(NoteKind::ClassTableAsSubmission, student.label());
         }
         let is_unreadable = holds_class || read_error.is_some();
         let code_ids = codes
             .iter()
             .filter(|_| !is_unreadable)
-            .filter_map(|code| exercise::student_in(code))
+            .filter_map(|code| exercise::student_id_in_code(code))
             .collect();
         let row = rows.len();
         rows.push(RosterRow {
@@ -280,7 +285,7 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
     (found, roster)
 }
 
-/*>>verify_code*/ fn verdict(code: &str, custom: Option<&Assignment>) -> CodeVerdict {
+fn verify_code(code: &str, custom: Option<&Assignment>) -> CodeVerdict {
     if code.is_empty() {
         return CodeVerdict::NoCode;
     }
@@ -289,20 +294,22 @@ fn find_codes(attempts: Vec<Attempt>, notes: &mut Notes) -> (Vec<FoundCode>, Ros
     }
     let replayed = match custom {
         Some(custom) => custom.verify(code).map(|solved| solved.replayed),
-        None if is_puzzle_code(code) => puzzle::verify(code).map(|_| Replayed::Same),
+        None if is_puzzle_code(code) => puzzle::verify(code).map(|_| ReplayMatch::Same),
         None => exercise::verify(code).map(|solved| solved.replayed),
     };
     match replayed {
-        Ok(Replayed::Same) => CodeVerdict::Solved,
+        Ok(ReplayMatch::Same) => CodeVerdict::Solved,
         Ok(_) => CodeVerdict::SolvedEarlier,
-        Err(Refused::Unknown(_)) => CodeVerdict::UnknownExercise,
-        Err(Refused::NoCode(_) | Refused::Changed) => CodeVerdict::Damaged,
-        Err(Refused::Foul(_) | Refused::OtherRun | Refused::Unsolved(_)) => CodeVerdict::Unsolved,
+        Err(CodeError::Unknown(_)) => CodeVerdict::UnknownExercise,
+        Err(CodeError::NoCode(_) | CodeError::Changed) => CodeVerdict::Damaged,
+        Err(CodeError::Foul(_) | CodeError::OtherRun | CodeError::Unsolved(_)) => {
+            CodeVerdict::Unsolved
+        }
     }
 }
 
 fn is_puzzle_code(code: &str) -> bool {
-    name_in(code).and_then(puzzle::solutions).is_some()
+    exercise_name_in_code(code).and_then(puzzle::solutions).is_some()
 }
 
 /// Returns a group number for each text that occurs more than once. Groups are numbered from 1, in

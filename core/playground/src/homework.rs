@@ -1,8 +1,8 @@
 //! Homework: from one table of jobs, a sheet with other numbers of the same difficulty for each
 //! student, and its answers.
 //!
-//! `difficulty.rs` defines "the same difficulty", `variant_search.rs` searches for such numbers, and
-//! `paper.rs` lays out the pages. The simulator schedules the jobs, as for [`crate::jobs`]. The
+//! `difficulty.rs` defines "the same difficulty", `variant_search.rs` searches for such numbers,
+//! and `paper.rs` lays out the pages. The simulator schedules the jobs, as for [`crate::jobs`]. The
 //! same table, policies, rules and seed give the same sheets in every version, and more students
 //! only add sheets, because a teacher may print the answers weeks after the sheets.
 //!
@@ -16,23 +16,29 @@
 //! assert_eq!(Homework::new(&options).unwrap().answers().len(), 2);
 //! ```
 
-mod choices;
+mod decisions;
 mod difficulty;
-mod paper;
+mod pages;
 mod variant_search;
 
-use crate::jobs::table::{self, Column, Fault, PastedTable, Row, TimeUnit};
-use crate::jobs::{Job, JobSet, Level, Method, Rules, Schedule, Settings, Solution, Times};
+use crate::jobs::table::{self, CellError, Column, PastedTable, Row, TimeUnit};
+use crate::jobs::{
+    FeedbackLevel, Job, JobSet, JobTimes, Schedule, SchedulingMethod, SchedulingRules, Settings,
+    Solution,
+};
 use crate::markup::{Lang, Markup};
 use serde::Deserialize;
 use serde_json::{Value, json};
 use switchyard_base::clock::Duration;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::IoBurst;
 use variant_search::VariantSearch;
 
 /// The style sheet of the pages.
-/*>>STYLE_SHEET*/ pub const STYLE: &str = include_str!("homework/paper.css");
+pub const STYLE_SHEET: &str = include_str!("homework/paper.css");
+
+/// The older name of [`STYLE_SHEET`].
+pub use self::STYLE_SHEET as STYLE;
 
 /// The maximum number of jobs, so that a sheet can be solved by hand.
 const JOBS_MAX: usize = 12;
@@ -41,7 +47,7 @@ const SHEETS_MAX: usize = 500;
 /// The maximum number of bars in one Gantt chart, so that it can be drawn by hand.
 const BARS_MAX: usize = 60;
 /// The maximum size of the job table, in bytes.
-/*>>TABLE_BYTES_MAX*/ const TABLE_MAX: usize = 20_000;
+const TABLE_BYTES_MAX: usize = 20_000;
 /// The maximum length of a printed title or name, in characters.
 const NAME_MAX: usize = 80;
 
@@ -111,8 +117,9 @@ pub struct Homework {
     lang: Lang,
     seed: u32,
     settings: Settings,
-    /// The chosen scheduling methods. Invariant: not empty, and in the order of [`Method::ALL`].
-    methods: Vec<Method>,
+    /// The chosen scheduling methods. Invariant: not empty, and in the order of
+    /// [`SchedulingMethod::ALL`].
+    methods: Vec<SchedulingMethod>,
     sheets: Vec<Sheet>,
     notes: Vec<String>,
 }
@@ -124,7 +131,7 @@ struct Sheet {
     number: usize,
     /// The student's name, or empty if students fill it in themselves.
     student: String,
-    /*>>job_set*/ set: JobSet,
+    job_set: JobSet,
     /// One solution per scheduling method.
     solutions: Vec<Solution>,
 }
@@ -151,8 +158,8 @@ impl Homework {
             ),
             ("levels", Settings { levels: defaults.levels, ..current.clone() }),
         ];
-        let set = self.sheets.first().map(|sheet| &sheet.set);
-        let unread_by = |method: Method| {
+        let set = self.sheets.first().map(|sheet| &sheet.job_set);
+        let unread_by = |method: SchedulingMethod| {
             set.map(|set| set.config(method).unread_queue_params()).unwrap_or_default()
         };
         let methods: Vec<_> =
@@ -173,7 +180,7 @@ impl Homework {
     /// is in `options.lang`.
     pub fn new(options: &HomeworkOptions) -> Result<Self, String> {
         let HomeworkOptions { lang, seed, .. } = *options;
-        let text = if options.table.len() <= TABLE_MAX { options.table.as_str() } else { "" };
+        let text = if options.table.len() <= TABLE_BYTES_MAX { options.table.as_str() } else { "" };
         let PastedTable { rows, notes } = PastedTable::read(text, TimeUnit::Seconds);
         let (jobs, io) = read_jobs(&rows, lang)?;
         let methods = options.methods(&jobs)?;
@@ -203,7 +210,7 @@ impl Homework {
             sheets.extend((found > 0 || !has_header).then_some(Sheet {
                 number: found + 1,
                 student,
-                set,
+                job_set: set,
                 solutions,
             }));
         }
@@ -216,12 +223,12 @@ impl Homework {
 
     /// Returns one page per student, with blanks to fill in.
     pub fn sheets(&self) -> Vec<Markup> {
-        self.sheets.iter().map(|sheet| paper::questions(self, sheet)).collect()
+        self.sheets.iter().map(|sheet| pages::question_page(self, sheet)).collect()
     }
 
     /// Returns one page per sheet, with the worked answers.
     pub fn answers(&self) -> Vec<Markup> {
-        self.sheets.iter().map(|sheet| paper::answers(self, sheet)).collect()
+        self.sheets.iter().map(|sheet| pages::answer_page(self, sheet)).collect()
     }
 
     /// Returns `pages` as one HTML document for printing from a browser.
@@ -232,7 +239,7 @@ impl Homework {
         format!(
             "<!doctype html>\n<html lang=\"{tag}\">\n<meta charset=\"utf-8\">\n\
              <meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n\
-             <title>{title}</title>\n<style>\n{STYLE}</style>\n<main>\n{pages}</main>\n</html>\n"
+             <title>{title}</title>\n<style>\n{STYLE_SHEET}</style>\n<main>\n{pages}</main>\n</html>\n"
         )
     }
 
@@ -245,13 +252,15 @@ impl Homework {
                     "priority": job.priority, "deadline": job.deadline.map(|deadline| deadline.as_secs_f64()),
                 })
             };
-            let answer = |(method, solution): (&Method, &Solution)| {
-                answer_json(*method, &sheet.set.jobs, &solution.schedule)
+            let answer = |(method, solution): (&SchedulingMethod, &Solution)| {
+                answer_json(*method, &sheet.job_set.jobs, &solution.schedule)
             };
             let answers: Value = self.methods.iter().zip(&sheet.solutions).map(answer).collect();
-            let mut jobs: Vec<_> = sheet.set.jobs.iter().map(job).collect();
-            for (job, row) in
-                jobs.iter_mut().zip(table::rows_of(&sheet.set)).filter(|_| sheet.set.has_io())
+            let mut jobs: Vec<_> = sheet.job_set.jobs.iter().map(job).collect();
+            for (job, row) in jobs
+                .iter_mut()
+                .zip(table::job_set_rows(&sheet.job_set))
+                .filter(|_| sheet.job_set.has_io())
             {
                 job["bursts"] = row[Column::Burst.index()].as_str().into();
             }
@@ -261,8 +270,8 @@ impl Homework {
     }
 }
 
-fn answer_json(method: Method, jobs: &[Job], schedule: &Schedule) -> Value {
-    let job_json = |(job, times): (&Job, &Times)| {
+fn answer_json(method: SchedulingMethod, jobs: &[Job], schedule: &Schedule) -> Value {
+    let job_json = |(job, times): (&Job, &JobTimes)| {
         json!({
             "completion": times.end.as_secs_f64(), "turnaround": times.turnaround.as_secs_f64(),
             "weighted_turnaround": weighted_turnaround(job, times), "wait": times.waiting.as_secs_f64(),
@@ -281,7 +290,7 @@ fn answer_json(method: Method, jobs: &[Job], schedule: &Schedule) -> Value {
 }
 
 /// Returns the weighted turnaround time: turnaround ÷ burst.
-fn weighted_turnaround(job: &Job, times: &Times) -> f64 {
+fn weighted_turnaround(job: &Job, times: &JobTimes) -> f64 {
     times.turnaround.0 as f64 / job.burst.0 as f64
 }
 
@@ -294,25 +303,29 @@ fn mean_weighted_turnaround(jobs: &[Job], schedule: &Schedule) -> f64 {
 }
 
 impl HomeworkOptions {
-    /// Returns the chosen methods in the order of `Method::ALL`, so that the order of `policies`
-    /// does not change the sheets.
-    fn methods(&self, jobs: &[Job]) -> Result<Vec<Method>, String> {
-        if let Some(unknown) = self.policies.iter().find(|key| Method::from_key(key).is_none()) {
-            let unknown = short(unknown);
-            let keys = Method::ALL.map(Method::key).join(", ");
+    /// Returns the chosen methods in the order of `SchedulingMethod::ALL`, so that the order of
+    /// `policies` does not change the sheets.
+    fn methods(&self, jobs: &[Job]) -> Result<Vec<SchedulingMethod>, String> {
+        if let Some(unknown) =
+            self.policies.iter().find(|key| SchedulingMethod::from_key(key).is_none())
+        {
+            let unknown = truncate_for_message(unknown);
+            let keys = SchedulingMethod::ALL.map(SchedulingMethod::key).join(", ");
             return Err(self.lang.pick(
                 format!("there is no policy {unknown:?}: expected {keys}"),
                 format!("没有调度算法 {unknown:?}，应为 {keys}"),
             ));
         }
-        let is_chosen = |method: &Method| {
-            self.policies.iter().any(|key| Method::from_key(key) == Some(*method))
+        let is_chosen = |method: &SchedulingMethod| {
+            self.policies.iter().any(|key| SchedulingMethod::from_key(key) == Some(*method))
         };
-        let methods: Vec<_> = Method::ALL.into_iter().filter(is_chosen).collect();
-        if let Some(method) = methods.iter().find(|method| !method.discipline().suits(jobs)) {
+        let methods: Vec<_> = SchedulingMethod::ALL.into_iter().filter(is_chosen).collect();
+        if let Some(method) =
+            methods.iter().find(|method| !method.closest_discipline().applies_to(jobs))
+        {
             let column = if method.has_priorities() { Column::Priority } else { Column::Deadline };
             let name = method.name(self.lang);
-            let column = paper::heading(column, self.lang);
+            let column = pages::column_heading(column, self.lang);
             return Err(self.lang.pick(
                 format!("{name} needs the column {column}"),
                 format!("{name}需要“{column}”一列"),
@@ -326,20 +339,23 @@ impl HomeworkOptions {
     }
 
     fn settings(&self) -> Result<Settings, String> {
-        let quantum = table::micros(&self.quantum.to_string()).filter(|quantum| *quantum > 0);
+        let quantum = table::parse_micros(&self.quantum.to_string()).filter(|quantum| *quantum > 0);
         let quantum = quantum.ok_or(
             self.lang.pick("the quantum must be a number above 0", "时间片必须是大于 0 的数"),
         )?;
-        let switch = table::micros(&self.context_switch.to_string());
+        let switch = table::parse_micros(&self.context_switch.to_string());
         let switch = switch
             .ok_or(self.lang.pick("a context switch takes 0 or more", "切换开销不能小于 0"))?;
-        let levels = Level::parse_all(&self.levels).ok_or(self.lang.pick(
+        let levels = FeedbackLevel::parse_all(&self.levels).ok_or(self.lang.pick(
             "expected 1 to 8 levels, each a quantum, fcfs or sjf, such as 1 2 fcfs",
             "应有 1 到 8 级，每级写时间片、fcfs 或 sjf，例如 1 2 fcfs",
         ))?;
         let Self { preempted_first, larger_first, next_burst, preempted_to_back, .. } = *self;
-        let rules =
-            Rules { quantum: Duration(quantum), arrival_first: !preempted_first, larger_first };
+        let rules = SchedulingRules {
+            quantum: Duration(quantum),
+            arrival_first: !preempted_first,
+            larger_first,
+        };
         Ok(Settings {
             rules,
             context_switch: Duration(switch),
@@ -375,19 +391,22 @@ impl HomeworkOptions {
 /// Reads the job table. A row that the interactive page would skip is an error here, since nobody
 /// would notice before printing.
 fn read_jobs(rows: &[Row], lang: Lang) -> Result<(Vec<Job>, Vec<Vec<IoBurst>>), String> {
-    let (reading, io) = table::read_with_io(rows);
+    let (reading, io) = table::parse_jobs_with_io(rows);
     let unread = (0..rows.len()).find(|row| reading.jobs.iter().all(|(index, _)| index != row));
-    if let Some((row, column, fault)) =
-        reading.faults.first().copied().or(unread.map(|row| (row, Column::Burst, Fault::NoBurst)))
+    if let Some((row, column, fault)) = reading
+        .faults
+        .first()
+        .copied()
+        .or(unread.map(|row| (row, Column::Burst, CellError::NoBurst)))
     {
         let expected = match fault {
-            Fault::NoNumber => lang.pick("a number such as 3 or 2.5", "数字，例如 3 或 2.5"),
-            Fault::NoBurst => lang.pick("a number above 0", "大于 0 的数"),
-            Fault::NotWhole => lang.pick("a whole number", "整数"),
-            Fault::TooEarly => lang.pick("a time after the arrival", "晚于到达时间的时刻"),
+            CellError::NoNumber => lang.pick("a number such as 3 or 2.5", "数字，例如 3 或 2.5"),
+            CellError::NoBurst => lang.pick("a number above 0", "大于 0 的数"),
+            CellError::NotWhole => lang.pick("a whole number", "整数"),
+            CellError::TooEarly => lang.pick("a time after the arrival", "晚于到达时间的时刻"),
         };
         let row = row + 1;
-        let column = paper::heading(column, lang);
+        let column = pages::column_heading(column, lang);
         return Err(lang.pick(
             format!("row {row}, {column}: expected {expected}"),
             format!("第 {row} 行，{column}：应为{expected}"),

@@ -2,23 +2,23 @@
 //! job's waiting time.
 //!
 //! A job has an arrival and a burst; some disciplines also need a priority or a deadline. The
-//! numbers have no unit, and 1 is simulated as one second. A [`Plan`] converts to a scenario and
-//! back, so that a share link can carry the jobs. The ordinary simulator runs that scenario; this
-//! module has no scheduler of its own.
+//! numbers have no unit, and 1 is simulated as one second. A [`SchedulingProblem`] converts to a
+//! scenario and back, so that a share link can carry the jobs. The ordinary simulator runs that
+//! scenario; this module has no scheduler of its own.
 //!
-//! A `Plan` cannot hold I/O bursts, context switches or feedback queues; `JobSet` in `set.rs` adds
-//! those. Multiple processors are supported only by full scenarios.
+//! A `SchedulingProblem` cannot hold I/O bursts, context switches or feedback queues; `JobSet` in
+//! `set.rs` adds those. Multiple processors are supported only by full scenarios.
 
 pub mod table;
 mod method;
-mod set;
+mod job_set;
 #[doc(hidden)]
 pub mod practice;
 
 #[doc(hidden)]
 pub use {
-    method::{Level, Method, Settings},
-    set::{JobSet, Solution},
+    job_set::{JobSet, Solution},
+    method::{FeedbackLevel, SchedulingMethod, Settings},
 };
 
 use switchyard_base::clock::{Duration, Time};
@@ -46,7 +46,7 @@ pub struct Job {
     pub arrival: Time,
     /// The total CPU time that the job needs.
     pub burst: Duration,
-    /// The job's priority. [`Rules::larger_first`] sets the direction.
+    /// The job's priority. [`SchedulingRules::larger_first`] sets the direction.
     pub priority: Option<i32>,
     /// The absolute deadline, which is later than the arrival.
     pub deadline: Option<Time>,
@@ -74,7 +74,7 @@ pub enum Discipline {
 
 /// The scheduling parameters and conventions that differ between textbooks and exercises.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>SchedulingRules*/ pub struct Rules {
+pub struct SchedulingRules {
     /// The time slice of round robin.
     pub quantum: Duration,
     /// Whether, in round robin, a job that arrives just as a quantum ends queues before the
@@ -84,20 +84,27 @@ pub enum Discipline {
     pub larger_first: bool,
 }
 
+/// The older name of [`SchedulingRules`].
+pub use self::SchedulingRules as Rules;
+
 /// A set of jobs with the discipline and rules that schedule them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-/*>>SchedulingProblem*/ pub struct Plan {
+pub struct SchedulingProblem {
     /// The jobs, in table order. Ties are broken by arrival time, and then by table order.
     pub jobs: Vec<Job>,
     /// The scheduling discipline.
     pub discipline: Discipline,
     /// The parameters and conventions of the discipline.
-    pub rules: Rules,
+    pub rules: SchedulingRules,
 }
 
-/// A bar of a Gantt chart: an interval in which one job runs. `Solution::io` also uses bars for intervals of I/O.
+/// The older name of [`SchedulingProblem`].
+pub use self::SchedulingProblem as Plan;
+
+/// A bar of a Gantt chart: an interval in which one job runs. `Solution::io` also uses bars for
+/// intervals of I/O.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>GanttBar*/ pub struct Bar {
+pub struct GanttBar {
     /// The index of the job.
     pub job: usize,
     /// The start of the interval.
@@ -106,9 +113,12 @@ pub enum Discipline {
     pub end: Time,
 }
 
+/// The older name of [`GanttBar`].
+pub use self::GanttBar as Bar;
+
 /// The timing results of one job.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-/*>>JobTimes*/ pub struct Times {
+pub struct JobTimes {
     /// The completion time.
     pub end: Time,
     /// The waiting time: turnaround − burst − time in I/O.
@@ -119,16 +129,19 @@ pub enum Discipline {
     pub response: Duration,
 }
 
+/// The older name of [`JobTimes`].
+pub use self::JobTimes as Times;
+
 /// A computed schedule: the Gantt chart and each job's results.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Schedule {
     /// The bars in time order. Adjacent bars of the same job are merged.
-    pub bars: Vec<Bar>,
+    pub bars: Vec<GanttBar>,
     /// The results of each job, in the order of the plan.
-    pub times: Vec<Times>,
+    pub times: Vec<JobTimes>,
 }
 
-impl Default for Rules {
+impl Default for SchedulingRules {
     fn default() -> Self {
         Self { quantum: Duration::from_secs(2), arrival_first: true, larger_first: false }
     }
@@ -161,7 +174,7 @@ impl Discipline {
 
     /// Returns whether the discipline applies to `jobs`. Some need at least one priority or
     /// deadline.
-    /*>>applies_to*/ pub fn suits(self, jobs: &[Job]) -> bool {
+    pub fn applies_to(self, jobs: &[Job]) -> bool {
         match self {
             Self::Priority | Self::PreemptivePriority => {
                 jobs.iter().any(|job| job.priority.is_some())
@@ -169,6 +182,11 @@ impl Discipline {
             Self::Edf => jobs.iter().any(|job| job.deadline.is_some()),
             _ => true,
         }
+    }
+
+    /// The older name of [`Self::applies_to`].
+    pub fn suits(self, jobs: &[Job]) -> bool {
+        self.applies_to(jobs)
     }
 }
 
@@ -185,20 +203,20 @@ impl Job {
     }
 }
 
-impl Plan {
+impl SchedulingProblem {
     fn job_set(&self) -> JobSet {
         JobSet { jobs: self.jobs.clone(), io: Vec::new(), settings: self.rules.into() }
     }
 
     /// Returns the scenario that runs the plan.
     pub fn scenario(&self) -> Scenario {
-        self.job_set().config(Method::Basic(self.discipline)).scenario
+        self.job_set().config(SchedulingMethod::Basic(self.discipline)).scenario
     }
 
     /// Recovers the plan from which `scenario` was built, if there is one. A scenario records only
     /// the rules that its discipline uses, so the others come from `rules`.
-    pub fn from_scenario(scenario: &Scenario, rules: Rules) -> Option<Self> {
-        let (set, Method::Basic(discipline)) =
+    pub fn from_scenario(scenario: &Scenario, rules: SchedulingRules) -> Option<Self> {
+        let (set, SchedulingMethod::Basic(discipline)) =
             JobSet::from_config(&scenario.clone().into(), rules.into())?
         else {
             return None;
@@ -208,7 +226,7 @@ impl Plan {
     }
 
     /// The older name of [`Self::from_scenario`].
-    pub fn of(scenario: &Scenario, rules: Rules) -> Option<Self> {
+    pub fn of(scenario: &Scenario, rules: SchedulingRules) -> Option<Self> {
         Self::from_scenario(scenario, rules)
     }
 
@@ -218,7 +236,10 @@ impl Plan {
     /// # Errors
     /// Returns an error if a job is invalid in a scenario, with the path of the invalid value.
     pub fn schedule(&self) -> Result<Option<Schedule>, Problem> {
-        Ok(self.job_set().solve(Method::Basic(self.discipline))?.map(|solution| solution.schedule))
+        Ok(self
+            .job_set()
+            .solve(SchedulingMethod::Basic(self.discipline))?
+            .map(|solution| solution.schedule))
     }
 }
 
@@ -231,7 +252,7 @@ impl Schedule {
     }
 
     /// Returns the mean of `metric` over all jobs, in the table's time units.
-    pub fn mean(&self, metric: impl Fn(&Times) -> Duration) -> f64 {
+    pub fn mean(&self, metric: impl Fn(&JobTimes) -> Duration) -> f64 {
         let sum: u64 = self.times.iter().map(|times| metric(times).0).sum();
         sum as f64 / 1e6 / self.times.len().max(1) as f64
     }

@@ -8,7 +8,7 @@
 pub use switchyard_algorithms::{kube, optimize};
 #[doc(hidden)]
 pub use switchyard_base::{candidate, interpreter, limit, order, yaml};
-pub use switchyard_base::{clock, dist, failure, graph, hint, ids, pending, policy, rng};
+pub use switchyard_base::{clock, dist, event_queue, failure, graph, hint, ids, policy, rng};
 pub use switchyard_cluster as cluster;
 pub use switchyard_consensus as consensus;
 pub use switchyard_import as import;

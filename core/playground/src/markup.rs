@@ -34,19 +34,20 @@ pub(crate) fn element(selector: &'static str, children: Vec<Markup>) -> Markup {
 }
 
 /// Creates an element that contains only `text`.
-/*>>text_element*/ pub(crate) fn text(selector: &'static str, text: &str) -> Markup {
+pub(crate) fn text_element(selector: &'static str, text: &str) -> Markup {
     element(selector, vec![Markup::Text(text.to_owned())])
 }
 
 /// Creates a table with a header row.
 pub(crate) fn table(selector: &'static str, head: &[&str], rows: Vec<Markup>) -> Markup {
-    let head = element("tr", head.iter().map(|name| text("th", name)).collect());
+    let head = element("tr", head.iter().map(|name| text_element("th", name)).collect());
     element(selector, vec![element("thead", vec![head]), element("tbody", rows)])
 }
 
 /// Creates a table row whose first cell is a row header.
-/*>>table_row*/ pub(crate) fn row(selector: &'static str, cells: &[String]) -> Markup {
-    let cell = |(index, cell): (usize, &String)| text(if index == 0 { "th" } else { "td" }, cell);
+pub(crate) fn table_row(selector: &'static str, cells: &[String]) -> Markup {
+    let cell =
+        |(index, cell): (usize, &String)| text_element(if index == 0 { "th" } else { "td" }, cell);
     element(selector, cells.iter().enumerate().map(cell).collect())
 }
 

@@ -22,7 +22,7 @@ pub struct Job {
 
 /// A partial schedule: one order of a subset of the jobs.
 #[derive(Clone, Copy, Default)]
-/*>>PartialSchedule*/ struct Partial {
+struct PartialSchedule {
     end: Time,
     waited: Duration,
     /// The job indices, packed into 4 bits each, with the last job in the lowest bits.
@@ -31,12 +31,12 @@ pub struct Job {
 
 /// Returns each job's start time in a schedule that minimises the total wait, or `None` for more
 /// than [`JOBS_MAX`] jobs.
-/*>>min_wait_start_times*/ pub fn least_wait(jobs: &[Job]) -> Option<Vec<Time>> {
+pub fn min_wait_start_times(jobs: &[Job]) -> Option<Vec<Time>> {
     if jobs.len() > JOBS_MAX {
         return None;
     }
     let mut fronts = vec![Vec::new(); 1 << jobs.len()];
-    fronts[0].push(Partial::default());
+    fronts[0].push(PartialSchedule::default());
     for subset in 0..fronts.len() - 1 {
         for partial in std::mem::take(&mut fronts[subset]) {
             for (index, job) in
@@ -47,7 +47,7 @@ pub struct Job {
                 let order = partial.order << 4 | index as u64;
                 add_to_front(
                     &mut fronts[subset | 1 << index],
-                    Partial { end: start + job.length, waited, order },
+                    PartialSchedule { end: start + job.length, waited, order },
                 );
             }
         }
@@ -62,9 +62,10 @@ pub struct Job {
     Some(starts)
 }
 
-fn add_to_front(front: &mut Vec<Partial>, new: Partial) {
-    let dominates =
-        |left: &Partial, right: &Partial| left.end <= right.end && left.waited <= right.waited;
+fn add_to_front(front: &mut Vec<PartialSchedule>, new: PartialSchedule) {
+    let dominates = |left: &PartialSchedule, right: &PartialSchedule| {
+        left.end <= right.end && left.waited <= right.waited
+    };
     if !front.iter().any(|old| dominates(old, &new)) {
         front.retain(|old| !dominates(&new, old));
         front.push(new);
@@ -96,9 +97,9 @@ mod tests {
 
     #[test]
     fn the_machine_idles_for_a_short_job_that_is_about_to_come() {
-        assert_eq!(least_wait(&jobs(&[(0, 10), (1, 1)])), Some(vec![Time(2), Time(1)]));
-        assert_eq!(least_wait(&[]), Some(Vec::new()));
-        assert_eq!(least_wait(&jobs(&[(0, 1); JOBS_MAX + 1])), None);
+        assert_eq!(min_wait_start_times(&jobs(&[(0, 10), (1, 1)])), Some(vec![Time(2), Time(1)]));
+        assert_eq!(min_wait_start_times(&[]), Some(Vec::new()));
+        assert_eq!(min_wait_start_times(&jobs(&[(0, 1); JOBS_MAX + 1])), None);
     }
 
     #[test]
@@ -110,7 +111,7 @@ mod tests {
             let jobs = jobs(
                 &(0..6).map(|job| (draw(job) % 20, 1 + draw(job + 7) % 9)).collect::<Vec<_>>(),
             );
-            let starts = least_wait(&jobs).unwrap();
+            let starts = min_wait_start_times(&jobs).unwrap();
             let waited: u64 =
                 starts.iter().zip(&jobs).map(|(start, job)| start.since(job.release).0).sum();
             assert_eq!(waited, brute_force_wait(&jobs, Time::ZERO), "{jobs:?}");

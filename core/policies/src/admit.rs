@@ -36,7 +36,7 @@ pub struct Arrival {
 
 /// An attempt at the head of a queue.
 #[derive(Clone, Copy, Debug)]
-/*>>QueueHead*/ pub struct Head {
+pub struct QueueHead {
     /// The current time.
     pub now: Time,
     /// Index of the queue.
@@ -46,6 +46,9 @@ pub struct Arrival {
     /// Number of attempts waiting behind this one.
     pub behind: usize,
 }
+
+/// The older name of [`QueueHead`].
+pub use self::QueueHead as Head;
 
 /// A rule that admits or rejects attempts.
 pub trait Admitter: DynClone + Send {
@@ -58,7 +61,7 @@ pub trait Admitter: DynClone + Send {
     }
 
     /// Returns whether the attempt at the head of a queue is dropped instead of started.
-    fn drops(&mut self, _head: &Head) -> bool {
+    fn drops(&mut self, _head: &QueueHead) -> bool {
         false
     }
 
@@ -90,7 +93,7 @@ impl Family for Admit {
     ];
 }
 
-/*>>RATE_PARAM*/ const RATE: Param =
+const RATE_PARAM: Param =
     Param::real("rate", 1e-6, 1e9, 100.0, "Long-term rate, in attempts per second.");
 
 fn reject_if(refused: bool, reason: Failure) -> Result<f64, Failure> {

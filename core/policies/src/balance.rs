@@ -53,7 +53,7 @@ mod growth;
 use crate::queue::Item;
 use std::fmt;
 use std::sync::Arc;
-use switchyard_base::candidate::{Candidate, CandidateId, Verdict};
+use switchyard_base::candidate::{CandidateId, CandidateVerdict, DecisionCandidate};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::policy::script::ScriptSupport;
@@ -165,26 +165,38 @@ pub struct Context<'a> {
     /// coordinates.
     pub kilometres: &'a dyn Fn(RegionId, RegionId) -> Option<f64>,
     /// The list that collects the candidates considered; `None` if no explanation is wanted.
-    pub why: Option<&'a mut Vec<Candidate>>,
+    pub why: Option<&'a mut Vec<DecisionCandidate>>,
 }
 
 impl Context<'_> {
     /// Records `node` as a candidate with this `score`. The caller marks the winner.
     #[inline]
-    /*>>record_candidate*/ pub fn note(&mut self, node: NodeId, score: i64) {
+    pub fn record_candidate(&mut self, node: NodeId, score: i64) {
         if let Some(candidates) = &mut self.why {
-            candidates.push(Candidate::node(node, score));
+            candidates.push(DecisionCandidate::node(node, score));
         }
+    }
+
+    /// The older name of [`Self::record_candidate`].
+    pub fn note(&mut self, node: NodeId, score: i64) {
+        self.record_candidate(node, score)
     }
 
     /// Records the result of a search. `node` is part of a plan with objective `value`, no plan is
     /// better than `bound`, and `proved` is whether the plan is known to be optimal.
-    /*>>record_search_result*/ pub fn note_search(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
+    pub fn record_search_result(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
         if let Some(candidates) = &mut self.why {
-            let verdict = if proved { Verdict::Proved } else { Verdict::Unproved };
-            candidates.insert(0, Candidate { who: CandidateId::Bound, score: bound, verdict });
-            candidates.push(Candidate::node(node, value));
+            let verdict =
+                if proved { CandidateVerdict::Proved } else { CandidateVerdict::Unproved };
+            candidates
+                .insert(0, DecisionCandidate { who: CandidateId::Bound, score: bound, verdict });
+            candidates.push(DecisionCandidate::node(node, value));
         }
+    }
+
+    /// The older name of [`Self::record_search_result`].
+    pub fn note_search(&mut self, node: NodeId, value: i64, bound: i64, proved: bool) {
+        self.record_search_result(node, value, bound, proved)
     }
 }
 
@@ -211,7 +223,7 @@ pub trait Balancer: Send {
 
     /// Passes the queue's full record of the next task to a scripted balancer.
     #[doc(hidden)]
-    /*>>set_next_item*/ fn show(&mut self, _item: &Item) {}
+    fn set_next_item(&mut self, _item: &Item) {}
 
     /// Returns a boxed copy of the balancer, including its state.
     fn boxed_clone(&self) -> Box<dyn Balancer>;

@@ -25,17 +25,20 @@ pub struct Detector {
     /// The time between two heartbeats, or the protocol's period.
     pub period: Duration,
     /// The way in which workers are monitored.
-    pub method: Method,
+    pub method: DetectionMethod,
 }
 
 /// The way in which a failure detector monitors workers.
 #[derive(Clone)]
-/*>>DetectionMethod*/ pub enum Method {
+pub enum DetectionMethod {
     /// The leader monitors heartbeats, with a clone of this monitor for each worker.
     Heartbeats(Box<dyn Monitor>),
     /// The workers monitor each other through a membership protocol.
     Peers(Box<dyn Membership>),
 }
+
+/// The older name of [`DetectionMethod`].
+pub use self::DetectionMethod as Method;
 
 /// A failure detector for one node, based on its heartbeats.
 pub trait Monitor: DynClone + Send {
@@ -61,7 +64,7 @@ pub const PEERS_MAX: usize = 1_000;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Message {
     /// The type of the message.
-    pub kind: Kind,
+    pub kind: PeerMessageKind,
     /// The member that started the probe.
     pub origin: usize,
     /// The member that is probed.
@@ -72,7 +75,7 @@ pub struct Message {
 
 /// The type of a message between members.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>PeerMessageKind*/ pub enum Kind {
+pub enum PeerMessageKind {
     /// Asks for an answer.
     Ping,
     /// Asks the receiver to ping the target.
@@ -82,6 +85,9 @@ pub struct Message {
     /// Carries a table.
     Gossip,
 }
+
+/// The older name of [`PeerMessageKind`].
+pub use self::PeerMessageKind as Kind;
 
 /// The inputs and outputs of one protocol step of one member.
 pub struct Context<'a> {
@@ -132,8 +138,8 @@ pub trait Membership: DynClone + Send {
 
     /// Returns the view that `viewer` has of `member`.
     #[doc(hidden)]
-    fn opinion(&self, _viewer: usize, _member: usize, _now: Time) -> Opinion {
-        Opinion::default()
+    fn opinion(&self, _viewer: usize, _member: usize, _now: Time) -> MemberView {
+        MemberView::default()
     }
 }
 
@@ -141,14 +147,15 @@ pub trait Membership: DynClone + Send {
 #[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
-/*>>MemberView*/ pub struct Opinion {
+pub struct MemberView {
     changes: Vec<(Time, Status)>,
     timeout_fraction: f64,
     counter: Option<u64>,
 }
 
-impl Opinion {
-    /// Returns the latest status changes, oldest first. Older changes may have been dropped. A member without changes is considered alive.
+impl MemberView {
+    /// Returns the latest status changes, oldest first. Older changes may have been dropped. A
+    /// member without changes is considered alive.
     pub fn changes(&self) -> &[(Time, Status)] {
         &self.changes
     }
@@ -175,10 +182,10 @@ impl Opinion {
 struct StatusLog(std::collections::VecDeque<(usize, Time, Status)>);
 
 impl StatusLog {
-    /*>>CAPACITY*/ const LENGTH: usize = 64;
+    const CAPACITY: usize = 64;
 
-    /*>>record*/ fn note(&mut self, member: usize, at: Time, status: Status) {
-        if self.0.len() == Self::LENGTH {
+    fn record(&mut self, member: usize, at: Time, status: Status) {
+        if self.0.len() == Self::CAPACITY {
             self.0.pop_front();
         }
         self.0.push_back((member, at, status));
@@ -220,7 +227,7 @@ struct Window {
     size: usize,
     samples: std::collections::VecDeque<i64>,
     sum: i128,
-    /*>>sum_of_squares*/ squares: i128,
+    sum_of_squares: i128,
 }
 
 impl Window {
@@ -233,7 +240,7 @@ impl Window {
         let [old, new] = [old.unwrap_or(0), sample].map(i128::from);
         self.samples.push_back(sample);
         self.sum += new - old;
-        self.squares += new * new - old * old;
+        self.sum_of_squares += new * new - old * old;
     }
 
     fn mean(&self) -> f64 {
@@ -242,7 +249,7 @@ impl Window {
 
     /// Returns the population standard deviation.
     fn deviation(&self) -> f64 {
-        (self.squares as f64 / self.samples.len().max(1) as f64 - self.mean() * self.mean())
+        (self.sum_of_squares as f64 / self.samples.len().max(1) as f64 - self.mean() * self.mean())
             .max(0.0)
             .sqrt()
     }

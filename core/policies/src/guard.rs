@@ -44,7 +44,7 @@ pub struct Call {
 
 /// An attempt that the client has stopped waiting for.
 #[derive(Clone, Copy, Debug)]
-/*>>EndedAttempt*/ pub struct Ended {
+pub struct EndedAttempt {
     /// Time at which the attempt was sent.
     pub sent: Time,
     /// The current time.
@@ -54,6 +54,9 @@ pub struct Call {
     /// Attempts in flight, this one included.
     pub in_flight: u32,
 }
+
+/// The older name of [`EndedAttempt`].
+pub use self::EndedAttempt as Ended;
 
 /// A guard's decision about an attempt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -95,7 +98,7 @@ pub trait Gate: DynClone + Send {
     fn on_sent(&mut self, _call: &Call) {}
 
     /// Records that an attempt was answered, failed or timed out.
-    fn on_ended(&mut self, _ended: &Ended) {}
+    fn on_ended(&mut self, _ended: &EndedAttempt) {}
 
     /// Records that the attempt sent at `sent` was withdrawn, which is no evidence about the
     /// server's health.
@@ -119,7 +122,7 @@ pub trait Gate: DynClone + Send {
     /// - Open breaker: seconds waited, and the full wait.
     /// - Half-open breaker: trial calls sent, and all trial calls.
     #[doc(hidden)]
-    /*>>gauge_reading*/ fn level(&self, call: &Call) -> [f64; 2] {
+    fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         [call.in_flight, self.limit().unwrap_or(0)].map(f64::from)
     }
 }
@@ -148,7 +151,7 @@ impl Family for Guard {
 
 /// Rounds down with a small tolerance, because products such as 0.29 × 100 fall just below the
 /// exact integer.
-/*>>floor_with_tolerance*/ fn floor(value: f64) -> u32 {
+fn floor_with_tolerance(value: f64) -> u32 {
     (value + 1e-9) as u32
 }
 
@@ -164,7 +167,7 @@ fn permit_pattern(policy: &str, calls: &str) -> String {
             return '-';
         }
         gate.on_sent(&call);
-        gate.on_ended(&Ended { sent: now, now, ok: ch == 'o', in_flight: 1 });
+        gate.on_ended(&EndedAttempt { sent: now, now, ok: ch == 'o', in_flight: 1 });
         ch
     };
     (0..).zip(calls.chars()).map(run_call).collect()

@@ -125,7 +125,7 @@ impl Family for Heal {
 /// Feeds timed `signals` to `rule` outside a simulation, and returns its remedies. Signals come
 /// before a [`Signal::Due`] at the same instant.
 #[doc(hidden)]
-/*>>replay_signals*/ pub fn replay(
+pub fn replay_signals(
     rule: &mut dyn Healer,
     loads: &[(NodeId, u32)],
     signals: &[(Time, Signal)],
@@ -152,7 +152,7 @@ fn remedy_log(policy: &str, signals: &[(u64, Signal)]) -> String {
     let signals: Vec<_> =
         signals.iter().map(|&(second, signal)| (Time(second * 1_000_000), signal)).collect();
     let loads = [0, 1, 2, 3, 4].map(|node| (NodeId(node), 3 * u32::from(node)));
-    let remedies = replay(
+    let remedies = replay_signals(
         &mut *crate::testing::build_policy::<Heal>(policy),
         &loads,
         &signals,

@@ -15,15 +15,15 @@
 
 pub mod moved;
 
-use crate::balance::circle::turn_fraction;
-use crate::balance::jump_hash::jump;
+use crate::balance::circle::ring_fraction;
+use crate::balance::jump_hash::jump_bucket;
 use crate::balance::ring::{Point, Ring};
 use serde::{Deserialize, Serialize};
 use switchyard_base::ids::NodeId;
 use xxhash_rust::xxh64::xxh64;
 
 /// Limit on the rehashes that `jump` tries for a replica before it falls back to the next buckets.
-/*>>JUMP_REHASHES_MAX*/ const TRIES: u64 = 32;
+const JUMP_REHASHES_MAX: u64 = 32;
 
 /// Partitioner: the algorithm that assigns shards to nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -46,7 +46,7 @@ pub enum Partitioner {
 
 /// A partitioner with its members.
 #[derive(Clone, Debug)]
-/*>>ShardLayout*/ pub struct Layout {
+pub struct ShardLayout {
     partitioner: Partitioner,
     shards: u32,
     points: u32,
@@ -60,7 +60,10 @@ pub enum Partitioner {
     zones: Vec<u64>,
 }
 
-impl Layout {
+/// The older name of [`ShardLayout`].
+pub use self::ShardLayout as Layout;
+
+impl ShardLayout {
     /// Creates a layout of `shards` shards over `members`, which get equal ranges or `points` ring
     /// points each.
     pub fn new(
@@ -93,12 +96,12 @@ impl Layout {
     /// Returns the ring's points clockwise, as fractions of the circle. Other partitioners have no
     /// points.
     pub fn points(&self) -> impl Iterator<Item = (f64, NodeId)> {
-        self.ring.points().iter().map(|point| (turn_fraction(point.at), point.node))
+        self.ring.points().iter().map(|point| (ring_fraction(point.at), point.node))
     }
 
     /// Returns the position of `shard` on the ring, as a fraction of the circle.
     pub fn ring_position(&self, shard: u32) -> f64 {
-        turn_fraction(self.hash(0, shard))
+        ring_fraction(self.hash(0, shard))
     }
 
     /// The older name of [`Self::ring_position`].
@@ -174,10 +177,10 @@ impl Layout {
                     .max_by_key(|node| self.hash(1 + u32::from(node.0), shard)),
                 Partitioner::Jump => {
                     let bucket = |attempt: u64| {
-                        jump(xxh64(&hash.to_le_bytes(), attempt), count as u32) as usize
+                        jump_bucket(xxh64(&hash.to_le_bytes(), attempt), count as u32) as usize
                     };
-                    let mut tries =
-                        (replica as u64..TRIES).map(|attempt| self.members[bucket(attempt)]);
+                    let mut tries = (replica as u64..JUMP_REHASHES_MAX)
+                        .map(|attempt| self.members[bucket(attempt)]);
                     tries.find(is_candidate).or_else(|| probe_from(bucket(0)))
                 }
                 Partitioner::Modulo => probe_from((hash % count as u64) as usize),

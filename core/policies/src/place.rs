@@ -23,14 +23,14 @@ mod generalized_assignment;
 mod linear_relaxation;
 mod min_cost;
 mod mapping;
-mod plan;
+mod graph_planner;
 mod size;
 mod batch;
 mod assignment_problem;
 mod node_selection;
 
 #[cfg(test)]
-mod pack;
+mod test_fixture;
 
 pub use crate::balance::{Context, NodeState, Request};
 use crate::queue::Item;
@@ -99,7 +99,7 @@ pub trait Placer: Send {
 
     /// Passes the queue's full record of the next task to a scripted rule.
     #[doc(hidden)]
-    /*>>set_next_item*/ fn show(&mut self, _item: &Item) {}
+    fn set_next_item(&mut self, _item: &Item) {}
 
     /// Returns a boxed copy of the rule, including its state.
     fn boxed_clone(&self) -> Box<dyn Placer>;
@@ -146,7 +146,8 @@ impl NodeState {
     /// Returns the time that this node needs for `work`.
     pub fn time_for(&self, work: Duration) -> Duration {
         // `speed` is in thousandths.
-Duration((u128::from(work.0) * 1_000)
+        Duration(
+            (u128::from(work.0) * 1_000)
                 .div_ceil(u128::from(self.speed.max(1)))
                 .min(u128::from(u64::MAX)) as u64,
         )

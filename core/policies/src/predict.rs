@@ -2,8 +2,8 @@
 //!
 //! Queue disciplines and balancers that use task lengths see the active predictor's estimate, made
 //! when the task is first dispatched. Only the simulation has the true length, and workers discover
-//! it by running the task. A predictor sees the attributes that clients declare ([`Features`]) and
-//! the actual work of each completed task. A newly elected leader starts learning from scratch,
+//! it by running the task. A predictor sees the attributes that clients declare ([`TaskFeatures`])
+//! and the actual work of each completed task. A newly elected leader starts learning from scratch,
 //! because predictor state is not part of the replicated ledger.
 
 mod exact;
@@ -18,13 +18,13 @@ mod per_scope;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod growth;
 
-use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::ids::{ClassId, Resources, TenantId};
 use switchyard_base::policy::{Entry, Family, Policy};
 
 /// The attributes of a task that are known before it runs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>TaskFeatures*/ pub struct Features {
+pub struct TaskFeatures {
     /// The task's class.
     pub class: ClassId,
     /// The tenant that owns the task.
@@ -37,13 +37,16 @@ use switchyard_base::policy::{Entry, Family, Policy};
     pub demand: Resources,
 }
 
+/// The older name of [`TaskFeatures`].
+pub use self::TaskFeatures as Features;
+
 /// A predictor of execution times.
 pub trait Predictor: Send {
     /// Returns the predicted work of `task`, or `None` to use its true work.
-    fn predict(&self, task: &Features) -> Option<Duration>;
+    fn predict(&self, task: &TaskFeatures) -> Option<Duration>;
 
     /// Records the actual `work` of a completed task.
-    fn learn(&mut self, _task: &Features, _work: Duration) {}
+    fn learn(&mut self, _task: &TaskFeatures, _work: Duration) {}
 
     /// Returns a boxed copy of the predictor, including what it has learnt.
     fn boxed_clone(&self) -> Box<dyn Predictor>;
@@ -67,10 +70,10 @@ impl Family for Predict {
     ];
 }
 
-/// Rounds `micros` to a valid task length, from one microsecond to `LONGEST`.
+/// Rounds `micros` to a valid task length, from one microsecond to `LONGEST_MICROS`.
 fn to_duration(micros: f64) -> Duration {
     // NaN casts to 0.
-    Duration((micros + 0.5) as u64).clamp(Duration(1), Duration(LONGEST))
+    Duration((micros + 0.5) as u64).clamp(Duration(1), Duration(LONGEST_MICROS))
 }
 
 #[cfg(test)]
@@ -83,8 +86,8 @@ mod tests {
         policy.build()
     }
 
-    /*>>features_of_class*/ pub(super) fn features(class: u16) -> Features {
-        Features {
+    pub(super) fn features_of_class(class: u16) -> TaskFeatures {
+        TaskFeatures {
             class: ClassId(class),
             tenant: TenantId(0),
             estimate: None,

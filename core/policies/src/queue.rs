@@ -1,7 +1,12 @@
 //! Queue disciplines, which decide which waiting task runs next and whether it preempts a running
 //! one.
 //!
-//! A discipline sees only [`Item`]s, times and, if it asks for one, a [`Cluster`], not the rest of the simulation. Its order is defined by one number, [`QueueDiscipline::key`]: the smallest runs first, and in most disciplines ties go to the earlier arrival, then to the lower ID. The same number explains decisions and controls preemption. A waiting task preempts a running one only if its key is strictly smaller, so a tie never causes a context switch. The lottery has no order; its key reflects a task's tickets.
+//! A discipline sees only [`Item`]s, times and, if it asks for one, a [`Cluster`], not the rest of
+//! the simulation. Its order is defined by one number, [`QueueDiscipline::key`]: the smallest runs
+//! first, and in most disciplines ties go to the earlier arrival, then to the lower ID. The same
+//! number explains decisions and controls preemption. A waiting task preempts a running one only if
+//! its key is strictly smaller, so a tie never causes a context switch. The lottery has no order;
+//! its key reflects a task's tickets.
 //!
 //! `growth.rs` measures the cost of a decision with long queues; the reference manual has the
 //! table.
@@ -43,15 +48,15 @@ mod growth;
 // `Entrance` and `Left` are the names used by earlier releases.
 pub use self::{EnqueueReason as Entrance, RemainingWork as Left};
 #[cfg(test)]
-mod one_machine;
+mod machine_harness;
 #[cfg(test)]
-mod one_worker;
+mod worker_harness;
 
-pub use levels::level_of;
+pub use levels::{level_of, level_of_key};
 #[doc(hidden)]
 pub use mlfq::LevelDiscipline;
 
-use switchyard_base::candidate::{CANDIDATES, Candidate, Verdict};
+use switchyard_base::candidate::{CandidateVerdict, DecisionCandidate, RECORDED_CANDIDATES_MAX};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId, TenantId};
 use switchyard_base::policy::script::ScriptSupport;
@@ -89,7 +94,9 @@ pub struct Item {
     pub demand: Resources,
     /// The attempt number under which the task was dispatched. Disciplines pass it on unchanged.
     pub attempt: u32,
-    /// The discipline's private state for this task. The discipline writes it, and the simulation preserves it while the task runs and passes it back with the task. It is 0 for a new arrival and after a change of discipline.
+    /// The discipline's private state for this task. The discipline writes it, and the simulation
+    /// preserves it while the task runs and passes it back with the task. It is 0 for a new arrival
+    /// and after a change of discipline.
     pub mark: i64,
     /// The unused part of the task's time slice if it stopped early; otherwise zero.
     pub unspent: Duration,
@@ -157,7 +164,7 @@ pub struct Machine {
 
 /// A task that holds resources on a machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>PlacedTask*/ pub struct Held {
+pub struct PlacedTask {
     /// The task, with its remaining work as of `since`.
     pub item: Item,
     /// The machine.
@@ -166,6 +173,9 @@ pub struct Machine {
     pub since: Time,
 }
 
+/// The older name of [`PlacedTask`].
+pub use self::PlacedTask as Held;
+
 /// The machines visible to a queue: all of them for the central queue, and one worker for that
 /// worker's local queue.
 #[derive(Clone, Copy, Debug)]
@@ -173,7 +183,7 @@ pub struct Cluster<'a> {
     /// The machines.
     pub machines: &'a [Machine],
     /// The tasks that run on the machines or are in transit to them.
-    pub held: &'a [Held],
+    pub held: &'a [PlacedTask],
 }
 
 /// A queue of tasks with a scheduling order.
@@ -215,7 +225,7 @@ pub trait QueueDiscipline: Send {
 
     /// Returns the first `count` tasks, ordered by key, arrival and ID.
     fn first(&self, now: Time, count: usize) -> Vec<Item> {
-        top_k::first(count, &|item| self.key(now, item), &|predicate| self.any(predicate))
+        top_k::smallest_by_key(count, &|item| self.key(now, item), &|predicate| self.any(predicate))
     }
 
     /// Returns the sort key of `item`; the smallest runs first. A running task is passed as
@@ -226,19 +236,19 @@ pub trait QueueDiscipline: Send {
     /// Records the candidates of the decision for `head`: that task, then the first few others. It
     /// is a trait method so that it is compiled with each discipline's own `any` and `key`.
     #[doc(hidden)]
-    /*>>record_candidates*/ fn explain(&self, now: Time, head: &Item, candidates: &mut Vec<Candidate>) {
-        candidates.push(Candidate {
-            verdict: Verdict::Chosen,
-            ..Candidate::task(head.task, self.key(now, head))
+    fn record_candidates(&self, now: Time, head: &Item, candidates: &mut Vec<DecisionCandidate>) {
+        candidates.push(DecisionCandidate {
+            verdict: CandidateVerdict::Chosen,
+            ..DecisionCandidate::task(head.task, self.key(now, head))
         });
         if self.len() == 1 {
             return;
         }
         self.any(&mut |item| {
-            if item.task != head.task && candidates.len() < CANDIDATES {
-                candidates.push(Candidate::task(item.task, self.key(now, item)));
+            if item.task != head.task && candidates.len() < RECORDED_CANDIDATES_MAX {
+                candidates.push(DecisionCandidate::task(item.task, self.key(now, item)));
             }
-            candidates.len() >= CANDIDATES
+            candidates.len() >= RECORDED_CANDIDATES_MAX
         });
     }
 
@@ -261,7 +271,7 @@ pub trait QueueDiscipline: Send {
 
     /// Returns the running tasks that must be preempted before the queue offers another task, as of
     /// the last [`Self::watch`].
-    fn reclaimed(&self) -> &[Held] {
+    fn reclaimed(&self) -> &[PlacedTask] {
         &[]
     }
 
@@ -301,16 +311,16 @@ pub trait QueueDiscipline: Send {
     /// Updates the state stored in `item` when a running task blocks for I/O.
     fn block(&self, _item: &mut Item) {}
 
-    /// Returns whether the discipline needs [`Self::note_burst`] to be called.
+    /// Returns whether the discipline needs [`Self::set_burst_end`] to be called.
     #[doc(hidden)]
-    /*>>tracks_bursts*/ fn notes_bursts(&self) -> bool {
+    fn tracks_bursts(&self) -> bool {
         false
     }
 
     /// Records the current CPU burst of a task that is about to be enqueued. The burst ends when
     /// the task has done `end` of its work; `None` means that it is the last burst.
     #[doc(hidden)]
-    /*>>set_burst_end*/ fn note_burst(&self, _item: &mut Item, _end: Option<Duration>) {}
+    fn set_burst_end(&self, _item: &mut Item, _end: Option<Duration>) {}
 
     /// Returns the first time after `now` at which the queue reorders itself, as in a priority
     /// boost.

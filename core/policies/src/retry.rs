@@ -27,12 +27,12 @@ pub struct Schedule {
     base: f64,
     cap: f64,
     factor: f64,
-    rule: fn(&Self, Turn) -> f64,
+    rule: fn(&Self, PendingRetry) -> f64,
 }
 
 /// A retry that is about to be scheduled.
 #[derive(Clone, Copy, Debug)]
-/*>>PendingRetry*/ pub struct Turn {
+pub struct PendingRetry {
     /// The retry's number, counted from 1.
     pub retry: u32,
     /// The delay of the previous retry in microseconds, if there was one.
@@ -41,21 +41,26 @@ pub struct Schedule {
     pub draw: f64,
 }
 
+/// The older name of [`PendingRetry`].
+pub use self::PendingRetry as Turn;
+
 impl Schedule {
-    /*>>SINGLE_ATTEMPT*/ const ONCE: Self =
+    const SINGLE_ATTEMPT: Self =
         Self { attempts: 1, hedge: None, base: 0.0, cap: 0.0, factor: 1.0, rule: |_, _| 0.0 };
     /// A schedule that retries immediately, up to the largest allowed number of attempts.
-    /*>>IMMEDIATE_RETRIES*/ pub(crate) const ENDLESS: Self = Self { attempts: ATTEMPTS_MAX, ..Self::ONCE };
+    pub(crate) const IMMEDIATE_RETRIES: Self =
+        Self { attempts: ATTEMPTS_MAX, ..Self::SINGLE_ATTEMPT };
 
-    /// Returns the delay before a retry, or `None` if the attempts are used up or the delay is not below `time_left`. Both times are in microseconds.
-    pub fn delay(&self, turn: Turn, time_left: f64) -> Option<f64> {
+    /// Returns the delay before a retry, or `None` if the attempts are used up or the delay is not
+    /// below `time_left`. Both times are in microseconds.
+    pub fn delay(&self, turn: PendingRetry, time_left: f64) -> Option<f64> {
         Some((self.rule)(self, turn))
             .filter(|delay| turn.retry < self.attempts && *delay < time_left)
     }
 
     /// Creates a schedule from the parameters in [`BACKOFF`], of which `cap` and `factor` may be
     /// absent.
-    fn backoff(values: KeyedValues<'_>, rule: fn(&Self, Turn) -> f64) -> Box<Self> {
+    fn backoff(values: KeyedValues<'_>, rule: fn(&Self, PendingRetry) -> f64) -> Box<Self> {
         let cap = if values.contains("cap") { values.micros("cap") } else { f64::MAX };
         let factor = if values.contains("factor") { values.real("factor") } else { 1.0 };
         Box::new(Self {
@@ -70,7 +75,7 @@ impl Schedule {
 
     /// Returns the capped exponential delay. Jitter is applied afterwards, because capping after
     /// the draw would put all late retries at the same instant.
-    fn capped_delay(&self, turn: Turn) -> f64 {
+    fn capped_delay(&self, turn: PendingRetry) -> f64 {
         (1..turn.retry).fold(self.base, |delay, _| delay * self.factor).min(self.cap)
     }
 }
@@ -83,15 +88,16 @@ const ATTEMPTS: Param = Param::integer(
     3,
     "Maximum attempts per request, including the first.",
 );
-/*>>BASE_DELAY*/ const BASE: Param = Param::millis("base", 0, 100, "Base delay of the first retry.");
-/*>>DELAY_CAP*/ const CAP: Param = Param::millis("cap", 0, 20_000, "Maximum delay.");
+const BASE_DELAY: Param = Param::millis("base", 0, 100, "Base delay of the first retry.");
+const DELAY_CAP: Param = Param::millis("cap", 0, 20_000, "Maximum delay.");
 const BACKOFF: &[Param] = &[
     ATTEMPTS,
-    BASE,
-    CAP,
+    BASE_DELAY,
+    DELAY_CAP,
     Param::real("factor", 1.0, 100.0, 2.0, "Factor on the delay per retry."),
 ];
-/*>>BROOKER_CITATION*/ const BROOKER: &str = "Brooker: Exponential Backoff and Jitter (AWS Architecture Blog, 2015)";
+const BROOKER_CITATION: &str =
+    "Brooker: Exponential Backoff and Jitter (AWS Architecture Blog, 2015)";
 
 /// The family of retry policies.
 pub struct Retry;
@@ -117,17 +123,17 @@ impl Family for Retry {
 
 impl Default for Schedule {
     fn default() -> Self {
-        Self::ONCE
+        Self::SINGLE_ATTEMPT
     }
 }
 
 /// Returns the delay of each retry in milliseconds, when every random draw is 0.5.
 #[cfg(test)]
-/*>>retry_delays_ms*/ fn delays(policy: &str) -> Vec<f64> {
+fn retry_delays_ms(policy: &str) -> Vec<f64> {
     let schedule = crate::testing::build_policy::<Retry>(policy);
     let mut previous = None;
     let next = |retry| {
-        previous = schedule.delay(Turn { retry, previous, draw: 0.5 }, f64::MAX);
+        previous = schedule.delay(PendingRetry { retry, previous, draw: 0.5 }, f64::MAX);
         previous.map(|delay| delay / 1e3)
     };
     (1..).map_while(next).collect()

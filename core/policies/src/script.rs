@@ -38,25 +38,28 @@ pub mod retry;
 pub mod autoscaler;
 
 pub use examples::Example;
-pub use names::Name;
+pub use names::{Name, ScriptIdentifier};
 pub use role::Role;
-pub use switchyard_base::interpreter::{Fault, Slider};
+pub use switchyard_base::interpreter::{Fault, ScriptError, Slider};
 pub use switchyard_base::policy::script::{INDEX, KEY, Script};
 #[doc(hidden)]
-pub use unused::unused;
+pub use unused::unused_definitions;
 
 use std::fmt;
 use switchyard_base::clock::Time;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 /// Factor that converts a script's numbers to the integer scores of a trace, which are in
 /// millionths.
 const SCALE: f64 = 1e6;
 
 /// Converts a candidate's score or a queue's key back to the number that the script returned.
-/*>>score_to_number*/ pub fn number(score: i64) -> f64 {
+pub fn score_to_number(score: i64) -> f64 {
     score as f64 / SCALE
 }
+
+/// The older name of [`score_to_number`].
+pub use self::score_to_number as number;
 
 /// Returns the first line of `script` with the operator `^`, if the script compiles.
 #[doc(hidden)]
@@ -64,7 +67,7 @@ pub fn xor_line(role: Role, script: &Script) -> Option<u32> {
     runner::compile(role, script).ok()?.xor_line
 }
 
-/*>>to_millionths*/ fn score(number: f64) -> i64 {
+fn to_millionths(number: f64) -> i64 {
     libm::round(number * SCALE) as i64
 }
 
@@ -73,29 +76,35 @@ pub fn xor_line(role: Role, script: &Script) -> Option<u32> {
 /// # Errors
 /// Returns an error if the script has a fault that can be found without a run. Only the first is
 /// reported.
-/*>>compile_sliders*/ pub fn sliders(role: Role, script: &Script) -> Result<Vec<Slider>, Fault> {
+pub fn compile_sliders(role: Role, script: &Script) -> Result<Vec<Slider>, ScriptError> {
     runner::compile(role, script).map(|outline| outline.sliders)
 }
+
+/// The older name of [`compile_sliders`].
+pub use self::compile_sliders as sliders;
 
 /// A script error that stopped a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-/*>>ScriptFailure*/ pub struct Halt {
+pub struct ScriptFailure {
     /// The role of the script that failed.
     pub role: Role,
     /// The error.
-    pub fault: Fault,
+    pub fault: ScriptError,
     /// The simulated time of the error.
     pub at: Time,
 }
 
-impl fmt::Display for Halt {
+/// The older name of [`ScriptFailure`].
+pub use self::ScriptFailure as Halt;
+
+impl fmt::Display for ScriptFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "the {} script stopped the run at {}: {}", self.role.key(), self.at, self.fault)
     }
 }
 
-impl std::error::Error for Halt {}
+impl std::error::Error for ScriptFailure {}
 
 /// A line that a script has written with `print` or `debug`.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -110,13 +119,13 @@ pub struct PrintedLine {
 }
 
 /// Returns the table entry of a family's scripted policy.
-/*>>scripted_entry*/ const fn entry<T: ?Sized>(summary: &'static str) -> Entry<T> {
+const fn scripted_entry<T: ?Sized>(summary: &'static str) -> Entry<T> {
     Entry {
         key: KEY,
         name: "Your policy",
         summary,
         source: "",
-        measure: Measure::Count,
+        measure: ScoreUnit::Count,
         params: &[],
         build: |_| unreachable!("a scripted policy is built from its script"),
     }

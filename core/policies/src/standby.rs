@@ -66,8 +66,8 @@ impl Family for Standby {
         &[cold::ENTRY, warm::ENTRY, hot::ENTRY, active_active::ENTRY];
 }
 
-/*>>TRIVEDI_CITATION*/ const TRIVEDI: &str = "Trivedi: Probability and Statistics with Reliability, Queuing and Computer Science Applications, ch. 8";
+const TRIVEDI_CITATION: &str = "Trivedi: Probability and Statistics with Reliability, Queuing and Computer Science Applications, ch. 8";
 
-/*>>takeover_param*/ const fn takeover(default_ms: u64) -> Param {
+const fn takeover_param(default_ms: u64) -> Param {
     Param::millis("takeover", 0, default_ms, "Failover time, including detection.")
 }

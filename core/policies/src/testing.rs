@@ -2,9 +2,9 @@
 
 use serde::Deserialize as _;
 use switchyard_base::policy::{Family, Policy};
-use switchyard_base::yaml::{Reader, parse};
+use switchyard_base::yaml::{NodeDeserializer, parse};
 
 /// Builds a policy from `text` in scenario syntax.
 pub(crate) fn build_policy<F: Family>(text: &str) -> Box<F::Object> {
-    Policy::<F>::deserialize(Reader(&parse(text).unwrap())).unwrap().build()
+    Policy::<F>::deserialize(NodeDeserializer(&parse(text).unwrap())).unwrap().build()
 }

@@ -1,7 +1,7 @@
 //! Batch jobs in a scenario: their stages, the queues that share the cluster, and the scheduler's
 //! settings.
 
-use super::{Distribution, TaskTraits, is_default, is_zero, one, one_u32};
+use super::{DeclaredAttributes, Distribution, is_default, is_zero, one, one_u32};
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::{Duration, Time};
 
@@ -200,8 +200,13 @@ impl Batch {
     }
 
     /// Returns the index in `queues` of the queue called `name`.
-    /*>>queue_index*/ pub fn queue(&self, name: Option<&str>) -> Option<usize> {
+    pub fn queue_index(&self, name: Option<&str>) -> Option<usize> {
         self.queues.iter().position(|queue| Some(queue.name.as_str()) == name)
+    }
+
+    /// The older name of [`Self::queue_index`].
+    pub fn queue(&self, name: Option<&str>) -> Option<usize> {
+        self.queue_index(name)
     }
 }
 
@@ -213,14 +218,19 @@ impl BatchJob {
 
     /// Returns the attributes of the tasks of `stage`: the job's priority, and the stage's CPU and
     /// memory.
-    pub fn attributes_of(&self, stage: &BatchStage) -> TaskTraits<'static> {
+    pub fn attributes_of(&self, stage: &BatchStage) -> DeclaredAttributes<'static> {
         let cpu = Some(stage.cpu);
         let memory = Some(stage.memory);
-        TaskTraits { priority: Some(self.priority), cpu, memory, ..TaskTraits::default() }
+        DeclaredAttributes {
+            priority: Some(self.priority),
+            cpu,
+            memory,
+            ..DeclaredAttributes::default()
+        }
     }
 
     /// The older name of [`Self::attributes_of`].
-    pub fn traits_of(&self, stage: &BatchStage) -> TaskTraits<'static> {
+    pub fn traits_of(&self, stage: &BatchStage) -> DeclaredAttributes<'static> {
         self.attributes_of(stage)
     }
 }

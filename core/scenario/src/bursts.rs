@@ -54,7 +54,7 @@ impl Bursts {
     }
 
     /// Returns the text form, using `format_time` for each length.
-    /*>>to_text*/ pub fn text(&self, format_time: impl Fn(Duration) -> String) -> String {
+    pub fn to_text(&self, format_time: impl Fn(Duration) -> String) -> String {
         let mut parts = Vec::new();
         let mut work_done = Duration::ZERO;
         for IoBurst { after, length, device } in &self.io {
@@ -85,7 +85,7 @@ mod tests {
         let round_trip = |text| {
             Some(
                 Bursts::parse(text, |value| value.parse().ok().map(Duration))?
-                    .text(|value| value.0.to_string()),
+                    .to_text(|value| value.0.to_string()),
             )
         };
         assert_eq!(round_trip("3(2)2").as_deref(), Some("3 (2) 2"));

@@ -8,43 +8,61 @@ pub(crate) mod additions;
 mod batch;
 mod compare;
 mod elastic;
-mod parts;
+mod common;
 mod placement;
 mod resilience;
 mod script;
 mod services;
 
-pub use elastic::DATA_NODES;
+pub use elastic::{DATA_NODES, DATA_NODES_MAX};
 #[doc(hidden)]
 pub use resilience::ResilienceContext;
 
 use super::{Binding, Policies, Scenario, VERSION};
-use parts::{LargestNodes, RegionRule, Regions};
+use common::{LargestNodes, RegionRule, Regions};
 use std::collections::BTreeSet;
 use std::fmt;
-use switchyard_base::clock::{LONGEST, Time};
-use switchyard_base::hint::{self, hint};
-use switchyard_consensus::Plan;
+use switchyard_base::clock::{LONGEST_MICROS, Time};
+use switchyard_base::hint::{self, spelling_hint};
+use switchyard_consensus::ControlPlaneConfig;
 use switchyard_policies::place::PlacePolicy;
 use switchyard_trace::predicate::ExpectationTarget;
 
 /// Maximum number of workers, including those that the script adds.
-/*>>SCENARIO_NODES_MAX*/ pub const NODES: usize = 10_000;
+pub const SCENARIO_NODES_MAX: usize = 10_000;
+
+/// The older name of [`SCENARIO_NODES_MAX`].
+pub use self::SCENARIO_NODES_MAX as NODES;
 /// Maximum number of explicitly listed tasks, including those that the script submits. The longest
 /// public workload logs have six million.
-/*>>LISTED_TASKS_MAX*/ pub const TASKS: usize = 10_000_000;
+pub const LISTED_TASKS_MAX: usize = 10_000_000;
+
+/// The older name of [`LISTED_TASKS_MAX`].
+pub use self::LISTED_TASKS_MAX as TASKS;
 /// Maximum number of steps in a script.
-/*>>SCENARIO_STEPS_MAX*/ pub const STEPS: usize = 10_000;
+pub const SCENARIO_STEPS_MAX: usize = 10_000;
+
+/// The older name of [`SCENARIO_STEPS_MAX`].
+pub use self::SCENARIO_STEPS_MAX as STEPS;
 /// Maximum number of task sources.
-/*>>WORKLOAD_SOURCES_MAX*/ pub const SOURCES: usize = 1_000;
+pub const WORKLOAD_SOURCES_MAX: usize = 1_000;
+
+/// The older name of [`WORKLOAD_SOURCES_MAX`].
+pub use self::WORKLOAD_SOURCES_MAX as SOURCES;
 /// Maximum number of services.
-/*>>SCENARIO_SERVICES_MAX*/ pub const SERVICES: usize = 500;
+pub const SCENARIO_SERVICES_MAX: usize = 500;
+
+/// The older name of [`SCENARIO_SERVICES_MAX`].
+pub use self::SCENARIO_SERVICES_MAX as SERVICES;
 /// Maximum total number of containers across all services.
-/*>>SCENARIO_CONTAINERS_MAX*/ pub const CONTAINERS: usize = 5_000;
+pub const SCENARIO_CONTAINERS_MAX: usize = 5_000;
+
+/// The older name of [`SCENARIO_CONTAINERS_MAX`].
+pub use self::SCENARIO_CONTAINERS_MAX as CONTAINERS;
 /// Maximum number of entries in a control node's initial log.
 const LOG_MAX: usize = 1_000;
 /// Maximum length of a name, in characters.
-/*>>NAME_LENGTH_MAX*/ const NAME_MAX: usize = 4_000;
+const NAME_LENGTH_MAX: usize = 4_000;
 
 /// Maximum length of an error message, in characters.
 const MESSAGE_MAX: usize = 600;
@@ -66,7 +84,7 @@ impl Problem {
     pub(crate) fn new(path: impl Into<String>, message: impl Into<String>) -> Self {
         // Truncate the message, because it may quote arbitrarily long names from an untrusted
         // scenario.
-        Self { path: path.into(), message: hint::cut(&message.into(), MESSAGE_MAX) }
+        Self { path: path.into(), message: hint::truncate_chars(&message.into(), MESSAGE_MAX) }
     }
 
     /// Returns this problem with `outer` prepended to its path.
@@ -108,7 +126,7 @@ impl Scenario {
                 format!("this program reads format version {VERSION} only"),
             ));
         }
-        if self.until.is_some_and(|until| until == Time::ZERO || until.0 > LONGEST) {
+        if self.until.is_some_and(|until| until == Time::ZERO || until.0 > LONGEST_MICROS) {
             return Err(Problem::new("until", "a run ends after its start, and within 285 years"));
         }
         self.check_sizes()?;
@@ -155,7 +173,7 @@ impl Scenario {
                 let candidates: Vec<_> = controls.iter().map(String::as_str).collect();
                 return fail(format!(
                     "there is no control node {name:?}{}",
-                    hint(name, &candidates)
+                    spelling_hint(name, &candidates)
                 ));
             } else if terms.len() > LOG_MAX {
                 return fail(format!("{} entries: expected at most {LOG_MAX}", terms.len()));
@@ -170,7 +188,7 @@ impl Scenario {
     }
 
     fn check_graph(&self) -> CheckResult {
-        self.graph().map(drop).map_err(|(source, task, message)| {
+        self.dependency_graph().map(drop).map_err(|(source, task, message)| {
             Problem::new("after", message)
                 .within(task)
                 .within("tasks")
@@ -183,13 +201,13 @@ impl Scenario {
         let Some(faults) = &self.faults else { return Ok(()) };
         let fail = |path: &str, message: &str| Err(Problem::new(format!("faults.{path}"), message));
         if let Some((name, _)) =
-            faults.random.named().iter().find(|(_, rate)| !(0.0..=100.0).contains(rate))
+            faults.random.named_rates().iter().find(|(_, rate)| !(0.0..=100.0).contains(rate))
         {
             return fail(&format!("random.{name}"), "expected 0 to 100 faults per second");
         }
-        if faults.until == Time::ZERO || faults.until.0 > LONGEST {
+        if faults.until == Time::ZERO || faults.until.0 > LONGEST_MICROS {
             fail("until", "expected a time after the start")
-        } else if faults.length.is_zero() || faults.length.0 > LONGEST {
+        } else if faults.length.is_zero() || faults.length.0 > LONGEST_MICROS {
             fail("length", "expected more than 0 s")
         } else {
             Ok(())
@@ -200,9 +218,9 @@ impl Scenario {
         // A batch job whose stages have no names is a class, so the jobs come on top of the
         // sources.
         let (path, max) = if self.batch.is_some() {
-            ("batch.jobs", SOURCES + batch::JOBS_MAX as usize)
+            ("batch.jobs", WORKLOAD_SOURCES_MAX + batch::JOBS_MAX as usize)
         } else {
-            ("workload", SOURCES)
+            ("workload", WORKLOAD_SOURCES_MAX)
         };
         let classes = self.classes().len();
         if classes > max {
@@ -219,11 +237,15 @@ impl Scenario {
                 Ok(())
             }
         };
-        check_len("workload", self.workload.len(), SOURCES)?;
-        check_len("services", self.services.len(), SERVICES)?;
-        check_len("script", self.script.len(), STEPS)?;
+        check_len("workload", self.workload.len(), WORKLOAD_SOURCES_MAX)?;
+        check_len("services", self.services.len(), SCENARIO_SERVICES_MAX)?;
+        check_len("script", self.script.len(), SCENARIO_STEPS_MAX)?;
         check_len("alarms", self.alarms.len(), 100)?;
-        check_len("alarms", self.alarms.iter().map(|alarm| alarm.then.len()).sum(), STEPS)?;
+        check_len(
+            "alarms",
+            self.alarms.iter().map(|alarm| alarm.then.len()).sum(),
+            SCENARIO_STEPS_MAX,
+        )?;
         check_len("lanes", self.lanes.len(), 6)?;
         check_len("notes", self.notes.len(), 10_000)?;
         check_len("expect", self.expect.len(), 500)?;
@@ -240,14 +262,14 @@ impl Scenario {
         for (index, spec) in self.nodes.iter().enumerate() {
             let add_path = |problem: Problem| problem.within(index).within("nodes");
             spec.check().map_err(add_path)?;
-            if names.len() + usize::from(spec.count) > NODES {
+            if names.len() + usize::from(spec.count) > SCENARIO_NODES_MAX {
                 return Err(add_path(Problem::new(
                     "count",
-                    format!("more than {NODES} nodes in all"),
+                    format!("more than {SCENARIO_NODES_MAX} nodes in all"),
                 )));
             }
             let first = names.len();
-            spec.name_into(&mut names);
+            spec.append_names(&mut names);
             for name in &names[first..] {
                 if !seen.insert(name.clone()) {
                     return Err(add_path(Problem::new(
@@ -264,11 +286,11 @@ impl Scenario {
         let network = &self.network;
         let add_path = |problem: Problem| problem.within("network");
         if let Some(latency) = &network.latency {
-            parts::check_distribution("network.latency", latency)?;
+            common::check_distribution("network.latency", latency)?;
         }
         // Lost messages are sent again until one arrives: at 1 none ever would.
-        parts::check_range("loss", network.loss, 0.0, 0.9).map_err(add_path)?;
-        parts::check_range("bandwidth", network.bandwidth.unwrap_or(1.0), 0.001, 1e12)
+        common::check_range("loss", network.loss, 0.0, 0.9).map_err(add_path)?;
+        common::check_range("bandwidth", network.bandwidth.unwrap_or(1.0), 0.001, 1e12)
             .map_err(add_path)?;
         for (from, row) in &network.regions {
             regions
@@ -290,8 +312,8 @@ impl Scenario {
         for (region, coordinates) in &network.places {
             let add_path = |problem: Problem| problem.within(region).within("network.places");
             regions.check_used(region).map_err(add_path)?;
-            parts::check_range("latitude", coordinates.latitude, -90.0, 90.0).map_err(add_path)?;
-            parts::check_range("longitude", coordinates.longitude, -180.0, 180.0)
+            common::check_range("latitude", coordinates.latitude, -90.0, 90.0).map_err(add_path)?;
+            common::check_range("longitude", coordinates.longitude, -180.0, 180.0)
                 .map_err(add_path)?;
         }
         regions.check("region", network.region.as_deref(), RegionRule::Any).map_err(add_path)
@@ -300,7 +322,8 @@ impl Scenario {
     /// Checks the control plane, and returns the names of its nodes.
     fn check_control(&self, workers: &[String]) -> Result<Vec<String>, Problem> {
         let fail = |path: &str, message: String| Err(Problem::new(path, message));
-        let plan = self.control.as_ref().map_or(Plan::None, |control| *control.build());
+        let plan =
+            self.control.as_ref().map_or(ControlPlaneConfig::None, |control| *control.build());
         if let Err((param, message)) = plan.check() {
             let key = self.control.as_ref().map_or("", |control| control.key());
             return Err(Problem::new(param, message).within(key).within("control"));
@@ -350,11 +373,11 @@ impl Scenario {
         for (name, bounds) in &self.expect {
             let fail =
                 |message: String| Err(Problem::new("", message).within(name).within("expect"));
-            if let Err(message) = self.has_metric(name) {
+            if let Err(message) = self.check_metric_name(name) {
                 // A single word can only be a metric name. Several words are a condition, so report
                 // that parser's error.
                 match ExpectationTarget::parse(name)
-                    .and_then(|subject| subject.check(&self.names()))
+                    .and_then(|subject| subject.check_names(&self.condition_names()))
                 {
                     Err(error) if name.trim().contains(' ') => return fail(error.to_string()),
                     Err(_) => return fail(message),
@@ -384,7 +407,7 @@ impl Policies {
     #[doc(hidden)]
     pub fn check_place_policy(&self, policy: &PlacePolicy) -> CheckResult {
         // Index 0 is the default policy, `balancer`.
-if policy.index() == 0 || self.binding == Binding::Late {
+        if policy.index() == 0 || self.binding == Binding::Late {
             return Ok(());
         }
         let reason =

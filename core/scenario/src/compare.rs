@@ -37,7 +37,7 @@ impl Default for Compare {
 impl super::Scenario {
     /// Returns the control planes to compare, starting with the scenario's main one. The list is
     /// empty if the scenario names no others.
-    /*>>compared_protocols*/ pub fn compared(&self) -> Vec<ControlPolicy> {
+    pub fn compared_protocols(&self) -> Vec<ControlPolicy> {
         let others = self.compare.as_ref().map_or(&[][..], |compare| &compare.with);
         let Some(current) = self.control.as_ref().filter(|_| !others.is_empty()) else {
             return Vec::new();
@@ -47,7 +47,15 @@ impl super::Scenario {
             .collect()
     }
 
-    /// Returns this scenario with the same load and faults under `protocols`, or an unchanged copy if there are none. If there are several, they run side by side, and `n1` starts an election at time 0 unless the script already forces one. The summary and expectations are removed, as is anything that one of the protocols does not support.
+    /// The older name of [`Self::compared_protocols`].
+    pub fn compared(&self) -> Vec<ControlPolicy> {
+        self.compared_protocols()
+    }
+
+    /// Returns this scenario with the same load and faults under `protocols`, or an unchanged copy
+    /// if there are none. If there are several, they run side by side, and `n1` starts an election
+    /// at time 0 unless the script already forces one. The summary and expectations are removed, as
+    /// is anything that one of the protocols does not support.
     #[must_use]
     pub fn with_protocols(&self, protocols: &[ControlPolicy]) -> Self {
         let Some((first, others)) = protocols.split_first() else { return self.clone() };
@@ -61,7 +69,7 @@ impl super::Scenario {
             Self { control: Some(control), compare, summary: String::new(), ..self.clone() };
         scenario.expect.clear();
         for abilities in protocols.iter().filter_map(ControlPolicy::abilities) {
-            scenario.script.retain(|step| step.input.is_supported(abilities).is_ok());
+            scenario.script.retain(|step| step.input.check_supported(abilities).is_ok());
             scenario.logs.retain(|_, _| abilities.logs);
             if let Some(faults) = scenario.faults.as_mut().filter(|_| !abilities.corruption) {
                 faults.random.corrupt_disk = 0.0;

@@ -10,7 +10,7 @@ use switchyard_policies::predict::PredictPolicy;
 use switchyard_policies::script::Script;
 
 impl Policies {
-    /*>>autoscaler_script*/ pub(crate) fn autoscaler(&self) -> Option<&Script> {
+    pub(crate) fn autoscaler_script(&self) -> Option<&Script> {
         self.predict.script_slot()
     }
 

@@ -3,15 +3,15 @@
 //!
 //! A struct with public fields cannot gain a field without breaking its users. A new key therefore
 //! becomes a field of [`Additions`], whose structs mirror the scenario's, and gets an entry in
-//! `config/tree.rs`. In a file it appears alongside the other keys. There is no `Deref`, because a
-//! coercion to `&Scenario` would silently drop the additions.
+//! `config/added_keys.rs`. In a file it appears alongside the other keys. There is no `Deref`,
+//! because a coercion to `&Scenario` would silently drop the additions.
 //!
 //! Three released keys accept new forms: `calls`, `service` and the `by` of a scale-up. Their old
 //! fields then hold the closest value that their types can represent (the first call, the mean and
 //! 255 %), so that the [`Scenario`] alone is still valid.
 
 pub(crate) mod scale_up;
-pub(crate) mod tree;
+pub(crate) mod added_keys;
 
 use crate::repair::escape_json;
 use crate::{Binding, Call, Distribution, Problem, Scenario, ServiceTime, is_default, to_yaml};
@@ -137,7 +137,7 @@ impl IoBurst {
     /// Returns whether the burst is allowed under `binding`. Late binding forbids a burst at the
     /// very start or end of a task's `work`, because the task is on no worker then.
     #[doc(hidden)]
-    /*>>is_allowed_under*/ pub fn suits(&self, binding: Binding, work: Duration) -> bool {
+    pub fn is_allowed_under(&self, binding: Binding, work: Duration) -> bool {
         binding == Binding::Early || !(self.after.is_zero() || self.after == work)
     }
 }
@@ -239,7 +239,7 @@ impl Additions {
     /// equal.
     #[doc(hidden)]
     #[must_use]
-    /*>>without_trailing_defaults*/ pub fn trimmed(mut self) -> Self {
+    pub fn without_trailing_defaults(mut self) -> Self {
         for source in &mut self.workload {
             while source.tasks.pop_if(|task| is_default(task)).is_some() {}
         }
@@ -269,7 +269,7 @@ impl Serialize for Document<'_> {
         let [scenario, additions] =
             texts.map(|json| escape_json(&json.expect("both have text keys")).into_owned());
         let mut root = parse_trusted(&scenario);
-        tree::ROOT.merge(&mut root, parse_trusted(&additions));
+        added_keys::ADDED_KEYS.merge(&mut root, parse_trusted(&additions));
         root.serialize(serializer)
     }
 }

@@ -4,8 +4,8 @@ use crate::{
     Expression, NodeAffinityPolicy, NodeTaintsPolicy, ServiceSpec, TaintEffect, Unsatisfied,
 };
 use switchyard_algorithms::kube::{
-    Effect, Invalid, NodeAffinity, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm,
-    Requirement, Selector, SpreadConstraint, Taint, Toleration, TolerationOperator, Weighted,
+    Effect, NodeAffinity, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement,
+    Selector, SpreadConstraint, Taint, Toleration, TolerationOperator, ValidationError, Weighted,
     WhenUnsatisfiable,
 };
 
@@ -17,7 +17,7 @@ use switchyard_algorithms::kube::{
 pub fn pod_template(
     spec: &ServiceSpec,
     service_selector: &Selector,
-) -> Result<PodTemplate, Invalid> {
+) -> Result<PodTemplate, ValidationError> {
     let affinity = &spec.affinity;
     let required = affinity.node.required.iter().map(|expressions| node_term(expressions));
     let required: Vec<NodeTerm> = required.collect::<Result<_, _>>()?;
@@ -33,7 +33,7 @@ pub fn pod_template(
         node_selector: spec.node_selector.clone(),
         node_affinity: NodeAffinity {
             required: (!required.is_empty()).then_some(required),
-            preferred: preferred.collect::<Result<_, Invalid>>()?,
+            preferred: preferred.collect::<Result<_, ValidationError>>()?,
         },
         tolerations: spec.tolerations.iter().map(toleration).collect(),
         affinity: terms(&affinity.pod)?,
@@ -73,7 +73,7 @@ fn toleration(toleration: &crate::Toleration) -> Toleration {
     }
 }
 
-fn requirement(expression: &Expression) -> Result<Requirement, Invalid> {
+fn requirement(expression: &Expression) -> Result<Requirement, ValidationError> {
     let operator = match expression.operator {
         crate::Operator::In => Operator::In,
         crate::Operator::NotIn => Operator::NotIn,
@@ -85,15 +85,15 @@ fn requirement(expression: &Expression) -> Result<Requirement, Invalid> {
     Requirement::new(expression.key.clone(), operator, expression.values.clone())
 }
 
-fn selector(expressions: &[Expression]) -> Result<Selector, Invalid> {
+fn selector(expressions: &[Expression]) -> Result<Selector, ValidationError> {
     expressions.iter().map(requirement).collect()
 }
 
-fn node_term(expressions: &[Expression]) -> Result<NodeTerm, Invalid> {
+fn node_term(expressions: &[Expression]) -> Result<NodeTerm, ValidationError> {
     Ok(NodeTerm { labels: selector(expressions)?, fields: Selector::default() })
 }
 
-fn pod_term(term: &crate::PodTerm) -> Result<PodTerm, Invalid> {
+fn pod_term(term: &crate::PodTerm) -> Result<PodTerm, ValidationError> {
     Ok(PodTerm {
         selector: Some(selector(&term.labels)?),
         topology_key: term.topology.clone(),
@@ -103,7 +103,7 @@ fn pod_term(term: &crate::PodTerm) -> Result<PodTerm, Invalid> {
     })
 }
 
-fn preference(preference: &crate::PodPreference) -> Result<Weighted<PodTerm>, Invalid> {
+fn preference(preference: &crate::PodPreference) -> Result<Weighted<PodTerm>, ValidationError> {
     let crate::PodPreference { weight, labels, topology, match_label_keys, mismatch_label_keys } =
         preference.clone();
     let term =
@@ -114,7 +114,7 @@ fn preference(preference: &crate::PodPreference) -> Result<Weighted<PodTerm>, In
 fn spread(
     spread: &crate::Spread,
     service_selector: &Selector,
-) -> Result<SpreadConstraint, Invalid> {
+) -> Result<SpreadConstraint, ValidationError> {
     let selector =
         spread.labels.as_deref().map_or_else(|| Ok(service_selector.clone()), selector)?;
     Ok(SpreadConstraint {

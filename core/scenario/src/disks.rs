@@ -1,7 +1,7 @@
 //! Disk settings: checksums and durable results.
 
 use serde::{Deserialize, Serialize};
-use switchyard_trace::trace::Checksums;
+use switchyard_trace::trace::ChecksumPolicy;
 
 /// Disk settings of control nodes and workers, for a replicated control plane.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -9,7 +9,7 @@ use switchyard_trace::trace::Checksums;
 #[serde(deny_unknown_fields, default)]
 pub struct Disks {
     /// Checksum policy: a node's reaction to corrupted data, which it reads when it restarts.
-    pub checksums: Checksums,
+    pub checksums: ChecksumPolicy,
     /// Durable results: whether a worker keeps a task's result on disk until it is acknowledged,
     /// and reports it again after a crash.
     pub results: bool,

@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_policies::partition::Partitioner;
 use switchyard_policies::scale::expander::Expander;
-use switchyard_policies::scale::unneeded::Rule;
+use switchyard_policies::scale::unneeded::ScaleDownRule;
 
 /// Autoscaling of services (replicas) and of the cluster (nodes).
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
@@ -13,7 +13,7 @@ use switchyard_policies::scale::unneeded::Rule;
 #[serde(deny_unknown_fields, default)]
 pub struct Autoscale {
     /// Horizontal autoscalers, at most 1 per service.
-    pub services: Vec<Horizontal>,
+    pub services: Vec<HorizontalScaling>,
     /// Node pools from which the node autoscaler adds nodes. Nodes listed in the scenario's `nodes`
     /// are never removed.
     pub pools: Vec<Pool>,
@@ -27,7 +27,8 @@ pub struct Autoscale {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
-/*>>HorizontalScaling*/ pub struct Horizontal {
+#[cfg_attr(feature = "schema", schemars(rename = "Horizontal"))]
+pub struct HorizontalScaling {
     /// Name of the service to scale.
     pub service: String,
     /// Class of the tasks that the service serves; needs early binding.
@@ -45,7 +46,7 @@ pub struct Autoscale {
     pub target: f64,
     /// Tolerance: the relative deviation from the target, from 0 to 1, that causes no scaling.
     /// Default 0.1.
-    #[serde(default = "tolerance")]
+    #[serde(default = "default_tolerance")]
     pub tolerance: f64,
     /// Interval between scaling decisions. Default 15 s.
     #[serde(default = "sync_period")]
@@ -53,11 +54,11 @@ pub struct Autoscale {
     /// Scale-up behaviour, as in a Kubernetes autoscaler with `behavior` set. Default: no
     /// stabilisation window, and at most 4 replicas or 100% per 15 s, whichever is more.
     #[serde(default)]
-    pub up: Pace,
+    pub up: ScalingBehaviour,
     /// Scale-down behaviour. Default: a stabilisation window of 5 minutes, then any number of
     /// replicas.
     #[serde(default)]
-    pub down: Pace,
+    pub down: ScalingBehaviour,
     /// Warm-up time: for this long after it becomes ready, a container reports full CPU usage.
     #[serde(default)]
     pub warm_up: Duration,
@@ -67,11 +68,14 @@ pub struct Autoscale {
     pub initialization: Duration,
     /// Scheduled scaling: periods with a minimum number of replicas, whatever the metric.
     #[serde(default)]
-    pub schedule: Vec<Scheduled>,
+    pub schedule: Vec<ScheduledMinimum>,
     /// Predictive scaling: also scales up for a forecast of the load. Default: no forecast.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub predict: Option<Predictive>,
 }
+
+/// The older name of [`HorizontalScaling`].
+pub use self::HorizontalScaling as Horizontal;
 
 /// Metric of a horizontal autoscaler.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -93,7 +97,8 @@ pub enum ScaleMetric {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields, default)]
-/*>>ScalingBehaviour*/ pub struct Pace {
+#[cfg_attr(feature = "schema", schemars(rename = "Pace"))]
+pub struct ScalingBehaviour {
     /// Stabilisation window: the autoscaler scales only as far as every recommendation within it
     /// agrees. Default: 0 s up, 5 minutes down.
     #[serde(skip_serializing_if = "Option::is_none")]
@@ -104,6 +109,9 @@ pub enum ScaleMetric {
     /// 100% per 15 s up, and 100% per 15 s down.
     pub policies: Vec<PacePolicy>,
 }
+
+/// The older name of [`ScalingBehaviour`].
+pub use self::ScalingBehaviour as Pace;
 
 /// Rule that selects among the scaling policies of one direction.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -137,7 +145,8 @@ pub struct PacePolicy {
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
-/*>>ScheduledMinimum*/ pub struct Scheduled {
+#[cfg_attr(feature = "schema", schemars(rename = "Scheduled"))]
+pub struct ScheduledMinimum {
     /// Start time of the period.
     pub at: Time,
     /// Length of the period.
@@ -149,6 +158,9 @@ pub struct PacePolicy {
     /// Minimum number of replicas during the period.
     pub min: u16,
 }
+
+/// The older name of [`ScheduledMinimum`].
+pub use self::ScheduledMinimum as Scheduled;
 
 /// Predictive scaling, from a forecast of the load.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
@@ -228,7 +240,7 @@ pub struct NodeScaling {
 
 impl Default for NodeScaling {
     fn default() -> Self {
-        let Rule { threshold, unneeded, delay_after_add } = Rule::default();
+        let ScaleDownRule { threshold, unneeded, delay_after_add } = ScaleDownRule::default();
         let every = Duration::from_secs(10);
         let expander = Expander::default();
         Self {
@@ -264,7 +276,7 @@ pub struct Data {
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub spread_by: Option<String>,
     /// Number of virtual nodes (ring points) per node, for the partitioner `ring`. Default 160.
-    #[serde(default = "points")]
+    #[serde(default = "default_ring_points")]
     pub points: u32,
     /// Transfer rate of one shard replica, in data units per second. A node sends 1 and receives 1
     /// at a time, and each transfer takes the share `rate` / `network.bandwidth` of its speed.
@@ -287,7 +299,7 @@ impl Scenario {
     }
 }
 
-/*>>default_tolerance*/ pub(super) fn tolerance() -> f64 {
+pub(super) fn default_tolerance() -> f64 {
     0.1
 }
 
@@ -295,6 +307,6 @@ fn sync_period() -> Duration {
     Duration::from_secs(15)
 }
 
-/*>>default_ring_points*/ pub(super) fn points() -> u32 {
+pub(super) fn default_ring_points() -> u32 {
     160
 }

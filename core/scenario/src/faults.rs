@@ -82,7 +82,7 @@ pub struct FaultRates {
 
 impl FaultRates {
     /// Returns the name and rate of each kind of fault.
-    /*>>named_rates*/ pub fn named(&self) -> [(&'static str, f64); 17] {
+    pub fn named_rates(&self) -> [(&'static str, f64); 17] {
         [
             ("crash", self.crash),
             ("pause", self.pause),
@@ -102,6 +102,11 @@ impl FaultRates {
             ("lying_disk", self.lying_disk),
             ("corrupt_disk", self.corrupt_disk),
         ]
+    }
+
+    /// The older name of [`Self::named_rates`].
+    pub fn named(&self) -> [(&'static str, f64); 17] {
+        self.named_rates()
     }
 }
 

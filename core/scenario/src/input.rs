@@ -6,7 +6,7 @@ use super::{Client, Errors, Fails, Image, NodeSpec, Submit, TimedCondition};
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Stack;
-use switchyard_consensus::Abilities;
+use switchyard_consensus::Capabilities;
 use switchyard_policies::admit::Admit;
 use switchyard_policies::balance::BalancePolicy;
 use switchyard_policies::detect::DetectPolicy;
@@ -25,22 +25,35 @@ pub const LEADER: &str = "leader";
 pub const FOLLOWER: &str = "follower";
 
 /// The name for the control nodes that a partition does not list, unless a worker has this name.
-/*>>OTHER_CONTROL_NODES*/ pub const OTHERS: &str = "others";
+pub const OTHER_CONTROL_NODES: &str = "others";
+
+/// The older name of [`OTHER_CONTROL_NODES`].
+pub use self::OTHER_CONTROL_NODES as OTHERS;
 
 /// The name of the gateway, where tasks enter.
 pub const GATEWAY: &str = "gateway";
 
 /// The name of the one control node of a control plane that is not replicated.
-/*>>SINGLE_CONTROL_NODE*/ pub const CONTROL: &str = "control";
+pub const SINGLE_CONTROL_NODE: &str = "control";
+
+/// The older name of [`SINGLE_CONTROL_NODE`].
+pub use self::SINGLE_CONTROL_NODE as CONTROL;
 
 /// The name for all peers of the other end of an impaired link.
-/*>>ALL_PEERS*/ pub const ALL: &str = "all";
+pub const ALL_PEERS: &str = "all";
+
+/// The older name of [`ALL_PEERS`].
+pub use self::ALL_PEERS as ALL;
 
 /// The prefix that turns a class name into the name of its client, as in `client/web`.
-/*>>CLIENT_PREFIX*/ pub const CLIENT: &str = "client/";
+pub const CLIENT_PREFIX: &str = "client/";
 
-/// The error message for corrupting a disk under a protocol without [`Abilities::corruption`].
-/*>>CORRUPTION_UNSUPPORTED*/ pub(super) const NO_CORRUPTION: &str = "unsupported: only the log of Raft can be corrupted";
+/// The older name of [`CLIENT_PREFIX`].
+pub use self::CLIENT_PREFIX as CLIENT;
+
+/// The error message for corrupting a disk under a protocol without [`Capabilities::corruption`].
+pub(super) const CORRUPTION_UNSUPPORTED: &str =
+    "unsupported: only the log of Raft can be corrupted";
 
 /// Script step: an input and its time, written as one map such as `{at: 12s, crash: w3}`.
 #[derive(Clone, Debug, PartialEq)]
@@ -141,7 +154,7 @@ pub enum Input {
         voters: Vec<String>,
         /// Method of the membership change.
         #[serde(default)]
-        way: ChangeWay,
+        way: MembershipMethod,
     },
     /// Asks the leader to add the named control node as a learner, which gets the log but has no
     /// vote. The node is created if it does not exist.
@@ -182,7 +195,7 @@ pub enum Input {
         /// Name of the control node.
         node: String,
         /// Read mode; `lease` needs a control plane with `reads: lease`.
-        way: ReadWay,
+        way: ControlReadMode,
     },
     /// Drops a message in flight, given by the number of the event that sent it. On a connection it
     /// is retransmitted later.
@@ -266,7 +279,7 @@ impl Input {
     ///
     /// # Errors
     /// Returns an error that names the missing feature if the protocol does not support the input.
-    /*>>check_supported*/ pub fn is_supported(&self, abilities: Abilities) -> Result<(), &'static str> {
+    pub fn check_supported(&self, abilities: Capabilities) -> Result<(), &'static str> {
         match self {
             Self::SetReplicas { .. }
             | Self::AddLearner(_)
@@ -276,12 +289,17 @@ impl Input {
             {
                 Err("unsupported: the members of this protocol are fixed")
             }
-            Self::CorruptDisk { .. } if !abilities.corruption => Err(NO_CORRUPTION),
+            Self::CorruptDisk { .. } if !abilities.corruption => Err(CORRUPTION_UNSUPPORTED),
             Self::Transfer(_) if !abilities.transfer => {
                 Err("unsupported: this protocol has no transfer of leadership")
             }
             _ => Ok(()),
         }
+    }
+
+    /// The older name of [`Self::check_supported`].
+    pub fn is_supported(&self, abilities: Capabilities) -> Result<(), &'static str> {
+        self.check_supported(abilities)
     }
 }
 
@@ -365,7 +383,8 @@ pub struct Rollout {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-/*>>MembershipMethod*/ pub enum ChangeWay {
+#[cfg_attr(feature = "schema", schemars(rename = "ChangeWay"))]
+pub enum MembershipMethod {
     /// Joint consensus: all members change at once.
     #[default]
     Joint,
@@ -373,11 +392,15 @@ pub struct Rollout {
     Single,
 }
 
+/// The older name of [`MembershipMethod`].
+pub use self::MembershipMethod as ChangeWay;
+
 /// Read mode of the control plane.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-/*>>ControlReadMode*/ pub enum ReadWay {
+#[cfg_attr(feature = "schema", schemars(rename = "ReadWay"))]
+pub enum ControlReadMode {
     /// Stale read: answered at once from the node's local state.
     Stale,
     /// Read index: answered after a majority has confirmed the leader.
@@ -386,6 +409,9 @@ pub struct Rollout {
     /// Lease read: answered at once while the leader holds a lease.
     Lease,
 }
+
+/// The older name of [`ControlReadMode`].
+pub use self::ControlReadMode as ReadWay;
 
 /// The keyword `all`, for steps that take no other argument.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]

@@ -40,7 +40,7 @@ mod scripts;
 mod selector;
 mod service;
 mod shared;
-mod step;
+mod step_serde;
 mod steps;
 mod write;
 
@@ -55,18 +55,23 @@ pub use calls::Call;
 pub use calls::{CallGraph, CallStage};
 #[doc(hidden)]
 pub use check::ResilienceContext;
-pub use check::{CONTAINERS, DATA_NODES, NODES, Problem, SERVICES, SOURCES, STEPS, TASKS};
+pub use check::{
+    CONTAINERS, DATA_NODES, DATA_NODES_MAX, LISTED_TASKS_MAX, NODES, Problem,
+    SCENARIO_CONTAINERS_MAX, SCENARIO_NODES_MAX, SCENARIO_SERVICES_MAX, SCENARIO_STEPS_MAX,
+    SERVICES, SOURCES, STEPS, TASKS, WORKLOAD_SOURCES_MAX,
+};
 pub use compare::Compare;
 pub use config::{Additions, IoBurst, RunConfig, SourceAdditions, TaskAdditions};
 pub use disks::Disks;
 pub use elastic::{
-    Autoscale, Data, Horizontal, NodeScaling, Pace, PacePolicy, PaceSelect, Pool, Predictive,
-    ScaleMetric, Scheduled, Spot,
+    Autoscale, Data, Horizontal, HorizontalScaling, NodeScaling, Pace, PacePolicy, PaceSelect,
+    Pool, Predictive, ScaleMetric, ScalingBehaviour, Scheduled, ScheduledMinimum, Spot,
 };
 pub use faults::{FaultRates, Faults};
 pub use input::{
-    ALL, All, CLIENT, CONTROL, ChangeWay, DirectedLink, FOLLOWER, GATEWAY, Impair, Input, LEADER,
-    OTHERS, ReadWay, Rollout, Slow, Step,
+    ALL, ALL_PEERS, All, CLIENT, CLIENT_PREFIX, CONTROL, ChangeWay, ControlReadMode, DirectedLink,
+    FOLLOWER, GATEWAY, Impair, Input, LEADER, MembershipMethod, OTHER_CONTROL_NODES, OTHERS,
+    ReadWay, Rollout, SINGLE_CONTROL_NODE, Slow, Step,
 };
 pub use metric::{
     BATCH_FIGURES, BATCH_METRICS, DISK_FIGURES, DISK_METRICS, ELASTIC_FIGURES, ELASTIC_METRICS,
@@ -95,7 +100,7 @@ pub use service::{
 };
 pub use shared::Shared;
 pub use switchyard_base::dist::{Arrivals, Distribution, Keys, ServiceTime};
-pub use switchyard_trace::trace::Checksums;
+pub use switchyard_trace::trace::{ChecksumPolicy, Checksums};
 #[doc(hidden)]
 pub use write::{to_inline_yaml, to_yaml};
 
@@ -179,8 +184,8 @@ macro_rules! with_task_attributes {
 
         impl $name {
             /// Returns the task attributes that this value sets.
-            pub fn declared_attributes(&self) -> TaskTraits<'_> {
-                TaskTraits {
+            pub fn declared_attributes(&self) -> DeclaredAttributes<'_> {
+                DeclaredAttributes {
                     priority: self.priority,
                     cpu: self.cpu,
                     memory: self.memory,
@@ -197,7 +202,7 @@ macro_rules! with_task_attributes {
             }
 
             /// The older name of [`Self::declared_attributes`].
-            pub fn traits(&self) -> TaskTraits<'_> {
+            pub fn traits(&self) -> DeclaredAttributes<'_> {
                 self.declared_attributes()
             }
         }
@@ -308,7 +313,7 @@ impl Scenario {
     /// Returns whether `other` differs at most in title and summary, which may be corrected after a
     /// copy was stored.
     #[doc(hidden)]
-    /*>>eq_ignoring_description*/ pub fn runs_like(&self, other: &Self) -> bool {
+    pub fn eq_ignoring_description(&self, other: &Self) -> bool {
         Self { title: other.title.clone(), summary: other.summary.clone(), ..self.clone() }
             == *other
     }
@@ -427,7 +432,7 @@ pub struct Source {
 /// Attributes of a task besides its arrival and work; `None` where one is not set.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[allow(missing_docs)]
-/*>>DeclaredAttributes*/ pub struct TaskTraits<'a> {
+pub struct DeclaredAttributes<'a> {
     pub priority: Option<i32>,
     pub cpu: Option<f64>,
     pub memory: Option<f64>,
@@ -442,7 +447,10 @@ pub struct Source {
     pub key: Option<&'a str>,
 }
 
-impl TaskTraits<'_> {
+/// The older name of [`DeclaredAttributes`].
+pub use self::DeclaredAttributes as TaskTraits;
+
+impl DeclaredAttributes<'_> {
     /// Returns these attributes, taking the unset ones from `defaults`.
     #[must_use]
     pub fn or(self, defaults: Self) -> Self {
@@ -518,7 +526,7 @@ impl Binding {
     /// Returns whether the queue discipline with key `queue` chooses the nodes under this binding,
     /// instead of the balancer and the placement policy.
     #[doc(hidden)]
-    /*>>queue_chooses_nodes*/ pub fn reserves_nodes(self, queue: &str) -> bool {
+    pub fn queue_chooses_nodes(self, queue: &str) -> bool {
         self == Self::Late && ["easy", "conservative"].contains(&queue)
     }
 }
@@ -563,19 +571,23 @@ pub struct Network {
     pub regions: BTreeMap<String, BTreeMap<String, Duration>>,
     /// Coordinates of regions by name, for the balancer `geoproximity`. Default: none.
     #[serde(skip_serializing_if = "BTreeMap::is_empty")]
-    pub places: BTreeMap<String, Place>,
+    pub places: BTreeMap<String, GeoLocation>,
 }
 
 /// Geographic coordinates.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(deny_unknown_fields)]
-/*>>GeoLocation*/ pub struct Place {
+#[cfg_attr(feature = "schema", schemars(rename = "Place"))]
+pub struct GeoLocation {
     /// Latitude, in degrees north from -90 to 90.
     pub latitude: f64,
     /// Longitude, in degrees east from -180 to 180.
     pub longitude: f64,
 }
+
+/// The older name of [`GeoLocation`].
+pub use self::GeoLocation as Place;
 
 impl Network {
     /// The latency in a scenario that has a replicated control plane and gives no latency.
@@ -646,7 +658,7 @@ impl Scenario {
     /// # Errors
     /// Returns an error if a task's `after` list is invalid. The error holds the source's index,
     /// the task's index within that source, and a message.
-    /*>>dependency_graph*/ pub fn graph(&self) -> Result<Option<Graph>, (usize, usize, String)> {
+    pub fn dependency_graph(&self) -> Result<Option<Graph>, (usize, usize, String)> {
         let tasks = || self.workload.iter().flat_map(|source| &source.tasks);
         if tasks().all(|task| task.after.is_empty()) {
             return Ok(None);
@@ -663,6 +675,11 @@ impl Scenario {
             }
             (0, 0, error.message)
         })
+    }
+
+    /// The older name of [`Self::dependency_graph`].
+    pub fn graph(&self) -> Result<Option<Graph>, (usize, usize, String)> {
+        self.dependency_graph()
     }
 }
 

@@ -5,8 +5,8 @@
 
 use super::{NodeSpec, Scenario};
 use switchyard_base::failure::Failure;
-use switchyard_base::hint::hint;
-use switchyard_trace::predicate::plain_name;
+use switchyard_base::hint::spelling_hint;
+use switchyard_trace::predicate::metric_display_name;
 
 /// Names of the metrics of the whole run.
 pub const RUN_METRICS: &[&str] = &[
@@ -50,13 +50,13 @@ pub const RUN_METRICS: &[&str] = &[
 pub use self::RUN_METRICS as FIGURES;
 
 /// Metrics of completed tasks, with the prefix `all.` or `classes.NAME.`.
-/*>>TASK_METRICS*/ const SUMMARY: &[&str] =
+const TASK_METRICS: &[&str] =
     &["tasks", "due", "late", "max_lateness", "mean_tardiness", "weighted_turnaround", "fairness"];
 /// Task metrics that are distributions. Each must be followed by one of `STATISTICS`.
 const DISTRIBUTIONS: &[&str] = &["response", "wait", "turnaround", "slowdown"];
 const STATISTICS: &[&str] = &["mean", "p50", "p90", "p95", "p99", "p999", "max"];
 /// Metrics of the probe client, with the prefix `probe.`.
-/*>>PROBE_METRICS*/ const PROBE: &[&str] = &[
+const PROBE_METRICS: &[&str] = &[
     "answered",
     "longest_outage",
     "total_outage",
@@ -154,11 +154,11 @@ pub const DISK_METRICS: [(&str, &[&str]); 1] = [(
 /// The older name of [`DISK_METRICS`].
 pub use self::DISK_METRICS as DISK_FIGURES;
 /// Metrics of one batch job, with the prefix `jobs.NAME.`.
-/*>>JOB_METRICS*/ const JOB: &[&str] = &["wait", "turnaround", "held"];
+const JOB_METRICS: &[&str] = &["wait", "turnaround", "held"];
 /// Metrics of one batch queue, with the prefix `queues.NAME.`.
-/*>>QUEUE_METRICS*/ const QUEUE: &[&str] = &["guaranteed", "share", "starved"];
+const QUEUE_METRICS: &[&str] = &["guaranteed", "share", "starved"];
 /// Metrics of one horizontal autoscaler, with the prefix `autoscalers.SERVICE.`.
-/*>>AUTOSCALER_METRICS*/ const AUTOSCALER: &[&str] = &[
+const AUTOSCALER_METRICS: &[&str] = &[
     "replicas",
     "peak",
     "mean_replicas",
@@ -169,11 +169,11 @@ pub use self::DISK_METRICS as DISK_FIGURES;
     "cpu.upper",
 ];
 /// Metrics of the clients of one class, with the prefix `layers.NAME.`.
-/*>>LAYER_METRICS*/ const LAYER: &[&str] = &["requests", "attempts", "answered", "failed", "amplification"];
+const LAYER_METRICS: &[&str] = &["requests", "attempts", "answered", "failed", "amplification"];
 /// Metrics of one worker, with the prefix `workers.NAME.`.
-/*>>WORKER_METRICS*/ const WORKER: &[&str] = &["utilisation", "finished"];
+const WORKER_METRICS: &[&str] = &["utilisation", "finished"];
 /// Metrics of one service, with the prefix `services.NAME.`.
-/*>>SERVICE_METRICS*/ const SERVICE: &[&str] = &[
+const SERVICE_METRICS: &[&str] = &[
     "desired",
     "containers",
     "started",
@@ -187,9 +187,11 @@ pub use self::DISK_METRICS as DISK_FIGURES;
 ];
 
 impl Scenario {
-    /// Checks that `name` is a valid metric name, and that the class, node or other item in it exists in this scenario. A metric of a feature that the scenario does not use may still be accepted.
+    /// Checks that `name` is a valid metric name, and that the class, node or other item in it
+    /// exists in this scenario. A metric of a feature that the scenario does not use may still be
+    /// accepted.
     #[doc(hidden)]
-    /*>>check_metric_name*/ pub fn has_metric(&self, name: &str) -> Result<(), String> {
+    pub fn check_metric_name(&self, name: &str) -> Result<(), String> {
         let parts: Vec<_> = name.split('.').collect();
         match parts[..] {
             ["all", ref rest @ ..] => check_summary(rest),
@@ -198,7 +200,7 @@ impl Scenario {
                 check_summary(rest)
             }
             ["probe", metric] if self.compare.is_some() => {
-                check_one_of("metric", metric, PROBE.to_vec())
+                check_one_of("metric", metric, PROBE_METRICS.to_vec())
             }
             ["probe", "latency", statistic] if self.compare.is_some() => {
                 check_one_of("statistic", statistic, STATISTICS.to_vec())
@@ -213,7 +215,7 @@ impl Scenario {
                 check_one_of("metric", reason, Failure::ALL.map(|(_, key)| key).to_vec())
             }
             ["layers", class, metric] => check_one_of("class", class, self.classes())
-                .and(check_one_of("metric", metric, LAYER.to_vec())),
+                .and(check_one_of("metric", metric, LAYER_METRICS.to_vec())),
             ["alarms", alarm, "fired"] => check_one_of(
                 "alarm",
                 alarm,
@@ -236,11 +238,11 @@ impl Scenario {
                     service,
                     scalers.map(|scaler| scaler.service.as_str()).collect(),
                 )?;
-                check_one_of("metric", &rest.join("."), AUTOSCALER.to_vec())
+                check_one_of("metric", &rest.join("."), AUTOSCALER_METRICS.to_vec())
             }
             ["jobs", job, metric] if let Some(batch) = &self.batch => {
                 check_one_of("job", job, batch.jobs.iter().map(|job| job.name.as_str()).collect())?;
-                check_metric("jobs.", metric, JOB)
+                check_metric("jobs.", metric, JOB_METRICS)
             }
             ["queues", queue, metric] if let Some(batch) = &self.batch => {
                 check_one_of(
@@ -248,12 +250,12 @@ impl Scenario {
                     queue,
                     batch.queues.iter().map(|queue| queue.name.as_str()).collect(),
                 )?;
-                check_metric("queues.", metric, QUEUE)
+                check_metric("queues.", metric, QUEUE_METRICS)
             }
             ["workers", worker, metric] => {
                 let names = self.node_names();
                 check_one_of("node", worker, names.iter().map(String::as_str).collect())?;
-                check_one_of("metric of a node", metric, WORKER.to_vec())
+                check_one_of("metric of a node", metric, WORKER_METRICS.to_vec())
             }
             ["services", service, metric] => {
                 check_one_of(
@@ -261,7 +263,7 @@ impl Scenario {
                     service,
                     self.services.iter().map(|service| service.name.as_str()).collect(),
                 )?;
-                check_one_of("metric of a service", metric, SERVICE.to_vec())
+                check_one_of("metric of a service", metric, SERVICE_METRICS.to_vec())
             }
             _ => {
                 let examples = [
@@ -287,7 +289,7 @@ impl Scenario {
     pub fn node_names(&self) -> Vec<String> {
         let mut names = Vec::new();
         for spec in &self.nodes {
-            spec.name_into(&mut names);
+            spec.append_names(&mut names);
         }
         names
     }
@@ -297,7 +299,7 @@ impl NodeSpec {
     /// Appends the names of these nodes to `names`, which lists all earlier nodes. A named group of
     /// several nodes gets suffixes from 1. An unnamed node is called `w` followed by its number in
     /// the run.
-    /*>>append_names*/ pub fn name_into(&self, names: &mut Vec<String>) {
+    pub fn append_names(&self, names: &mut Vec<String>) {
         for copy in 1..=self.count {
             let name = match (&self.name, self.count) {
                 (None, _) => format!("w{}", names.len() + 1),
@@ -307,21 +309,28 @@ impl NodeSpec {
             names.push(name);
         }
     }
+
+    /// The older name of [`Self::append_names`].
+    pub fn name_into(&self, names: &mut Vec<String>) {
+        self.append_names(names)
+    }
 }
 
 fn check_summary(rest: &[&str]) -> Result<(), String> {
     match rest {
-        [metric] if SUMMARY.contains(metric) => Ok(()),
+        [metric] if TASK_METRICS.contains(metric) => Ok(()),
         [stat, statistic] if DISTRIBUTIONS.contains(stat) => {
             check_one_of("statistic", statistic, STATISTICS.to_vec())
         }
-        [metric, ..] => check_one_of("metric of tasks", metric, [DISTRIBUTIONS, SUMMARY].concat())
-            .and_then(|()| {
-                Err(format!(
-                    "{metric} has several statistics: write {metric}.mean, or another of {}",
-                    STATISTICS.join(", ")
-                ))
-            }),
+        [metric, ..] => {
+            check_one_of("metric of tasks", metric, [DISTRIBUTIONS, TASK_METRICS].concat())
+                .and_then(|()| {
+                    Err(format!(
+                        "{metric} has several statistics: write {metric}.mean, or another of {}",
+                        STATISTICS.join(", ")
+                    ))
+                })
+        }
         [] => Err("expected a metric after the dot, such as turnaround.mean".to_owned()),
     }
 }
@@ -339,7 +348,8 @@ fn check_metric(group: &str, word: &str, candidates: &[&str]) -> Result<(), Stri
     if candidates.contains(&word) {
         return Ok(());
     }
-    let plain: Vec<_> = candidates.iter().map(|key| plain_name(&[group, key].concat())).collect();
+    let plain: Vec<_> =
+        candidates.iter().map(|key| metric_display_name(&[group, key].concat())).collect();
     let plain: Vec<_> = plain.iter().map(|name| name.strip_prefix(group).unwrap_or(name)).collect();
     Err(describe_unknown("metric", word, plain.clone(), &[&plain, candidates].concat()))
 }
@@ -350,6 +360,6 @@ fn describe_unknown(kind: &str, word: &str, mut listed: Vec<&str>, candidates: &
     format!(
         "there is no {kind} {word:?}: expected one of {}{}",
         listed.join(", "),
-        hint(word, candidates)
+        spelling_hint(word, candidates)
     )
 }

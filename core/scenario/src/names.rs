@@ -2,7 +2,7 @@
 
 use super::{Input, Scenario};
 use std::collections::BTreeSet;
-use switchyard_trace::predicate::{MetricValidator, Names};
+use switchyard_trace::predicate::{MetricValidator, ValidNames};
 
 impl Scenario {
     /// Returns the distinct task classes, in order of first appearance.
@@ -18,7 +18,7 @@ impl Scenario {
 
     /// Returns the names of the workers, control nodes and tasks, including the nodes that the
     /// script adds, with a validator for metric names.
-    /*>>condition_names*/ pub fn names(&self) -> Names<'_> {
+    pub fn condition_names(&self) -> ValidNames<'_> {
         let mut workers = self.node_names();
         let nodes = self.control.as_ref().map_or(0, |control| control.build().nodes());
         let mut control: Vec<_> = (1..=nodes).map(|number| format!("n{number}")).collect();
@@ -29,7 +29,7 @@ impl Scenario {
         };
         for step in &self.script {
             match &step.input {
-                Input::AddNode(spec) => spec.name_into(&mut workers),
+                Input::AddNode(spec) => spec.append_names(&mut workers),
                 Input::SetReplicas { voters, .. } => voters.iter().for_each(&mut add_control),
                 Input::AddLearner(name) => add_control(name),
                 _ => {}
@@ -40,7 +40,12 @@ impl Scenario {
             .iter()
             .flat_map(|source| &source.tasks)
             .filter_map(|task| task.name.clone());
-        let validator: MetricValidator = Box::new(|name| self.has_metric(name));
-        Names { workers, control, tasks: tasks.collect(), figures: Some(validator) }
+        let validator: MetricValidator = Box::new(|name| self.check_metric_name(name));
+        ValidNames { workers, control, tasks: tasks.collect(), figures: Some(validator) }
+    }
+
+    /// The older name of [`Self::condition_names`].
+    pub fn names(&self) -> ValidNames<'_> {
+        self.condition_names()
     }
 }

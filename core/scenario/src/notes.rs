@@ -58,7 +58,8 @@ impl fmt::Display for Note {
 }
 
 impl Scenario {
-    /// Returns up to 50 notes on the settings that have no effect on the run or are probably mistakes, each with the reason.
+    /// Returns up to 50 notes on the settings that have no effect on the run or are probably
+    /// mistakes, each with the reason.
     ///
     /// ```
     /// # mod switchyard { pub use switchyard_scenario as scenario; }
@@ -105,16 +106,17 @@ impl RunConfig {
             scenario.script.iter().chain(inputs).filter(|step| step.at <= now).collect();
         Step::sort_by_time(&mut past);
         let mut policies = scenario.policies.clone();
-        past.iter().for_each(|step| _ = policies.set(&step.input));
+        past.iter().for_each(|step| _ = policies.apply_input(&step.input));
         let others = scenario.script_steps(inputs).filter(|(_, input)| !input.sets_policy());
         Context::new(scenario, &self.additions, &policies, others.chain(scenario.alarm_steps()))
             .notes()
     }
 }
 
-/*>>NO_TASKS_REASON*/ const NO_TASKS: &str = "it applies only to the tasks of workload, and there are none";
+const NO_TASKS_REASON: &str = "it applies only to the tasks of workload, and there are none";
 
-/// The facts about a run that the note rules use. A `has_*` flag is true if it holds at some time during the run.
+/// The facts about a run that the note rules use. A `has_*` flag is true if it holds at some time
+/// during the run.
 struct Context<'a> {
     scenario: &'a Scenario,
     additions: &'a Additions,
@@ -169,7 +171,7 @@ impl<'a> Context<'a> {
             has_detector: policies.detect.is_some() || has_policy("detect", &|_| true),
             has_retries: has_policy("retry", &|key| key != "none"),
             has_balancer: has_policy("place", &|key| key == "balancer"),
-            backfills: !has_policy("queue", &|key| !policies.binding.reserves_nodes(key)),
+            backfills: !has_policy("queue", &|key| !policies.binding.queue_chooses_nodes(key)),
             policy_uses,
             steps,
         }

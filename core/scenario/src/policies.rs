@@ -112,7 +112,7 @@ policies! {
 
 impl Policies {
     /// Applies `input` if it sets a policy, and returns whether it does.
-    /*>>apply_input*/ pub fn set(&mut self, input: &Input) -> bool {
+    pub fn apply_input(&mut self, input: &Input) -> bool {
         match input.clone() {
             Input::SetQueue(policy) => self.queue = policy,
             Input::SetBalance(policy) => self.balance = policy,
@@ -133,10 +133,15 @@ impl Policies {
         true
     }
 
+    /// The older name of [`Self::apply_input`].
+    pub fn set(&mut self, input: &Input) -> bool {
+        self.apply_input(input)
+    }
+
     /// Returns whether `input` would change these policies.
     pub fn is_changed_by(&self, input: &Input) -> bool {
         let mut changed = self.clone();
-        changed.set(input) && changed != *self
+        changed.apply_input(input) && changed != *self
     }
 
     /// Returns whether any of the policies requires simulated clients that wait for responses.
@@ -146,7 +151,8 @@ impl Policies {
             || !(self.guard.is_empty() && self.admit.is_empty())
     }
 
-    /// Returns the inputs that set these policies. No input sets `binding`, `queue_limit`, the field `detect` or the autoscaler script, so they are left out.
+    /// Returns the inputs that set these policies. No input sets `binding`, `queue_limit`, the
+    /// field `detect` or the autoscaler script, so they are left out.
     pub fn inputs(&self) -> impl Iterator<Item = Input> + use<> {
         let mut policies = self.clone();
         policies.replace_autoscaler(None);
@@ -210,7 +216,7 @@ impl Default for Written {
 
 fn is_left_to_the_balancer(policy: &PlacePolicy) -> bool {
     // `balancer` is the first entry in the table of placement policies.
-policy.index() == 0
+    policy.index() == 0
 }
 
 fn is_exact(policy: &PredictPolicy) -> bool {
@@ -229,11 +235,11 @@ enum DetectSpec {
 /// Chooses the variant by the first key. An untagged enum would lose the position of an error.
 impl<'de> Deserialize<'de> for DetectSpec {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(FirstKey)
+        deserializer.deserialize_any(DetectSpecVisitor)
     }
 }
 
-/*>>DetectSpecVisitor*/ struct FirstKey;
+struct DetectSpecVisitor;
 
 /// The keys that a `detect` map may start with: the two fields of `Detect`, then all detector
 /// policies.
@@ -248,7 +254,7 @@ const FIRST_KEYS: [&str; 2 + Detection::TABLE.len()] = {
     keys
 };
 
-impl<'de> DeserializeSeed<'de> for FirstKey {
+impl<'de> DeserializeSeed<'de> for DetectSpecVisitor {
     type Value = &'static str;
 
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<Self::Value, D::Error> {
@@ -260,7 +266,7 @@ impl<'de> DeserializeSeed<'de> for FirstKey {
     }
 }
 
-impl<'de> Visitor<'de> for FirstKey {
+impl<'de> Visitor<'de> for DetectSpecVisitor {
     type Value = DetectSpec;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {

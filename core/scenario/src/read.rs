@@ -5,14 +5,14 @@
 //! is then deserialised and validated ([`Scenario::check`]). Every error has a path, which the tree
 //! maps to a line and column.
 
-use super::config::tree::ROOT;
+use super::config::added_keys::ADDED_KEYS;
 use super::repair::{escape_json, repair_yaml};
 use super::{Additions, Problem, RunConfig, Scenario, Source, VERSION};
 use serde::Deserialize;
 use std::borrow::Cow;
 use std::fmt;
-use switchyard_base::hint::short;
-use switchyard_base::yaml::{self, Mark, Node, Pair, ReadError, Reader, Value};
+use switchyard_base::hint::truncate_for_message;
+use switchyard_base::yaml::{self, Node, NodeDeserializer, Pair, ReadError, SourcePosition, Value};
 
 /// Maximum length of a scenario text, in bytes.
 pub const TEXT_LIMIT: usize = 10_000_000;
@@ -55,7 +55,7 @@ impl std::error::Error for ScenarioError {}
 
 impl From<ReadError> for ScenarioError {
     fn from(error: ReadError) -> Self {
-        let Mark { line, column } = error.mark();
+        let SourcePosition { line, column } = error.position();
         Self { line, column, path: error.path(), message: error.to_string() }
     }
 }
@@ -82,9 +82,14 @@ impl Scenario {
     ///
     /// # Errors
     /// Returns an error if the text is not valid YAML or does not match the scenario's types.
-    /*>>parse_unchecked*/ pub fn read(text: &str) -> Result<Self, ScenarioError> {
-        read_with(&mut parse_tree(&repair_yaml(text))?, &[], Keys::Released)
+    pub fn parse_unchecked(text: &str) -> Result<Self, ScenarioError> {
+        read_with(&mut parse_tree(&repair_yaml(text))?, &[], AcceptedKeys::Released)
             .map(|config| config.scenario)
+    }
+
+    /// The older name of [`Self::parse_unchecked`].
+    pub fn read(text: &str) -> Result<Self, ScenarioError> {
+        Self::parse_unchecked(text)
     }
 
     /// Parses a scenario like [`Scenario::parse`], applying `overrides`: pairs of a path such as
@@ -94,7 +99,7 @@ impl Scenario {
     /// Returns an error if the text or an override is invalid. An error in an override has a path
     /// but no line.
     pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(parse_tree(&repair_yaml(text))?, overrides, Keys::Released)
+        read_and_check(parse_tree(&repair_yaml(text))?, overrides, AcceptedKeys::Released)
             .map(|config| config.scenario)
     }
 
@@ -102,7 +107,7 @@ impl Scenario {
     /// [`TEXT_LIMIT`].
     #[doc(hidden)]
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::Released)
+        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, AcceptedKeys::Released)
             .map(|config| config.scenario)
     }
 
@@ -112,7 +117,7 @@ impl Scenario {
     /// Returns an error if an override or the resulting scenario is invalid. The error has a path
     /// but no line.
     pub fn with(&self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        self.clone().changed(overrides)
+        self.clone().into_overridden(overrides)
     }
 
     /// Applies `overrides` like [`Scenario::with`], but consumes the scenario. Its task lists,
@@ -121,8 +126,14 @@ impl Scenario {
     /// # Errors
     /// Returns an error if an override or the resulting scenario is invalid. The error has a path
     /// but no line.
-    /*>>into_overridden*/ pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        apply_overrides(self.into(), overrides, Keys::Released).map(|config| config.scenario)
+    pub fn into_overridden(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        apply_overrides(self.into(), overrides, AcceptedKeys::Released)
+            .map(|config| config.scenario)
+    }
+
+    /// The older name of [`Self::into_overridden`].
+    pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        self.into_overridden(overrides)
     }
 }
 
@@ -143,37 +154,42 @@ impl RunConfig {
     /// Returns an error if the text or an override is invalid. An error in an override has a path
     /// but no line.
     pub fn parse_with(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(parse_tree(&repair_yaml(text))?, overrides, Keys::All)
+        read_and_check(parse_tree(&repair_yaml(text))?, overrides, AcceptedKeys::All)
     }
 
     /// Parses a scenario file like [`RunConfig::parse_with`], but accepts a text longer than
     /// [`TEXT_LIMIT`].
     #[doc(hidden)]
     pub fn parse_long(text: &str, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, Keys::All)
+        read_and_check(yaml::parse_long(&repair_yaml(text))?, overrides, AcceptedKeys::All)
     }
 
     /// Returns whether `text` deserialises as a scenario file, without validating it.
     #[doc(hidden)]
     pub fn is_readable(text: &str) -> bool {
         parse_tree(&repair_yaml(text))
-            .and_then(|mut root| read_with(&mut root, &[], Keys::All))
+            .and_then(|mut root| read_with(&mut root, &[], AcceptedKeys::All))
             .is_ok()
     }
 
-    /// Returns this configuration with `overrides` applied, as in [`Scenario::changed`].
+    /// Returns this configuration with `overrides` applied, as in [`Scenario::into_overridden`].
     ///
     /// # Errors
     /// Returns an error if an override or the resulting configuration is invalid. The error has a
     /// path but no line.
-    /*>>into_overridden*/ pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
-        apply_overrides(self, overrides, Keys::All)
+    pub fn into_overridden(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        apply_overrides(self, overrides, AcceptedKeys::All)
+    }
+
+    /// The older name of [`Self::into_overridden`].
+    pub fn changed(self, overrides: &[(&str, &str)]) -> Result<Self, ScenarioError> {
+        self.into_overridden(overrides)
     }
 }
 
 /// The keys that the caller accepts: only those of `Scenario`, or all those of `RunConfig`.
 #[derive(Clone, Copy, PartialEq)]
-/*>>AcceptedKeys*/ enum Keys {
+enum AcceptedKeys {
     Released,
     All,
 }
@@ -181,7 +197,7 @@ impl RunConfig {
 fn apply_overrides(
     mut config: RunConfig,
     overrides: &[(&str, &str)],
-    keys: Keys,
+    keys: AcceptedKeys,
 ) -> Result<RunConfig, ScenarioError> {
     // Set the task lists aside if possible, so that they skip the round trip through JSON.
     let keeps_tasks = overrides.iter().all(|(path, _)| !path.starts_with("workload"));
@@ -216,7 +232,7 @@ fn apply_overrides(
 fn read_and_check<'a>(
     mut root: Node<'a>,
     overrides: &[(&str, &'a str)],
-    keys: Keys,
+    keys: AcceptedKeys,
 ) -> Result<RunConfig, ScenarioError> {
     let config = read_with(&mut root, overrides, keys)?;
     config.check().map_err(|problem| locate_problem(problem, &root, overrides))?;
@@ -229,7 +245,8 @@ fn locate_problem(
     overrides: &[(&str, &str)],
 ) -> ScenarioError {
     let replaced = overrides.iter().any(|(override_path, _)| covers(override_path, &path));
-    let Mark { line, column } = if replaced { Mark::default() } else { root.mark_at(&path) };
+    let SourcePosition { line, column } =
+        if replaced { SourcePosition::default() } else { root.position_at(&path) };
     ScenarioError { line, column, path, message }
 }
 
@@ -237,28 +254,28 @@ fn locate_problem(
 fn read_with<'a>(
     root: &mut Node<'a>,
     overrides: &[(&str, &'a str)],
-    keys: Keys,
+    keys: AcceptedKeys,
 ) -> Result<RunConfig, ScenarioError> {
     for (path, value) in overrides {
-        set(root, path, value)?;
+        set_at_path(root, path, value)?;
     }
     migrate(root)?;
-    let added = ROOT.split(root);
-    let scenario = Scenario::deserialize(Reader(root)).map_err(|error| {
-        let added_keys = ROOT.keys_at(&error.path());
-        error.also_expecting(added_keys)
+    let added = ADDED_KEYS.split(root);
+    let scenario = Scenario::deserialize(NodeDeserializer(root)).map_err(|error| {
+        let added_keys = ADDED_KEYS.keys_at(&error.path());
+        error.with_extra_valid_fields(added_keys)
     })?;
     let Some(added) = added else { return Ok(scenario.into()) };
-    if keys == Keys::Released {
+    if keys == AcceptedKeys::Released {
         let Pair { key, key_mark, .. } =
-            ROOT.first_added_key(&added).expect("a split takes at least one key");
+            ADDED_KEYS.first_added_key(&added).expect("a split takes at least one key");
         let message =
             format!("{key} is not supported here in this form: read the scenario as a RunConfig");
         return Err(ReadError::at(*key_mark, message).into());
     }
-    let additions = Additions::deserialize(Reader(&added))?.trimmed();
+    let additions = Additions::deserialize(NodeDeserializer(&added))?.without_trailing_defaults();
     // Restore the full tree, so that validation errors can be mapped to their lines.
-    ROOT.merge(root, added);
+    ADDED_KEYS.merge(root, added);
     Ok(RunConfig::new(scenario, additions))
 }
 
@@ -267,7 +284,7 @@ fn read_with<'a>(
 /// # Errors
 /// Returns an error at the first point where `text` is not valid YAML or does not match `T`.
 pub fn from_text<T: serde::de::DeserializeOwned>(text: &str) -> Result<T, ScenarioError> {
-    Ok(T::deserialize(Reader(&parse_tree(&repair_yaml(text))?))?)
+    Ok(T::deserialize(NodeDeserializer(&parse_tree(&repair_yaml(text))?))?)
 }
 
 /// Deserialises `text` with `overrides` applied, and validates it with `check`. A problem is
@@ -281,10 +298,10 @@ pub fn read_checked<T: serde::de::DeserializeOwned>(
     let text = repair_yaml(text);
     let mut root = parse_tree(&text)?;
     for (path, value) in overrides {
-        set(&mut root, path, value)?;
+        set_at_path(&mut root, path, value)?;
     }
     migrate(&root)?;
-    let parsed = T::deserialize(Reader(&root))?;
+    let parsed = T::deserialize(NodeDeserializer(&root))?;
     check(&parsed).map_err(|problem| locate_problem(problem, &root, overrides))?;
     Ok(parsed)
 }
@@ -323,7 +340,7 @@ fn migrate(root: &Node) -> Result<(), ReadError> {
             version.mark,
             format!("this program reads format version {VERSION} only"),
         )
-        .within("version")),
+        .with_parent_key("version")),
     }
 }
 
@@ -339,13 +356,13 @@ fn covers(override_path: &str, path: &str) -> bool {
 }
 
 /// Writes the YAML `value` at `path`, creating any missing maps along the path.
-/*>>set_at_path*/ fn set<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), ScenarioError> {
+fn set_at_path<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<(), ScenarioError> {
     let to_error = |message: String| ScenarioError {
-        path: short(path),
+        path: truncate_for_message(path),
         ..ScenarioError::without_position(message)
     };
-    let mut value =
-        yaml::parse(value).map_err(|error| to_error(format!("{:?}: {error}", short(value))))?;
+    let mut value = yaml::parse(value)
+        .map_err(|error| to_error(format!("{:?}: {error}", truncate_for_message(value))))?;
     clear_positions(&mut value);
     let dotted = normalise_path(path);
     let mut rest = dotted.as_str();
@@ -369,8 +386,8 @@ fn covers(override_path: &str, path: &str) -> bool {
                 None => {
                     let (key, remainder) = rest.split_once('.').unwrap_or((rest, ""));
                     rest = remainder;
-                    let mark = Mark::default();
-                    let key_mark = Mark::default();
+                    let mark = SourcePosition::default();
+                    let key_mark = SourcePosition::default();
                     let key = Cow::Owned(key.to_owned());
                     pairs.push(Pair { key, key_mark, node: Node { mark, value: Value::Null } });
                     &mut pairs.last_mut().expect("one was pushed").node
@@ -382,7 +399,7 @@ fn covers(override_path: &str, path: &str) -> bool {
                     let count = items.len();
                     let message = format!(
                         "{:?} is not an index in a list of {count}: indexes start at 0",
-                        short(segment)
+                        truncate_for_message(segment)
                     );
                     return Err(to_error(message));
                 };
@@ -399,12 +416,12 @@ fn covers(override_path: &str, path: &str) -> bool {
 /// Clears the source positions in an override's value, because they do not refer to the scenario's
 /// text.
 fn clear_positions(node: &mut Node) {
-    node.mark = Mark::default();
+    node.mark = SourcePosition::default();
     match &mut node.value {
         Value::List(items) => items.iter_mut().for_each(|item| clear_positions(item)),
         Value::Map(pairs) => {
             for pair in pairs {
-                pair.key_mark = Mark::default();
+                pair.key_mark = SourcePosition::default();
                 clear_positions(&mut pair.node);
             }
         }

@@ -22,12 +22,12 @@ pub fn repair_yaml(text: &str) -> Cow<'_, str> {
     let has_tabs =
         text.contains('\t') && text.lines().any(|line| line[..indent_len(line)].contains('\t'));
     let has_fence = text.trim_start().starts_with(FENCE);
-    if !(has_tabs || has_fence || text.contains(NO_BREAK) || is_json && text.contains("//"))
+    if !(has_tabs || has_fence || text.contains(NO_BREAK_SPACE) || is_json && text.contains("//"))
         || yaml::is_yaml(text)
     {
         return Cow::Borrowed(text);
     }
-    let text = strip_fence(text).replace(NO_BREAK, " ");
+    let text = strip_fence(text).replace(NO_BREAK_SPACE, " ");
     let replace_tabs = has_tabs
         && is_tab_width_irrelevant(text.lines().map(|line| (line, &line[..indent_len(line)])));
     let mut clean = String::with_capacity(text.len());
@@ -61,7 +61,7 @@ pub(crate) fn escape_json(json: &str) -> Cow<'_, str> {
 }
 
 /// The no-break space, which often replaces spaces in text copied from a web page.
-/*>>NO_BREAK_SPACE*/ const NO_BREAK: char = '\u{a0}';
+const NO_BREAK_SPACE: char = '\u{a0}';
 
 /// The delimiter of a Markdown code block.
 const FENCE: &str = "```";

@@ -13,7 +13,7 @@ impl Policies {
             Role::Balance => self.balance.script(),
             Role::Place => self.place.script(),
             Role::Retry => self.retry.as_ref()?.script(),
-            _ => self.autoscaler(),
+            _ => self.autoscaler_script(),
         }
     }
 
@@ -95,7 +95,7 @@ impl Scenario {
     /// Returns a copy of the scenario that uses `script` for `role` during the whole run. The
     /// expectations are removed, because they describe the original policies.
     #[must_use]
-    /*>>with_script*/ pub fn scripted(&self, role: Role, script: Script) -> Self {
+    pub fn with_script(&self, role: Role, script: Script) -> Self {
         let mut scenario = self.clone();
         scenario.policies.set_script(role, script);
         scenario
@@ -108,8 +108,14 @@ impl Scenario {
         scenario
     }
 
+    /// The older name of [`Self::with_script`].
+    #[must_use]
+    pub fn scripted(&self, role: Role, script: Script) -> Self {
+        self.with_script(role, script)
+    }
+
     /// Returns whether a script for `role` would have any decision to make in this scenario.
-    /*>>has_decisions_for*/ pub fn suits(&self, role: Role) -> bool {
+    pub fn has_decisions_for(&self, role: Role) -> bool {
         let scales =
             self.autoscale.as_ref().is_some_and(|autoscale| !autoscale.services.is_empty());
         let has_choice = self.nodes.iter().map(|node| u64::from(node.count)).sum::<u64>() > 1;
@@ -121,7 +127,12 @@ impl Scenario {
         };
         decides
             && !self.workload.is_empty()
-            && (role != Role::Place || self.scripted(role, Script::default()).check().is_ok())
+            && (role != Role::Place || self.with_script(role, Script::default()).check().is_ok())
+    }
+
+    /// The older name of [`Self::has_decisions_for`].
+    pub fn suits(&self, role: Role) -> bool {
+        self.has_decisions_for(role)
     }
 
     /// Returns whether a policy script is active at some time during the run.

@@ -4,13 +4,14 @@
 //! The name of a node always means that node, so callers look for one first.
 
 use super::{
-    ALL, CONTROL, DirectedLink, FOLLOWER, GATEWAY, HOSTNAME, Impair, Input, LEADER, NodeSpec,
-    OTHERS, REGION, Scenario, Slow, TimedCondition,
+    ALL_PEERS, DirectedLink, FOLLOWER, GATEWAY, HOSTNAME, Impair, Input, LEADER, NodeSpec,
+    OTHER_CONTROL_NODES, REGION, SINGLE_CONTROL_NODE, Scenario, Slow, TimedCondition,
 };
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 
-/// Pairs of a short alias and the Kubernetes label key that it stands for, as in `switchyard cluster`.
+/// Pairs of a short alias and the Kubernetes label key that it stands for, as in
+/// `switchyard cluster`.
 const LABEL_ALIASES: [(&str, &str); 2] =
     [("zone", "topology.kubernetes.io/zone"), ("region", REGION)];
 
@@ -19,7 +20,8 @@ const LABEL_ALIASES: [(&str, &str); 2] =
 pub enum Selector<'a> {
     /// Selects the workers that have a label with this key and value.
     Label(&'a str, &'a str),
-    /// Selects the group with this name, or all nodes of the region with this name, including its control nodes.
+    /// Selects the group with this name, or all nodes of the region with this name, including its
+    /// control nodes.
     Name(&'a str),
 }
 
@@ -57,7 +59,15 @@ impl<'a> Selector<'a> {
         match text.split_once('=') {
             Some((key, value)) => Some(Self::Label(key.trim(), value.trim())),
             None if is_control
-                || [LEADER, FOLLOWER, OTHERS, GATEWAY, CONTROL, ALL].contains(&text) =>
+                || [
+                    LEADER,
+                    FOLLOWER,
+                    OTHER_CONTROL_NODES,
+                    GATEWAY,
+                    SINGLE_CONTROL_NODE,
+                    ALL_PEERS,
+                ]
+                .contains(&text) =>
             {
                 None
             }
@@ -119,9 +129,9 @@ impl Scenario {
         texts: &'t [String],
     ) -> Result<BTreeSet<usize>, &'t String> {
         // Each text that is not the name of a worker costs a pass over the workers.
-        let mut unresolved: BTreeSet<&String> = texts.iter().gather();
+        let mut unresolved: BTreeSet<&String> = texts.iter().collect_ordered();
         let mut selected: BTreeSet<usize> =
-            (0..names.len()).filter(|index| unresolved.remove(&names[*index])).gather();
+            (0..names.len()).filter(|index| unresolved.remove(&names[*index])).collect_ordered();
         for text in texts.iter().filter(|text| unresolved.remove(text)) {
             let selector = Selector::parse(text).ok_or(text)?;
             let specs =

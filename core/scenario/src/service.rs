@@ -10,7 +10,7 @@ mod health;
 mod image;
 mod placement;
 mod update;
-mod wave;
+mod start_order;
 
 pub use eviction::EvictionDelay;
 pub use health::{Fails, Failure, Health, Restart, RestartPolicy, Unhealthy};
@@ -195,12 +195,17 @@ impl super::Scenario {
 impl ServiceSpec {
     /// Returns the extended resources, such as GPUs, that each container holds: its requests, or
     /// its limits if it has no such requests.
-    /*>>extended_resources*/ pub fn extended(&self) -> &BTreeMap<String, u64> {
+    pub fn extended_resources(&self) -> &BTreeMap<String, u64> {
         if self.requests.extended.is_empty() {
             &self.limits.extended
         } else {
             &self.requests.extended
         }
+    }
+
+    /// The older name of [`Self::extended_resources`].
+    pub fn extended(&self) -> &BTreeMap<String, u64> {
+        self.extended_resources()
     }
 
     /// Returns whether a health check, startup probe or readiness probe affects when a container is

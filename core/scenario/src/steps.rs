@@ -32,18 +32,18 @@ impl Scenario {
         &'a self,
         inputs: &'a [Step],
     ) -> impl Iterator<Item = (StepPath, &'a Input)> {
-        numbered(None, self.script.iter().chain(inputs))
+        with_step_paths(None, self.script.iter().chain(inputs))
     }
 
     pub(super) fn alarm_steps(&self) -> impl Iterator<Item = (StepPath, &Input)> {
         self.alarms
             .iter()
             .enumerate()
-            .flat_map(|(index, alarm)| numbered(Some(index), alarm.then.iter()))
+            .flat_map(|(index, alarm)| with_step_paths(Some(index), alarm.then.iter()))
     }
 }
 
-/*>>with_step_paths*/ fn numbered<'a>(
+fn with_step_paths<'a>(
     alarm: Option<usize>,
     steps: impl Iterator<Item = &'a Step>,
 ) -> impl Iterator<Item = (StepPath, &'a Input)> {
@@ -59,9 +59,9 @@ impl Step {
 }
 
 impl Input {
-    /// Returns whether this input sets a policy, so that [`Policies::set`] applies it.
+    /// Returns whether this input sets a policy, so that [`Policies::apply_input`] applies it.
     #[doc(hidden)]
     pub fn sets_policy(&self) -> bool {
-        Policies::default().set(self)
+        Policies::default().apply_input(self)
     }
 }

@@ -57,7 +57,7 @@ enum Layout {
 fn write_entry(out: &mut String, indent: usize, key: &str, node: &Node, layout: Layout) {
     let key = format_string(key);
     if (layout == Layout::Compact || is_leaf(node))
-        && let Some(line) = in_one_line(node, indent + key.len() + 2)
+        && let Some(line) = try_format_inline(node, indent + key.len() + 2)
     {
         let _ = writeln!(out, "{key}: {line}");
         return;
@@ -79,7 +79,7 @@ fn write_block(out: &mut String, indent: usize, node: &Node) {
         Value::List(items) => {
             for item in items {
                 let _ = write!(out, "{pad}- ");
-                match (&item.value, in_one_line(item, indent + 2)) {
+                match (&item.value, try_format_inline(item, indent + 2)) {
                     (_, Some(line)) => {
                         let _ = writeln!(out, "{line}");
                     }
@@ -103,7 +103,7 @@ fn write_block(out: &mut String, indent: usize, node: &Node) {
 
 /// Returns `node` formatted on one line if it is a leaf, or if it is simple and fits after
 /// `column`.
-/*>>try_format_inline*/ fn in_one_line(node: &Node, column: usize) -> Option<String> {
+fn try_format_inline(node: &Node, column: usize) -> Option<String> {
     if is_leaf(node) {
         return Some(format_flow_style(node));
     }

@@ -8,7 +8,7 @@ use rhai::{AST, ASTFlags, ASTNode, Expr, FnCallExpr, Position, Stmt};
 use std::collections::BTreeMap;
 
 /// The methods that `state_proxy` implements, with their numbers of arguments.
-/*>>PROXY_METHODS*/ pub const METHODS: [(&str, usize); 10] = [
+pub const PROXY_METHODS: [(&str, usize); 10] = [
     ("len", 0),
     ("is_empty", 0),
     ("contains", 1),
@@ -37,14 +37,14 @@ pub enum Action {
     Assign,
     /// `+=`, which appends to a list.
     Add,
-    /// One of [`METHODS`].
+    /// One of [`PROXY_METHODS`].
     Method,
 }
 
 /// The accesses in a script, keyed by the source position of the variable's name.
 pub type Accesses = BTreeMap<Position, Access>;
 
-/*>>find_accesses*/ pub fn find(ast: &AST, state: &[String]) -> Accesses {
+pub fn find_accesses(ast: &AST, state: &[String]) -> Accesses {
     let script_functions: Vec<_> = ast.iter_functions().map(|function| function.name).collect();
     let mut accesses = Accesses::new();
     ast.walk(&mut |path: &[ASTNode]| {
@@ -67,9 +67,9 @@ pub fn accessed_variable<'a>(node: ASTNode<'a>) -> Option<(&'a str, Position)> {
     let expression = match node {
         ASTNode::Expr(expression) => expression,
         ASTNode::Stmt(Stmt::Assignment(assignment)) => {
-let (_, operands) = &**assignment;
-&operands.lhs
-}
+            let (_, operands) = &**assignment;
+            &operands.lhs
+        }
         _ => return None,
     };
     if let Expr::Variable(identifier, _, position) = expression {
@@ -96,24 +96,24 @@ fn classify(
             if is_link {
                 return None;
             }
-            (*chain, outer, follow(chain))
+            (*chain, outer, depth_and_method(chain))
         }
         _ => (variable, parents, (0, None)),
     };
     let is_implemented = |name: &str, count: usize| {
-        METHODS.contains(&(name, count)) && !script_functions.contains(&name)
+        PROXY_METHODS.contains(&(name, count)) && !script_functions.contains(&name)
     };
     let action = match (method, parents.last()) {
         (Some(method), _) if is_implemented(&method.name, method.args.len()) => Action::Method,
         (Some(method), _) => {
-            let mut mutators = MUTATORS.split(',').chain(METHODS.map(|(name, _)| name));
+            let mut mutators = MUTATORS.split(',').chain(PROXY_METHODS.map(|(name, _)| name));
             (!mutators.any(|prefix| method.name.starts_with(prefix))).then_some(Action::Read)?
         }
         (None, Some(ASTNode::Stmt(Stmt::Assignment(assignment))))
             if std::ptr::eq(&assignment.1.lhs, operand) =>
         {
             let (operator, operands) = &**assignment;
-let is_add = operator
+            let is_add = operator
                 .get_op_assignment_info()
                 .is_some_and(|(_, _, _, syntax, ..)| syntax == "+=");
             if is_add && (depth > 0 || is_independent(&operands.rhs, name)) {
@@ -148,7 +148,7 @@ fn next_link(chain: &Expr) -> Option<&Expr> {
 }
 
 /// Returns the number of keys before a chain's first method call, and that call.
-/*>>depth_and_method*/ fn follow(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
+fn depth_and_method(mut chain: &Expr) -> (usize, Option<&FnCallExpr>) {
     let mut depth = 0;
     loop {
         let next = next_link(chain);

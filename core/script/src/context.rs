@@ -6,8 +6,8 @@ use crate::store::Store;
 use rhai::{Dynamic, EvalAltResult, ImmutableString, Position};
 use std::cell::RefCell;
 use std::rc::Rc;
-use switchyard_base::hint::cut;
-use switchyard_base::interpreter::{PRINTED_MAX, Slider};
+use switchyard_base::hint::truncate_chars;
+use switchyard_base::interpreter::{PRINTED_LINES_MAX, Slider};
 use switchyard_base::rng::Rng;
 
 /// The maximum number of characters in a printed line.
@@ -28,13 +28,13 @@ pub struct Context {
     /// The declarations collected so far. `Some` only while top-level code runs.
     pub top_level: Option<TopLevel>,
     pub store: Store,
-    /// The printed lines. One more than `PRINTED_MAX` is kept, so that the caller can detect
+    /// The printed lines. One more than `PRINTED_LINES_MAX` is kept, so that the caller can detect
     /// truncation.
     pub printed: Vec<String>,
 }
 
 impl Context {
-    /*>>spend_operations*/ pub fn spend(&mut self, operations: u64) -> Result<(), Box<EvalAltResult>> {
+    pub fn spend_operations(&mut self, operations: u64) -> Result<(), Box<EvalAltResult>> {
         self.operations_spent += operations;
         if self.operations_spent > self.operations_allowed {
             Err(EvalAltResult::ErrorTerminated(Dynamic::UNIT, Position::NONE).into())
@@ -45,13 +45,13 @@ impl Context {
 
     /// Refunds operations that Rhai counts for a call on a `StateProxy` but not for the same use of
     /// a plain list or map.
-    /*>>refund_operations*/ pub fn refund(&mut self, operations: u64) {
+    pub fn refund_operations(&mut self, operations: u64) {
         self.operations_spent = self.operations_spent.saturating_sub(operations);
     }
 
     pub fn print(&mut self, text: &str) {
-        if self.printed.len() <= PRINTED_MAX {
-            self.printed.push(cut(text, LINE_MAX));
+        if self.printed.len() <= PRINTED_LINES_MAX {
+            self.printed.push(truncate_chars(text, LINE_MAX));
         }
     }
 }
@@ -76,7 +76,7 @@ thread_local! {
     static CONTEXT: RefCell<Context> = RefCell::default();
 }
 
-/*>>with_current*/ pub fn with<T>(change: impl FnOnce(&mut Context) -> T) -> T {
+pub fn with_current<T>(change: impl FnOnce(&mut Context) -> T) -> T {
     CONTEXT.with_borrow_mut(change)
 }
 

@@ -2,7 +2,7 @@
 
 use rhai::{Array, Dynamic, ImmutableString, Map};
 use std::rc::Rc;
-use switchyard_base::interpreter::{Datum, Fault, RecordKind};
+use switchyard_base::interpreter::{RecordKind, ScriptError, ScriptValue};
 
 /// The maximum depth of nested calls.
 pub const CALL_DEPTH_MAX: usize = 24;
@@ -17,71 +17,74 @@ const BYTES_PER_ENTRY: u64 = 8;
 
 /// An immutable record of a task, a node or metrics. Cloning it only copies a pointer.
 #[derive(Clone)]
-pub struct SharedRecord(Rc<(RecordKind, Vec<Datum>)>);
+pub struct SharedRecord(Rc<(RecordKind, Vec<ScriptValue>)>);
 
 impl SharedRecord {
     pub fn kind(&self) -> RecordKind {
         let (kind, _) = &*self.0;
-*kind
-}
+        *kind
+    }
 
-/// Returns the values of the record's fields, in the order of [`RecordKind::fields`].
-fn values(&self) -> &[Datum] {
-let (_, values) = &*self.0;
-values
-}
+    /// Returns the values of the record's fields, in the order of [`RecordKind::fields`].
+    fn values(&self) -> &[ScriptValue] {
+        let (_, values) = &*self.0;
+        values
+    }
 
     pub fn field(&self, name: &str) -> Option<Dynamic> {
         let index = self.kind().fields().iter().position(|field| *field == name)?;
         self.values().get(index).cloned().map(to_dynamic)
     }
 
-    /// Returns whether both records describe the same task, node or service. The last field of a record identifies it.
-pub fn is_same(&self, other: &Self) -> bool {
+    /// Returns whether both records describe the same task, node or service. The last field of a
+    /// record identifies it.
+    pub fn is_same(&self, other: &Self) -> bool {
         self.kind() == other.kind() && self.values().last() == other.values().last()
     }
 }
 
-pub fn to_dynamic(datum: Datum) -> Dynamic {
+pub fn to_dynamic(datum: ScriptValue) -> Dynamic {
     match datum {
-        Datum::Unit => Dynamic::UNIT,
-        Datum::Flag(flag) => flag.into(),
-        Datum::Integer(number) => number.into(),
-        Datum::Real(number) => number.into(),
-        Datum::Text(text) => text.into(),
-        Datum::List(list) => Dynamic::from_array(list.into_iter().map(to_dynamic).collect()),
-        Datum::Map(map) => Dynamic::from_map(
+        ScriptValue::Unit => Dynamic::UNIT,
+        ScriptValue::Flag(flag) => flag.into(),
+        ScriptValue::Integer(number) => number.into(),
+        ScriptValue::Real(number) => number.into(),
+        ScriptValue::Text(text) => text.into(),
+        ScriptValue::List(list) => Dynamic::from_array(list.into_iter().map(to_dynamic).collect()),
+        ScriptValue::Map(map) => Dynamic::from_map(
             map.into_iter().map(|(key, value)| (key.into(), to_dynamic(value))).collect(),
         ),
-        Datum::Record(record, fields) => Dynamic::from(SharedRecord(Rc::new((record, fields)))),
+        ScriptValue::Record(record, fields) => {
+            Dynamic::from(SharedRecord(Rc::new((record, fields))))
+        }
     }
 }
 
-/// Converts a value that leaves the interpreter to a `Datum`.
-pub fn to_datum(value: &Dynamic) -> Result<Datum, Fault> {
-    datum(value).ok_or_else(|| {
-        Fault::new(0, "a function or a range can be neither returned nor kept as state")
+/// Converts a value that leaves the interpreter to a `ScriptValue`.
+pub fn to_datum(value: &Dynamic) -> Result<ScriptValue, ScriptError> {
+    try_to_datum(value).ok_or_else(|| {
+        ScriptError::new(0, "a function or a range can be neither returned nor kept as state")
     })
 }
 
-/*>>try_to_datum*/ fn datum(value: &Dynamic) -> Option<Datum> {
-    let scalar = (value.as_float().map(Datum::Real))
-        .or_else(|_| value.as_int().map(Datum::Integer))
-        .or_else(|_| value.as_bool().map(Datum::Flag))
-        .or_else(|_| value.as_unit().map(|()| Datum::Unit));
+fn try_to_datum(value: &Dynamic) -> Option<ScriptValue> {
+    let scalar = (value.as_float().map(ScriptValue::Real))
+        .or_else(|_| value.as_int().map(ScriptValue::Integer))
+        .or_else(|_| value.as_bool().map(ScriptValue::Flag))
+        .or_else(|_| value.as_unit().map(|()| ScriptValue::Unit));
     if let Ok(scalar) = scalar {
         Some(scalar)
     } else if let Some(list) = value.read_lock::<Array>() {
-        list.iter().map(datum).collect::<Option<_>>().map(Datum::List)
+        list.iter().map(try_to_datum).collect::<Option<_>>().map(ScriptValue::List)
     } else if let Some(map) = value.read_lock::<Map>() {
         map.iter()
-            .map(|(key, value)| Some((key.to_string(), datum(value)?)))
+            .map(|(key, value)| Some((key.to_string(), try_to_datum(value)?)))
             .collect::<Option<_>>()
-            .map(Datum::Map)
+            .map(ScriptValue::Map)
     } else if let Some(record) = value.read_lock::<SharedRecord>() {
-        Some(Datum::Record(record.kind(), record.values().to_vec()))
+        Some(ScriptValue::Record(record.kind(), record.values().to_vec()))
     } else {
-        (value.is_string() || value.is_char()).then(|| Datum::Text(value.to_string()))
+        (value.is_string() || value.is_char()).then(|| ScriptValue::Text(value.to_string()))
     }
 }
 
@@ -98,8 +101,8 @@ pub fn is_too_deep(value: &Dynamic, parents: usize) -> bool {
     DEPTH_MAX.checked_sub(parents).and_then(|depth| entry_count(value, depth)).is_none()
 }
 
-/// Returns the [`Datum::size`] that `value` would have after conversion.
-/*>>datum_size*/ pub fn size(value: &Dynamic) -> u64 {
+/// Returns the [`ScriptValue::size`] that `value` would have after conversion.
+pub fn datum_size(value: &Dynamic) -> u64 {
     entry_count(value, DEPTH_MAX + 1).unwrap_or(u32::MAX.into())
 }
 
@@ -114,7 +117,7 @@ fn entry_count(value: &Dynamic, depth: usize) -> Option<u64> {
             .iter()
             .map(|(key, entry)| {
                 // The key and the value count as one entry each, plus their contents.
-Some(2 + key.len() as u64 / BYTES_PER_ENTRY + entry_count(entry, depth)?)
+                Some(2 + key.len() as u64 / BYTES_PER_ENTRY + entry_count(entry, depth)?)
             })
             .sum()
     } else if value.is_string() {

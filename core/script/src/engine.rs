@@ -7,7 +7,7 @@ use crate::state_proxy::{self, StateProxy};
 use crate::{access, context, data, library};
 use rhai::debugger::{DebuggerCommand, DebuggerEvent};
 use rhai::{ASTNode, Dynamic, Engine, EvalAltResult, Scope};
-use switchyard_base::interpreter::Fault;
+use switchyard_base::interpreter::ScriptError;
 
 /// Disabled symbols. `this` and `curry` access values without being charged for their size, `**`
 /// uses the host's `powf`, and `try` could swallow an error that must stop the script.
@@ -36,25 +36,27 @@ pub fn new() -> Engine {
         .set_max_array_size(ENTRIES_MAX)
         .set_max_map_size(ENTRIES_MAX);
     engine.on_progress(|_| {
-        context::with(|context| context.spend(1)).is_err().then_some(Dynamic::UNIT)
+        context::with_current(|context| context.spend_operations(1))
+            .is_err()
+            .then_some(Dynamic::UNIT)
     });
     engine.register_debugger(
         |_, debugger| debugger,
         |mut cx, event, node, _, position| {
             if matches!(event, DebuggerEvent::Start | DebuggerEvent::Step) && !position.is_none() {
-                let has_accesses = context::with(|context| {
+                let has_accesses = context::with_current(|context| {
                     context.position = position;
                     context.tables.as_ref().is_some_and(|tables| !tables.accesses.is_empty())
                 });
                 if has_accesses {
-                    announce(node, cx.scope_mut());
+                    announce_access(node, cx.scope_mut());
                 }
             }
             Ok(DebuggerCommand::StepInto)
         },
     );
     engine.on_def_var(|is_running, variable, _| {
-        context::with(|context| {
+        context::with_current(|context| {
             if let Some(top_level) = context.top_level.as_mut().filter(|_| is_running) {
                 let is_constant = variable.is_const() && variable.nesting_level() == 0;
                 top_level.current_constant = is_constant.then(|| variable.name().to_owned());
@@ -64,34 +66,35 @@ pub fn new() -> Engine {
     });
     engine.on_var(|name, _, mut cx| match cx.scope().get(name) {
         Some(variable) if variable.is_variant() && variable.is::<StateProxy>() => {
-            load(cx.scope_mut().get_mut(name))?;
+            load_if_needed(cx.scope_mut().get_mut(name))?;
             use_variable(name, cx.scope().get(name))
         }
         local => use_variable(name, local),
     });
-    engine.on_print(|text| context::with(|context| context.print(text)));
-    engine.on_debug(|text, _, _| context::with(|context| context.print(text)));
+    engine.on_print(|text| context::with_current(|context| context.print(text)));
+    engine.on_debug(|text, _, _| context::with_current(|context| context.print(text)));
     engine
 }
 
 /// Notifies a state variable's `StateProxy` of how `node`, which is about to run, will access it.
-/*>>announce_access*/ fn announce(node: ASTNode, scope: &mut Scope) {
+fn announce_access(node: ASTNode, scope: &mut Scope) {
     if let Some((name, position)) = access::accessed_variable(node)
-        && let Some(access) =
-            context::with(|context| context.tables.as_ref()?.accesses.get(&position).copied())
+        && let Some(access) = context::with_current(|context| {
+            context.tables.as_ref()?.accesses.get(&position).copied()
+        })
         && let Some(mut proxy) = scope.get_mut(name).and_then(Dynamic::write_lock::<StateProxy>)
     {
-        proxy.announce(access);
+        proxy.announce_access(access);
     }
 }
 
 /// Replaces a `StateProxy` with the variable's full value for the rest of the call, if the proxy
 /// cannot handle this use.
-/*>>load_if_needed*/ fn load(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
+fn load_if_needed(variable: Option<&mut Dynamic>) -> Result<(), Box<EvalAltResult>> {
     let Some(variable) = variable else { return Ok(()) };
     let loaded = variable
         .write_lock::<StateProxy>()
-        .map(|mut proxy| context::with(|context| proxy.load(context)));
+        .map(|mut proxy| context::with_current(|context| proxy.load(context)));
     if let Some(value) = loaded.transpose()?.flatten() {
         *variable = value;
     }
@@ -104,7 +107,7 @@ fn use_variable(
     name: &str,
     local: Option<&Dynamic>,
 ) -> Result<Option<Dynamic>, Box<EvalAltResult>> {
-    context::with(|context| {
+    context::with_current(|context| {
         context.unread_argument.take_if(|unread| *unread == name);
         let tables = context.tables.as_ref().filter(|_| local.is_none());
         let constant = tables.and_then(|tables| {
@@ -112,8 +115,8 @@ fn use_variable(
         });
         let constant = constant.map(|(_, value)| value);
         let cost = local.or(constant).map_or(Some(0), data::copy_cost);
-        let cost = cost.ok_or_else(|| to_rhai_error(Fault::new(0, NESTED_TOO_DEEPLY)))?;
+        let cost = cost.ok_or_else(|| to_rhai_error(ScriptError::new(0, NESTED_TOO_DEEPLY)))?;
         let constant = constant.cloned();
-        context.spend(cost).map(|()| constant)
+        context.spend_operations(cost).map(|()| constant)
     })
 }

@@ -4,14 +4,14 @@
 use crate::context::Context;
 use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
 use rhai::{Dynamic, EvalAltResult, LexError, ParseError, ParseErrorType, Position};
-use switchyard_base::hint::{cut, nearest_word, short};
-use switchyard_base::interpreter::{Fault, RecordKind};
+use switchyard_base::hint::{nearest_word, truncate_chars, truncate_for_message};
+use switchyard_base::interpreter::{RecordKind, ScriptError};
 
 /// The length at which error text from Rhai or the script is truncated.
 const QUOTED_ERROR_MAX: usize = 200;
 
 /// Python keywords and their Rhai equivalents.
-/*>>PYTHON_KEYWORDS*/ const PYTHON: [(&str, &str); 7] = [
+const PYTHON_KEYWORDS: [(&str, &str); 7] = [
     ("elif", "else if"),
     ("and", "&&"),
     ("or", "||"),
@@ -22,7 +22,7 @@ const QUOTED_ERROR_MAX: usize = 200;
 ];
 
 /// The names that are suggested for a function that does not exist.
-/*>>SUGGESTED_FUNCTIONS*/ const NAMES: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,round,to_int,to_float,\
+const SUGGESTED_FUNCTIONS: &str = "abs,min,max,sqrt,exp,ln,log2,log10,sin,cos,pow,floor,ceil,round,to_int,to_float,\
     random,param,len,is_empty,push,pop,shift,remove,contains,get,keys,values,filter,map,sort,starts_with,to_string";
 
 const POWER_ADVICE: &str = "a power is written pow(x, y)";
@@ -30,17 +30,17 @@ pub const NESTED_TOO_DEEPLY: &str = "lists and maps are nested too deeply";
 pub const STATE_IS_READ_ONLY: &str =
     "the state cannot be changed here; a queue changes it in fn enqueued(task, now)";
 
-/*>>state_too_large*/ pub fn too_large(max: u64) -> Fault {
-    Fault::new(0, format!("the state has more than {max} entries"))
+pub fn state_too_large(max: u64) -> ScriptError {
+    ScriptError::new(0, format!("the state has more than {max} entries"))
 }
 
 /// Wraps `fault` in a Rhai error. Rhai adds the source position as the error propagates.
-pub fn to_rhai_error(fault: Fault) -> Box<EvalAltResult> {
+pub fn to_rhai_error(fault: ScriptError) -> Box<EvalAltResult> {
     EvalAltResult::ErrorRuntime(Dynamic::from(fault), Position::NONE).into()
 }
 
 /// The source of a script, and the names of its state variables.
-/*>>ScriptSource*/ pub struct Source<'a> {
+pub struct ScriptSource<'a> {
     pub text: &'a str,
     pub state_names: &'a [String],
 }
@@ -50,43 +50,45 @@ fn strip_comment(line: &str) -> &str {
 }
 
 /// Returns the identifiers and numbers in `text`, skipping comments.
-/*>>word_tokens*/ pub fn words(text: &str) -> impl Iterator<Item = &str> {
+pub fn word_tokens(text: &str) -> impl Iterator<Item = &str> {
     text.lines()
         .flat_map(|line| strip_comment(line).split(|c: char| !c.is_alphanumeric() && c != '_'))
         .filter(|word| !word.is_empty())
 }
 
-fn with_position(position: Position, mut fault: Fault) -> Fault {
+fn with_position(position: Position, mut fault: ScriptError) -> ScriptError {
     fault.line = position.line().unwrap_or(0) as u32;
     fault.column = position.position().unwrap_or(0) as u32;
     fault
 }
 
-impl Source<'_> {
+impl ScriptSource<'_> {
     fn line(&self, position: Position) -> &str {
         position.line().and_then(|line| self.text.lines().nth(line - 1)).map_or("", strip_comment)
     }
 
-    pub fn syntax_fault(&self, ParseError(kind, position): ParseError) -> Fault {
+    pub fn syntax_fault(&self, ParseError(kind, position): ParseError) -> ScriptError {
         let line = self.line(position);
         let raw_line =
             position.line().and_then(|line| self.text.lines().nth(line - 1)).unwrap_or_default();
         let is_at_colon = matches!(&*kind, ParseErrorType::MissingToken(token, _) if token == "{")
             && position.position().and_then(|column| raw_line.chars().nth(column - 1)) == Some(':');
-        let python = PYTHON.iter().find(|(python, _)| words(line).any(|word| word == *python));
-        let new_fault = |message: &str| Fault::new(0, message);
+        let python = PYTHON_KEYWORDS
+            .iter()
+            .find(|(python, _)| word_tokens(line).any(|word| word == *python));
+        let new_fault = |message: &str| ScriptError::new(0, message);
         let fault = match (*kind, python) {
             _ if line.starts_with('#') && !line.starts_with("#{") => {
-                new_fault("a comment begins with //").fixing("#", Some("//"))
+                new_fault("a comment begins with //").with_suggestion("#", Some("//"))
             }
             _ if line.starts_with("def ") => new_fault(
                 "this is Rhai, not Python: a function is written fn name(arguments) { ... }",
             ),
             _ if line.starts_with("function ") => {
-                new_fault("a function begins with fn").fixing("function", Some("fn"))
+                new_fault("a function begins with fn").with_suggestion("function", Some("fn"))
             }
             (_, Some((python, rhai))) => {
-                new_fault("this is Rhai, not Python").fixing(python, Some(rhai))
+                new_fault("this is Rhai, not Python").with_suggestion(python, Some(rhai))
             }
             _ if line.ends_with(':') || is_at_colon => {
                 new_fault("this is Rhai, not Python: a block stands in { } and not after a colon")
@@ -110,10 +112,11 @@ impl Source<'_> {
                 ParseErrorType::Reserved(word)
                 | ParseErrorType::BadInput(LexError::UnexpectedInput(word)),
                 _,
-            ) => new_fault(&format!("{:?} cannot stand here", short(&word))),
-            (other, _) => {
-                new_fault(&format!("syntax error: {}", cut(&other.to_string(), QUOTED_ERROR_MAX)))
-            }
+            ) => new_fault(&format!("{:?} cannot stand here", truncate_for_message(&word))),
+            (other, _) => new_fault(&format!(
+                "syntax error: {}",
+                truncate_chars(&other.to_string(), QUOTED_ERROR_MAX)
+            )),
         };
         let mut fault = with_position(position, fault);
         fault.line = fault.line.clamp(1, self.text.lines().count().max(1) as u32);
@@ -122,9 +125,9 @@ impl Source<'_> {
 
     /// Reports a missing semicolon on the line that lacks it. Rhai only notices at the next token,
     /// which is usually on a later line.
-    fn missing_semicolon(&self, position: Position) -> Fault {
+    fn missing_semicolon(&self, position: Position) -> ScriptError {
         let mut fault =
-            with_position(position, Fault::new(0, format!("{:?} is missing here", ";")));
+            with_position(position, ScriptError::new(0, format!("{:?} is missing here", ";")));
         let lines: Vec<_> = self.text.lines().take(fault.line as usize).collect();
         if let Some((last, before)) = lines.split_last()
             && last.chars().take((fault.column as usize).saturating_sub(1)).all(char::is_whitespace)
@@ -136,9 +139,9 @@ impl Source<'_> {
         fault
     }
 
-    fn unknown_variable(&self, name: &str, line: &str) -> Fault {
+    fn unknown_variable(&self, name: &str, line: &str) -> ScriptError {
         if self.state_names.iter().any(|state_name| state_name == name) {
-            return Fault::new(
+            return ScriptError::new(
                 0,
                 format!("{name:?} is not visible in this function: pass it as an argument"),
             );
@@ -146,48 +149,50 @@ impl Source<'_> {
         let fields = RecordKind::ALL.iter().filter(|record| record.fields().contains(&name));
         let field = fields
             .map(|record| record.name())
-            .find(|record| words(self.text).any(|word| word == *record));
+            .find(|record| word_tokens(self.text).any(|word| word == *record));
         let others: Vec<_> =
-            words(self.text).chain(["NEVER"]).filter(|word| *word != name).collect();
+            word_tokens(self.text).chain(["NEVER"]).filter(|word| *word != name).collect();
         let is_assignment = line
             .strip_prefix(name)
             .is_some_and(|rest| rest.starts_with(" = ") || rest.starts_with('='));
         if line.contains('|')
             && !line.contains("||")
-            && words(self.text).filter(|word| *word == name).count() > 1
+            && word_tokens(self.text).filter(|word| *word == name).count() > 1
         {
-            return Fault::new(0, format!("{name:?} is not visible in a closure: use a for loop"));
+            return ScriptError::new(
+                0,
+                format!("{name:?} is not visible in a closure: use a for loop"),
+            );
         }
         let suggestion = (nearest_word(name, &others).map(str::to_owned))
             .or(is_assignment.then(|| format!("let {name}")))
             .or(field.map(|record| format!("{record}.{name}")));
-        Fault::new(0, format!("there is no name {:?}", short(name)))
-            .fixing(name, suggestion.as_deref())
+        ScriptError::new(0, format!("there is no name {:?}", truncate_for_message(name)))
+            .with_suggestion(name, suggestion.as_deref())
     }
 
-    fn constant_fault(&self, name: &str) -> Fault {
+    fn constant_fault(&self, name: &str) -> ScriptError {
         if self.state_names.iter().any(|state_name| state_name == name) {
-            Fault::new(0, STATE_IS_READ_ONLY)
+            ScriptError::new(0, STATE_IS_READ_ONLY)
         } else {
-            Fault::new(0, "a constant cannot be changed: declare it with let")
+            ScriptError::new(0, "a constant cannot be changed: declare it with let")
         }
     }
 
-    /// Converts a runtime error to a `Fault`. `context` is the context of the failed call.
-    pub fn runtime_fault(&self, error: &EvalAltResult, context: &Context) -> Fault {
+    /// Converts a runtime error to a `ScriptError`. `context` is the context of the failed call.
+    pub fn runtime_fault(&self, error: &EvalAltResult, context: &Context) -> ScriptError {
         use EvalAltResult as Error;
         let error = error.unwrap_inner();
         let allowed = context.operations_allowed;
-        let new_fault = |message: String| Fault::new(0, message);
+        let new_fault = |message: String| ScriptError::new(0, message);
         let fault = match error {
-            Error::ErrorRuntime(thrown, _) => {
-                (thrown.clone().try_cast::<Fault>()).unwrap_or_else(|| {
+            Error::ErrorRuntime(thrown, _) => (thrown.clone().try_cast::<ScriptError>())
+                .unwrap_or_else(|| {
                     new_fault(format!(
                         "the script threw {:?}",
-                        cut(&thrown.to_string(), QUOTED_ERROR_MAX)
+                        truncate_chars(&thrown.to_string(), QUOTED_ERROR_MAX)
                     ))
-                })
-            }
+                }),
             Error::ErrorTerminated(..) => new_fault(format!(
                 "more than {allowed} operations in one call: does a loop never end?"
             )),
@@ -204,9 +209,11 @@ impl Source<'_> {
             Error::ErrorNonPureMethodCallOnConstant(_, position) => {
                 let is_state =
                     |word: &&str| self.state_names.iter().any(|state_name| state_name == word);
-                self.constant_fault(words(self.line(*position)).find(is_state).unwrap_or_default())
+                self.constant_fault(
+                    word_tokens(self.line(*position)).find(is_state).unwrap_or_default(),
+                )
             }
-            Error::ErrorFunctionNotFound(signature, _) => self.no_function(signature),
+            Error::ErrorFunctionNotFound(signature, _) => self.unknown_function(signature),
             Error::ErrorArithmetic(..) => {
                 new_fault("a whole number overflows, or is divided by 0".to_owned())
             }
@@ -220,7 +227,7 @@ impl Source<'_> {
                 let text = other.to_string();
                 new_fault(format!(
                     "the script failed: {}",
-                    cut(
+                    truncate_chars(
                         text.rsplit_once(" (line").map_or(&*text, |(message, _)| message),
                         QUOTED_ERROR_MAX
                     )
@@ -233,21 +240,22 @@ impl Source<'_> {
 
     /// Reports an unknown function or wrong argument types. `signature` has the form
     /// `name (type, type)`.
-    /*>>unknown_function*/ fn no_function(&self, signature: &str) -> Fault {
+    fn unknown_function(&self, signature: &str) -> ScriptError {
         let (name, types) = signature.split_once(' ').unwrap_or((signature, "()"));
         if name == "^" {
-            return Fault::new(0, POWER_ADVICE);
+            return ScriptError::new(0, POWER_ADVICE);
         }
         let types = types.replace("&str | ImmutableString | String", "string");
-        let defined =
-            words(self.text).zip(words(self.text).skip(1)).filter(|(word, _)| *word == "fn");
+        let defined = word_tokens(self.text)
+            .zip(word_tokens(self.text).skip(1))
+            .filter(|(word, _)| *word == "fn");
         let function_names: Vec<_> =
-            defined.map(|(_, name)| name).chain(NAMES.split(',')).collect();
+            defined.map(|(_, name)| name).chain(SUGGESTED_FUNCTIONS.split(',')).collect();
         if function_names.contains(&name) || !name.starts_with(char::is_alphabetic) {
-            Fault::new(0, format!("wrong type: {name} does not take {types}"))
+            ScriptError::new(0, format!("wrong type: {name} does not take {types}"))
         } else {
-            Fault::new(0, format!("there is no function {:?}", short(name)))
-                .fixing(name, nearest_word(name, &function_names))
+            ScriptError::new(0, format!("there is no function {:?}", truncate_for_message(name)))
+                .with_suggestion(name, nearest_word(name, &function_names))
         }
     }
 }

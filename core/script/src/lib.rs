@@ -53,7 +53,7 @@ pub fn install() {
 /// Answers a request of the simulation.
 #[doc(hidden)]
 pub fn serve(request: Request<'_>) -> Reply {
-    answer(request, false)
+    handle_request(request, false)
 }
 
 /// Answers a request of a simulation in another program.
@@ -67,7 +67,7 @@ pub fn serve_remote(Message { mut request, version, variables, next }: Message<'
         let Some(state) = state else { return Answer::Miss };
         call.state = state;
     }
-    let mut reply = answer(request, version == 0);
+    let mut reply = handle_request(request, version == 0);
     if let Reply::Returned(returned) = &mut reply
         && let version @ 1.. = if returned.edits.is_empty() { version } else { next }
     {
@@ -78,7 +78,7 @@ pub fn serve_remote(Message { mut request, version, variables, next }: Message<'
 
 /// Compiles the script unless it is cached, and handles the request. If `use_initial_state` is set,
 /// the script's initial state replaces the state in the call.
-/*>>handle_request*/ fn answer(Request { source, params, call }: Request<'_>, use_initial_state: bool) -> Reply {
+fn handle_request(Request { source, params, call }: Request<'_>, use_initial_state: bool) -> Reply {
     let run = |engine: &mut rhai::Engine, programs: &mut Vec<Program>| {
         match programs.iter().position(|program| program.is_compiled_from(source, &params)) {
             Some(index) => programs[..=index].rotate_right(1),

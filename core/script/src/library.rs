@@ -1,5 +1,6 @@
-//! The functions that a script can call: Rhai's for numbers, ranges, lists and maps, and our own wherever Rhai's would differ
-//! between hosts (mathematics, sorting by a comparison) or allocate before they check a bound (strings).
+//! The functions that a script can call: Rhai's for numbers, ranges, lists and maps, and our own
+//! wherever Rhai's would differ between hosts (mathematics, sorting by a comparison) or allocate
+//! before they check a bound (strings).
 
 use crate::context;
 use crate::data::{ENTRIES_MAX, SharedRecord, copy_cost};
@@ -10,7 +11,7 @@ use rhai::packages::{
 };
 use rhai::{Array, Dynamic, Engine, EvalAltResult, FnPtr, NativeCallContext};
 use switchyard_base::hint::nearest_word;
-use switchyard_base::interpreter::{Fault, RecordKind, Slider};
+use switchyard_base::interpreter::{RecordKind, ScriptError, Slider};
 
 /// A bound just under `i64::MAX`, for converting floats to integers.
 const INTEGER_LIMIT: f64 = 9e18;
@@ -27,10 +28,10 @@ pub fn register(engine: &mut Engine) {
     register_maths(engine);
     register_records(engine);
     engine.register_fn("param", param);
-    engine.register_fn("random", || draw(|rng| rng.unit()));
-    engine.register_fn("random", |below: Dynamic| match to_integer(number(&below)?)? {
-        below @ 1.. => draw(|rng| rng.below(below.cast_unsigned()).cast_signed()),
-        _ => Err(to_rhai_error(Fault::new(0, "random(n) needs an n of at least 1"))),
+    engine.register_fn("random", || with_rng(|rng| rng.next_f64()));
+    engine.register_fn("random", |below: Dynamic| match to_integer(to_number(&below)?)? {
+        below @ 1.. => with_rng(|rng| rng.below(below.cast_unsigned()).cast_signed()),
+        _ => Err(to_rhai_error(ScriptError::new(0, "random(n) needs an n of at least 1"))),
     });
     engine.register_fn("starts_with", |text: &str, start: &str| text.starts_with(start));
     engine.register_fn("len", |text: &str| text.chars().count() as i64);
@@ -47,16 +48,16 @@ pub fn register(engine: &mut Engine) {
     }
 }
 
-/*>>to_number*/ fn number(value: &Dynamic) -> RhaiResult<f64> {
+fn to_number(value: &Dynamic) -> RhaiResult<f64> {
     let number = value.as_float().or_else(|_| value.as_int().map(|integer| integer as f64));
-    number.map_err(|_| to_rhai_error(Fault::new(0, "this function takes numbers")))
+    number.map_err(|_| to_rhai_error(ScriptError::new(0, "this function takes numbers")))
 }
 
 fn to_integer(number: f64) -> RhaiResult<i64> {
     if number.abs() < INTEGER_LIMIT {
         Ok(number as i64)
     } else {
-        Err(to_rhai_error(Fault::new(0, format!("{number} is no whole number"))))
+        Err(to_rhai_error(ScriptError::new(0, format!("{number} is no whole number"))))
     }
 }
 
@@ -73,7 +74,7 @@ fn register_maths(engine: &mut Engine) {
         ("to_float", |x| x),
     ];
     for (name, function) in real {
-        engine.register_fn(name, move |x: Dynamic| number(&x).map(function));
+        engine.register_fn(name, move |x: Dynamic| to_number(&x).map(function));
     }
     let rounding: [Function; 4] = [
         ("floor", libm::floor),
@@ -82,10 +83,10 @@ fn register_maths(engine: &mut Engine) {
         ("to_int", libm::trunc),
     ];
     for (name, function) in rounding {
-        engine.register_fn(name, move |x: Dynamic| to_integer(function(number(&x)?)));
+        engine.register_fn(name, move |x: Dynamic| to_integer(function(to_number(&x)?)));
     }
     engine.register_fn("pow", |x: Dynamic, y: Dynamic| -> RhaiResult<f64> {
-        Ok(libm::pow(number(&x)?, number(&y)?))
+        Ok(libm::pow(to_number(&x)?, to_number(&y)?))
     });
 }
 
@@ -103,15 +104,15 @@ fn register_records(engine: &mut Engine) {
 fn field(record: &SharedRecord, name: &str) -> RhaiResult<Dynamic> {
     record.field(name).ok_or_else(|| {
         let kind = record.kind();
-        let name = switchyard_base::hint::short(name);
-        let fault = Fault::new(0, format!("{} has no field {name:?}", kind.name()));
-        to_rhai_error(fault.fixing(&name, nearest_word(&name, kind.fields())))
+        let name = switchyard_base::hint::truncate_for_message(name);
+        let fault = ScriptError::new(0, format!("{} has no field {name:?}", kind.name()));
+        to_rhai_error(fault.with_suggestion(&name, nearest_word(&name, kind.fields())))
     })
 }
 
-/*>>with_rng*/ fn draw<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> RhaiResult<T> {
-    context::with(|context| context.rng.as_mut().map(draw)).ok_or_else(|| {
-        to_rhai_error(Fault::new(
+fn with_rng<T>(draw: impl FnOnce(&mut switchyard_base::rng::Rng) -> T) -> RhaiResult<T> {
+    context::with_current(|context| context.rng.as_mut().map(draw)).ok_or_else(|| {
+        to_rhai_error(ScriptError::new(
             0,
             "random numbers cannot be drawn here; a queue draws them in fn enqueued(task, now)",
         ))
@@ -121,10 +122,10 @@ fn field(record: &SharedRecord, name: &str) -> RhaiResult<Dynamic> {
 /// Declares the constant that is being defined as a parameter, and returns its value.
 fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     let is_integer = default.is_int() && min.is_int() && max.is_int();
-    let default = number(&default)?;
-    let min = number(&min)?;
-    let max = number(&max)?;
-    let declared = context::with(|context| {
+    let default = to_number(&default)?;
+    let min = to_number(&min)?;
+    let max = to_number(&max)?;
+    let declared = context::with_current(|context| {
         let top_level = context
             .top_level
             .as_mut()
@@ -146,19 +147,23 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
                 .to_owned()
         }
     };
-    Err(to_rhai_error(Fault::new(0, message)))
+    Err(to_rhai_error(ScriptError::new(0, message)))
 }
 
-/// Pads `list` to `length`, charging for each added entry. Rhai's own `pad` fills a whole list in one operation.
+/// Pads `list` to `length`, charging for each added entry. Rhai's own `pad` fills a whole list in
+/// one operation.
 fn pad(list: &mut Array, length: i64, entry: Dynamic) -> RhaiResult<()> {
     let added =
         length.clamp(0, ENTRIES_MAX as i64 + 1).cast_unsigned().saturating_sub(list.len() as u64);
-    context::with(|context| context.spend(added * (1 + copy_cost(&entry).unwrap_or(0))))?;
+    context::with_current(|context| {
+        context.spend_operations(added * (1 + copy_cost(&entry).unwrap_or(0)))
+    })?;
     list.resize(list.len() + added as usize, entry);
     Ok(())
 }
 
-/// Sorts `list` by binary insertion. The standard library's sort compares in an order that depends on the pointer size, and may panic if `compare` is not a total order.
+/// Sorts `list` by binary insertion. The standard library's sort compares in an order that depends
+/// on the pointer size, and may panic if `compare` is not a total order.
 fn sort(cx: &NativeCallContext, list: &mut Array, compare: &FnPtr) -> RhaiResult<()> {
     for next in 1..list.len() {
         let mut low = 0;
@@ -167,7 +172,7 @@ fn sort(cx: &NativeCallContext, list: &mut Array, compare: &FnPtr) -> RhaiResult
             let middle = low.midpoint(high);
             let order: Dynamic =
                 compare.call_within_context(cx, (list[next].clone(), list[middle].clone()))?;
-            if order.as_bool().or_else(|_| number(&order).map(|order| order < 0.0))? {
+            if order.as_bool().or_else(|_| to_number(&order).map(|order| order < 0.0))? {
                 high = middle;
             } else {
                 low = middle + 1;

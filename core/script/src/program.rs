@@ -3,15 +3,16 @@
 
 use crate::access;
 use crate::context::{self, Context, ProgramTables, TopLevel};
-use crate::data::{size, to_datum, to_dynamic};
-use crate::faults::{Source, too_large, words};
+use crate::data::{datum_size, to_datum, to_dynamic};
+use crate::faults::{ScriptSource, state_too_large, word_tokens};
 use crate::state_proxy::StateProxy;
 use crate::store::Store;
 use rhai::{AST, ASTNode, CallFnOptions, Dynamic, Engine, Expr, ImmutableString, Scope, Stmt};
 use std::rc::Rc;
-use switchyard_base::hint::{nearest_word, short};
+use switchyard_base::hint::{nearest_word, truncate_for_message};
 use switchyard_base::interpreter::{
-    Call, CallResult, Fault, Function, NEVER, Reply, ScriptOutline, State, UnusedName,
+    Call, CallResult, Function, NO_DEADLINE_SECONDS, Reply, ScriptError, ScriptOutline, State,
+    UnusedName,
 };
 use switchyard_base::rng::Rng;
 
@@ -32,7 +33,7 @@ pub struct Program {
     /// The variable names for the values in [`ScriptOutline::state`].
     state_names: Vec<String>,
     /// Each function's name and parameter names.
-    /*>>signatures*/ arguments: Vec<(String, Vec<ImmutableString>)>,
+    signatures: Vec<(String, Vec<ImmutableString>)>,
     pub outline: ScriptOutline,
     /// The state built from [`ScriptOutline::state`].
     pub initial_state: State,
@@ -47,18 +48,18 @@ impl Program {
         engine: &mut Engine,
         text: &str,
         params: &[(String, f64)],
-    ) -> Result<Self, Fault> {
+    ) -> Result<Self, ScriptError> {
         if text.len() > SOURCE_MAX {
-            return Err(Fault::new(0, format!("a script has at most {SOURCE_MAX} bytes")));
+            return Err(ScriptError::new(0, format!("a script has at most {SOURCE_MAX} bytes")));
         }
-        let source = Source { text, state_names: &[] };
+        let source = ScriptSource { text, state_names: &[] };
         let code = text.trim_start_matches('\u{feff}');
         let ast = engine
             .set_strict_variables(false)
             .compile(code)
             .map_err(|error| source.syntax_fault(error))?;
         let mut scope = Scope::new();
-        scope.push_constant("NEVER", NEVER);
+        scope.push_constant("NEVER", NO_DEADLINE_SECONDS);
         let top_level = Some(TopLevel { params: params.to_vec(), ..TopLevel::default() });
         let context =
             Context { operations_allowed: TOP_OPERATIONS_MAX, top_level, ..Context::default() };
@@ -66,16 +67,18 @@ impl Program {
             context::run_in(context, || engine.run_ast_with_scope(&mut scope, &ast));
         result.map_err(|error| source.runtime_fault(&error, &context))?;
         let variables = scope.iter_raw().filter(|(_, is_constant, _)| !is_constant);
-        if variables.map(|(.., value)| size(value)).sum::<u64>() > INITIAL_STATE_MAX {
-            return Err(too_large(INITIAL_STATE_MAX));
+        if variables.map(|(.., value)| datum_size(value)).sum::<u64>() > INITIAL_STATE_MAX {
+            return Err(state_too_large(INITIAL_STATE_MAX));
         }
         let sliders = context.top_level.unwrap_or_default().sliders;
         let declared: Vec<_> = sliders.iter().map(|slider| slider.name.as_str()).collect();
         if let Some((name, _)) = params.iter().find(|(name, _)| !declared.contains(&name.as_str()))
         {
-            let fault =
-                Fault::new(0, format!("the script declares no parameter {:?}", short(name)));
-            return Err(fault.fixing(name, nearest_word(name, &declared)));
+            let fault = ScriptError::new(
+                0,
+                format!("the script declares no parameter {:?}", truncate_for_message(name)),
+            );
+            return Err(fault.with_suggestion(name, nearest_word(name, &declared)));
         }
 
         let mut constants = Vec::new();
@@ -93,8 +96,9 @@ impl Program {
         let mut arguments = Vec::new();
         for function in ast.iter_functions() {
             let name = function.name.to_owned();
-            let defines_function =
-                |line: &str| words(line).zip(words(line).skip(1)).any(|pair| pair == ("fn", &name));
+            let defines_function = |line: &str| {
+                word_tokens(line).zip(word_tokens(line).skip(1)).any(|pair| pair == ("fn", &name))
+            };
             let line = text.lines().position(defines_function).map_or(0, |index| index as u32 + 1);
             scope.push(name.clone(), ());
             arguments
@@ -111,7 +115,7 @@ impl Program {
             .compile_with_scope(&scope, code)
             .map_err(|error| source.syntax_fault(error))?;
         let initial_state = State::new(state.clone());
-        let unused = unused(&ast, &functions);
+        let unused = find_unused_names(&ast, &functions);
         let outline = ScriptOutline {
             functions,
             sliders,
@@ -120,7 +124,8 @@ impl Program {
             unused,
             xor_line: xor_line(&ast),
         };
-        let tables = Rc::new(ProgramTables { constants, accesses: access::find(&ast, &names) });
+        let tables =
+            Rc::new(ProgramTables { constants, accesses: access::find_accesses(&ast, &names) });
         let source = text.to_owned();
         let params = params.to_vec();
         Ok(Self {
@@ -129,7 +134,7 @@ impl Program {
             ast,
             tables,
             state_names: names,
-            arguments,
+            signatures: arguments,
             outline,
             initial_state,
         })
@@ -143,13 +148,13 @@ impl Program {
             scope.push(name.as_str(), StateProxy::for_variable(index));
         }
         let signature = self
-            .arguments
+            .signatures
             .iter()
             .find(|(name, names)| name == function && names.len() == arguments.len());
         let context = Context {
             operations_spent: CALL_OPERATIONS,
             operations_allowed,
-            rng: seed.map(|seed| Rng::at(seed, [0, 0])),
+            rng: seed.map(|seed| Rng::from_key(seed, [0, 0])),
             tables: Some(Rc::clone(&self.tables)),
             unread_argument: signature.and_then(|(_, names)| names.last().cloned()),
             store: Store::new(state, seed.is_none()),
@@ -163,7 +168,7 @@ impl Program {
             )
         });
         let value = value.map_err(|error| {
-            Source { text: &self.source, state_names: &self.state_names }
+            ScriptSource { text: &self.source, state_names: &self.state_names }
                 .runtime_fault(&error, &context)
         });
         // `Scope::iter_raw` starts with the newest variable.
@@ -182,7 +187,7 @@ impl Program {
                 printed: context.printed,
                 line: context.position.line().unwrap_or(0) as u32,
                 operations: context.operations_spent,
-                read_last: context.unread_argument.is_none(),
+                read_last_argument: context.unread_argument.is_none(),
             }),
         }
     }
@@ -210,7 +215,7 @@ fn xor_line(ast: &AST) -> Option<u32> {
     lines.into_iter().min().map(|line| line as u32)
 }
 
-/*>>find_unused_names*/ fn unused(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {
+fn find_unused_names(ast: &AST, functions: &[Function]) -> Vec<UnusedName> {
     let mut used = Vec::new();
     ast.walk(&mut |path: &[ASTNode]| record_use(path, &mut used));
     // Closures are compiled to functions with a `$` in their name.

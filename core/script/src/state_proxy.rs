@@ -6,13 +6,13 @@
 //! and operates directly on the store. A proxy never outlives its expression: the [`Access`]
 //! determines after which key a real value is returned.
 
-use crate::access::{Access, Action, METHODS};
+use crate::access::{Access, Action, PROXY_METHODS};
 use crate::context::{self, Context};
 use crate::data::{ENTRIES_MAX, ENTRIES_PER_OPERATION, to_dynamic};
 use crate::faults::to_rhai_error;
 use crate::library::RhaiResult;
 use rhai::{Dynamic, Engine, EvalAltResult, NativeCallContext, Position};
-use switchyard_base::interpreter::{Change, Datum, Key};
+use switchyard_base::interpreter::{Change, Key, ScriptValue};
 
 /// The number of copies made by loading a variable and storing it again.
 const COPIES_PER_LOAD: u64 = 3;
@@ -35,7 +35,7 @@ impl StateProxy {
         }
     }
 
-    /*>>announce_access*/ pub fn announce(&mut self, access: Access) {
+    pub fn announce_access(&mut self, access: Access) {
         self.access = access;
         self.is_announced = true;
     }
@@ -51,13 +51,13 @@ impl StateProxy {
         Ok(Some(if context.store.is_pure { value.into_read_only() } else { value }))
     }
 
-    /*>>entry_path*/ fn entry(&self, key: Key) -> Vec<Key> {
+    fn entry_path(&self, key: Key) -> Vec<Key> {
         self.path.iter().cloned().chain([key]).collect()
     }
 
     /// Returns the length of the proxied list, or `None` for a map.
     fn list_len(&self, context: &Context) -> Option<usize> {
-        if let Some(Datum::List(list)) = context.store.state.get(&self.path) {
+        if let Some(ScriptValue::List(list)) = context.store.state.get(&self.path) {
             Some(list.len())
         } else {
             None
@@ -65,7 +65,12 @@ impl StateProxy {
     }
 
     /// Returns the path of `self[key]`.
-    /*>>indexed_path*/ fn index(&self, engine: &Engine, context: &mut Context, key: &Dynamic) -> RhaiResult<Vec<Key>> {
+    fn indexed_path(
+        &self,
+        engine: &Engine,
+        context: &mut Context,
+        key: &Dynamic,
+    ) -> RhaiResult<Vec<Key>> {
         let mismatch = |expected: &str| {
             let found = engine.map_type_name(key.type_name());
             EvalAltResult::ErrorMismatchDataType(
@@ -75,31 +80,31 @@ impl StateProxy {
             )
         };
         let Some(len) = self.list_len(context) else {
-            return Ok(self.entry(name(key).ok_or_else(|| mismatch("string"))?));
+            return Ok(self.entry_path(to_name_key(key).ok_or_else(|| mismatch("string"))?));
         };
         let index = key.as_int().map_err(|_| mismatch("i64"))?;
         if index < 0 {
-            context.store.note_read(&self.path);
+            context.store.record_read(&self.path);
         }
-        let found = offset(len, index).ok_or(EvalAltResult::ErrorArrayBounds(
+        let found = resolve_index(len, index).ok_or(EvalAltResult::ErrorArrayBounds(
             len,
             index,
             Position::NONE,
         ))?;
-        Ok(self.entry(Key::Index(found)))
+        Ok(self.entry_path(Key::Index(found)))
     }
 }
 
 pub fn register(engine: &mut Engine) {
     engine.register_indexer_get(|cx: NativeCallContext, proxy: &mut StateProxy, key: Dynamic| {
-        context::with(|context| get(cx.engine(), context, proxy, &key))
+        context::with_current(|context| get(cx.engine(), context, proxy, &key))
     });
     engine.register_indexer_set(
         |cx: NativeCallContext, proxy: &mut StateProxy, key: Dynamic, value: Dynamic| {
-            context::with(|context| set(cx.engine(), context, proxy, &key, &value))
+            context::with_current(|context| set(cx.engine(), context, proxy, &key, &value))
         },
     );
-    for (name, count) in METHODS.into_iter().chain([("+=", 1)]) {
+    for (name, count) in PROXY_METHODS.into_iter().chain([("+=", 1)]) {
         match count {
             0 => engine.register_fn(name, move |cx: NativeCallContext, proxy: &mut StateProxy| {
                 call(&cx, proxy, name, &mut [])
@@ -127,15 +132,15 @@ fn get(
     proxy: &StateProxy,
     key: &Dynamic,
 ) -> RhaiResult<Dynamic> {
-    context.refund(1);
+    context.refund_operations(1);
     if let Some(len) = proxy.list_len(context)
-        && let Some(Key::Name(property)) = name(key)
+        && let Some(Key::Name(property)) = to_name_key(key)
         && ["len", "is_empty"].contains(&&*property)
     {
-        context.store.note_read(&proxy.path);
+        context.store.record_read(&proxy.path);
         return Ok(if property == "len" { (len as i64).into() } else { (len == 0).into() });
     }
-    let path = proxy.index(engine, context, key)?;
+    let path = proxy.indexed_path(engine, context, key)?;
     let Access { depth, action } = proxy.access;
     let access_continues = path.len() <= depth || matches!(action, Action::Add | Action::Method);
     if access_continues && is_container(context.store.state.get(&path)) {
@@ -154,12 +159,12 @@ fn set(
     key: &Dynamic,
     value: &Dynamic,
 ) -> RhaiResult<()> {
-    context.refund(2);
+    context.refund_operations(2);
     if value.is::<StateProxy>() || matches!(proxy.access.action, Action::Read | Action::Method) {
         return Ok(());
     }
     context.store.check_writable().map_err(to_rhai_error)?;
-    let path = proxy.index(engine, context, key)?;
+    let path = proxy.indexed_path(engine, context, key)?;
     context.store.put(path, value, Change::Set).map_err(to_rhai_error)
 }
 
@@ -169,21 +174,21 @@ fn call(
     method: &str,
     arguments: &mut [Dynamic],
 ) -> RhaiResult<Dynamic> {
-    let handled = context::with(|context| {
+    let handled = context::with_current(|context| {
         if !["len", "is_empty", "contains", "get"].contains(&method) {
             context.store.check_writable().map_err(to_rhai_error)?;
         }
         match proxy.list_len(context) {
-            Some(len) => on_list(context, proxy, len, method, arguments),
-            None => on_map(context, proxy, method, arguments),
+            Some(len) => call_list_method(context, proxy, len, method, arguments),
+            None => call_map_method(context, proxy, method, arguments),
         }
     })?;
     if let Some(result) = handled {
         return Ok(result);
     }
     // The remaining cases do not mutate: they search a list or cause a type error.
-    let mut copy = context::with(|context| {
-        context.refund(1);
+    let mut copy = context::with_current(|context| {
+        context.refund_operations(1);
         read(context, &proxy.path, 1)
     })?;
     let mut call_arguments: Vec<_> = std::iter::once(&mut copy).chain(arguments).collect();
@@ -192,18 +197,18 @@ fn call(
     cx.call_native_fn_raw(method.trim_end_matches('='), true, &mut call_arguments)
 }
 
-/*>>call_map_method*/ fn on_map(
+fn call_map_method(
     context: &mut Context,
     proxy: &StateProxy,
     method: &str,
     arguments: &[Dynamic],
 ) -> RhaiResult<Option<Dynamic>> {
     let store = &mut context.store;
-    let path = arguments.first().and_then(name).map(|key| proxy.entry(key));
+    let path = arguments.first().and_then(to_name_key).map(|key| proxy.entry_path(key));
     Ok(Some(match (method, path, arguments) {
         ("len" | "is_empty", ..) => {
-            store.note_read(&proxy.path);
-            let len = if let Some(Datum::Map(map)) = store.state.get(&proxy.path) {
+            store.record_read(&proxy.path);
+            let len = if let Some(ScriptValue::Map(map)) = store.state.get(&proxy.path) {
                 map.len()
             } else {
                 0
@@ -211,7 +216,7 @@ fn call(
             if method == "len" { (len as i64).into() } else { (len == 0).into() }
         }
         ("contains", Some(path), _) => {
-            store.note_read(&path);
+            store.record_read(&path);
             store.state.get(&path).is_some().into()
         }
         ("get", Some(path), _) => read(context, &path, 1)?,
@@ -224,7 +229,7 @@ fn call(
         ("+=", _, [other]) if other.is_map() => {
             for (name, value) in other.read_lock::<rhai::Map>().iter().flat_map(|map| map.iter()) {
                 store
-                    .put(proxy.entry(Key::Name(name.to_string())), value, Change::Set)
+                    .put(proxy.entry_path(Key::Name(name.to_string())), value, Change::Set)
                     .map_err(to_rhai_error)?;
             }
             Dynamic::UNIT
@@ -233,7 +238,7 @@ fn call(
     }))
 }
 
-/*>>call_list_method*/ fn on_list(
+fn call_list_method(
     context: &mut Context,
     proxy: &StateProxy,
     len: usize,
@@ -243,22 +248,22 @@ fn call(
     let raw_index = arguments.first().and_then(|index| index.as_int().ok());
     // Unlike `[]` and `remove`, these methods clamp an index before the start to 0.
     let clamped =
-        raw_index.map(|index| offset(len, index).unwrap_or(if index < 0 { 0 } else { len }));
+        raw_index.map(|index| resolve_index(len, index).unwrap_or(if index < 0 { 0 } else { len }));
     Ok(Some(match (method, clamped, arguments) {
         ("len" | "is_empty", ..) => {
-            context.store.note_read(&proxy.path);
+            context.store.record_read(&proxy.path);
             if method == "len" { (len as i64).into() } else { (len == 0).into() }
         }
         ("get", Some(index), _) => {
             if raw_index < Some(0) || index == len {
-                context.store.note_read(&proxy.path);
+                context.store.record_read(&proxy.path);
             }
-            read(context, &proxy.entry(Key::Index(index)), 1)?
+            read(context, &proxy.entry_path(Key::Index(index)), 1)?
         }
         ("set", Some(index), _) if index == len => Dynamic::UNIT,
         ("set", Some(index), [_, value]) => context
             .store
-            .put(proxy.entry(Key::Index(index)), value, Change::Set)
+            .put(proxy.entry_path(Key::Index(index)), value, Change::Set)
             .map_err(to_rhai_error)?
             .into(),
         ("+=", _, [other]) if other.is_array() => {
@@ -285,9 +290,9 @@ fn insert(
     if len >= ENTRIES_MAX {
         return Err(EvalAltResult::ErrorDataTooLarge(String::new(), Position::NONE).into());
     }
-    context.spend(shift_cost(len, index))?;
+    context.spend_operations(shift_cost(len, index))?;
     let change = if index == len { Change::Set } else { Change::Insert };
-    context.store.put(proxy.entry(Key::Index(index)), value, change).map_err(to_rhai_error)
+    context.store.put(proxy.entry_path(Key::Index(index)), value, change).map_err(to_rhai_error)
 }
 
 fn remove(
@@ -296,10 +301,13 @@ fn remove(
     len: usize,
     index: i64,
 ) -> RhaiResult<Dynamic> {
-    let Some(index) = offset(len, index) else { return Ok(Dynamic::UNIT) };
-    context.spend(shift_cost(len, index))?;
+    let Some(index) = resolve_index(len, index) else { return Ok(Dynamic::UNIT) };
+    context.spend_operations(shift_cost(len, index))?;
     let change = if index + 1 == len { Change::Unset } else { Change::Remove };
-    Ok(context.store.edit(proxy.entry(Key::Index(index)), change).map_or(Dynamic::UNIT, to_dynamic))
+    Ok(context
+        .store
+        .edit(proxy.entry_path(Key::Index(index)), change)
+        .map_or(Dynamic::UNIT, to_dynamic))
 }
 
 /// Returns the cost in operations of inserting or removing at `index`. The shorter side of the list
@@ -311,22 +319,22 @@ fn shift_cost(len: usize, index: usize) -> u64 {
 /// Returns a copy of the value at `path`, or `()` if there is none, and charges for `copies`
 /// copies.
 fn read(context: &mut Context, path: &[Key], copies: u64) -> RhaiResult<Dynamic> {
-    context.store.note_read(path);
-    let value = context.store.state.get(path).cloned().unwrap_or(Datum::Unit);
-    context.spend(copies * (value.size() / ENTRIES_PER_OPERATION))?;
+    context.store.record_read(path);
+    let value = context.store.state.get(path).cloned().unwrap_or(ScriptValue::Unit);
+    context.spend_operations(copies * (value.size() / ENTRIES_PER_OPERATION))?;
     Ok(to_dynamic(value))
 }
 
-fn is_container(value: Option<&Datum>) -> bool {
-    matches!(value, Some(Datum::List(_) | Datum::Map(_)))
+fn is_container(value: Option<&ScriptValue>) -> bool {
+    matches!(value, Some(ScriptValue::List(_) | ScriptValue::Map(_)))
 }
 
-/*>>to_name_key*/ fn name(key: &Dynamic) -> Option<Key> {
+fn to_name_key(key: &Dynamic) -> Option<Key> {
     key.as_immutable_string_ref().ok().map(|name| Key::Name(name.to_string()))
 }
 
 /// Resolves `index` in a list of length `len`. A negative index counts from the end.
-/*>>resolve_index*/ fn offset(len: usize, index: i64) -> Option<usize> {
+fn resolve_index(len: usize, index: i64) -> Option<usize> {
     usize::try_from(if index < 0 { index + len as i64 } else { index })
         .ok()
         .filter(|index| *index < len)

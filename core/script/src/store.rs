@@ -1,9 +1,11 @@
 //! A script's state during one call, with a log of the call's reads and edits.
 
-use crate::data::{ENTRIES_MAX, is_too_deep, size, to_datum};
-use crate::faults::{NESTED_TOO_DEEPLY, STATE_IS_READ_ONLY, too_large};
+use crate::data::{ENTRIES_MAX, datum_size, is_too_deep, to_datum};
+use crate::faults::{NESTED_TOO_DEEPLY, STATE_IS_READ_ONLY, state_too_large};
 use rhai::Dynamic;
-use switchyard_base::interpreter::{CellHash, Change, Datum, Edit, Fault, Key, State, cells_read};
+use switchyard_base::interpreter::{
+    CellHash, Change, Edit, Key, ScriptError, ScriptValue, State, cells_read,
+};
 
 /// The maximum number of entries in the state. Every queue and every checkpoint has a copy.
 pub const STATE_MAX: u64 = 40_000;
@@ -17,7 +19,7 @@ pub struct Store {
     pub is_pure: bool,
     pub edits: Vec<Edit>,
     /// The size of `edits`, in entries.
-    /*>>log_size*/ logged: u64,
+    log_size: u64,
     /// The cells read by a pure (read-only) call. Holds at most one more than [`READS_MAX`].
     reads: Vec<CellHash>,
 }
@@ -27,8 +29,9 @@ impl Store {
         Self { state, is_pure, ..Self::default() }
     }
 
-    /// Records that the result of a pure (read-only) call depends on the value at `path`. Does nothing in other calls.
-    /*>>record_read*/ pub fn note_read(&mut self, path: &[Key]) {
+    /// Records that the result of a pure (read-only) call depends on the value at `path`. Does
+    /// nothing in other calls.
+    pub fn record_read(&mut self, path: &[Key]) {
         if self.is_pure {
             for cell in cells_read(path) {
                 if self.reads.len() <= READS_MAX && !self.reads.contains(&cell) {
@@ -49,11 +52,11 @@ impl Store {
     /// Returns whether the edit log exceeds the maximum list length. Variables are then loaded
     /// whole, which bounds the log and the state.
     pub fn is_log_full(&self) -> bool {
-        self.logged > ENTRIES_MAX as u64
+        self.log_size > ENTRIES_MAX as u64
     }
 
-    pub fn check_writable(&self) -> Result<(), Fault> {
-        if self.is_pure { Err(Fault::new(0, STATE_IS_READ_ONLY)) } else { Ok(()) }
+    pub fn check_writable(&self) -> Result<(), ScriptError> {
+        if self.is_pure { Err(ScriptError::new(0, STATE_IS_READ_ONLY)) } else { Ok(()) }
     }
 
     /// Stores a value by [`Change::Set`] or [`Change::Insert`].
@@ -61,25 +64,25 @@ impl Store {
         &mut self,
         path: Vec<Key>,
         value: &Dynamic,
-        change: fn(Datum) -> Change,
-    ) -> Result<(), Fault> {
+        change: fn(ScriptValue) -> Change,
+    ) -> Result<(), ScriptError> {
         if is_too_deep(value, path.len() - 1) {
-            return Err(Fault::new(0, NESTED_TOO_DEEPLY));
+            return Err(ScriptError::new(0, NESTED_TOO_DEEPLY));
         }
         // Rhai shares equal texts and the state does not, so the size is checked before the copy is
         // made.
-        let size = size(value);
+        let size = datum_size(value);
         if size > STATE_MAX {
-            return Err(too_large(STATE_MAX));
+            return Err(state_too_large(STATE_MAX));
         }
-        self.logged += size;
+        self.log_size += size;
         self.edit(path, change(to_datum(value)?));
         Ok(())
     }
 
     /// Applies and logs an edit, and returns the value that it replaces or removes.
-    pub fn edit(&mut self, path: Vec<Key>, change: Change) -> Option<Datum> {
-        self.logged += path.iter().map(Key::size).sum::<u64>();
+    pub fn edit(&mut self, path: Vec<Key>, change: Change) -> Option<ScriptValue> {
+        self.log_size += path.iter().map(Key::size).sum::<u64>();
         let edit = Edit { path, change };
         self.edits.push(edit.clone());
         self.state.apply(edit)
@@ -87,9 +90,9 @@ impl Store {
 
     /// Ends a call: writes back the changed variables among `loaded` (pairs of index and value),
     /// and checks the state's size limit.
-    pub fn finish(&mut self, loaded: &[(usize, &Dynamic)]) -> Result<(), Fault> {
-        if loaded.iter().map(|(_, value)| size(value)).sum::<u64>() > STATE_MAX {
-            return Err(too_large(STATE_MAX));
+    pub fn finish(&mut self, loaded: &[(usize, &Dynamic)]) -> Result<(), ScriptError> {
+        if loaded.iter().map(|(_, value)| datum_size(value)).sum::<u64>() > STATE_MAX {
+            return Err(state_too_large(STATE_MAX));
         }
         for &(index, value) in loaded {
             let value = to_datum(value)?;
@@ -97,6 +100,6 @@ impl Store {
                 self.edit(vec![Key::Index(index)], Change::Set(value));
             }
         }
-        if self.state.size() > STATE_MAX { Err(too_large(STATE_MAX)) } else { Ok(()) }
+        if self.state.size() > STATE_MAX { Err(state_too_large(STATE_MAX)) } else { Ok(()) }
     }
 }

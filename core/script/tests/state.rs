@@ -8,11 +8,11 @@
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::borrow::Cow;
 use std::cell::Cell;
-use switchyard_base::interpreter::{Call, CallResult, Datum, Reply, Request, State, remote};
+use switchyard_base::interpreter::{Call, CallResult, Reply, Request, ScriptValue, State, remote};
 use switchyard_script::{serve, serve_remote};
 
 /// Counts the bytes that a thread allocates, which include every copy that Rhai makes.
-/*>>CountingAllocator*/ struct Counting;
+struct CountingAllocator;
 
 thread_local! {
     static ALLOCATED: Cell<usize> = const { Cell::new(0) };
@@ -20,7 +20,7 @@ thread_local! {
 }
 
 // SAFETY: the system's allocator does all the work.
-unsafe impl GlobalAlloc for Counting {
+unsafe impl GlobalAlloc for CountingAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
         ALLOCATED.set(ALLOCATED.get() + layout.size());
         // SAFETY: the caller upholds the contract of `alloc`.
@@ -34,12 +34,12 @@ unsafe impl GlobalAlloc for Counting {
 }
 
 #[global_allocator]
-static ALLOCATOR: Counting = Counting;
+static ALLOCATOR: CountingAllocator = CountingAllocator;
 
 type Interpreter = fn(Request<'_>) -> Reply;
 
 /// Sends `request` through the serialised remote protocol, as the web page does.
-/*>>serve_serialised*/ fn through_bytes(request: Request<'_>) -> Reply {
+fn serve_serialised(request: Request<'_>) -> Reply {
     let send = |message: &remote::Message<'_>| {
         let request_bytes = postcard::to_allocvec(message).unwrap();
         let reply_bytes =
@@ -48,7 +48,7 @@ type Interpreter = fn(Request<'_>) -> Reply;
         SENT.set(SENT.get() + request_bytes.len() + reply_bytes.len());
         postcard::from_bytes(&reply_bytes).ok()
     };
-    remote::ask(request, send).unwrap()
+    remote::send_request(request, send).unwrap()
 }
 
 #[derive(Clone)]
@@ -75,7 +75,7 @@ impl Instance {
         let seed = (!function.starts_with("peek")).then_some(1);
         let call = Some(Call {
             function,
-            arguments: vec![Datum::Integer(argument)],
+            arguments: vec![ScriptValue::Integer(argument)],
             state,
             random_seed: seed,
             operations: 100_000,
@@ -120,7 +120,7 @@ const WRITES: &[&str] = &[
     "m.z = m; m.z.a = 7; m = m.z; m.a += 1;",
 ];
 
-/*>>INVALID_USES*/ const MISTAKES: &[&str] = &[
+const INVALID_USES: &[&str] = &[
     "l[3]",
     "l[-4]",
     "l[0.5]",
@@ -143,27 +143,31 @@ fn outcome(
     top_level: &str,
     local: &str,
     body: &str,
-) -> Result<Datum, String> {
+) -> Result<ScriptValue, String> {
     let source = format!(
         "{top_level}\nfn f(x) {{ {local} let value = {{ {body} }}; if x == 0 {{ value }} else {{ [l, e, m, n] }} }}"
     );
     let mut instance = Instance::new(interpreter, source);
     let value = instance.call("f", 0)?.value;
     let state = &instance.state;
-    assert_eq!(state.size(), state.variables().iter().map(Datum::size).sum::<u64>(), "{body}");
+    assert_eq!(
+        state.size(),
+        state.variables().iter().map(ScriptValue::size).sum::<u64>(),
+        "{body}"
+    );
     let after = match top_level {
         "" => instance.call("f", 1)?.value,
-        _ => Datum::List(state.variables().iter().cloned().collect()),
+        _ => ScriptValue::List(state.variables().iter().cloned().collect()),
     };
-    Ok(Datum::List([value, after].into()))
+    Ok(ScriptValue::List([value, after].into()))
 }
 
 #[test]
 fn state_variables_behave_as_local_ones() {
-    for body in READS.iter().chain(WRITES).chain(MISTAKES) {
+    for body in READS.iter().chain(WRITES).chain(INVALID_USES) {
         let local = outcome(serve, "", VARIABLES, body);
-        assert_eq!(local.is_err(), MISTAKES.contains(body), "{body}: {local:?}");
-        for interpreter in [serve, through_bytes] {
+        assert_eq!(local.is_err(), INVALID_USES.contains(body), "{body}: {local:?}");
+        for interpreter in [serve, serve_serialised] {
             assert_eq!(outcome(interpreter, VARIABLES, "", body), local, "{body}");
         }
     }
@@ -199,7 +203,7 @@ fn pure_call_reads_state_but_cannot_write() {
 #[test]
 fn script_function_receives_the_list_and_not_a_proxy() {
     let source = "let l = [1, 2]; fn contains(list, x) { list + [x] } fn f(x) { contains(l, x) }";
-    let expected = Datum::List([1, 2, 3].map(Datum::Integer).into());
+    let expected = ScriptValue::List([1, 2, 3].map(ScriptValue::Integer).into());
     assert_eq!(Instance::new(serve, source.to_owned()).call("f", 3).unwrap().value, expected);
 }
 
@@ -213,12 +217,12 @@ fn a_call_costs_at_most_twice_as_much_with_100_times_the_state() {
             deep.m[k] = deep.l[0].shift(); deep.l[0].push(i);
         }
         fn peek(i) { let k = `${i}`; [m[k], m.get(k), k in m, k in deep.m, m.len(), l[i], l.len, deep.l[0][i].abs()] }"#;
-    for interpreter in [serve, through_bytes] {
+    for interpreter in [serve, serve_serialised] {
         let cost = |entries: i64| {
             let mut instance = Instance::new(interpreter, source.to_owned());
             (0..entries).for_each(|index| drop(instance.call("fill", index).unwrap()));
             let allocated_before = ALLOCATED.get();
-let sent_before = SENT.get();
+            let sent_before = SENT.get();
             let calls = (0..20).flat_map(|index| [("churn", index), ("peek", index)]);
             let operations: u64 =
                 calls.map(|(name, index)| instance.call(name, index).unwrap().operations).sum();
@@ -236,7 +240,7 @@ let sent_before = SENT.get();
 #[test]
 fn state_clones_are_independent() {
     let source = "let l = []; fn add(x) { l.push(x); } fn peek(x) { l }";
-    for interpreter in [serve, through_bytes] {
+    for interpreter in [serve, serve_serialised] {
         let mut first = Instance::new(interpreter, source.to_owned());
         let mut unused = first.clone();
         first.call("add", 1).unwrap();
@@ -254,7 +258,7 @@ fn state_clones_are_independent() {
         ] {
             assert_eq!(
                 instance.call("peek", 0).unwrap().value,
-                Datum::List(expected.iter().copied().map(Datum::Integer).collect())
+                ScriptValue::List(expected.iter().copied().map(ScriptValue::Integer).collect())
             );
         }
     }
@@ -294,7 +298,7 @@ fn edit_that_changes_a_pure_result_overlaps_its_reads() {
         );
         let before = instance.call("peek", 0).unwrap();
         let edits = instance.call("f", 0).unwrap().edits;
-        if !edits.iter().any(|edit| edit.cells().any(|cell| before.reads.contains(&cell))) {
+        if !edits.iter().any(|edit| edit.cells_written().any(|cell| before.reads.contains(&cell))) {
             assert_eq!(
                 instance.call("peek", 0).unwrap().value,
                 before.value,

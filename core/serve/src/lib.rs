@@ -34,7 +34,7 @@ pub struct Server {
 }
 
 /// The target of an HTTP request.
-/*>>RequestTarget*/ pub struct Target<'a> {
+pub struct RequestTarget<'a> {
     /// Path and query, as they were sent.
     pub url: &'a str,
     /// The decoded, relative path. Invariant: no component leads to a parent directory on any
@@ -49,7 +49,7 @@ impl Server {
     /// Returns an error if the socket cannot be configured or a thread cannot be spawned.
     pub fn start(
         listener: TcpListener,
-        handler: impl Fn(&Target) -> Reply + Send + Sync + 'static,
+        handler: impl Fn(&RequestTarget) -> Reply + Send + Sync + 'static,
     ) -> Result<Self> {
         let port = listener.local_addr()?.port();
         // Connections inherit this. Without it a body waits up to 40 ms for the acknowledgement of
@@ -106,16 +106,16 @@ pub fn open_browser(address: &str) {
     }
 }
 
-fn reply_to(request: &Request, handler: &impl Fn(&Target) -> Reply) -> Reply {
+fn reply_to(request: &Request, handler: &impl Fn(&RequestTarget) -> Reply) -> Reply {
     let host = request.headers().iter().find(|header| header.field.equiv("Host"));
     if !host.is_some_and(|host| is_this_machine(host.value.as_str())) {
         return Reply::refusal(403, "this server answers only as 127.0.0.1 or localhost");
     }
     if !matches!(request.method(), Method::Get | Method::Head) {
-        return Reply::refusal(405, "only GET and HEAD").with("Allow: GET, HEAD");
+        return Reply::refusal(405, "only GET and HEAD").with_header("Allow: GET, HEAD");
     }
     let url = request.url();
-    path_of(url).map_or_else(Reply::missing, |path| handler(&Target { url, path: &path }))
+    path_of(url).map_or_else(Reply::not_found, |path| handler(&RequestTarget { url, path: &path }))
 }
 
 fn is_this_machine(host: &str) -> bool {
@@ -126,7 +126,8 @@ fn is_this_machine(host: &str) -> bool {
     HOSTS.iter().any(|allowed| allowed.eq_ignore_ascii_case(name))
 }
 
-/// Returns the decoded, relative path in `url`, or `None` if it is malformed or could lead to a parent directory, a Windows drive or an alternate data stream.
+/// Returns the decoded, relative path in `url`, or `None` if it is malformed or could lead to a
+/// parent directory, a Windows drive or an alternate data stream.
 fn path_of(url: &str) -> Option<String> {
     let path = percent_decode_str(url.strip_prefix('/')?.split('?').next()?).decode_utf8().ok()?;
     let parts: Vec<_> = path.split('/').filter(|part| !part.is_empty() && *part != ".").collect();

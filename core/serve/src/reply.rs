@@ -16,20 +16,20 @@ impl Reply {
 
     /// Streams a file as `application/octet-stream`, which browsers neither run nor display.
     /// Returns `None` if `path` is not a readable file.
-    /*>>from_file*/ pub fn bytes(path: &Path) -> Option<Self> {
+    pub fn from_file(path: &Path) -> Option<Self> {
         // Opening a pipe would wait for its writer.
         let file = path.is_file().then(|| File::open(path).ok())??;
         Some(Self(Response::from_file(file).boxed()).with_media_type_of(""))
     }
 
     /// Creates a 404 response.
-    /*>>not_found*/ pub fn missing() -> Self {
+    pub fn not_found() -> Self {
         Self::refusal(404, "there is no such file")
     }
 
     /// Creates a temporary redirect to `address`.
     pub fn redirect(address: &str) -> Self {
-        Self::text("", "").with_status(307).with(&format!("Location: {address}"))
+        Self::text("", "").with_status(307).with_header(&format!("Location: {address}"))
     }
 
     /// Sets the status code.
@@ -39,7 +39,7 @@ impl Reply {
 
     /// Adds a header, such as `Allow: GET`. Returns a 400 response instead if `line` is not a valid
     /// header.
-    /*>>with_header*/ pub fn with(self, line: &str) -> Self {
+    pub fn with_header(self, line: &str) -> Self {
         match line.parse::<Header>() {
             Ok(header) => Self(self.0.with_header(header)),
             Err(()) => Self::refusal(400, "the request has a character that no header may have"),
@@ -48,11 +48,11 @@ impl Reply {
 
     /// Sets the media type from the extension of the file name `name`.
     pub fn with_media_type_of(self, name: impl AsRef<Path>) -> Self {
-        self.with(&format!("Content-Type: {}", media_type(name.as_ref())))
+        self.with_header(&format!("Content-Type: {}", media_type(name.as_ref())))
     }
 
     /// Returns whether the status is 404.
-    /*>>is_not_found*/ pub fn is_missing(&self) -> bool {
+    pub fn is_not_found(&self) -> bool {
         self.0.status_code() == 404
     }
 
@@ -62,7 +62,8 @@ impl Reply {
 
     pub(crate) fn send(self, request: Request) {
         // Chunked encoding would omit `Content-Length`, which a browser needs to show progress.
-        let response = self.with("Cache-Control: no-cache").0.with_chunked_threshold(usize::MAX);
+        let response =
+            self.with_header("Cache-Control: no-cache").0.with_chunked_threshold(usize::MAX);
         // A client that disconnects during the response is not an error.
         let _ = request.respond(response);
     }

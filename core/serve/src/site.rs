@@ -1,6 +1,6 @@
 //! Serves a folder like a static host: no listings, no fallback pages, no injected scripts.
 
-use crate::{Reply, Target};
+use crate::{Reply, RequestTarget};
 use std::path::Path;
 
 /// The headers sent with every file of the site. The first lets other origins load modules. Each
@@ -25,7 +25,7 @@ addEventListener('activate', (event) => event.waitUntil(Promise.all([
 /// Serves the requested file below `folder`, or a directory's `index.html`. If a `.gz` version of
 /// the file exists, that is sent instead. Symbolic links that lead out of `folder` are not
 /// followed.
-pub fn site_file(folder: &Path, target: &Target) -> Reply {
+pub fn site_file(folder: &Path, target: &RequestTarget) -> Reply {
     let mut file = folder.join(target.path);
     let is_folder = file.is_dir();
     if is_folder {
@@ -33,10 +33,13 @@ pub fn site_file(folder: &Path, target: &Target) -> Reply {
     }
     let (path, query) = target.url.split_at(target.url.find('?').unwrap_or(target.url.len()));
     let gzipped = || {
-        Some(bytes_within(folder, &file.with_added_extension("gz"))?.with("Content-Encoding: gzip"))
+        Some(
+            file_reply_within(folder, &file.with_added_extension("gz"))?
+                .with_header("Content-Encoding: gzip"),
+        )
     };
-    let reply = match bytes_within(folder, &file) {
-        None => Reply::missing(),
+    let reply = match file_reply_within(folder, &file) {
+        None => Reply::not_found(),
         // The page's relative links need the trailing slash. With two leading slashes the address
         // would name a host.
         Some(_) if is_folder && !path.ends_with('/') => {
@@ -44,12 +47,12 @@ pub fn site_file(folder: &Path, target: &Target) -> Reply {
         }
         Some(uncompressed) => gzipped().unwrap_or(uncompressed).with_media_type_of(&file),
     };
-    SITE_HEADERS.into_iter().fold(reply, Reply::with)
+    SITE_HEADERS.into_iter().fold(reply, Reply::with_header)
 }
 
 /// Serves a file like [`site_file`], but disables the site's service worker so that visitors never
 /// see a stale version.
-pub fn uncached_site_file(folder: &Path, target: &Target) -> Reply {
+pub fn uncached_site_file(folder: &Path, target: &RequestTarget) -> Reply {
     if Path::new(target.path).ends_with("sw.js") {
         Reply::text("sw.js", CACHE_CLEARING_WORKER)
     } else {
@@ -57,8 +60,8 @@ pub fn uncached_site_file(folder: &Path, target: &Target) -> Reply {
     }
 }
 
-/*>>file_reply_within*/ fn bytes_within(folder: &Path, file: &Path) -> Option<Reply> {
+fn file_reply_within(folder: &Path, file: &Path) -> Option<Reply> {
     let folder = folder.canonicalize().ok()?;
     let file = file.canonicalize().ok()?;
-    Reply::bytes(file.starts_with(folder).then_some(&file)?)
+    Reply::from_file(file.starts_with(folder).then_some(&file)?)
 }

@@ -236,10 +236,13 @@ pub fn scenario(key: &str) -> Option<Scenario> {
 }
 
 /// Returns the scenario that the web page opens with.
-/*>>default_scenario*/ pub fn opening() -> Scenario {
+pub fn default_scenario() -> Scenario {
     let (key, _) = TITLES[0];
-scenario(key).expect("it is in the table")
+    scenario(key).expect("it is in the table")
 }
+
+/// The older name of [`default_scenario`].
+pub use self::default_scenario as opening;
 
 /// Returns the key of the built-in scenario that equals `scenario`, if there is one.
 pub fn key_of(scenario: &Scenario) -> Option<&'static str> {
@@ -251,7 +254,9 @@ pub fn key_of(scenario: &Scenario) -> Option<&'static str> {
 /// before a correction.
 #[doc(hidden)]
 pub fn origin_of(scenario: &Scenario) -> Option<&'static str> {
-    find(scenario, |builtin, copy| builtin.title == copy.title && builtin.runs_like(copy))
+    find(scenario, |builtin, copy| {
+        builtin.title == copy.title && builtin.eq_ignoring_description(copy)
+    })
 }
 
 fn find(scenario: &Scenario, is_match: fn(&Scenario, &Scenario) -> bool) -> Option<&'static str> {

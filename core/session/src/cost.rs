@@ -5,14 +5,17 @@
 //! messages grow with neither, because simultaneous decisions are batched in the log. The rates are
 //! measured in a short run, not computed.
 
-use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 
 use switchyard_scenario::{Arrivals, Problem, Scenario};
-use switchyard_trace::trace::{Candidate, Event, EventKind, MessageKind, Sink, Site};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, MessageKind, Sink, Site};
 use switchyard_world::world::World;
 
 /// The minimum and maximum number of workers that a scenario is scaled to.
-/*>>WORKER_COUNT_RANGE*/ pub const WORKERS: [u16; 2] = [5, 5_000];
+pub const WORKER_COUNT_RANGE: [u16; 2] = [5, 5_000];
+
+/// The older name of [`WORKER_COUNT_RANGE`].
+pub use self::WORKER_COUNT_RANGE as WORKERS;
 
 /// Messages that are sent in a second of simulated time.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -29,15 +32,20 @@ pub struct MessageCost {
 
 impl MessageCost {
     /// Returns the total number of messages per second.
-    /*>>total*/ pub fn all(&self) -> f64 {
+    pub fn total(&self) -> f64 {
         self.heartbeats + self.tasks + self.consensus
+    }
+
+    /// The older name of [`Self::total`].
+    pub fn all(&self) -> f64 {
+        self.total()
     }
 }
 
 /// Returns `scenario` resized to `workers` workers, with the same proportions of worker kinds and
 /// the same load per worker. Drops script steps that refer to removed workers, and the
 /// expectations, which apply only to the original size.
-/*>>scale_to_workers*/ pub fn scaled(scenario: &Scenario, workers: u16) -> Scenario {
+pub fn scale_to_workers(scenario: &Scenario, workers: u16) -> Scenario {
     let original_count = worker_count(scenario).max(1);
     let mut scaled = scenario.clone();
     let mut original_so_far = 0;
@@ -67,6 +75,9 @@ impl MessageCost {
     scaled
 }
 
+/// The older name of [`scale_to_workers`].
+pub use self::scale_to_workers as scaled;
+
 /// Returns the number of workers in `scenario`.
 pub fn worker_count(scenario: &Scenario) -> u32 {
     scenario.nodes.iter().map(|spec| u32::from(spec.count)).sum()
@@ -83,11 +94,12 @@ pub fn measure(
     from: Time,
     duration: Duration,
 ) -> Result<MessageCost, Problem> {
-    let mut world = World::new(&scaled(scenario, workers))?;
+    let mut world = World::new(&scale_to_workers(scenario, workers))?;
     world.run(from, &mut ());
     let mut count = MessageCounter::default();
     world.run(from + duration, &mut count);
-    let per_second = |count: u64| count as f64 * SECOND as f64 / duration.0.max(1) as f64;
+    let per_second =
+        |count: u64| count as f64 * MICROS_PER_SECOND as f64 / duration.0.max(1) as f64;
     Ok(MessageCost {
         workers,
         heartbeats: per_second(count.heartbeats),
@@ -120,7 +132,7 @@ struct MessageCounter {
 }
 
 impl Sink for MessageCounter {
-    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
         let EventKind::MessageSent { to, what, .. } = event.kind else { return };
         match (event.site, to, what) {
             (Site::Control(_), Site::Control(_), _) => self.consensus += 1,
@@ -140,7 +152,7 @@ mod tests {
         let scenario = Scenario::parse("version: 1\nuntil: 9s\nnodes: [{count: 3}, {count: 1, cpu: 4}]\nworkload: [{arrivals: {poisson: {rate: 2}}, service: {fixed: 1s}}]").unwrap();
         for (workers, counts) in [(8, vec![6, 2]), (4, vec![3, 1]), (10, vec![7, 3]), (1, vec![1])]
         {
-            let scaled = scaled(&scenario, workers);
+            let scaled = scale_to_workers(&scenario, workers);
             assert_eq!(scaled.nodes.iter().map(|spec| spec.count).collect::<Vec<_>>(), counts);
             let rate = 2.0 * f64::from(workers) / 4.0;
             assert_eq!(scaled.workload[0].arrivals, Some(Arrivals::Poisson { rate }));
@@ -150,8 +162,8 @@ mod tests {
     #[test]
     fn default_scenario_runs_at_every_size_with_heartbeats_proportional_to_workers() {
         let scenario = builtin::scenario("playground").unwrap();
-        let from = Time(3 * SECOND);
-        let duration = Duration(2 * SECOND);
+        let from = Time(3 * MICROS_PER_SECOND);
+        let duration = Duration(2 * MICROS_PER_SECOND);
         let costs =
             [5, 50, 500].map(|workers| measure(&scenario, workers, from, duration).unwrap());
         for cost in costs {
@@ -163,7 +175,7 @@ mod tests {
         }
         assert!(costs[2].tasks > 50.0 * costs[0].tasks, "{costs:?}");
         assert!(costs[2].consensus < 20.0 * costs[0].consensus, "{costs:?}");
-        assert!(scaled(&scenario, 5).script.len() < scenario.script.len());
-        assert_eq!(scaled(&scenario, 8).script, scenario.script);
+        assert!(scale_to_workers(&scenario, 5).script.len() < scenario.script.len());
+        assert_eq!(scale_to_workers(&scenario, 8).script, scenario.script);
     }
 }

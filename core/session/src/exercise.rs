@@ -6,8 +6,8 @@
 //! be true, and some must hold at the end. Grading replays the scenario with the inputs, so the
 //! result is the same on every machine.
 //!
-//! A code exercise ([`Coding`]) asks for a script instead of inputs. It has no completion code,
-//! because the script itself is submitted.
+//! A code exercise ([`CodeExerciseRules`]) asks for a script instead of inputs. It has no
+//! completion code, because the script itself is submitted.
 //!
 //! # Guarantees of a completion code
 //!
@@ -40,24 +40,27 @@
 
 mod file;
 mod assignment;
-mod code;
-mod coding;
+mod completion_code;
+mod code_exercise;
 mod judge;
 mod turn_waits;
 mod released;
 pub mod puzzle;
 
 pub use assignment::Assignment;
-pub use code::{Refused, Replayed, Solved, code, is_code, is_intact, name_in, student_in, verify};
-pub use coding::{CODE_EXERCISES, Coding};
-pub use file::{ExerciseFile, Goal, INPUTS, Test, Words};
-pub use judge::{Judge, Judged, Judging};
+pub use code_exercise::{CODE_EXERCISES, CodeExerciseRules, Coding};
+pub use completion_code::{
+    CodeError, Refused, ReplayMatch, Replayed, Solved, VerifiedSolution, code,
+    exercise_name_in_code, is_code, is_intact, name_in, student_id_in_code, student_in, verify,
+};
+pub use file::{ExerciseFile, Goal, INPUTS, LocalisedText, SUPPORTED_INPUTS, Test, Words};
+pub use judge::{GradingState, Judge, Judged, Judging, TestVerdict};
 
 use crate::builtin;
 use switchyard_base::clock::Time;
 use switchyard_scenario::{Additions, Input, Problem, RunConfig, Scenario, Step};
 use switchyard_trace::predicate::{EventCategories, Predicate};
-use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink};
+use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard_world::world::World;
 
 // Alias kept for compatibility with earlier releases.
@@ -169,20 +172,28 @@ pub fn exercise(key: &str) -> Option<Exercise> {
     Some(read(key, text).expect("a test reads every exercise"))
 }
 
-/// Returns the built-in exercise that uses `scenario`: a current version if one does, and otherwise the earliest released version that does.
-/*>>find_by_scenario*/ pub fn of_scenario(scenario: &Scenario) -> Option<Exercise> {
+/// Returns the built-in exercise that uses `scenario`: a current version if one does, and otherwise
+/// the earliest released version that does.
+pub fn find_by_scenario(scenario: &Scenario) -> Option<Exercise> {
     released::current()
         .chain(released::all())
-        .find_map(|(exercise, seeds)| for_run(exercise, &seeds, scenario))
+        .find_map(|(exercise, seeds)| adapt_to_run(exercise, &seeds, scenario))
 }
+
+/// The older name of [`find_by_scenario`].
+pub use self::find_by_scenario as of_scenario;
 
 /// Returns `exercise` adapted to a run of `scenario`, if that is the exercise's scenario with its
 /// default seed or one of `student_seeds`.
-/*>>adapt_to_run*/ fn for_run(mut exercise: Exercise, student_seeds: &[u64], scenario: &Scenario) -> Option<Exercise> {
+fn adapt_to_run(
+    mut exercise: Exercise,
+    student_seeds: &[u64],
+    scenario: &Scenario,
+) -> Option<Exercise> {
     if student_seeds.contains(&scenario.seed) {
         exercise.scenario.seed = scenario.seed;
     }
-    exercise.scenario.runs_like(scenario).then_some(exercise)
+    exercise.scenario.eq_ignoring_description(scenario).then_some(exercise)
 }
 
 /// Parses an exercise from the contents of its file.
@@ -202,8 +213,8 @@ struct StepSink {
 }
 
 impl Sink for StepSink {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.categories = self.categories.and(EventCategories::from_event(&event));
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
+        self.categories = self.categories.union(EventCategories::from_event(&event));
         self.fingerprint.emit(event, candidates);
     }
 }
@@ -225,7 +236,7 @@ impl Exercise {
         additions: &Additions,
         inputs: &[Step],
     ) -> Result<Grade, RuleViolation> {
-        self.grade_in(additions, inputs, crate::start::world)
+        self.grade_in(additions, inputs, crate::start::create_world)
     }
 
     /// Grades `inputs` in the world that `create_world` builds.
@@ -245,7 +256,7 @@ impl Exercise {
         loop {
             let before = world.next_seq();
             sink.categories = EventCategories::default();
-            let is_finished = world.run_some(Time::NEVER, 1, &mut sink);
+            let is_finished = world.run_with_step_limit(Time::NEVER, 1, &mut sink);
             // Goals are only checked after steps that emitted an event.
             if world.next_seq() > before {
                 self.check_goals(&world, sink.categories, &mut grade);

@@ -28,7 +28,7 @@ pub mod tasks;
 
 pub use cell::text_cell;
 #[doc(hidden)]
-pub use control::{drifts_too_far, invariant_name};
+pub use control::{exceeds_lease_drift, invariant_name};
 
 use serde::Serialize;
 use std::fmt;
@@ -36,9 +36,9 @@ use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_trace::predicate::Facts;
 use switchyard_trace::trace::{Fingerprint, Violation};
-use switchyard_world::expect::{Claim, claims};
+use switchyard_world::expect::{ExpectationResult, check_expectations};
 use switchyard_world::view::{
-    ClassView, ContainerView, Metrics, ServiceView, Tally, View, WorkerView,
+    ClassView, ContainerView, Metrics, ServiceView, TaskCounts, View, WorkerView,
 };
 
 /// The results of a run, as printed by `switchyard run --format json`.
@@ -60,7 +60,7 @@ pub struct Report<'a> {
     /// The metrics of each task class.
     pub classes: &'a [ClassView],
     /// The number of tasks in each state.
-    pub tally: &'a Tally,
+    pub tally: &'a TaskCounts,
     /// The workers.
     pub workers: &'a [WorkerView],
     /// The services.
@@ -76,7 +76,7 @@ pub struct Report<'a> {
     #[serde(skip_serializing_if = "Option::is_none")]
     pub broken: Option<Violation>,
     /// The scenario's expectations and their results.
-    pub claims: Vec<Claim>,
+    pub claims: Vec<ExpectationResult>,
 }
 
 impl<'a> Report<'a> {
@@ -101,13 +101,18 @@ impl<'a> Report<'a> {
             containers: &view.containers,
             mistake: view.protocol.and_then(|protocol| protocol.mistake),
             broken: view.broken,
-            claims: claims(scenario, view, facts),
+            claims: check_expectations(scenario, view, facts),
         }
     }
 
     /// Returns whether every expectation of the scenario is met.
-    /*>>meets_expectations*/ pub fn is_met(&self) -> bool {
-        self.claims.iter().all(Claim::is_met)
+    pub fn meets_expectations(&self) -> bool {
+        self.claims.iter().all(ExpectationResult::is_met)
+    }
+
+    /// The older name of [`Self::meets_expectations`].
+    pub fn is_met(&self) -> bool {
+        self.meets_expectations()
     }
 }
 
@@ -168,7 +173,7 @@ mod tests {
     #[test]
     fn seconds_are_written_as_floats_are() {
         let mut rng = Rng::stream(1, "seconds");
-        let random = (0..20_000).map(|_| rng.bits() >> rng.below(60));
+        let random = (0..20_000).map(|_| rng.next_u64() >> rng.below(60));
         for micros in
             random.chain([0, 1, 10, 999_999, 1_000_000, 1_500_000, 999_999_999_999_999, 1 << 50])
         {

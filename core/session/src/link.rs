@@ -11,7 +11,8 @@ pub use switchyard_base::limit::LINK_LIMIT;
 
 use crate::builtin;
 use crate::session::{
-    BRANCHES_MAX, Departure, MARKS_MAX, Mark, NAME_MAX, Session, SharedBranch, Tree,
+    BRANCH_NAME_MAX, BRANCHES_MAX, BranchTree, INTERMEDIATE_HASHES_MAX, IntermediateHash,
+    ReplayDivergence, Session, SharedBranch,
 };
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
@@ -47,14 +48,14 @@ pub struct Link {
     /// The scenario.
     pub scenario: Scenario,
     /// The branches of the run, with the user's inputs in each.
-    pub tree: Tree,
+    pub tree: BranchTree,
     /// The simulated time being viewed.
     pub at: Time,
     /// The hash of the trace at time `at`, if the link's creator included it. A replay with another
     /// hash is not the run that was shared.
     pub fingerprint: Option<u64>,
     /// Intermediate hashes, which locate the point at which a replay diverges from the shared run.
-    pub marks: Vec<Mark>,
+    pub marks: Vec<IntermediateHash>,
     /// The policies of each lane (competing configuration) of a race. Empty if there was no race.
     pub lanes: Vec<Policies>,
     /// Each lane's `(path, value)` overrides other than its policies. Empty if no lane has any.
@@ -67,10 +68,10 @@ pub struct Link {
 
 impl Link {
     /// Creates a link to the start of `scenario`.
-    /*>>from_scenario*/ pub fn to(scenario: Scenario) -> Self {
+    pub fn from_scenario(scenario: Scenario) -> Self {
         Self {
             scenario,
-            tree: Tree::single_branch(Vec::new()),
+            tree: BranchTree::single_branch(Vec::new()),
             at: Time::ZERO,
             fingerprint: None,
             marks: Vec::new(),
@@ -81,14 +82,19 @@ impl Link {
         }
     }
 
+    /// The older name of [`Self::from_scenario`].
+    pub fn to(scenario: Scenario) -> Self {
+        Self::from_scenario(scenario)
+    }
+
     /// Creates a link to the current time of `session`, with all its branches and hashes.
     pub fn from_session(session: &Session) -> Self {
         Self {
             tree: session.tree(),
             at: session.now(),
             fingerprint: Some(session.fingerprint().value()),
-            marks: session.marks(),
-            ..Self::to(session.scenario().clone())
+            marks: session.intermediate_hashes(),
+            ..Self::from_scenario(session.scenario().clone())
         }
     }
 
@@ -107,7 +113,7 @@ impl Link {
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid. The error is the first problem found.
-    pub fn open(self) -> Result<(Session, Option<Departure>), Problem> {
+    pub fn open(self) -> Result<(Session, Option<ReplayDivergence>), Problem> {
         RunLink::from(self).open()
     }
 
@@ -121,7 +127,7 @@ impl Link {
 
     /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
-        Packed::from_link(self).text()
+        LinkPayload::from_link(self).text()
     }
 }
 
@@ -143,8 +149,13 @@ impl From<Link> for RunLink {
 
 impl RunLink {
     /// Creates a link to the start of the run that `config` describes.
-    /*>>from_config*/ pub fn to(config: RunConfig) -> Self {
-        Self { link: Link::to(config.scenario), additions: config.additions }
+    pub fn from_config(config: RunConfig) -> Self {
+        Self { link: Link::from_scenario(config.scenario), additions: config.additions }
+    }
+
+    /// The older name of [`Self::from_config`].
+    pub fn to(config: RunConfig) -> Self {
+        Self::from_config(config)
     }
 
     /// Creates a link to the current time of `session`, with all its branches and hashes.
@@ -160,10 +171,10 @@ impl RunLink {
     /// Creates a link to only the current branch of `session`, at time `at` with the given
     /// `fingerprint`.
     pub fn from_branch(session: &Session, at: Time, fingerprint: Option<u64>) -> Self {
-        let Self { link, additions } = Self::to(session.config().clone());
+        let Self { link, additions } = Self::from_config(session.config().clone());
         Self {
             link: Link {
-                tree: Tree::single_branch(session.inputs().to_vec()),
+                tree: BranchTree::single_branch(session.inputs().to_vec()),
                 at,
                 fingerprint,
                 ..link
@@ -187,7 +198,7 @@ impl RunLink {
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid. The error is the first problem found.
-    pub fn open(self) -> Result<(Session, Option<Departure>), Problem> {
+    pub fn open(self) -> Result<(Session, Option<ReplayDivergence>), Problem> {
         let Link { scenario, tree, at, fingerprint, marks, .. } = self.link;
         let session =
             Session::from_config_and_tree(RunConfig::new(scenario, self.additions), tree, at)?;
@@ -198,7 +209,8 @@ impl RunLink {
 
     /// Returns the link's text, without `#`.
     pub fn encode(&self) -> String {
-        Packed { additions: self.additions.clone(), ..Packed::from_link(&self.link) }.text()
+        LinkPayload { additions: self.additions.clone(), ..LinkPayload::from_link(&self.link) }
+            .text()
     }
 
     /// Decodes a link from its text, with or without `#`, or from a whole URL.
@@ -226,7 +238,7 @@ impl std::error::Error for LinkError {}
 /// The JSON payload of a link, in both the current and the previous format.
 #[derive(Default, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
-/*>>LinkPayload*/ struct Packed {
+struct LinkPayload {
     engine: String,
     #[serde(skip_serializing_if = "Option::is_none")]
     builtin: Option<String>,
@@ -285,7 +297,7 @@ fn is_first(index: &usize) -> bool {
     *index == 0
 }
 
-impl Packed {
+impl LinkPayload {
     fn from_link(link: &Link) -> Self {
         let builtin = builtin::key_of(&link.scenario);
         let branch = |branch: &SharedBranch| PackedBranch {
@@ -295,7 +307,7 @@ impl Packed {
             known: branch.known_until,
             inputs: branch.inputs.clone(),
         };
-        let is_default_tree = link.tree == Tree::single_branch(Vec::new());
+        let is_default_tree = link.tree == BranchTree::single_branch(Vec::new());
         Self {
             engine: link.engine.clone(),
             scenario: builtin.is_none().then(|| link.scenario.clone()),
@@ -334,15 +346,15 @@ impl Packed {
     }
 
     /// Takes the branches and checks that they form a valid tree.
-    fn tree(&mut self) -> Result<Tree, LinkError> {
+    fn tree(&mut self) -> Result<BranchTree, LinkError> {
         let mut branches = Vec::new();
         for (index, packed) in std::mem::take(&mut self.branches).into_iter().enumerate() {
             let path = format!("branches.{index}");
             let is_too_long =
-                packed.name.as_ref().is_some_and(|name| name.chars().count() > NAME_MAX);
+                packed.name.as_ref().is_some_and(|name| name.chars().count() > BRANCH_NAME_MAX);
             if is_too_long {
                 return Err(invalid_content(format!(
-                    "{path}.name: a branch's name has at most {NAME_MAX} characters"
+                    "{path}.name: a branch's name has at most {BRANCH_NAME_MAX} characters"
                 )));
             }
             if packed.parent.is_some() != (index > 0)
@@ -377,7 +389,7 @@ impl Packed {
                 "branch, beside: two of {count} branches were expected, counted from 0"
             )));
         }
-        Ok(Tree { branches, present: self.branch, beside: compared })
+        Ok(BranchTree { branches, present: self.branch, beside: compared })
     }
 }
 
@@ -388,10 +400,10 @@ fn invalid_content(problem: impl fmt::Display) -> LinkError {
 /// Returns the text of a link to a run with a single branch, without `#`.
 pub fn encode(scenario: &Scenario, inputs: &[Step], at: Time, fingerprint: Option<u64>) -> String {
     Link {
-        tree: Tree::single_branch(inputs.to_vec()),
+        tree: BranchTree::single_branch(inputs.to_vec()),
         at,
         fingerprint,
-        ..Link::to(scenario.clone())
+        ..Link::from_scenario(scenario.clone())
     }
     .encode()
 }
@@ -450,14 +462,14 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
             );
         }
     };
-    let mut packed = from_text::<Packed>(&json).map_err(invalid_content)?.migrated(format)?;
+    let mut packed = from_text::<LinkPayload>(&json).map_err(invalid_content)?.migrated(format)?;
     let tree = packed.tree()?;
     let scenario = match (packed.scenario, packed.builtin) {
         (Some(scenario), _) => scenario,
         (None, Some(key)) => match builtin::scenario(&key) {
             Some(scenario) => scenario,
             None => {
-                let key = hint::short(&key);
+                let key = hint::truncate_for_message(&key);
                 return fail(format!(
                     "the link names the built-in scenario {key:?}, which this program does not have"
                 ));
@@ -478,8 +490,8 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
         Some(Ok(hash)) => Some(hash),
         Some(Err(_)) => return fail("the link's fingerprint is not a number".to_owned()),
     };
-    if packed.marks.len() > MARKS_MAX {
-        return Err(invalid_content(format!("marks: there are at most {MARKS_MAX}")));
+    if packed.marks.len() > INTERMEDIATE_HASHES_MAX {
+        return Err(invalid_content(format!("marks: there are at most {INTERMEDIATE_HASHES_MAX}")));
     }
     if packed.lane_sets.iter().any(|overrides| overrides.len() > OVERRIDES_MAX) {
         return Err(invalid_content(format!("lane_sets: there are at most {OVERRIDES_MAX}")));
@@ -498,7 +510,11 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
         tree,
         at: packed.at,
         fingerprint,
-        marks: packed.marks.into_iter().map(|(seq, hash)| Mark { seq: Seq(seq), hash }).collect(),
+        marks: packed
+            .marks
+            .into_iter()
+            .map(|(seq, hash)| IntermediateHash { seq: Seq(seq), hash })
+            .collect(),
         lanes: packed.lanes,
         lane_sets: packed.lane_sets,
         view: packed.view,

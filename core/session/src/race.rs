@@ -19,41 +19,51 @@ mod percentiles;
 mod work;
 mod divergence;
 mod pairs;
-mod gaps;
-mod heat;
+mod unusable_seeds;
+mod seed_run;
 mod table;
 mod frontier;
 mod load;
 mod sweep;
-mod fewest;
+mod minimum_search;
 #[cfg(not(target_arch = "wasm32"))]
 mod parallel;
 
-pub use divergence::{Difference, Divergence, Move, WorkerAction};
+pub use divergence::{
+    Difference, Divergence, DivergenceDetector, Move, TaskTransition, WorkerAction,
+};
 pub use estimate::Estimate;
+pub use frontier::{frontier, frontier_without, frontier_without_shortfalls};
+pub use load::{at_load, load, offered_load, scale_to_load};
+pub(crate) use metric::FIRST_WORK_METRIC;
+pub use metric::{
+    Better, BetterDirection, FIGURES, Figure, RACE_METRICS, RaceMetric, Unit, best, mark_best,
+};
 #[doc(hidden)]
-pub use fewest::{FewestOutcome, FewestPlan, FewestSearch, FewestTrial, Findings, ValueTrials};
-pub use frontier::{frontier, frontier_without};
-#[doc(hidden)]
-pub use gaps::Gaps;
-pub use load::{at_load, load};
-pub(crate) use metric::WORK_START;
-pub use metric::{Better, FIGURES, Figure, Unit, best};
+pub use minimum_search::{
+    FewestPlan, FewestSearch, Findings, MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan,
+    MinimumSearchResults, MinimumSearchTrial, ValueTrials,
+};
 #[doc(hidden)]
 pub use percentiles::{LanePercentiles, Percentiles};
 #[doc(hidden)]
 pub use setting::expand_range;
 pub use setting::{
-    Axis, LANES, Lane, LaneConfig, Refused, SEEDS, Setting, axis, full_path, lane_configs, lanes,
-    of_link, of_policies, of_protocols, product, setting,
+    Axis, LANE_COUNT_RANGE, LANES, Lane, LaneConfig, RaceError, Refused, SEED_COUNT_RANGE, SEEDS,
+    Setting, axis, combine_axes, full_path, lane_configs, lanes, of_link, of_policies,
+    of_protocols, parse_axis, parse_setting, product, setting, settings_from_link,
+    settings_from_policies, settings_from_protocols,
 };
 pub use sweep::{
-    Cell, Crossing, Curves, MEASURES, Measure, POINTS, Point, Sweep, loads, loads_between,
+    Cell, Crossing, Curves, DEFAULT_LOAD_COUNT, LaneAtLoad, LoadPoint, MEASURES, Measure, POINTS,
+    Point, Sweep, TURNAROUND_STATISTICS, TurnaroundStatistic, loads, loads_between, parse_loads,
 };
-pub use table::{FirstDifference, Paired, Row, Table};
-pub use work::{Work, shortfalls};
+pub use table::{FirstDifference, Paired, PairedComparison, Row, Table};
+#[doc(hidden)]
+pub use unusable_seeds::UnusableSeeds;
+pub use work::{Work, WorkCounts, shortfalls};
 
-use heat::{Heat, HeatOutcome};
+use seed_run::{SeedOutcome, SeedRun};
 use switchyard_scenario::{RunConfig, Scenario};
 #[cfg(doc)]
 use switchyard_world::world::World;
@@ -88,9 +98,9 @@ pub struct Race {
     lanes: Vec<LaneConfig>,
     seeds: u32,
     /// The results of the finished seeds.
-    outcomes: Vec<HeatOutcome>,
+    outcomes: Vec<SeedOutcome>,
     /// The runs of all lanes with the current seed, or `None` once all seeds are finished.
-    /*>>seed_run*/ heat: Option<Heat>,
+    seed_run: Option<SeedRun>,
 }
 
 impl Race {
@@ -100,7 +110,7 @@ impl Race {
     /// # Errors
     /// Returns an error if the number of lanes or seeds is out of range, or if a lane is invalid.
     /// The error names the first invalid lane and the path of its problem.
-    pub fn new(base: &Scenario, settings: &[Setting], seeds: u32) -> Result<Self, Refused> {
+    pub fn new(base: &Scenario, settings: &[Setting], seeds: u32) -> Result<Self, RaceError> {
         Self::from_config(&base.clone().into(), settings, seeds)
     }
 
@@ -112,33 +122,33 @@ impl Race {
         base: &RunConfig,
         settings: &[Setting],
         seeds: u32,
-    ) -> Result<Self, Refused> {
+    ) -> Result<Self, RaceError> {
         setting::check_seeds(seeds)?;
         let lanes = lane_configs(base, settings)?;
-        let seed_run = Some(Heat::new(&lanes, lanes[0].config.scenario.seed)?);
-        Ok(Self { lanes, seeds, outcomes: Vec::new(), heat: seed_run })
+        let seed_run = Some(SeedRun::new(&lanes, lanes[0].config.scenario.seed)?);
+        Ok(Self { lanes, seeds, outcomes: Vec::new(), seed_run })
     }
 
     /// Advances each lane by about `steps` steps, and returns whether the race is finished.
     ///
     /// # Errors
     /// Returns an error if two lanes turn out to have different tasks, or if a script stops a lane.
-    pub fn advance(&mut self, steps: u64) -> Result<bool, Refused> {
-        let Some(seed_run) = &mut self.heat else { return Ok(true) };
+    pub fn advance(&mut self, steps: u64) -> Result<bool, RaceError> {
+        let Some(seed_run) = &mut self.seed_run else { return Ok(true) };
         if !seed_run.advance(&self.lanes, steps)? {
             return Ok(false);
         }
         self.outcomes.push(seed_run.outcome(&self.lanes));
         let done = self.outcomes.len() as u32;
-        self.heat = if done < self.seeds {
-            Some(Heat::new(
+        self.seed_run = if done < self.seeds {
+            Some(SeedRun::new(
                 &self.lanes,
                 self.lanes[0].config.scenario.seed.wrapping_add(done.into()),
             )?)
         } else {
             None
         };
-        Ok(self.heat.is_none())
+        Ok(self.seed_run.is_none())
     }
 
     /// Runs the whole race from the start, with the seeds spread over all cores, and passes the
@@ -147,22 +157,28 @@ impl Race {
     /// # Errors
     /// Returns an error if a lane fails, as for [`Race::advance`].
     #[cfg(not(target_arch = "wasm32"))]
-    /*>>run_to_end*/ pub fn finish(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, Refused> {
-        self.finish_with_percentiles(on_progress).map(|(table, _)| table)
+    pub fn run_to_end(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, RaceError> {
+        self.run_to_end_with_percentiles(on_progress).map(|(table, _)| table)
     }
 
-    /// Runs the race like [`Race::finish`], and also returns each lane's percentiles over the
+    /// The older name of [`Self::run_to_end`].
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn finish(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Table, RaceError> {
+        self.run_to_end(on_progress)
+    }
+
+    /// Runs the race like [`Race::run_to_end`], and also returns each lane's percentiles over the
     /// seeds.
     #[doc(hidden)]
     #[cfg(not(target_arch = "wasm32"))]
-    /*>>run_to_end_with_percentiles*/ pub fn finish_with_percentiles(
+    pub fn run_to_end_with_percentiles(
         self,
         on_progress: &(dyn Fn(f64) + Sync),
-    ) -> Result<(Table, Vec<LanePercentiles>), Refused> {
+    ) -> Result<(Table, Vec<LanePercentiles>), RaceError> {
         let lanes = &self.lanes;
         let first_seed = self.lanes[0].config.scenario.seed;
         let run_seed = |seed_index: usize, on_progress: &dyn Fn(f64)| {
-            let mut seed_run = Heat::new(lanes, first_seed.wrapping_add(seed_index as u64))?;
+            let mut seed_run = SeedRun::new(lanes, first_seed.wrapping_add(seed_index as u64))?;
             while !seed_run.advance(lanes, PROGRESS_STEPS)? {
                 on_progress(seed_run.progress(lanes));
             }
@@ -170,8 +186,8 @@ impl Race {
         };
         let outcomes = parallel::run_all(self.seeds as usize, run_seed, on_progress)?;
         let percentiles = |lane| {
-            (0..FIGURES.len())
-                .map(|metric| Percentiles::new(table::values(&outcomes, lane, metric)))
+            (0..RACE_METRICS.len())
+                .map(|metric| Percentiles::new(table::metric_values(&outcomes, lane, metric)))
                 .collect()
         };
         Ok((Table::new(lanes, &outcomes), (0..lanes.len()).map(percentiles).collect()))
@@ -179,7 +195,7 @@ impl Race {
 
     /// Returns the finished fraction of the race, from 0 to 1.
     pub fn progress(&self) -> f64 {
-        let current = self.heat.as_ref().map_or(0.0, |seed_run| seed_run.progress(&self.lanes));
+        let current = self.seed_run.as_ref().map_or(0.0, |seed_run| seed_run.progress(&self.lanes));
         (self.outcomes.len() as f64 + current) / f64::from(self.seeds)
     }
 

@@ -18,21 +18,24 @@ mod history;
 mod comparison;
 mod search;
 mod diff;
-mod motion;
+mod world_access;
 mod watch;
 mod shared;
 
 pub use comparison::BranchPoint;
-pub use diff::{Contrast, Differs, contrast};
+pub use diff::{Contrast, Differs, MetricDiff, ViewDiff, contrast, diff_views};
 
 // Aliases kept for compatibility with earlier releases.
 pub use self::{BranchPoint as Parting, SharedBranch as Offshoot};
 /// An alias of [`UserAction`], kept for compatibility with earlier releases.
 pub use history::UserAction as Deed;
 pub use history::{UNDO_MAX, UserAction};
-pub use shared::{Departure, MARKS_MAX, Mark, SharedBranch, Tree};
-pub use tree::{BRANCHES_MAX, BranchId, BranchView, NAME_MAX};
-pub use watch::{Advanced, Hit, Watch};
+pub use shared::{
+    BranchTree, Departure, INTERMEDIATE_HASHES_MAX, IntermediateHash, MARKS_MAX, Mark,
+    ReplayDivergence, SharedBranch, Tree,
+};
+pub use tree::{BRANCH_NAME_MAX, BRANCHES_MAX, BranchId, BranchView, NAME_MAX};
+pub use watch::{AdvanceOutcome, Advanced, BreakpointHit, Hit, Watch};
 
 use branch::{Branch, Snapshot};
 use comparison::Comparison;
@@ -51,10 +54,10 @@ pub const EVENTS_MAX: usize = 200_000;
 pub struct Session {
     config: Rc<RunConfig>,
     /// The ID of the current run. Each replacement of the scenario gets a new one.
-    /*>>run_id*/ run: u32,
+    run_id: u32,
     branches: Vec<Branch>,
     /// The counters for branch IDs, trace revisions and run IDs.
-    /*>>next_ids*/ next: NextIds,
+    next_ids: NextIds,
     /// The index of the current branch in `branches`.
     current: usize,
     /// The state of the current branch at the current time.
@@ -83,7 +86,10 @@ impl NextIds {
 
 /// The reason why an action was rejected, as a message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>ActionRejected*/ pub struct Rejected(pub String);
+pub struct ActionRejected(pub String);
+
+/// The older name of [`ActionRejected`].
+pub use self::ActionRejected as Rejected;
 
 impl Session {
     /// Creates a session at the start of `scenario`.
@@ -129,9 +135,9 @@ impl Session {
         let first = Branch::new(BranchId(0), 0, snapshot.clone(), events_max);
         Ok(Self {
             config: Rc::new(config),
-            run: 0,
+            run_id: 0,
             branches: vec![first],
-            next: NextIds { branch: 1, revision: 0, run: 1 },
+            next_ids: NextIds { branch: 1, revision: 0, run: 1 },
             current: 0,
             snapshot,
             history: UndoHistory::default(),
@@ -151,30 +157,35 @@ impl Session {
     }
 
     /// Returns the kube-scheduler's filter and score results for the successful or failed placement
-    /// in event `seq`; see [`switchyard_world::world::World::funnel`].
+    /// in event `seq`; see [`switchyard_world::world::World::placement_explanation`].
     pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
-        self.snapshot.world.funnel(seq)
+        self.snapshot.world.placement_explanation(seq)
     }
 
     /// Returns whether [`Session::funnel`] has results for event `seq`.
     pub fn has_funnel(&self, seq: Seq) -> bool {
-        self.snapshot.world.has_funnel(seq)
+        self.snapshot.world.has_placement_explanation(seq)
     }
 
     /// Returns the events for which [`Session::funnel`] has results, oldest first.
     pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
-        self.snapshot.world.funnels()
+        self.snapshot.world.explainable_placements()
     }
 
     /// Returns how the kube-scheduler would place the waiting `task` now; see
     /// [`World::preview_placement`].
-    /*>>preview_placement*/ pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
+    pub fn preview_placement(&self, task: TaskId) -> Option<FunnelView> {
         self.snapshot.world.preview_placement(task)
     }
 
-    /// Returns the tasks that have dependencies or dependants; see [`World::graph`].
+    /// The older name of [`Self::preview_placement`].
+    pub fn prospect(&self, task: TaskId) -> Option<FunnelView> {
+        self.preview_placement(task)
+    }
+
+    /// Returns the tasks that have dependencies or dependants; see [`World::dependency_graph`].
     pub fn graph(&self) -> Vec<VertexView> {
-        self.snapshot.world.graph()
+        self.snapshot.world.dependency_graph()
     }
 
     /// Returns whether any task depends on another.
@@ -190,10 +201,11 @@ impl Session {
 
     /// Returns the run's end time, or [`Time::NEVER`] if the scenario sets none.
     pub fn until(&self) -> Time {
-        self.snapshot.world.until()
+        self.snapshot.world.end_time()
     }
 
-    /// Returns whether the run has ended: no events or user inputs remain, or a script has stopped it.
+    /// Returns whether the run has ended: no events or user inputs remain, or a script has stopped
+    /// it.
     pub fn is_over(&self) -> bool {
         self.branches[self.current].is_over(&self.snapshot)
     }
@@ -206,7 +218,7 @@ impl Session {
                 return None;
             }
         }
-        self.sync_playhead();
+        self.sync_compared_branch();
         Some(before)
     }
 
@@ -218,7 +230,7 @@ impl Session {
         let target = branch.steps_before(next_seq)?;
         self.snapshot = branch.restore_checkpoint(|snapshot| snapshot.world.steps() <= target);
         while self.snapshot.world.steps() < target && branch.step(&mut self.snapshot) {}
-        self.sync_playhead();
+        self.sync_compared_branch();
         Some(self.snapshot.world.next_seq())
     }
 
@@ -232,29 +244,39 @@ impl Session {
     /// reached `to`.
     pub fn advance(&mut self, to: Time, steps: u64) -> bool {
         let branch = &mut self.branches[self.current];
-        let to = if to == Time::NEVER { self.snapshot.world.until() } else { to };
+        let to = if to == Time::NEVER { self.snapshot.world.end_time() } else { to };
         if to < self.snapshot.world.now() {
             self.snapshot = branch.restore_checkpoint(|snapshot| snapshot.world.now() <= to);
         } else if let Some(nearer) = branch.nearer_snapshot(&self.snapshot, to) {
             self.snapshot = nearer;
         }
         let arrived = branch.advance(&mut self.snapshot, to, steps);
-        self.sync_playhead();
+        self.sync_compared_branch();
         arrived
     }
 
-    /// Checks whether [`Session::act`] would accept `input` now.
+    /// Checks whether [`Session::apply_input`] would accept `input` now.
     ///
     /// # Errors
     /// Returns an error if the input would be rejected, with the reason.
-    /*>>check_input*/ pub fn allows(&self, input: &Input) -> Result<(), Rejected> {
-        self.snapshot.world.allows(input).map_err(Rejected)
+    pub fn check_input(&self, input: &Input) -> Result<(), ActionRejected> {
+        self.snapshot.world.validate_input(input).map_err(ActionRejected)
+    }
+
+    /// The older name of [`Self::check_input`].
+    pub fn allows(&self, input: &Input) -> Result<(), ActionRejected> {
+        self.check_input(input)
     }
 
     /// Returns the time up to which the current branch has been simulated, which is the end of the
     /// timeline slider. It is never before [`Session::now`].
-    /*>>simulated_until*/ pub fn known_until(&self) -> Time {
+    pub fn simulated_until(&self) -> Time {
         self.branches[self.current].simulated_until().max(self.now())
+    }
+
+    /// The older name of [`Self::simulated_until`].
+    pub fn known_until(&self) -> Time {
+        self.simulated_until()
     }
 
     /// Returns a view of the current state.
@@ -362,7 +384,12 @@ impl Session {
 
     /// Returns the ID of the current run. It changes when the scenario is replaced, and changes
     /// back when that is undone.
-    /*>>run_id*/ pub fn run(&self) -> u32 {
-        self.run
+    pub fn run_id(&self) -> u32 {
+        self.run_id
+    }
+
+    /// The older name of [`Self::run_id`].
+    pub fn run(&self) -> u32 {
+        self.run_id()
     }
 }

@@ -11,7 +11,7 @@ std::thread_local! {
 }
 
 /// Creates a world with [`World::from_config`], or with a seed offset if a test has set one.
-/*>>create_world*/ pub(crate) fn world(config: &RunConfig) -> Result<World, Problem> {
+pub(crate) fn create_world(config: &RunConfig) -> Result<World, Problem> {
     #[cfg(test)]
     if let seed_offset @ 1.. = SEED_PERTURBATION.get() {
         return World::from_config_with_seed_offset(config, seed_offset);

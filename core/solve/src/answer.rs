@@ -1,4 +1,5 @@
-//! JSON output for solved exercises. Fields keep their insertion order. An `Answer::Number` is rounded to six decimals, and has no decimal point if it is an integer.
+//! JSON output for solved exercises. Fields keep their insertion order. An `Answer::Number` is
+//! rounded to six decimals, and has no decimal point if it is an integer.
 
 use super::Problem;
 use serde::ser::{Serialize, SerializeMap, Serializer};
@@ -45,7 +46,8 @@ impl Answer {
         }
     }
 
-    /// Adds the field `notes` to a record or a map, unless `notes` is empty or the field already exists.
+    /// Adds the field `notes` to a record or a map, unless `notes` is empty or the field already
+    /// exists.
     pub(super) fn add_notes(&mut self, notes: &[Note]) {
         if notes.is_empty() || self.has_key("notes") {
             return;
@@ -64,7 +66,7 @@ impl Answer {
 }
 
 /// Combines a case's answer or error with its `label`, which is its `id` or `name` field.
-/*>>with_case_label*/ pub(super) fn labelled(
+pub(super) fn with_case_label(
     label: Option<(&'static str, Value)>,
     answer: Result<Answer, Problem>,
 ) -> Answer {
@@ -81,7 +83,7 @@ impl Answer {
 }
 
 /// Returns an error answer without a label.
-/*>>error_record*/ pub(super) fn problem(problem: &Problem) -> Answer {
+pub(super) fn error_record(problem: &Problem) -> Answer {
     Answer::Record(vec![("error", path_and_message(problem))])
 }
 
@@ -93,7 +95,7 @@ fn path_and_message(problem: &Problem) -> Answer {
 }
 
 /// Builds a record of numbers.
-/*>>number_record*/ pub(super) fn numbers(fields: impl IntoIterator<Item = (&'static str, f64)>) -> Answer {
+pub(super) fn number_record(fields: impl IntoIterator<Item = (&'static str, f64)>) -> Answer {
     Answer::Record(fields.into_iter().map(|(key, number)| (key, Answer::Number(number))).collect())
 }
 

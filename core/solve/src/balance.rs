@@ -26,15 +26,19 @@ const PICKS_MAX: u64 = 1_000_000;
 /// Computes `sequence_one_cycle` from `weights`. The cycle's length is the sum of the weights
 /// divided by their greatest common divisor.
 pub(super) fn smooth_weighted_round_robin(case: &JsonInput) -> Result<Answer, Problem> {
-    cycle(case, "smooth_weighted_round_robin", "sequence_one_cycle")
+    solve_one_cycle(case, "smooth_weighted_round_robin", "sequence_one_cycle")
 }
 
 /// Computes `sequence`, one cycle of picks, from `weights`.
 pub(super) fn lvs_weighted_round_robin(case: &JsonInput) -> Result<Answer, Problem> {
-    cycle(case, "lvs_weighted_round_robin", "sequence")
+    solve_one_cycle(case, "lvs_weighted_round_robin", "sequence")
 }
 
-/*>>solve_one_cycle*/ fn cycle(case: &JsonInput, policy: &str, output_key: &'static str) -> Result<Answer, Problem> {
+fn solve_one_cycle(
+    case: &JsonInput,
+    policy: &str,
+    output_key: &'static str,
+) -> Result<Answer, Problem> {
     let nodes = read_nodes(case)?;
     let sum: u64 = nodes.iter().map(|node| u64::from(node.weight)).sum();
     let picks =

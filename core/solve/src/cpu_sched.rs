@@ -1,7 +1,7 @@
 //! CPU scheduling exercises: when each job runs. Each case is converted to a scenario and
 //! simulated, with one second per tick.
 
-mod bounds;
+mod size_limits;
 mod chart;
 mod metrics;
 mod periodic;
@@ -12,11 +12,11 @@ use super::Problem;
 use super::answer::Answer;
 use super::json_input::{JsonInput, quote_truncated};
 use super::{natural_order, scenarios};
-use bounds::check_bounds;
 use chart::{Chart, ChartKind};
-use metrics::{AnswerFormat, answer};
+use metrics::{AnswerFormat, schedule_answer};
+use size_limits::check_size_limits;
 use std::cmp::Ordering;
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::order::Sort as _;
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_policies::queue::QueuePolicy;
@@ -89,16 +89,16 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let context_switch = if policy.key() == "processor_sharing" {
         None
     } else {
-        params.optional("context_switch")?
+        params.optional_field("context_switch")?
     };
     let context_switch = context_switch.map_or(Ok(Duration::ZERO), |length| read_ticks(&length))?;
-    if case.optional("jobs")?.is_none() && case.optional("tasks")?.is_some() {
+    if case.optional_field("jobs")?.is_none() && case.optional_field("tasks")?.is_some() {
         return periodic::solve(case, &policy, context_switch);
     }
     let servers =
-        params.optional("servers")?.map_or(Ok(1), |servers| servers.as_integer(1, 1_000))?;
+        params.optional_field("servers")?.map_or(Ok(1), |servers| servers.as_integer(1, 1_000))?;
     let jobs = read_jobs(case, &policy)?;
-    check_bounds(case, &policy, &jobs, context_switch)?;
+    check_size_limits(case, &policy, &jobs, context_switch)?;
     let scale = timeshare::time_scale(&policy, &jobs);
     // Ties go to the lower id, and the world numbers tasks in the order in which they are listed.
     let mut order: Vec<usize> = (0..jobs.len()).collect();
@@ -113,7 +113,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         let Job { arrival, length, priority, deadline, period, weight, io, .. } = jobs[index];
         let deadline = deadline.map(|deadline| (deadline + deadline_shift).since(arrival));
         let arrival = Time(arrival.0 * scale);
-        let length = Duration(timeshare::held_time(&policy, length).0 * scale);
+        let length = Duration(timeshare::processor_time(&policy, length).0 * scale);
         TaskSpec {
             deadline,
             period,
@@ -122,14 +122,19 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
             ..scenarios::task(arrival, length, priority)
         }
     };
-    let tasks = Source { tasks: order.iter().map(task).collect(), ..scenarios::source("jobs") };
+    let tasks =
+        Source { tasks: order.iter().map(task).collect(), ..scenarios::empty_source("jobs") };
     let scenario = match policy.key() {
         // Sharing is among the processors of one machine.
-        "processor_sharing" => scenarios::machine(servers as u16, policy.clone(), vec![tasks]),
-        _ => scenarios::scenario(servers as u16, policy.clone(), vec![tasks]),
+        "processor_sharing" => {
+            scenarios::with_multiprocessor(servers as u16, policy.clone(), vec![tasks])
+        }
+        _ => scenarios::with_servers(servers as u16, policy.clone(), vec![tasks]),
     };
     let has_unsupported_bursts = |job: &Job| {
-        job.bursts.iter().any(|burst| !burst.suits(scenario.policies.binding, job.length))
+        job.bursts
+            .iter()
+            .any(|burst| !burst.is_allowed_under(scenario.policies.binding, job.length))
     };
     if let Some(job) = jobs.iter().position(has_unsupported_bursts) {
         let message = "with several servers, a job begins and ends with a CPU burst";
@@ -149,17 +154,17 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     for (task, &job) in order.iter().enumerate() {
         additions.set_io_bursts(0, task, jobs[job].bursts.clone());
     }
-    run(case, RunConfig::new(scenario, additions), context_switch, &mut chart)?;
+    simulate_into_chart(case, RunConfig::new(scenario, additions), context_switch, &mut chart)?;
     periodic::note_missing_releases(case, Time(chart.end().0 / scale))?;
     let format =
         AnswerFormat { weighted: policy.key() == "wspt", levels, time_scale: scale as f64 };
     Ok(match policy.key() {
         "lottery" => timeshare::lottery_answer(&jobs, &order, &chart),
-        _ => answer(&jobs, &order, &chart, format),
+        _ => schedule_answer(&jobs, &order, &chart, format),
     })
 }
 
-/*>>simulate_into_chart*/ fn run(
+fn simulate_into_chart(
     case: &JsonInput,
     mut config: RunConfig,
     context_switch: Duration,
@@ -175,7 +180,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     }
     let mut world =
         World::from_config(&config).map_err(|problem| case.problem(problem.to_string()))?;
-    if world.run_some(Time::NEVER, STEPS_MAX, chart) {
+    if world.run_with_step_limit(Time::NEVER, STEPS_MAX, chart) {
         Ok(())
     } else {
         Err(case.problem(format!("this takes more than {STEPS_MAX} steps to simulate")))
@@ -195,14 +200,16 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
     };
     let mut policy = QueuePolicy::new(key).expect("the table has the leaf of every policy here");
     let params = case.object_or_empty("params")?;
-    let tie_break = case.optional("tie_break")?.map_or(Ok(""), |input| input.as_text())?;
+    let tie_break = case.optional_field("tie_break")?.map_or(Ok(""), |input| input.as_text())?;
     if *key == "round_robin" {
-        let source =
-            case.optional("source")?.and_then(|source| source.value().as_str()).unwrap_or_default();
+        let source = case
+            .optional_field("source")?
+            .and_then(|source| source.value().as_str())
+            .unwrap_or_default();
         policy = policy.with("arrival_first", Value::Flag(arrival_first(tie_break, source)));
     }
     if matches!(name, "rr" | "round_robin" | "priority_rr") {
-        params.positive("quantum")?;
+        params.positive_number("quantum")?;
     }
     if name == "priority_rr" {
         policy = policy.with("preemptive", Value::Flag(true));
@@ -216,7 +223,7 @@ fn read_policy(case: &JsonInput) -> Result<QueuePolicy, Problem> {
             Some(("preemptive", Value::Flag(true)))
         }
         // Option 1 of `by` is `deadline`.
-"dm" | "deadline_monotonic" => Some(("by", Value::Choice(1))),
+        "dm" | "deadline_monotonic" => Some(("by", Value::Choice(1))),
         _ => None,
     };
     with_params(policy, implied_by_name.into_iter().collect(), &params)
@@ -232,7 +239,7 @@ fn with_params(
     for param in
         policy.entry().params.iter().filter(|param| fixed.iter().all(|(key, _)| *key != param.key))
     {
-        if let Some(input) = params.optional(param.key)? {
+        if let Some(input) = params.optional_field(param.key)? {
             let value = read_param(&input, &param.kind)?;
             policy.set(param.key, value).map_err(|message| input.problem(message))?;
         }
@@ -331,7 +338,7 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
         return Err(id.mismatch("a number or a text"));
     }
     job.mark_read(&["priority", "deadline", "period", "weight", "tickets"]);
-    let Bursts { work: length, io: bursts } = match job.optional("bursts")? {
+    let Bursts { work: length, io: bursts } = match job.optional_field("bursts")? {
         Some(input) if ["lottery", "processor_sharing"].contains(&policy.key()) => {
             return Err(
                 input.problem(format!("{} takes a length here, and no bursts", policy.key()))
@@ -359,10 +366,10 @@ fn read_job(job: &JsonInput, policy: &QueuePolicy) -> Result<Job, Problem> {
         return Err(job.problem_at("period", "expected a number of ticks above 0, not 0"));
     }
     let arrival = Time(time("arrival")?.0);
-    let weight =
-        timeshare::read_share(job, policy)?.map_or(Weight { original: 1.0, scaled: 1 }, |share| {
-            Weight { original: share.into(), scaled: share }
-        });
+    let weight = timeshare::read_tickets_or_weight(job, policy)?.map_or(
+        Weight { original: 1.0, scaled: 1 },
+        |share| Weight { original: share.into(), scaled: share },
+    );
     Ok(Job {
         id: id.value().clone(),
         arrival,
@@ -387,7 +394,8 @@ fn read_bursts(input: &JsonInput) -> Result<Bursts, Problem> {
             return Err(burst.mismatch("a CPU burst between two of I/O"));
         }
         if burst.value().is_object() {
-            let device = burst.optional("device")?.map_or(Ok(""), |device| device.as_text())?;
+            let device =
+                burst.optional_field("device")?.map_or(Ok(""), |device| device.as_text())?;
             bursts.push_io(read_ticks(&burst.field("io", "a number of ticks")?)?, device);
         } else if is_io {
             bursts.push_io(read_ticks(&burst)?, "");
@@ -400,7 +408,7 @@ fn read_bursts(input: &JsonInput) -> Result<Bursts, Problem> {
 
 fn read_ticks(input: &JsonInput) -> Result<Duration, Problem> {
     let ticks = input.as_number()?;
-    let max = LONGEST / Duration::SECOND.0;
+    let max = LONGEST_MICROS / Duration::SECOND.0;
     Duration::from_secs_f64(ticks)
         .ok_or_else(|| input.mismatch(&format!("a number of ticks from 0 to {max}")))
 }

@@ -10,7 +10,7 @@ pub(super) use yarn::solve as yarn;
 
 use super::Problem;
 use super::answer::Answer;
-use super::exact::{Fraction, read_fraction, read_positive_fraction, to_f64};
+use super::fraction::{Fraction, read_fraction, read_positive_fraction, to_f64};
 use super::json_input::JsonInput;
 use switchyard_base::order::Sort as _;
 use switchyard_world::stats;
@@ -26,7 +26,8 @@ pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
         .iter()
         .map(|(name, amount)| Ok((name, read_fraction(amount)?)))
         .collect::<Result<Vec<_>, _>>()?;
-    let weights = case.optional("weights")?.map_or(Ok(Vec::new()), |weights| weights.fields())?;
+    let weights =
+        case.optional_field("weights")?.map_or(Ok(Vec::new()), |weights| weights.fields())?;
     let clients = case.field("allocations", "an object")?.fields()?;
     let share = |(client, allocation): &(String, JsonInput)| {
         let mut dominant_share = Fraction::default();
@@ -56,8 +57,8 @@ pub(super) fn mesos(case: &JsonInput) -> Result<Answer, Problem> {
 /// and the remainder is shared by weight, so all unsatisfied users get the same amount per weight.
 pub(super) fn max_min(case: &JsonInput) -> Result<Answer, Problem> {
     let mut remaining = read_fraction(&case.field("capacity", "a number")?)?;
-    let demands = fractions(&case.field("demands", "a list")?, read_fraction)?;
-    let weights = weights(case, demands.len())?;
+    let demands = read_fractions(&case.field("demands", "a list")?, read_fraction)?;
+    let weights = read_user_weights(case, demands.len())?;
     let mut order: Vec<usize> = (0..demands.len()).collect();
     order.order_by_key(|&user| demands[user] / weights[user]);
     let overflow = || case.problem("the numbers of this case have too many digits together");
@@ -94,12 +95,12 @@ pub(super) fn jain(case: &JsonInput) -> Result<Answer, Problem> {
     let scale = if max > 0.0 { max } else { 1.0 };
     Ok(Answer::Record(vec![(
         "index",
-        Answer::Number(stats::jain(amounts.iter().map(|amount| amount / scale))),
+        Answer::Number(stats::jain_index(amounts.iter().map(|amount| amount / scale))),
     )]))
 }
 
 /// Reads a list, parsing each item with `read`.
-/*>>read_fractions*/ fn fractions(
+fn read_fractions(
     input: &JsonInput,
     read: fn(&JsonInput) -> Result<Fraction, Problem>,
 ) -> Result<Vec<Fraction>, Problem> {
@@ -112,9 +113,11 @@ pub(super) fn jain(case: &JsonInput) -> Result<Answer, Problem> {
 }
 
 /// Reads a weight for each user. All are 1 if the field is absent.
-/*>>read_user_weights*/ fn weights(case: &JsonInput, users: usize) -> Result<Vec<Fraction>, Problem> {
-    let Some(input) = case.optional("weights")? else { return Ok(vec![Fraction::from(1); users]) };
-    let weights = fractions(&input, read_positive_fraction)?;
+fn read_user_weights(case: &JsonInput, users: usize) -> Result<Vec<Fraction>, Problem> {
+    let Some(input) = case.optional_field("weights")? else {
+        return Ok(vec![Fraction::from(1); users]);
+    };
+    let weights = read_fractions(&input, read_positive_fraction)?;
     if weights.len() == users {
         Ok(weights)
     } else {

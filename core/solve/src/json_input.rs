@@ -1,7 +1,7 @@
 //! The input of an exercise: a JSON value together with its path, so that every error can name its
 //! location.
 
-use super::unread::FieldReads;
+use super::unused_fields::FieldReads;
 use super::{Problem, natural_order};
 use serde_json::{Map, Value};
 use std::sync::LazyLock;
@@ -49,12 +49,12 @@ impl<'a> JsonInput<'a> {
 
     /// Returns the field `key`. `expected` describes it in the error if it is missing.
     pub(super) fn field(&self, key: &str, expected: &str) -> Result<Self, Problem> {
-        let found = self.optional(key)?;
+        let found = self.optional_field(key)?;
         found.ok_or_else(|| self.problem_at(key, format!("missing: expected {expected}")))
     }
 
     /// Returns the field `key`, or `None` if it is absent or null.
-    /*>>optional_field*/ pub(super) fn optional(&self, key: &str) -> Result<Option<Self>, Problem> {
+    pub(super) fn optional_field(&self, key: &str) -> Result<Option<Self>, Problem> {
         let found = self.object()?.get(key).filter(|value| !value.is_null());
         self.field_reads.record(self.value, key);
         Ok(found.map(|value| Self { value, path: self.path_of(key), ..*self }))
@@ -63,7 +63,7 @@ impl<'a> JsonInput<'a> {
     /// Returns the field `key`, or an empty object if it is absent.
     pub(super) fn object_or_empty(&self, key: &str) -> Result<Self, Problem> {
         static EMPTY: LazyLock<Value> = LazyLock::new(|| Value::Object(Map::new()));
-        Ok(self.optional(key)?.unwrap_or_else(|| Self {
+        Ok(self.optional_field(key)?.unwrap_or_else(|| Self {
             value: &EMPTY,
             path: self.path_of(key),
             ..*self
@@ -122,7 +122,7 @@ impl<'a> JsonInput<'a> {
         if number > 0.0 { Ok(number) } else { Err(self.mismatch("a number above 0")) }
     }
 
-    /*>>positive_number*/ pub(super) fn positive(&self, key: &str) -> Result<f64, Problem> {
+    pub(super) fn positive_number(&self, key: &str) -> Result<f64, Problem> {
         self.field(key, "a number above 0")?.as_positive()
     }
 

@@ -18,8 +18,8 @@ use super::Problem;
 use super::answer::Answer;
 use super::json_input::JsonInput;
 use switchyard_algorithms::kube::{
-    Filter, Invalid, Node, NodeAffinity, NodeId, NodeTerm, Plugin, PodTemplate, Profile, Scheduler,
-    Status, TemplateId,
+    Filter, Node, NodeAffinity, NodeId, NodeTerm, Plugin, PodTemplate, Profile, Scheduler, Status,
+    TemplateId, ValidationError,
 };
 
 /// Computes each node's score or filter status from `preferred`, `added_affinity` and `nodes`.
@@ -33,9 +33,10 @@ pub(super) fn node_affinity(case: &JsonInput) -> Result<Answer, Problem> {
         harness
             .add_node(&labels, Node { name, labels: read::labels(&labels)?, ..Node::default() })?;
     }
-    let required = case.optional("required")?.map(|terms| read::node_terms(&terms)).transpose()?;
+    let required =
+        case.optional_field("required")?.map(|terms| read::node_terms(&terms)).transpose()?;
     let node_selector =
-        case.optional("node_selector")?.map(|labels| read::labels(&labels)).transpose()?;
+        case.optional_field("node_selector")?.map(|labels| read::labels(&labels)).transpose()?;
     let node_affinity = NodeAffinity { required, preferred };
     let node_selector = node_selector.unwrap_or_default();
     let pod = harness.add_template(PodTemplate {
@@ -76,13 +77,13 @@ pub(super) fn taints(case: &JsonInput) -> Result<Answer, Problem> {
     let taints = case.field("taints", "a list")?;
     let node =
         harness.add_node(&taints, Node { taints: read::taints(&taints)?, ..Node::default() })?;
-    Ok(expect_record(Answer::Text(
+    Ok(wrap_in_expect_field(Answer::Text(
         harness.status(pod, node, Filter::TaintToleration).name().into(),
     )))
 }
 
 /// Wraps `answer` in a record whose only field is `expect`.
-/*>>wrap_in_expect_field*/ fn expect_record(answer: Answer) -> Answer {
+fn wrap_in_expect_field(answer: Answer) -> Answer {
     Answer::Record(vec![("expect", answer)])
 }
 
@@ -103,7 +104,7 @@ impl<'a> SchedulerHarness<'a> {
     }
 
     fn add_template(&mut self, pod: PodTemplate) -> Result<TemplateId, Problem> {
-        self.scheduler.template(pod).map_err(|invalid| to_problem(self.case, &invalid))
+        self.scheduler.add_template(pod).map_err(|invalid| to_problem(self.case, &invalid))
     }
 
     /// Binds `pod` to the node named by the `node` field of `input`.
@@ -112,7 +113,7 @@ impl<'a> SchedulerHarness<'a> {
         let node = self.scheduler.cluster().node_named(name.as_text()?);
         let node = node.ok_or_else(|| name.mismatch("the name of a node"))?;
         let template =
-            self.scheduler.template(pod).map_err(|invalid| to_problem(input, &invalid))?;
+            self.scheduler.add_template(pod).map_err(|invalid| to_problem(input, &invalid))?;
         self.scheduler.bind(template, node, 0).map_err(|invalid| to_problem(input, &invalid))?;
         Ok(())
     }
@@ -146,17 +147,17 @@ impl<'a> SchedulerHarness<'a> {
         let name = |node: &NodeId| {
             self.scheduler.cluster().node(*node).map_or_else(String::new, |node| node.name.clone())
         };
-        expect_record(Answer::Map(nodes.iter().map(name).zip(answers).collect()))
+        wrap_in_expect_field(Answer::Map(nodes.iter().map(name).zip(answers).collect()))
     }
 }
 
 /// Converts the scheduler's validation error to a `Problem` whose path is below `input`.
-fn to_problem(input: &JsonInput, invalid: &Invalid) -> Problem {
+fn to_problem(input: &JsonInput, invalid: &ValidationError) -> Problem {
     input.problem_at(&invalid.path, &*invalid.message)
 }
 
 /// Returns a term that matches every node except those in `names`.
-/*>>term_excluding_nodes*/ fn all_but(names: Vec<String>) -> Result<NodeTerm, Invalid> {
+fn term_excluding_nodes(names: Vec<String>) -> Result<NodeTerm, ValidationError> {
     let requirement = switchyard_algorithms::kube::Requirement::new(
         "metadata.name",
         switchyard_algorithms::kube::Operator::NotIn,

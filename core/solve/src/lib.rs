@@ -13,7 +13,7 @@
 mod answer;
 mod balance;
 mod cpu_sched;
-mod exact;
+mod fraction;
 mod fairness;
 mod json_input;
 #[cfg(feature = "history")]
@@ -29,14 +29,14 @@ mod quorum;
 mod raft;
 mod resilience;
 mod scenarios;
-mod unread;
+mod unused_fields;
 
 use answer::Answer;
 use balance::{hashing, regions};
 use json_input::JsonInput;
 use serde_json::Value;
 use switchyard_scenario::Note;
-use unread::{FieldReads, UnusedFields};
+use unused_fields::{FieldReads, UnusedFields};
 
 /// The maximum number of notes that `solve_with_notes` returns.
 const NOTES_MAX: usize = 50;
@@ -125,7 +125,7 @@ const KINDS: &[(&str, Solver)] = &[
     ("primary_backup/lease", protocols::primary_backup::lease),
     ("consensus/scripts", protocols::script::solve),
     ("retry/schedule", resilience::retry::schedule),
-    ("retry/budget", resilience::guard::budget),
+    ("retry/budget", resilience::guard::retry_budget),
     ("retry/hedge", resilience::retry::hedge),
     ("retry/amplification", resilience::formula::amplification),
     ("deadline/chain", resilience::retry::deadline),
@@ -137,14 +137,14 @@ const KINDS: &[(&str, Solver)] = &[
     ("limit/gcra", resilience::limit::gcra),
     ("limit/red", resilience::limit::red),
     ("limit/codel", resilience::limit::codel),
-    ("limit/concurrency", resilience::guard::concurrency),
-    ("queueing/closed", resilience::formula::closed),
+    ("limit/concurrency", resilience::guard::concurrency_limit),
+    ("queueing/closed", resilience::formula::closed_network),
     ("detect/chen", resilience::detect::chen),
     ("detect/swim", resilience::detect::swim),
     ("detect/gossip", resilience::detect::gossip),
-    ("availability/repair", resilience::formula::repair),
+    ("availability/repair", resilience::formula::availability_with_repair),
     ("failure_detection/phi", resilience::detect::phi),
-    ("failure_detection/scripts", resilience::detect::script),
+    ("failure_detection/scripts", resilience::detect::phi_accrual_script),
     ("failure_detection/swim", resilience::detect::first_detection),
     ("failure_detection/circuit_breaker", resilience::gobreaker::solve),
     ("failure_detection/k_of_n", resilience::formula::k_of_n),
@@ -156,7 +156,7 @@ const KINDS: &[(&str, Solver)] = &[
     ("data/moved", resilience::scale::data_moved),
     ("gang/admit", resilience::batch::gang_admit),
     ("share/reclaim", resilience::batch::reclaim),
-    ("speculate/late", resilience::batch::late),
+    ("speculate/late", resilience::batch::late_speculation),
 ];
 
 /// The kinds that only a build with the feature `history` has.
@@ -204,13 +204,13 @@ pub fn solve_with_notes(text: &str) -> (Answers, Vec<Note>) {
         documents += 1;
         match document {
             Ok(document) => answers.add_document(&document, &mut notes),
-            Err(error) => answers.add(&[answer::problem(&not_json(&error))], false),
+            Err(error) => answers.add(&[answer::error_record(&json_syntax_problem(&error))], false),
         }
     }
     if documents == 0 {
         let empty_input =
             Problem::new("", r#"there is nothing here: expected {"kind": ..., "cases": [...]}"#);
-        answers.add(&[answer::problem(&empty_input)], false);
+        answers.add(&[answer::error_record(&empty_input)], false);
     }
     (answers, notes)
 }
@@ -230,7 +230,7 @@ impl Answers {
                         .as_ref()
                         .map(|answer| UnusedFields::find(case, answer))
                         .unwrap_or_default();
-                    let mut answer = answer::labelled(case.label(), solved);
+                    let mut answer = answer::with_case_label(case.label(), solved);
                     answer.add_notes(&unread.nested);
                     answers.push(answer);
                     notes.extend(
@@ -246,7 +246,7 @@ impl Answers {
             Err(problem) => {
                 // A document-level error is repeated for each case.
                 let cases = document.list("cases").map_or(1, |cases| cases.len().max(1));
-                self.add(&vec![answer::problem(&problem); cases], false);
+                self.add(&vec![answer::error_record(&problem); cases], false);
             }
         }
     }
@@ -286,7 +286,7 @@ fn solver(document: &JsonInput) -> Result<Solver, Problem> {
 }
 
 /// Converts a JSON syntax error, moving the position from the end of the message into `path`.
-/*>>json_syntax_problem*/ fn not_json(error: &serde_json::Error) -> Problem {
+fn json_syntax_problem(error: &serde_json::Error) -> Problem {
     let message = error.to_string();
     let reason = message.rsplit_once(" at line ").map_or(&*message, |(reason, _)| reason);
     Problem::new(

@@ -4,11 +4,11 @@
 //! the jobs one by one to the greedy balancer. The optimum is found by a bin packing search.
 
 use super::Problem;
-use super::answer::{Answer, numbers};
+use super::answer::{Answer, number_record};
 use super::balance::BalancerHarness;
 use super::json_input::JsonInput;
 use switchyard_algorithms::optimize::{Budget, makespan};
-use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::order::Sort as _;
 
 const MACHINES_MAX: i64 = 1_000;
@@ -25,26 +25,26 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
             format!("expected 1 to {JOBS_MAX} lengths, not {}", inputs.len()),
         ));
     }
-    let lengths = inputs.iter().map(length).collect::<Result<Vec<_>, _>>()?;
+    let lengths = inputs.iter().map(read_length_micros).collect::<Result<Vec<_>, _>>()?;
     let mut longest_first = lengths.clone();
     longest_first.order_by(|a, b| b.cmp(a));
-    let lpt = greedy(machines, &longest_first);
+    let lpt = greedy_makespan(machines, &longest_first);
     let found = makespan::search(machines, &lengths, Budget::SECONDS);
     let optimal = found.optimum().map(|best| best.value as u64);
     let optimal = optimal.ok_or_else(|| {
         case.problem_at("lengths", "the optimum of these lengths takes too long to find")
     })?;
     let ticks = |micros: u64| Duration(micros).as_secs_f64();
-    Ok(numbers([
+    Ok(number_record([
         ("lpt_makespan", ticks(lpt)),
-        ("list_scheduling_in_given_order", ticks(greedy(machines, &lengths))),
+        ("list_scheduling_in_given_order", ticks(greedy_makespan(machines, &lengths))),
         ("optimal", ticks(optimal)),
     ]))
 }
 
 /// Reads a length in ticks and returns it in microseconds, with one second per tick.
-/*>>read_length_micros*/ fn length(input: &JsonInput) -> Result<u64, Problem> {
-    let max = LONGEST / JOBS_MAX as u64;
+fn read_length_micros(input: &JsonInput) -> Result<u64, Problem> {
+    let max = LONGEST_MICROS / JOBS_MAX as u64;
     let length =
         Duration::from_secs_f64(input.as_number()?).filter(|length| (1..=max).contains(&length.0));
     length
@@ -52,7 +52,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         .ok_or_else(|| input.mismatch(&format!("a length above 0 and at most {}", Duration(max))))
 }
 
-/*>>greedy_makespan*/ fn greedy(machines: usize, lengths: &[u64]) -> u64 {
+fn greedy_makespan(machines: usize, lengths: &[u64]) -> u64 {
     let mut harness = BalancerHarness::new("greedy");
     let mut nodes = BalancerHarness::idle_nodes(&vec![1; machines]);
     for &length in lengths {

@@ -5,20 +5,20 @@
 //! bin packing return the best solution found, with `proved: false`. The other kinds have no such
 //! field and return an error.
 
-mod agents;
+mod assignment;
 mod amount;
 mod dag;
 mod knapsack;
 mod linear;
 mod packing;
-mod shop;
+mod job_shop;
 
-pub(super) use agents::generalized_assignment;
+pub(super) use assignment::generalized_assignment;
 pub(super) use dag::{heft, start_order};
+pub(super) use job_shop::job_shop;
 pub(super) use knapsack::knapsack;
 pub(super) use linear::linear_program;
 pub(super) use packing::{bin_packing_1d, heterogeneous_min_cost, vector_bin_packing};
-pub(super) use shop::job_shop;
 
 use super::Problem;
 use super::answer::Answer;
@@ -27,11 +27,16 @@ use super::json_input::JsonInput;
 /// The maximum number of items, jobs, tasks or services in a case.
 const ITEMS_MAX: usize = 1_000;
 
-/// The maximum number of machines in a job shop, of processors under HEFT, and of variables or of constraints of one kind in a linear program.
+/// The maximum number of machines in a job shop, of processors under HEFT, and of variables or of
+/// constraints of one kind in a linear program.
 const DIMENSION_MAX: usize = 1_000;
 
 /// Reads the list `key`, with at most `max` items.
-/*>>read_bounded_list*/ fn list<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
+fn read_bounded_list<'a>(
+    case: &JsonInput<'a>,
+    key: &str,
+    max: usize,
+) -> Result<Vec<JsonInput<'a>>, Problem> {
     let list = case.list(key)?;
     if list.len() <= max {
         Ok(list)
@@ -41,8 +46,12 @@ const DIMENSION_MAX: usize = 1_000;
 }
 
 /// Reads the list `key`, with at most `max` numbers.
-/*>>read_bounded_numbers*/ fn numbers<'a>(case: &JsonInput<'a>, key: &str, max: usize) -> Result<Vec<JsonInput<'a>>, Problem> {
-    let numbers = list(case, key, max)?;
+fn read_bounded_numbers<'a>(
+    case: &JsonInput<'a>,
+    key: &str,
+    max: usize,
+) -> Result<Vec<JsonInput<'a>>, Problem> {
+    let numbers = read_bounded_list(case, key, max)?;
     numbers.iter().try_for_each(|number| number.as_number().map(drop))?;
     Ok(numbers)
 }
@@ -55,7 +64,7 @@ fn read_row<'a>(input: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
 }
 
 /// Reads the field `key` as a matrix of `rows` by `columns` numbers.
-/*>>read_matrix*/ fn rows<'a>(
+fn read_matrix<'a>(
     case: &JsonInput<'a>,
     key: &str,
     rows: usize,
@@ -76,16 +85,16 @@ fn read_row<'a>(input: &JsonInput<'a>) -> Result<Vec<JsonInput<'a>>, Problem> {
     found.iter().map(row).collect()
 }
 
-/*>>integer_answer*/ fn integer(number: usize) -> Answer {
+fn integer_answer(number: usize) -> Answer {
     Answer::Number(number as f64)
 }
 
 /// Converts indices to a list answer.
-/*>>indices_answer*/ fn indices(indices: &[usize]) -> Answer {
-    Answer::List(indices.iter().map(|&index| integer(index)).collect())
+fn indices_answer(indices: &[usize]) -> Answer {
+    Answer::List(indices.iter().map(|&index| integer_answer(index)).collect())
 }
 
 /// Returns the error for a search that exhausted its budget.
-/*>>budget_exhausted_error*/ fn gave_up(case: &JsonInput) -> Problem {
+fn budget_exhausted_error(case: &JsonInput) -> Problem {
     case.problem("the optimum of this case takes too long to find")
 }

@@ -3,10 +3,10 @@
 
 use super::Problem;
 use super::answer::Answer;
-use super::exact::read_fraction;
+use super::fraction::read_fraction;
 use super::json_input::JsonInput;
 use switchyard_base::order::Sort as _;
-use switchyard_policies::balance::bandit::Arms;
+use switchyard_policies::balance::bandit::ArmStatistics;
 use switchyard_policies::predict::exponential_average;
 use switchyard_policies::predict::least_squares::LinearModel;
 
@@ -34,7 +34,7 @@ pub(super) fn exponential_average(case: &JsonInput) -> Result<Answer, Problem> {
 /// second. Only the round-trip time R of each input row is used. R is the first column unless the
 /// input's `columns` puts it elsewhere.
 pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
-    let rtt_column = column(case, "R")?.unwrap_or(0);
+    let rtt_column = column_index(case, "R")?.unwrap_or(0);
     let mut rows = Vec::new();
     let mut previous = None;
     for row in bounded_list(case, "rows")? {
@@ -52,7 +52,8 @@ pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
         }
         let (srtt, rttvar) = match previous {
             None => (time, time / 2.0),
-            // The gains 1/8 and 1/4 are α and β of RFC 6298. RTTVAR is computed from the previous SRTT.
+            // The gains 1/8 and 1/4 are α and β of RFC 6298. RTTVAR is computed from the previous
+            // SRTT.
             Some((srtt, rttvar)) => {
                 let deviation: f64 = srtt - time;
                 (
@@ -76,8 +77,8 @@ pub(super) fn rfc6298(case: &JsonInput) -> Result<Answer, Problem> {
 /// Fits `data` by ordinary least squares, giving `intercept`, `slope`, `residual_sd` and
 /// `r_squared` in full `f64` precision. `columns` locates x and y; by default x comes first.
 pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
-    let has_columns = case.optional("columns")?.is_some();
-    let (x_column, y_column) = match (column(case, "x")?, column(case, "y")?) {
+    let has_columns = case.optional_field("columns")?.is_some();
+    let (x_column, y_column) = match (column_index(case, "x")?, column_index(case, "y")?) {
         (Some(x), Some(y)) => (x, y),
         _ if has_columns => {
             return Err(case.problem_at("columns", "expected two columns, \"x\" and \"y\""));
@@ -108,7 +109,7 @@ pub(super) fn linear_regression(case: &JsonInput) -> Result<Answer, Problem> {
     let y_mean = mean(|&(_, y)| y);
     let mut line = LinearModel::new(0.0);
     points.iter().for_each(|(x, y)| line.learn([1.0, x - x_mean], y - y_mean, 1.0));
-    let [centred_intercept, slope] = line.theta();
+    let [centred_intercept, slope] = line.coefficients();
     let intercept = y_mean + centred_intercept - slope * x_mean;
     let square = |number: f64| number * number;
     let residual_squares: f64 = points
@@ -146,12 +147,12 @@ pub(super) fn ucb1(case: &JsonInput) -> Result<Answer, Problem> {
     }
     // Limit the plays so that no arm can run out of rewards.
     let plays = rewards.iter().map(Vec::len).min().unwrap_or(0);
-    let mut arms = Arms::new(rewards.len());
+    let mut arms = ArmStatistics::new(rewards.len());
     let mut pulls = vec![0; rewards.len()];
     let mut picks = Vec::new();
     for _ in 0..plays {
         let arm = arms.ucb1();
-        arms.reward(arm, rewards[arm][pulls[arm]], 1.0);
+        arms.record_reward(arm, rewards[arm][pulls[arm]], 1.0);
         pulls[arm] += 1;
         picks.push(Answer::Number(arm as f64));
     }
@@ -198,7 +199,7 @@ pub(super) fn percentiles(case: &JsonInput) -> Result<Answer, Problem> {
         } else {
             let position = exact_percent * (data.len() - 1) as i128 / 100;
             let below = position.floor().to_integer() as usize;
-            let fraction = super::exact::to_f64(&position.fract());
+            let fraction = super::fraction::to_f64(&position.fract());
             let above = data[(below + 1).min(data.len() - 1)];
             data[below] + (above - data[below]) * fraction
         };
@@ -227,8 +228,8 @@ fn numbers(case: &JsonInput, key: &str) -> Result<Vec<f64>, Problem> {
 }
 
 /// Returns the index of the column `name`, if the case names its columns.
-/*>>column_index*/ fn column(case: &JsonInput, name: &str) -> Result<Option<usize>, Problem> {
-    let Some(columns) = case.optional("columns")? else { return Ok(None) };
+fn column_index(case: &JsonInput, name: &str) -> Result<Option<usize>, Problem> {
+    let Some(columns) = case.optional_field("columns")? else { return Ok(None) };
     let names = columns.items()?.iter().map(JsonInput::as_text).collect::<Result<Vec<_>, _>>()?;
     Ok(names.iter().position(|candidate| *candidate == name))
 }

@@ -1,7 +1,8 @@
 //! Exercises on replication protocols other than Raft. A test vector puts one server in a `given`
 //! state and feeds it events; a script drives several servers.
 //!
-//! Cases may number their servers freely. A server's `ReplicaId` is the rank of its number, except that the view service of primary-backup comes last. Commands are strings.
+//! Cases may number their servers freely. A server's `ReplicaId` is the rank of its number, except
+//! that the view service of primary-backup comes last. Commands are strings.
 
 pub(super) mod multi_paxos;
 pub(super) mod paxos;
@@ -15,8 +16,8 @@ use serde_json::{Value, json};
 use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::Sort as _;
 use switchyard_consensus::{
-    Ballot, Boot, Edit, Effect, Entries, Entry, Index, Journal, Membership, Outbox, Payload,
-    Proposal, Protocol, REPLICAS_MAX, ReplicaSet, Request, RequestId, Stamp, Suffix, Term,
+    Ballot, Edit, Effect, Entries, Entry, Index, Journal, Membership, Outbox, Payload, Proposal,
+    Protocol, REPLICAS_MAX, ReplicaSet, Request, RequestId, Stamp, StartupConfig, Suffix, Term,
 };
 
 /// The largest round, epoch, view, index or time of a case.
@@ -48,7 +49,7 @@ impl JsonInput<'_> {
         default: T,
         read: impl FnOnce(&Self) -> ReadResult<T>,
     ) -> ReadResult<T> {
-        self.optional(key)?.map_or(Ok(default), |value| read(&value))
+        self.optional_field(key)?.map_or(Ok(default), |value| read(&value))
     }
 
     fn count_or(&self, key: &str, default: u64) -> ReadResult<u64> {
@@ -80,7 +81,7 @@ impl JsonInput<'_> {
     fn commands(&self, key: &str) -> ReadResult<Entries<String>> {
         self.field_or(key, Vec::new(), Self::items)?
             .iter()
-            .map(|command| command.as_text().map(entry))
+            .map(|command| command.as_text().map(command_entry))
             .collect()
     }
 
@@ -112,7 +113,7 @@ impl ServerNumbers {
     }
 
     fn all(&self) -> ReplicaSet {
-        ReplicaSet::first(self.0.len())
+        ReplicaSet::first_n(self.0.len())
     }
 
     fn find(&self, number: u64) -> Option<ReplicaId> {
@@ -162,13 +163,13 @@ impl ServerNumbers {
 /// A replica with its disk, and the effects of its last step.
 struct Server<P: Protocol> {
     replica: P,
-    boot: Boot<P>,
+    boot: StartupConfig<P>,
     effects: Vec<Effect<P>>,
 }
 
 impl<P: Protocol<Command = String>> Server<P> {
     fn new(id: ReplicaId, servers: &ServerNumbers, params: P::Params, storage: P::Storage) -> Self {
-        Self::start(Boot {
+        Self::start(StartupConfig {
             id,
             params,
             membership: Membership::from_voters(servers.all()),
@@ -176,7 +177,7 @@ impl<P: Protocol<Command = String>> Server<P> {
         })
     }
 
-    fn start(boot: Boot<P>) -> Self {
+    fn start(boot: StartupConfig<P>) -> Self {
         let mut out = Outbox::without_notes();
         let mut server =
             Self { replica: P::start(boot.clone(), &mut out), boot, effects: Vec::new() };
@@ -207,7 +208,7 @@ impl<P: Protocol<Command = String>> Server<P> {
         self.step(|replica, out| replica.on_message(from, message, out));
     }
 
-    /*>>fire_timer*/ fn fire(&mut self, timer: P::Timer) {
+    fn fire_timer(&mut self, timer: P::Timer) {
         self.step(|replica, out| replica.on_timer(timer, out));
     }
 
@@ -254,29 +255,29 @@ impl<P: Protocol<Command = String>> Server<P> {
     }
 }
 
-/*>>command_entry*/ fn entry(command: &str) -> Entry<String> {
+fn command_entry(command: &str) -> Entry<String> {
     Entry {
         term: Term(0),
         payload: Payload::Command { stamp: Stamp::default(), command: command.to_owned() },
     }
 }
 
-/*>>command_text*/ fn command(entry: &Entry<String>) -> &str {
+fn command_text(entry: &Entry<String>) -> &str {
     match &entry.payload {
         Payload::Command { command, .. } => command,
         _ => NOOP,
     }
 }
 
-/*>>command_texts*/ fn commands(log: &Suffix<String, ()>) -> Vec<&str> {
-    log.entries.iter().map(command).collect()
+fn command_texts(log: &Suffix<String, ()>) -> Vec<&str> {
+    log.entries.iter().map(command_text).collect()
 }
 
-/*>>log_suffix*/ fn suffix(previous: Index, entries: Entries<String>) -> Box<Suffix<String, ()>> {
+fn log_suffix(previous: Index, entries: Entries<String>) -> Box<Suffix<String, ()>> {
     Box::new(Suffix { checkpoint: None, previous, entries })
 }
 
-/*>>journal_from_entries*/ fn journal(entries: Entries<String>) -> Journal<String, ()> {
+fn journal_from_entries(entries: Entries<String>) -> Journal<String, ()> {
     let mut journal = Journal::default();
     journal.edit(Edit::Append(entries));
     journal
@@ -286,7 +287,7 @@ fn name_of<T: PartialEq>(options: &[(&'static str, T)], value: &T) -> &'static s
     options.iter().find(|(_, candidate)| candidate == value).map_or("", |(name, _)| name)
 }
 
-/*>>answer_from_json*/ fn answer(fields: &Value) -> Answer {
+fn answer_from_json(fields: &Value) -> Answer {
     let fields = fields.as_object().into_iter().flatten();
     Answer::Map(fields.map(|(key, value)| (key.clone(), Answer::Verbatim(value.clone()))).collect())
 }

@@ -1,6 +1,9 @@
 //! Queueing theory exercises: the steady-state means of a station, by formula or by simulation.
 //!
-//! Rates and times may use any common time unit. W is the time in the system and Wq the time in the queue; L and Lq are the corresponding numbers of jobs. With `"simulate": {"samples": N, "seed": S}`, the metrics are measured in a simulation. M/M/1/K and M/M/∞ reject that field.
+//! Rates and times may use any common time unit. W is the time in the system and Wq the time in the
+//! queue; L and Lq are the corresponding numbers of jobs. With
+//! `"simulate": {"samples": N, "seed": S}`, the metrics are measured in a simulation. M/M/1/K and
+//! M/M/∞ reject that field.
 
 mod formula;
 mod service;
@@ -29,7 +32,7 @@ enum Station {
     /// M/G/1: Poisson arrivals, any service distribution, one server.
     General { arrival_rate: f64, service: ServiceDistribution, order: ServiceOrder },
     /// Classes of decreasing priority.
-    /*>>PriorityClasses*/ Classes { classes: Vec<Class>, preemptive: bool },
+    PriorityClasses { classes: Vec<PriorityClass>, preemptive: bool },
 }
 
 /// The service discipline.
@@ -37,12 +40,12 @@ enum Station {
 enum ServiceOrder {
     FirstCome,
     /// Processor sharing: all jobs are served at once, with equal shares.
-    /*>>ProcessorSharing*/ Shared,
+    ProcessorSharing,
     ShortestRemaining,
     ShortestJob,
 }
 
-/*>>PriorityClass*/ struct Class {
+struct PriorityClass {
     arrival_rate: f64,
     service: ServiceDistribution,
 }
@@ -56,7 +59,7 @@ pub(super) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
             format!("the load is {load}: expected less than 1, else the queue grows for ever");
         return Err(case.problem_at("params", message));
     }
-    let metrics = match case.optional("simulate")? {
+    let metrics = match case.optional_field("simulate")? {
         Some(run) => simulate::measure(case, &station, &run),
         None => station.metrics().map_err(|message| case.problem_at("params", message)),
     };
@@ -69,28 +72,29 @@ fn read_station(case: &JsonInput) -> Result<Station, Problem> {
     let text = model.to_lowercase();
     let has = |part: &str| text.contains(part);
     let general = |order| -> Result<Station, Problem> {
-        let arrival_rate = params.positive("arrival_rate")?;
-        let service = match params.optional("service")? {
-            None if has("m/m/") => {
-                ServiceDistribution::Exponential { mean: 1.0 / params.positive("service_rate")? }
-            }
-            None if has("m/d/") => {
-                ServiceDistribution::Deterministic { mean: 1.0 / params.positive("service_rate")? }
-            }
+        let arrival_rate = params.positive_number("arrival_rate")?;
+        let service = match params.optional_field("service")? {
+            None if has("m/m/") => ServiceDistribution::Exponential {
+                mean: 1.0 / params.positive_number("service_rate")?,
+            },
+            None if has("m/d/") => ServiceDistribution::Deterministic {
+                mean: 1.0 / params.positive_number("service_rate")?,
+            },
             _ => ServiceDistribution::read(&params.field("service", "an object")?)?,
         };
         Ok(Station::General { arrival_rate, service, order })
     };
-    let markov = || Ok((params.positive("arrival_rate")?, params.positive("service_rate")?));
+    let markov =
+        || Ok((params.positive_number("arrival_rate")?, params.positive_number("service_rate")?));
     if has("priority") {
         let preemptive = !has("non-preemptive") && !has("nonpreemptive") && !has("non preemptive");
-        Ok(Station::Classes { classes: read_classes(&params)?, preemptive })
+        Ok(Station::PriorityClasses { classes: read_classes(&params)?, preemptive })
     } else if has("srpt") || has("srtf") {
         general(ServiceOrder::ShortestRemaining)
     } else if has("sjf") {
         general(ServiceOrder::ShortestJob)
     } else if text.split(' ').any(|word| word == "ps") || has("processor sharing") {
-        general(ServiceOrder::Shared)
+        general(ServiceOrder::ProcessorSharing)
     } else if has("m/g/1") || has("m/d/1") {
         general(ServiceOrder::FirstCome)
     } else if has("m/m/1/k") {
@@ -123,13 +127,13 @@ const MODELS: &str = "M/M/1 FCFS, M/M/c FCFS, M/M/1/K, M/M/inf, M/G/1 FCFS, M/G/
 
 /// Reads `arrival_rates` and either `mean_service` (exponential) or `services` (any distribution).
 /// The first class has the highest priority.
-fn read_classes(params: &JsonInput) -> Result<Vec<Class>, Problem> {
+fn read_classes(params: &JsonInput) -> Result<Vec<PriorityClass>, Problem> {
     let rates = params.list("arrival_rates")?;
     if rates.is_empty() || rates.len() > CLASSES_MAX {
         let message = format!("expected 1 to {CLASSES_MAX} classes, not {}", rates.len());
         return Err(params.problem_at("arrival_rates", message));
     }
-    let (key, services) = match params.optional("services")? {
+    let (key, services) = match params.optional_field("services")? {
         Some(services) => ("services", services.items()?),
         None => ("mean_service", params.list("mean_service")?),
     };
@@ -143,13 +147,14 @@ fn read_classes(params: &JsonInput) -> Result<Vec<Class>, Problem> {
             "services" => ServiceDistribution::read(service)?,
             _ => ServiceDistribution::Exponential { mean: service.as_positive()? },
         };
-        Ok(Class { arrival_rate: rate.as_positive()?, service })
+        Ok(PriorityClass { arrival_rate: rate.as_positive()?, service })
     };
     rates.iter().zip(&services).map(class).collect()
 }
 
 impl Station {
-    /// Returns the load ρ: the fraction of time that a server is busy, or would be if it could keep up. For M/M/∞ it is the mean number of busy servers.
+    /// Returns the load ρ: the fraction of time that a server is busy, or would be if it could keep
+    /// up. For M/M/∞ it is the mean number of busy servers.
     fn load(&self) -> f64 {
         match self {
             Self::Markov { arrival_rate, service_rate, servers, .. } => {
@@ -158,7 +163,7 @@ impl Station {
             Self::Bounded { arrival_rate, service_rate, .. }
             | Self::Unlimited { arrival_rate, service_rate } => arrival_rate / service_rate,
             Self::General { arrival_rate, service, .. } => arrival_rate * service.mean(),
-            Self::Classes { classes, .. } => {
+            Self::PriorityClasses { classes, .. } => {
                 classes.iter().map(|class| class.arrival_rate * class.service.mean()).sum()
             }
         }
@@ -167,22 +172,22 @@ impl Station {
     fn metrics(&self) -> Result<Answer, String> {
         Ok(match self {
             Self::Markov { arrival_rate, service_rate, single: true, .. } => {
-                formula::one_server(*arrival_rate, *service_rate)
+                formula::mm1_metrics(*arrival_rate, *service_rate)
             }
             Self::Markov { arrival_rate, service_rate, servers, .. } => {
-                formula::many_servers(*arrival_rate, *service_rate, *servers)
+                formula::mmc_metrics(*arrival_rate, *service_rate, *servers)
             }
             Self::Bounded { arrival_rate, service_rate, capacity } => {
-                formula::bounded(*arrival_rate, *service_rate, *capacity)
+                formula::mm1k_metrics(*arrival_rate, *service_rate, *capacity)
             }
             Self::Unlimited { arrival_rate, service_rate } => {
-                formula::unlimited(*arrival_rate, *service_rate)
+                formula::mm_infinity_metrics(*arrival_rate, *service_rate)
             }
             Self::General { arrival_rate, service, order } => {
-                formula::general(*arrival_rate, service, *order)?
+                formula::mg1_metrics(*arrival_rate, service, *order)?
             }
-            Self::Classes { classes, preemptive } => {
-                formula::by_class(classes, *preemptive, self.load())?
+            Self::PriorityClasses { classes, preemptive } => {
+                formula::priority_metrics(classes, *preemptive, self.load())?
             }
         })
     }

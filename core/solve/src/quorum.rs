@@ -18,7 +18,7 @@ pub(super) fn commit(case: &JsonInput) -> Result<Answer, Problem> {
             acks[replica] = Index(index);
         }
     }
-    let reached = quorum::reached(&membership, |id| acks[id.index()]);
+    let reached = quorum::quorum_index(&membership, |id| acks[id.index()]);
     let want =
         reached.map_or(Answer::Text("inf".into()), |Index(index)| Answer::Number(index as f64));
     Ok(Answer::Record(vec![("want", want)]))
@@ -40,7 +40,7 @@ pub(super) fn vote(case: &JsonInput) -> Result<Answer, Problem> {
             *votes = votes.with(ReplicaId(replica as u8));
         }
     }
-    let want = match quorum::vote(&membership, granted, refused) {
+    let want = match quorum::vote_result(&membership, granted, refused) {
         VoteResult::Won => "won",
         VoteResult::Lost => "lost",
         VoteResult::Pending => "pending",
@@ -54,7 +54,7 @@ fn membership(case: &JsonInput) -> Result<(Membership, Vec<String>), Problem> {
     let mut names = Vec::new();
     let voters = voters(&case.field("cfg", "a list")?, &mut names)?;
     let outgoing = case
-        .optional("cfgj")?
+        .optional_field("cfgj")?
         .map(|cfgj| self::voters(&cfgj, &mut names))
         .transpose()?
         .unwrap_or_default();

@@ -14,11 +14,11 @@ use serde_json::Value;
 use std::collections::BTreeSet;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::raft::{
-    Params, Raft, Setting, SettingRole, Snapshot, Storage, Timer, Write,
+    Params, PresetRole, PresetState, Raft, Snapshot, Storage, Timer, Write,
 };
 use switchyard_consensus::{
-    Boot, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol,
-    REPLICAS_MAX, ReplicaSet, Request, RequestId, Response, Stamp, Term,
+    Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol, REPLICAS_MAX,
+    ReplicaSet, Request, RequestId, Response, Stamp, StartupConfig, Term,
 };
 
 /// A Raft server whose commands and snapshots carry no data.
@@ -42,7 +42,7 @@ pub(super) fn solve_vector(case: &JsonInput) -> Result<Answer, Problem> {
 /// A Raft server with its timers and a record of its outputs.
 struct RaftHarness {
     server: Server,
-    boot: Boot<Server>,
+    boot: StartupConfig<Server>,
     out: Outbox<Server>,
     timers: BTreeSet<Timer>,
     /// The messages sent for the last event.
@@ -61,29 +61,30 @@ impl RaftHarness {
     fn new(case: &JsonInput) -> Result<Self, Problem> {
         let initial = case.field("given", "the server's state")?;
         let learners = case
-            .optional("learners")?
+            .optional_field("learners")?
             .map(|list| read_replicas(&list))
             .transpose()?
             .unwrap_or_default();
         let voters = read_replicas(&case.field("voters", "a list")?)?;
         let membership = Membership { voters, outgoing: ReplicaSet::EMPTY, learners };
-        let (storage, snapshot_index) = storage(&initial, membership)?;
-        let boot: Boot<Server> = Boot {
+        let (storage, snapshot_index) = read_storage(&initial, membership)?;
+        let boot: StartupConfig<Server> = StartupConfig {
             id: read_replica(&case.field("self", "a server")?)?,
-            params: params(case)?,
+            params: read_params(case)?,
             membership,
             storage,
         };
         let last = boot.storage.log.last_index();
-        let commit =
-            initial.optional("commit")?.map_or(Ok(snapshot_index), |commit| read_index(&commit))?;
+        let commit = initial
+            .optional_field("commit")?
+            .map_or(Ok(snapshot_index), |commit| read_index(&commit))?;
         if commit > last {
             return Err(initial
                 .problem_at("commit", format!("the log ends at {last}: expected at most that")));
         }
-        let setting = Setting { role: role(&initial)?, commit_index: commit };
+        let setting = PresetState { role: read_role(&initial)?, commit_index: commit };
         let mut out = Outbox::without_notes();
-        let server = Raft::in_setting(boot.clone(), setting, &mut out);
+        let server = Raft::from_preset(boot.clone(), setting, &mut out);
         let mut harness = Self {
             server,
             boot,
@@ -143,7 +144,7 @@ impl RaftHarness {
     /// Restarts the server, which keeps only its persistent state.
     fn restart(&mut self) {
         self.timers.clear();
-        let boot = Boot { storage: self.server.storage().clone(), ..self.boot.clone() };
+        let boot = StartupConfig { storage: self.server.storage().clone(), ..self.boot.clone() };
         self.server = Raft::start(boot, &mut self.out);
         self.apply_effects();
     }
@@ -182,10 +183,11 @@ fn read_entries(input: &JsonInput) -> Result<Entries<()>, Problem> {
 
 /// Returns the parameters of the Raft paper with fast backtracking, eager commit and the extensions
 /// in `options`.
-/*>>read_params*/ fn params(case: &JsonInput) -> Result<Params, Problem> {
-    let options = case.optional("options")?;
+fn read_params(case: &JsonInput) -> Result<Params, Problem> {
+    let options = case.optional_field("options")?;
     let flag = |key: &str| -> Result<bool, Problem> {
-        let flag = options.as_ref().map(|options| options.optional(key)).transpose()?.flatten();
+        let flag =
+            options.as_ref().map(|options| options.optional_field(key)).transpose()?.flatten();
         flag.map_or(Ok(false), |flag| flag.as_flag())
     };
     let check_quorum = flag("checkQuorum")?;
@@ -195,21 +197,24 @@ fn read_entries(input: &JsonInput) -> Result<Entries<()>, Problem> {
         leader_stickiness: check_quorum,
         fast_backtracking: true,
         eager_commit: true,
-        ..Params::paper()
+        ..Params::without_extensions()
     })
 }
 
-/*>>read_storage*/ fn storage(input: &JsonInput, membership: Membership) -> Result<(Storage<(), ()>, Index), Problem> {
+fn read_storage(
+    input: &JsonInput,
+    membership: Membership,
+) -> Result<(Storage<(), ()>, Index), Problem> {
     let mut storage = Storage {
         current_term: read_term(&input.field("term", "the current term")?)?,
         voted_for: input
-            .optional("votedFor")?
+            .optional_field("votedFor")?
             .map(|voted_for| read_replica(&voted_for))
             .transpose()?,
         ..Storage::default()
     };
     let mut base = Index::ZERO;
-    if let Some(snapshot) = input.optional("snapshot")? {
+    if let Some(snapshot) = input.optional_field("snapshot")? {
         base = read_index(&snapshot.field("index", "the last index in it")?)?;
         if base > Index::ZERO {
             let last_included_term =
@@ -225,14 +230,15 @@ fn read_entries(input: &JsonInput) -> Result<Entries<()>, Problem> {
             storage.write(Write::Snapshot { snapshot, base });
         }
     }
-    let log = input.optional("log")?.map_or(Ok(Entries::empty()), |log| read_entries(&log))?;
+    let log =
+        input.optional_field("log")?.map_or(Ok(Entries::empty()), |log| read_entries(&log))?;
     storage.write(Write::Append { previous: base, entries: log });
     Ok((storage, base))
 }
 
-/*>>read_role*/ fn role(input: &JsonInput) -> Result<SettingRole, Problem> {
+fn read_role(input: &JsonInput) -> Result<PresetRole, Problem> {
     let read_peer_indices = |key: &str| -> Result<Vec<(ReplicaId, Index)>, Problem> {
-        let Some(indices) = input.optional(key)? else { return Ok(Vec::new()) };
+        let Some(indices) = input.optional_field(key)? else { return Ok(Vec::new()) };
         let read_entry = |(name, index): (String, JsonInput)| {
             let id = name.parse().ok().filter(|id| usize::from(*id) < REPLICAS_MAX);
             let id = id.ok_or_else(|| indices.problem(format!("{name:?} is not a server")))?;
@@ -242,12 +248,15 @@ fn read_entries(input: &JsonInput) -> Result<Entries<()>, Problem> {
     };
     let role = input.field("role", "a role")?;
     Ok(match role.as_text()? {
-        "follower" => SettingRole::Follower {
-            leader: input.optional("leader")?.map(|leader| read_replica(&leader)).transpose()?,
+        "follower" => PresetRole::Follower {
+            leader: input
+                .optional_field("leader")?
+                .map(|leader| read_replica(&leader))
+                .transpose()?,
         },
-        "precandidate" => SettingRole::PreCandidate,
-        "candidate" => SettingRole::Candidate,
-        "leader" => SettingRole::Leader {
+        "precandidate" => PresetRole::PreCandidate,
+        "candidate" => PresetRole::Candidate,
+        "leader" => PresetRole::Leader {
             matched: read_peer_indices("match")?,
             next: read_peer_indices("next")?,
         },
@@ -276,15 +285,15 @@ pub(super) fn solve_pair(case: &JsonInput) -> Result<Answer, Problem> {
     ];
     let mut out = Outbox::without_notes();
     servers[0].on_request(Request::Campaign, &mut out);
-    settle(&mut servers, &mut out, |message| {
+    deliver_until_idle(&mut servers, &mut out, |message| {
         matches!(message, Message::RequestVote { .. } | Message::RequestVoteReply { .. })
     });
     // The new leader's first appends were dropped, so trigger a resend.
     servers[0].on_timer(Timer::Heartbeat, &mut out);
-    settle(&mut servers[..2], &mut out, |_| true);
+    deliver_until_idle(&mut servers[..2], &mut out, |_| true);
     let proposal = Proposal { id: RequestId(0), stamp: Stamp::default(), command: () };
     servers[0].on_request(Request::Propose(proposal), &mut out);
-    settle(&mut servers[..2], &mut out, |_| true);
+    deliver_until_idle(&mut servers[..2], &mut out, |_| true);
     Ok(Answer::Record(vec![
         ("leaderLog", render::log(&servers[0].storage().log)),
         ("followerLog", render::log(&servers[1].storage().log)),
@@ -294,11 +303,11 @@ pub(super) fn solve_pair(case: &JsonInput) -> Result<Answer, Problem> {
 fn start_server(id: u8, current_term: Term, log: Entries<()>) -> Server {
     let mut storage = Storage { current_term, ..Storage::default() };
     storage.write(Write::Append { previous: Index::ZERO, entries: log });
-    let params = Params { fast_backtracking: true, ..Params::paper() };
-    let boot = Boot {
+    let params = Params { fast_backtracking: true, ..Params::without_extensions() };
+    let boot = StartupConfig {
         id: ReplicaId(id),
         params,
-        membership: Membership::from_voters(ReplicaSet::first(3)),
+        membership: Membership::from_voters(ReplicaSet::first_n(3)),
         storage,
     };
     Raft::start(boot, &mut Outbox::without_notes())
@@ -306,7 +315,11 @@ fn start_server(id: u8, current_term: Term, log: Entries<()>) -> Server {
 
 /// Delivers messages in send order until none is in flight, dropping those that `should_deliver`
 /// rejects.
-/*>>deliver_until_idle*/ fn settle(servers: &mut [Server], out: &mut Outbox<Server>, should_deliver: fn(&Message) -> bool) {
+fn deliver_until_idle(
+    servers: &mut [Server],
+    out: &mut Outbox<Server>,
+    should_deliver: fn(&Message) -> bool,
+) {
     let mut in_flight = std::collections::VecDeque::new();
     let mut from = ReplicaId(0);
     loop {

@@ -1,4 +1,7 @@
-//! Exercises about retries, circuit breakers, limits, failure detectors, availability, scaling and batch jobs. Most run a policy implementation with the case's fields as parameters. Policies use microseconds. Most cases use milliseconds, but `gobreaker` and fields whose names end in `S` use seconds.
+//! Exercises about retries, circuit breakers, limits, failure detectors, availability, scaling and
+//! batch jobs. Most run a policy implementation with the case's fields as parameters. Policies use
+//! microseconds. Most cases use milliseconds, but `gobreaker` and fields whose names end in `S` use
+//! seconds.
 
 pub(super) mod retry;
 pub(super) mod guard;
@@ -32,14 +35,15 @@ fn read_mapped_policy<F: Family>(
         let Some(param) = policy.entry().params.iter().find(|param| param.key == key) else {
             continue;
         };
-        let field = name
-            .strip_prefix('!')
-            .map_or_else(|| input.optional(name), |name| input.field(name, "a number").map(Some));
+        let field = name.strip_prefix('!').map_or_else(
+            || input.optional_field(name),
+            |name| input.field(name, "a number").map(Some),
+        );
         let Some(field) = field? else { continue };
         let value = match param.kind {
             ParamKind::Duration { .. } => Value::Duration(field.as_millis()?),
             ParamKind::Integer { min, max, .. } => Value::Integer(field.as_integer(min, max)?),
-            ParamKind::Choice { options, .. } => Value::Choice(field.as_one_of(options)?),
+            ParamKind::Choice { options, .. } => Value::Choice(field.as_option_index(options)?),
             _ => Value::Real(field.as_number()?),
         };
         policy.set(key, value).map_err(|_| field.mismatch(&param.kind.to_string()))?;
@@ -48,26 +52,26 @@ fn read_mapped_policy<F: Family>(
 }
 
 impl JsonInput<'_> {
-    /*>>as_number_within*/ fn as_within(&self, min: f64, max: f64) -> Result<f64, Problem> {
+    fn as_number_within(&self, min: f64, max: f64) -> Result<f64, Problem> {
         Some(self.as_number()?)
             .filter(|number| (min..=max).contains(number))
             .ok_or_else(|| self.mismatch(&format!("a number from {min} to {max}")))
     }
 
-    /*>>as_non_negative*/ fn as_amount(&self) -> Result<f64, Problem> {
-        self.as_within(0.0, 1e12)
+    fn as_non_negative(&self) -> Result<f64, Problem> {
+        self.as_number_within(0.0, 1e12)
     }
 
-    /*>>as_proportion*/ fn as_share(&self) -> Result<f64, Problem> {
-        self.as_within(0.0, 1.0)
+    fn as_proportion(&self) -> Result<f64, Problem> {
+        self.as_number_within(0.0, 1.0)
     }
 
-    /*>>as_small_count*/ fn as_quantity(&self) -> Result<u32, Problem> {
+    fn as_small_count(&self) -> Result<u32, Problem> {
         Ok(self.as_integer(0, COUNT_MAX.into())? as u32)
     }
 
     fn as_millis(&self) -> Result<Duration, Problem> {
-        Ok(Duration((self.as_amount()? * 1e3).round() as u64))
+        Ok(Duration((self.as_non_negative()? * 1e3).round() as u64))
     }
 
     /// Reads a time in milliseconds and advances `clock` to it. Time must not go backwards.
@@ -80,7 +84,7 @@ impl JsonInput<'_> {
         }
     }
 
-    /*>>as_option_index*/ fn as_one_of(&self, options: &[&str]) -> Result<usize, Problem> {
+    fn as_option_index(&self, options: &[&str]) -> Result<usize, Problem> {
         let text = self.as_text()?;
         options
             .iter()
@@ -106,7 +110,7 @@ impl JsonInput<'_> {
         read: fn(&Self) -> Result<T, Problem>,
         default: T,
     ) -> Result<T, Problem> {
-        self.optional(key)?.map_or(Ok(default), |field| read(&field))
+        self.optional_field(key)?.map_or(Ok(default), |field| read(&field))
     }
 
     fn map_list<T>(
@@ -120,28 +124,28 @@ impl JsonInput<'_> {
 
 /// Rounds a non-integer to twelve significant digits, because availabilities differ far beyond the
 /// sixth decimal.
-/*>>number_answer*/ fn number(value: impl Into<f64>) -> Answer {
+fn number_answer(value: impl Into<f64>) -> Answer {
     let value: f64 = value.into();
     let rounded = format!("{value:.11e}").parse().unwrap_or(value);
     if value == value.trunc() { Answer::Number(value) } else { Answer::Exact(rounded) }
 }
 
-/*>>millis_answer_from_micros*/ fn millis(micros: f64) -> Answer {
-    number(micros / 1e3)
+fn millis_answer_from_micros(micros: f64) -> Answer {
+    number_answer(micros / 1e3)
 }
 
-/*>>time_answer*/ fn time(at: Time) -> Answer {
-    millis(at.0 as f64)
+fn time_answer(at: Time) -> Answer {
+    millis_answer_from_micros(at.0 as f64)
 }
 
-/*>>text_answer*/ fn word(text: &str) -> Answer {
+fn text_answer(text: &str) -> Answer {
     Answer::Text(text.to_owned())
 }
 
-/*>>list_answer*/ fn list<T>(items: impl IntoIterator<Item = T>, answer: impl FnMut(T) -> Answer) -> Answer {
+fn list_answer<T>(items: impl IntoIterator<Item = T>, answer: impl FnMut(T) -> Answer) -> Answer {
     Answer::List(items.into_iter().map(answer).collect())
 }
 
-/*>>record_answer*/ fn record<const N: usize>(fields: [(&'static str, Answer); N]) -> SolveResult {
+fn record_answer<const N: usize>(fields: [(&'static str, Answer); N]) -> SolveResult {
     Ok(Answer::Record(fields.into()))
 }

@@ -7,7 +7,7 @@ use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, Source, TaskSpe
 
 /// Returns a scenario with `servers` servers of speed 1. A single server has a local queue, and
 /// several share a central one.
-/*>>with_servers*/ pub(super) fn scenario(servers: u16, queue: QueuePolicy, workload: Vec<Source>) -> Scenario {
+pub(super) fn with_servers(servers: u16, queue: QueuePolicy, workload: Vec<Source>) -> Scenario {
     let binding = if servers == 1 { Binding::Early } else { Binding::Late };
     Scenario {
         version: VERSION,
@@ -20,14 +20,18 @@ use switchyard_scenario::{Binding, NodeSpec, Policies, Scenario, Source, TaskSpe
 
 /// Returns a scenario with one server of speed 1, which has `processors` processors and a local
 /// queue.
-/*>>with_multiprocessor*/ pub(super) fn machine(processors: u16, queue: QueuePolicy, workload: Vec<Source>) -> Scenario {
-    let mut scenario = scenario(1, queue, workload);
+pub(super) fn with_multiprocessor(
+    processors: u16,
+    queue: QueuePolicy,
+    workload: Vec<Source>,
+) -> Scenario {
+    let mut scenario = with_servers(1, queue, workload);
     scenario.nodes[0].cpu = processors.into();
     scenario
 }
 
 /// Returns a workload source without any tasks.
-/*>>empty_source*/ pub(super) fn source(class: &str) -> Source {
+pub(super) fn empty_source(class: &str) -> Source {
     Source { class: class.to_owned(), ..Source::default() }
 }
 

@@ -10,13 +10,13 @@ use switchyard::world::World;
 /// much.
 const WAITING_TASK_BYTES: u64 = 1_000;
 /// An offered load at which nearly every task waits, whatever the policies are.
-/*>>OVERLOAD_THRESHOLD*/ const OVERLOAD: f64 = 100.0;
+const OVERLOAD_THRESHOLD: f64 = 100.0;
 /// The multiple of the waiting limit that a source must generate to be rejected in advance.
 const EARLY_REJECTION_FACTOR: f64 = 4.0;
 
-/// Rejects in advance a run that [`check_waiting`] would abort: a source overloads the nodes with
-/// several times as many tasks as may wait, and nothing sheds load or adds nodes.
-/*>>check_offered_load*/ pub fn check_offered(scenario: &Scenario) -> anyhow::Result<()> {
+/// Rejects in advance a run that [`check_waiting_tasks`] would abort: a source overloads the nodes
+/// with several times as many tasks as may wait, and nothing sheds load or adds nodes.
+pub fn check_offered_load(scenario: &Scenario) -> anyhow::Result<()> {
     let may_grow = scenario.autoscale.is_some()
         || scenario.script.iter().any(|step| matches!(step.input, Input::AddNode(_)));
     if may_grow || scenario.has_clients() || scenario.policies.queue_limit.is_some() {
@@ -36,36 +36,36 @@ const EARLY_REJECTION_FACTOR: f64 = 4.0;
             workload: vec![source.clone()],
             ..Scenario::default()
         };
-        let load = race::load(&single_source).unwrap_or(0.0);
+        let load = race::offered_load(&single_source).unwrap_or(0.0);
         ensure!(
-            load < OVERLOAD,
+            load < OVERLOAD_THRESHOLD,
             "workload.{source_index}: about {tasks:.0} tasks arrive, {load:.0} times as fast as they can end, and at most {} may wait: {}",
             waiting_max(),
-            remedy()
+            overload_advice()
         );
     }
     Ok(())
 }
 
 fn waiting_max() -> u64 {
-    memory::limit().0 / WAITING_TASK_BYTES + memory::listed_tasks()
+    memory::limit().0 / WAITING_TASK_BYTES + memory::listed_task_count()
 }
 
 /// Returns an error if too many tasks are waiting. Compared with running into the allocator's
 /// memory limit, this check fails in half the time, at the same simulated time on every host, and
 /// names the cause.
-/*>>check_waiting_tasks*/ pub fn check_waiting(world: &World) -> anyhow::Result<()> {
+pub fn check_waiting_tasks(world: &World) -> anyhow::Result<()> {
     let task_counts = world.tally();
     let limit = waiting_max();
     ensure!(
         task_counts.submitting + task_counts.waiting <= limit,
         "at {} more than {limit} tasks wait, since they arrive faster than they end: {}",
         world.now(),
-        remedy()
+        overload_advice()
     );
     Ok(())
 }
 
-/*>>overload_advice*/ fn remedy() -> String {
+fn overload_advice() -> String {
     format!("lower the rate, end the run earlier, or {}", memory::limit_hint())
 }

@@ -1,23 +1,23 @@
 //! `switchyard check`: checks a recorded history against a consistency model.
 
-use super::{EXIT_NO, EXIT_UNKNOWN, input, lab, output};
+use super::{EXIT_NEGATIVE_VERDICT, EXIT_UNKNOWN, input, lab, output};
 use anyhow::{Context as _, Result};
 use clap::{Args, ValueEnum};
 use serde::Serialize;
 use std::collections::BTreeSet;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::hint::hint;
-use switchyard::import::{self, ForeignFile};
-use switchyard_history::staleness::Bound;
+use switchyard::hint::spelling_hint;
+use switchyard::import::{self, UnsupportedFormat};
+use switchyard_history::staleness::StalenessBound;
 use switchyard_history::transactions;
 use switchyard_history::verdict::Finding;
 use switchyard_history::{
-    Consistency, Criterion, History, Holds, Model, Question, Value, Verdict, Work, describe_as,
-    read_all,
+    Consistency, ConsistencyCheck, Criterion, History, Holds, Model, Value, Verdict, WorkBudget,
+    describe_as, read_with_skipped_lines,
 };
 
-/*>>STRICT_SERIALIZABLE*/ const STRICT: &str = "strict-serializable";
+const STRICT_SERIALIZABLE: &str = "strict-serializable";
 
 #[derive(Args)]
 pub struct Options {
@@ -85,8 +85,9 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     let name = || input::display_name(&options.file);
     let mut parsed = {
         let bytes = lab::read_recording(&options.file)?;
-        ForeignFile::refuse(&bytes).with_context(name)?;
-        read_all(&import::decode_text(&bytes).with_context(name)?).with_context(name)?
+        UnsupportedFormat::reject_if_detected(&bytes).with_context(name)?;
+        read_with_skipped_lines(&import::decode_text(&bytes).with_context(name)?)
+            .with_context(name)?
     };
     parsed.history.model = options.model.unwrap_or(parsed.history.model);
     parsed.history.initial = options.initial.clone().unwrap_or(parsed.history.initial);
@@ -103,17 +104,17 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     sentences.splice(
         2..2,
         parsed
-            .note()
+            .skipped_lines_message()
             .into_iter()
             .chain(ignores_real_time.then(|| options.stale_read_note(history, question))),
     );
     let text = match options.format {
         Format::Text => sentences.join("\n"),
-        Format::Json => output::json(&Report {
+        Format::Json => output::to_escaped_json(&Report {
             consistency,
             verdict: &verdict,
             anomalies: verdict.findings.iter().filter_map(Finding::elle_name).collect(),
-            real_time: verdict.findings.iter().map(Finding::real_time).collect(),
+            real_time: verdict.findings.iter().map(Finding::real_time_edges).collect(),
             left_out: &parsed.left_out,
             sentences: &sentences,
             history,
@@ -123,15 +124,17 @@ pub fn check(options: &Options) -> Result<ExitCode> {
     output::write(options.output.as_deref(), &(text + "\n"))?;
     Ok(match verdict.holds {
         Holds::Yes => ExitCode::SUCCESS,
-        Holds::No => ExitCode::from(EXIT_NO),
+        Holds::No => ExitCode::from(EXIT_NEGATIVE_VERDICT),
         Holds::Unknown => ExitCode::from(EXIT_UNKNOWN),
     })
 }
 
 impl Options {
-    fn question(&self, history: &History) -> Question {
-        let mut question =
-            Question { work: Work(Work::DEFAULT.0 * self.effort), ..Question::about(history) };
+    fn question(&self, history: &History) -> ConsistencyCheck {
+        let mut question = ConsistencyCheck {
+            work: WorkBudget(WorkBudget::DEFAULT.0 * self.effort),
+            ..ConsistencyCheck::default_for(history)
+        };
         if self.max_versions.is_some() || self.max_behind.is_some() {
             // Scale by parsing with a decimal exponent, which avoids the rounding error of a
             // multiplication: 0.29 × 100 is below 29.
@@ -140,11 +143,13 @@ impl Options {
                     .parse()
                     .map_or(i64::MAX, |scaled: f64| scaled as i64)
             };
-            question.bound =
-                Bound { versions: self.max_versions, behind: self.max_behind.map(to_time_units) };
+            question.bound = StalenessBound {
+                versions: self.max_versions,
+                behind: self.max_behind.map(to_time_units),
+            };
             question.consistency = Consistency::BoundedStaleness;
         }
-        Question {
+        ConsistencyCheck {
             consistency: self.consistency.map_or(question.consistency, Criterion::consistency),
             ..question
         }
@@ -152,7 +157,7 @@ impl Options {
 
     /// Returns a note on real-time order, because isolation levels allow stale reads. Stale reads
     /// are searched for only if `--consistency` was not passed.
-    fn stale_read_note(&self, history: &History, question: Question) -> String {
+    fn stale_read_note(&self, history: &History, question: ConsistencyCheck) -> String {
         let strict = self
             .consistency
             .is_none()
@@ -165,15 +170,20 @@ impl Options {
                 "It also respects real-time order: it is strictly serializable.".to_owned()
             }
             Some((_, Some(name))) => {
-                format!("It does not respect real-time order ({name}): see --consistency {STRICT}.")
+                format!(
+                    "It does not respect real-time order ({name}): see --consistency {STRICT_SERIALIZABLE}."
+                )
             }
-            _ => format!("Real-time order is not checked: --consistency {STRICT} checks it."),
+            _ => format!(
+                "Real-time order is not checked: --consistency {STRICT_SERIALIZABLE} checks it."
+            ),
         }
     }
 }
 
 fn parse_model(name: &str) -> Result<Model, String> {
-    Model::named(name).ok_or_else(|| unknown_name_message(name, &Model::ALL.map(|(name, _)| name)))
+    Model::from_name(name)
+        .ok_or_else(|| unknown_name_message(name, &Model::ALL.map(|(name, _)| name)))
 }
 
 /// Parses the name of a consistency model. Eventual consistency is rejected: checking it needs a
@@ -185,11 +195,13 @@ pub fn parse_criterion(name: &str) -> Result<Criterion, String> {
         .filter(is_checkable)
         .map(|criterion| criterion.name_and_adjective().0)
         .collect();
-    Criterion::named(name).filter(is_checkable).ok_or_else(|| unknown_name_message(name, &names))
+    Criterion::from_name(name)
+        .filter(is_checkable)
+        .ok_or_else(|| unknown_name_message(name, &names))
 }
 
 fn unknown_name_message(name: &str, valid_names: &[&str]) -> String {
-    format!("expected one of {}{}", valid_names.join(", "), hint(name, valid_names))
+    format!("expected one of {}{}", valid_names.join(", "), spelling_hint(name, valid_names))
 }
 
 fn parse_duration(text: &str) -> Result<f64, String> {

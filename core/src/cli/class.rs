@@ -7,7 +7,7 @@ use anyhow::{Context as _, Error, Result};
 use clap::{Args, ValueEnum};
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::class::Class;
+use switchyard::class::GradedClass;
 use switchyard::hint;
 
 #[derive(Args)]
@@ -51,16 +51,16 @@ pub fn class(options: &Options) -> Result<ExitCode> {
         .map(|source| verify::read_assignment(source))
         .collect::<Result<Vec<_>>>()?;
     let sources = input::expand_patterns(&options.files);
-    let name = || hint::cut(&input::display_name(&sources.join(" ")), 200);
+    let name = || hint::truncate_chars(&input::display_name(&sources.join(" ")), 200);
     let text = match &sources
         .iter()
-        .flat_map(|source| input::read_download(source))
+        .flat_map(|source| input::read_submission_files(source))
         .collect::<Vec<_>>()[..]
     {
         [file] if file.path == sources[0] => file.decode_text(),
         files => switchyard_office::submissions_csv(files),
     };
-    let class = Class::new(&text.with_context(name)?, &custom_exercises, options.lang.into());
+    let class = GradedClass::new(&text.with_context(name)?, &custom_exercises, options.lang.into());
     let class = class.map_err(Error::msg).with_context(name)?;
     let text = match options.format {
         Format::Text => {
@@ -68,13 +68,13 @@ pub fn class(options: &Options) -> Result<ExitCode> {
         }
         Format::Csv => options.mark.prepend_to(class.csv()),
         Format::Gradebook => options.mark.prepend_to(class.gradebook()),
-        Format::Json => output::json(&class.entries())? + "\n",
+        Format::Json => output::to_escaped_json(&class.entries())? + "\n",
     };
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
-    class.notes().iter().for_each(output::note);
+    class.notes().iter().for_each(output::print_note);
     if class.unchecked_count() > 0 {
-        output::note(format_args!(
+        output::print_note(format_args!(
             "not read: {} of {} entries; they count neither as solved nor as 0",
             class.unchecked_count(),
             class.entries().len()

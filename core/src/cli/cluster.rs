@@ -3,8 +3,8 @@
 
 mod tables;
 
-use super::output::guard::{self, Role};
-use super::{EXIT_NO, input, memory, output};
+use super::output::guard::{self, FileRole};
+use super::{EXIT_NEGATIVE_VERDICT, input, memory, output};
 use anyhow::{Context as _, Result, ensure};
 use clap::{Args, Subcommand, ValueEnum};
 use serde::Serialize;
@@ -13,8 +13,8 @@ use std::io::Read as _;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard::cluster::{
-    self, Change, DUMP_LIMIT, Explanation, File, LINK_PREFIX, Names, Phrase, Sentence, Snapshot,
-    WhatIf,
+    self, Change, DUMP_LIMIT, Explanation, File, LINK_PREFIX, NameHandling, Phrase, Sentence,
+    Snapshot, WhatIf,
 };
 
 #[derive(Args)]
@@ -90,7 +90,9 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
     memory::allow_extra_bytes(4 * DUMP_LIMIT as u64);
     let mut files = Vec::new();
     for source in &input::expand_patterns(&options.files) {
-        input::files(source)?.iter().try_for_each(|source| add_source(source, &mut files))?;
+        input::manifest_paths(source)?
+            .iter()
+            .try_for_each(|source| add_source(source, &mut files))?;
     }
     let snapshot = Snapshot::read(&files)?;
     let evicts = matches!(
@@ -101,27 +103,27 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
         .notes()
         .iter()
         .filter(|note| evicts || note.phrase != Phrase::NoBudgets)
-        .for_each(output::note);
+        .for_each(output::print_note);
     let format = options.format;
     let what_if = |change| {
         snapshot
             .what_if(&change)
-            .map(|outcome| (format.write(&outcome, tables::what_if), is_success(&outcome)))
+            .map(|outcome| (format.render(&outcome, tables::what_if), is_success(&outcome)))
     };
     let (text, is_yes) = match &options.question {
-        None => (format.write(&snapshot.overview(), tables::overview), true),
-        Some(Question::Why { pod: Some(pod) }) => snapshot.why(pod).map(|explanation| {
-            (format.write(&explanation, tables::explanation), is_schedulable(&explanation))
+        None => (format.render(&snapshot.overview(), tables::overview), true),
+        Some(Question::Why { pod: Some(pod) }) => snapshot.explain_pod(pod).map(|explanation| {
+            (format.render(&explanation, tables::explanation), is_schedulable(&explanation))
         })?,
         Some(Question::Why { pod: None }) => {
             let explanations = snapshot
                 .overview()
                 .pending
                 .iter()
-                .map(|group| snapshot.why(&group.pod))
+                .map(|group| snapshot.explain_pod(&group.pod))
                 .collect::<Result<Vec<_>, _>>()?;
             (
-                format.write(&explanations[..], tables::all_explanations),
+                format.render(&explanations[..], tables::all_explanations),
                 explanations.iter().all(is_schedulable),
             )
         }
@@ -135,21 +137,26 @@ pub fn cluster(options: &Options) -> Result<ExitCode> {
             let is_file = pod == "-"
                 || cluster::is_manifest_name(pod)
                 || fs::metadata(pod).is_ok_and(|metadata| !metadata.is_dir());
-            let fits =
-                if is_file { snapshot.fits(&read_file(pod)?) } else { snapshot.fits_like(pod) }?;
+            let fits = if is_file {
+                snapshot.capacity_for_manifest(&read_file(pod)?)
+            } else {
+                snapshot.capacity_for_existing(pod)
+            }?;
             (
-                format.write(&fits, tables::fits),
+                format.render(&fits, tables::fits),
                 *at_least == 0 || fits.count >= *at_least && !fits.summary.is_unchecked(),
             )
         }
-        Some(Question::Repack) => (format.write(&snapshot.repack(), tables::repack), true),
-        Some(Question::Anonymize) => (cluster::shared(&files, Names::Anonymous)?, true),
+        Some(Question::Repack) => (format.render(&snapshot.repack(), tables::repack), true),
+        Some(Question::Anonymize) => {
+            (cluster::export_for_sharing(&files, NameHandling::Anonymous)?, true)
+        }
     };
     if !matches!(options.question, Some(Question::Anonymize)) {
         output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     }
     output::write(options.output.as_deref(), &text)?;
-    Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(EXIT_NO) })
+    Ok(if is_yes { ExitCode::SUCCESS } else { ExitCode::from(EXIT_NEGATIVE_VERDICT) })
 }
 
 fn is_schedulable(explanation: &Explanation) -> bool {
@@ -161,7 +168,7 @@ fn is_success(result: &WhatIf) -> bool {
 }
 
 impl Format {
-    /*>>render*/ fn write<T: Serialize + ?Sized>(self, answer: &T, table: fn(&T) -> String) -> String {
+    fn render<T: Serialize + ?Sized>(self, answer: &T, table: fn(&T) -> String) -> String {
         match self {
             // Names and messages come from untrusted files, and a terminal would interpret their
             // control characters.
@@ -197,7 +204,7 @@ fn read_file(source: &str) -> Result<File> {
     let name = input::display_name(source);
     let mut bytes = Vec::new();
     if source != "-" {
-        guard::protect(Path::new(source), Role::Input);
+        guard::protect(Path::new(source), FileRole::Input);
     }
     let max_bytes = DUMP_LIMIT as u64 + 1;
     let read = match source {
@@ -211,7 +218,8 @@ fn read_file(source: &str) -> Result<File> {
     read.with_context(|| format!("{name} cannot be read"))?;
     if bytes.len() > DUMP_LIMIT {
         // An error about the wrong file type is more helpful than one about the size.
-        switchyard::import::ForeignFile::refuse(&bytes).with_context(|| name.clone())?;
+        switchyard::import::UnsupportedFormat::reject_if_detected(&bytes)
+            .with_context(|| name.clone())?;
     }
     Ok(File { name, bytes })
 }

@@ -17,7 +17,7 @@ mod report;
 mod scripts;
 mod submissions;
 
-use super::{EXIT_NO, input, output, verify};
+use super::{EXIT_NEGATIVE_VERDICT, input, output, verify};
 use anyhow::{Result, ensure};
 use clap::{Args, ValueEnum};
 use report::{GradedSubmission, GradedWork, Report, TestResult};
@@ -83,14 +83,14 @@ trait Grader: Sync {
     /// Returns whether `file` looks like an answer, and so is graded in preference to the student's
     /// other files.
     fn is_submission(&self, file: &File) -> bool {
-        submissions::text(file).is_ok_and(|text| self.is_answer(&text))
+        submissions::submission_text(file).is_ok_and(|text| self.is_answer(&text))
     }
 
     /// Returns whether `text`, such as a table cell, is an answer to this kind of exercise.
     fn is_answer(&self, text: &str) -> bool;
 
     /// Returns whether a cell may be the remains of an answer that an export has cut short.
-    /*>>is_truncated_answer*/ fn is_cut_answer(&self, _cell: &str) -> bool {
+    fn is_truncated_answer(&self, _cell: &str) -> bool {
         false
     }
 
@@ -126,18 +126,18 @@ pub fn grade(options: &Options) -> Result<ExitCode> {
     };
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     output::write(options.output.as_deref(), &output::escape_controls(&text))?;
-    report.notes.iter().for_each(output::note);
-    if report.unread_count() > 0 {
-        output::note(format_args!(
+    report.notes.iter().for_each(output::print_note);
+    if report.unreadable_count() > 0 {
+        output::print_note(format_args!(
             "not read: {} of {} submissions; they have no score",
-            report.unread_count(),
+            report.unreadable_count(),
             report.submissions.len()
         ));
     }
     Ok(if report.submissions.iter().all(GradedSubmission::has_passed) {
         ExitCode::SUCCESS
     } else {
-        ExitCode::from(EXIT_NO)
+        ExitCode::from(EXIT_NEGATIVE_VERDICT)
     })
 }
 
@@ -147,7 +147,7 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
         .as_ref()
         .map(|site| format!("{}/play/", site.trim_end_matches('/')))
         .unwrap_or_default();
-    let seed = options.seed.unwrap_or_else(unseen_seed);
+    let seed = options.seed.unwrap_or_else(random_grading_seed);
     let report = |exercise: &str, seed, grader: &dyn Grader| {
         let mut notes = Notes::default();
         let (submissions, roster) =
@@ -191,7 +191,7 @@ fn report(options: &Options, sources: &[String]) -> Result<Report> {
 }
 
 /// Returns a random 9-digit seed, far from the seeds that exercises show to students.
-/*>>random_grading_seed*/ fn unseen_seed() -> u32 {
+fn random_grading_seed() -> u32 {
     100_000_000 + (RandomState::new().hash_one(()) % 900_000_000) as u32
 }
 
@@ -207,7 +207,8 @@ fn grade_all(
         work: best_attempt(grader, submission, roster).map_err(|error| format!("{error:#}")),
     };
     thread::scope(|scope| {
-        let chunks = submissions.chunks(submissions.len().div_ceil(super::cores()).max(1));
+        let chunks =
+            submissions.chunks(submissions.len().div_ceil(super::available_cores()).max(1));
         let workers: Vec<_> = chunks
             .map(|chunk| scope.spawn(|| chunk.iter().map(grade).collect::<Vec<_>>()))
             .collect();
@@ -261,7 +262,7 @@ fn best_attempt(
             Ok(work) if work.has_passed() => return Ok(work),
             Ok(work) => best = best.filter(|best| best.score() >= work.score()).or(Some(work)),
             Err(error) => {
-                has_unread_cell |= submissions::is_cell(file);
+                has_unread_cell |= submissions::is_table_cell(file);
                 read_error = read_error.or(Some(error));
             }
         }

@@ -5,18 +5,19 @@ mod pages;
 
 use clap::Command;
 use clap::builder::Styles;
-use pages::{GROUPS, Page};
+use pages::{GROUPS, HelpPage};
 use std::collections::BTreeMap;
 
 const WIDTH: usize = 80;
 const TEMPLATE_HEADER: &str = "{about}\n\n{usage-heading} {usage}\n\n{before-help}";
 /// The prefix of the last paragraph of every help text.
-/*>>DOCUMENTATION_PREFIX*/ pub const DOCUMENTATION: &str = "Documentation:";
+pub const DOCUMENTATION_PREFIX: &str = "Documentation:";
 /// The commands that read no input, so that `--max-memory` is irrelevant to them.
-/*>>COMMANDS_WITHOUT_INPUT*/ const WITHOUT_INPUT: [&str; 6] = ["serve", "list", "schema", "dashboard", "completions", "man"];
+const COMMANDS_WITHOUT_INPUT: [&str; 6] =
+    ["serve", "list", "schema", "dashboard", "completions", "man"];
 
 /// Adds the help layout, examples and exit codes to `program` and its subcommands.
-/*>>add_help_pages*/ pub fn add(mut program: Command) -> Command {
+pub fn add_help_pages(mut program: Command) -> Command {
     for page in GROUPS.iter().flat_map(|(_, pages)| *pages) {
         program = program.mut_subcommands(|command| {
             if command.get_name() == page.name { add_page(command, page) } else { command }
@@ -24,7 +25,7 @@ const TEMPLATE_HEADER: &str = "{about}\n\n{usage-heading} {usage}\n\n{before-hel
     }
     let limit = program.get_arguments().find(|arg| arg.get_id() == "max_memory").cloned();
     let hidden_limit = |command: &Command| {
-        WITHOUT_INPUT.contains(&command.get_name()).then(|| limit.clone()).flatten()
+        COMMANDS_WITHOUT_INPUT.contains(&command.get_name()).then(|| limit.clone()).flatten()
     };
     let template = format!(
         "{TEMPLATE_HEADER}{}{}\n{{options}}{{after-help}}",
@@ -38,11 +39,11 @@ const TEMPLATE_HEADER: &str = "{about}\n\n{usage-heading} {usage}\n\n{before-hel
         })
         .max_term_width(WIDTH)
         .help_template(template)
-        .before_help(examples(pages::FIRST_STEPS))
+        .before_help(examples(pages::TOP_LEVEL_EXAMPLES))
         .after_help(documentation("manual/en/index", option_env!("SWITCHYARD_SITE")))
 }
 
-fn add_page(command: Command, page: &Page) -> Command {
+fn add_page(command: Command, page: &HelpPage) -> Command {
     let details =
         command.get_after_help().map(|details| format!("{details}\n\n")).unwrap_or_default();
     let default_codes = [(0, "success"), (1, "invalid input"), (2, "invalid command line")];
@@ -59,11 +60,11 @@ fn add_page(command: Command, page: &Page) -> Command {
 /// Renders the subcommands under their group headings. clap supports only one list of subcommands,
 /// so each group is rendered through a dummy command.
 fn groups(program: &Command) -> String {
-    let summary = |page: &Page| {
+    let summary = |page: &HelpPage| {
         let about = program.find_subcommand(page.name)?.get_about()?;
         Some(Command::new(page.name).about(about.clone()))
     };
-    let group = |(index, (title, pages)): (usize, &(&str, &[Page]))| {
+    let group = |(index, (title, pages)): (usize, &(&str, &[HelpPage]))| {
         let list =
             Command::new("").subcommands(pages.iter().filter_map(summary)).max_term_width(WIDTH);
         let mut list =
@@ -86,8 +87,10 @@ fn examples(calls: &[&str]) -> String {
 /// site, if one was set at build time.
 fn documentation(chapter: &str, site: Option<&str>) -> String {
     match site.filter(|site| !site.is_empty()) {
-        Some(site) => format!("{DOCUMENTATION} {}/{chapter}.html", site.trim_end_matches('/')),
-        None => format!("{DOCUMENTATION} {chapter}.html on the site"),
+        Some(site) => {
+            format!("{DOCUMENTATION_PREFIX} {}/{chapter}.html", site.trim_end_matches('/'))
+        }
+        None => format!("{DOCUMENTATION_PREFIX} {chapter}.html on the site"),
     }
 }
 
@@ -97,7 +100,7 @@ mod tests {
     use crate::cli::command;
     use std::path::Path;
 
-    fn pages() -> impl Iterator<Item = &'static Page> {
+    fn pages() -> impl Iterator<Item = &'static HelpPage> {
         GROUPS.iter().flat_map(|(_, pages)| *pages)
     }
 
@@ -126,8 +129,8 @@ mod tests {
             let help = command.render_help().to_string();
             let name = command.get_name();
             assert!(overview.contains(&format!("\n  {name}  ")), "{name} is not in GROUPS");
-            let offsets =
-                ["Examples:", "Options:", "Exit codes:", DOCUMENTATION].map(|part| help.find(part));
+            let offsets = ["Examples:", "Options:", "Exit codes:", DOCUMENTATION_PREFIX]
+                .map(|part| help.find(part));
             assert!(offsets[0].is_some(), "{help}");
             assert!(offsets.is_sorted(), "{help}");
         }
@@ -135,7 +138,7 @@ mod tests {
 
     #[test]
     fn every_example_parses_and_fits_on_one_line() {
-        for example in pages().flat_map(|page| page.examples).chain(pages::FIRST_STEPS) {
+        for example in pages().flat_map(|page| page.examples).chain(pages::TOP_LEVEL_EXAMPLES) {
             // Treat a quoted text as one argument. A script's path must exist, because parsing the
             // arguments reads the file.
             let call = example
@@ -163,7 +166,7 @@ mod tests {
     #[test]
     fn every_chapter_exists() {
         let source =
-            |page: &Page| format!("../static/{}.md", page.chapter.trim_start_matches("embed/"));
+            |page: &HelpPage| format!("../static/{}.md", page.chapter.trim_start_matches("embed/"));
         let missing: Vec<_> =
             pages().map(source).filter(|file| !Path::new(file).exists()).collect();
         assert!(missing.is_empty(), "{missing:?}");

@@ -106,9 +106,9 @@ impl From<LanguageFlag> for Lang {
 
 pub fn homework(options: &Options) -> Result<ExitCode> {
     let mut settings = HomeworkOptions::default();
-    settings.table = options.columns.jobs(&options.file)?;
+    settings.table = options.columns.read_job_table(&options.file)?;
     settings.students =
-        options.students.as_deref().map(input::students).transpose()?.unwrap_or_default();
+        options.students.as_deref().map(input::read_student_list).transpose()?.unwrap_or_default();
     settings.policies = options.policy.clone();
     settings.title = options.title.clone().unwrap_or_default();
     settings.quantum = options.quantum;
@@ -122,15 +122,15 @@ pub fn homework(options: &Options) -> Result<ExitCode> {
     settings.sheets = options.sheets;
     settings.seed = options.seed;
     let homework = Homework::new(&settings).map_err(Error::msg)?;
-    homework.notes().iter().for_each(output::note);
+    homework.notes().iter().for_each(output::print_note);
     for option in homework.unused_options() {
-        output::note(format_args!(
+        output::print_note(format_args!(
             "--{} has no effect on this table under the policies of --policy",
             option.replace('_', "-")
         ));
     }
     let text = match (options.format, options.only) {
-        (Format::Json, _) => output::json(&homework.json())? + "\n",
+        (Format::Json, _) => output::to_escaped_json(&homework.json())? + "\n",
         (Format::Html, Some(Pages::Sheets)) => homework.html(&homework.sheets()),
         (Format::Html, Some(Pages::Answers)) => homework.html(&homework.answers()),
         (Format::Html, None) => homework.html(&[homework.sheets(), homework.answers()].concat()),

@@ -7,8 +7,8 @@ use clap::Args;
 use clap::error::ErrorKind;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
-use switchyard::hint::hint;
-use switchyard::import::{Contents, FORMATS, Format};
+use switchyard::hint::spelling_hint;
+use switchyard::import::{FORMATS, Format, ImportedConfig};
 use switchyard::scenario::TEXT_LIMIT;
 
 #[derive(Args)]
@@ -28,19 +28,19 @@ pub struct Options {
 
 pub fn import(options: &Options) -> Result<ExitCode> {
     let (format, files) = split_format(input::expand_patterns(&options.words));
-    let Contents { config, ignored } = match (format, &files[..]) {
+    let ImportedConfig { config, ignored } = match (format, &files[..]) {
         (Some(_), [file]) if !Path::new(file).is_dir() => options.columns.import(format, file)?,
         _ => options
             .columns
-            .scenario_of_all(&files, &[])
-            .map(|loaded| Contents { config: loaded.config, ignored: loaded.notes })?,
+            .load_combined_scenario(&files, &[])
+            .map(|loaded| ImportedConfig { config: loaded.config, ignored: loaded.notes })?,
     };
     notes::report_run_notes(&ignored, config.notes());
     let yaml = config.to_yaml();
     if yaml.len() > TEXT_LIMIT {
         let size_mb = yaml.len().div_ceil(1_000_000);
         let limit_mb = TEXT_LIMIT / 1_000_000;
-        output::note(format_args!(
+        output::print_note(format_args!(
             "the scenario has {size_mb} MB, and the playground reads up to {limit_mb} MB"
         ));
     }
@@ -67,7 +67,7 @@ fn split_format(mut arguments: Vec<String>) -> (Option<Format>, Vec<String>) {
         None => format!(
             "{first:?} is no file, and none of the formats {}{}",
             names.join(", "),
-            hint(first, &names)
+            spelling_hint(first, &names)
         ),
     };
     super::exit_with_usage("import", ErrorKind::InvalidValue, &message)

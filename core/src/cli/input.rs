@@ -1,6 +1,6 @@
 //! Reading files and standard input, and resolving the name of a scenario.
 
-mod bounds;
+mod size_limits;
 mod columns;
 mod download;
 mod multi_file;
@@ -9,13 +9,13 @@ mod stdin;
 mod table;
 
 pub use columns::Columns;
-pub use download::read_download;
-pub use multi_file::files;
+pub use download::read_submission_files;
+pub use multi_file::manifest_paths;
 pub use patterns::{expand_patterns, matching_files};
-pub use stdin::{confirm, is_stdin_within, stdin};
+pub use stdin::{confirm, stdin, try_buffer_stdin};
 
 use super::memory;
-use super::output::guard::{self, Role};
+use super::output::guard::{self, FileRole};
 use super::scripts::ScriptFile;
 use anyhow::{Context as _, Result, bail};
 use clap::Args;
@@ -25,7 +25,7 @@ use std::path::Path;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::import::table::ColumnMap;
-use switchyard::import::{self, Contents, ForeignFile, Format, Incoming};
+use switchyard::import::{self, Format, ImportedConfig, InputStream, UnsupportedFormat};
 use switchyard::link::{self, RunLink};
 use switchyard::race;
 use switchyard::scenario::{RunConfig, TEXT_LIMIT};
@@ -39,25 +39,25 @@ pub fn display_name(file: &str) -> String {
 
 /// Opens a history, a trace or an experiment. For an xlsx workbook, opens the sheet that holds a
 /// history.
-/*>>open_recording*/ pub fn open(file: &str) -> Result<Incoming<'static>> {
+pub fn open_recording(file: &str) -> Result<InputStream<'static>> {
     Ok(TableFile::open(file, TableContent::History)?.into_incoming())
 }
 
 /// Opens a file or standard input without checking its content.
-/*>>open_unchecked*/ fn open_any(file: &str) -> Result<Incoming<'static>> {
+fn open_unchecked(file: &str) -> Result<InputStream<'static>> {
     if file == "-" {
-        return Incoming::new(stdin()).context("standard input");
+        return InputStream::new(stdin()).context("standard input");
     }
     if Path::new(file).is_dir() {
         bail!("{file} is a directory: expected a file");
     }
-    guard::protect(Path::new(file), Role::Input);
+    guard::protect(Path::new(file), FileRole::Input);
     let opened = File::open(file).with_context(|| format!("{file} cannot be opened"))?;
-    Incoming::new(BufReader::new(opened)).with_context(|| format!("{file} cannot be read"))
+    InputStream::new(BufReader::new(opened)).with_context(|| format!("{file} cannot be read"))
 }
 
 /// Reads `incoming` to the end. Returns an error if it exceeds `TEXT_LIMIT` bytes.
-fn read_all(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
+fn read_all(file: &str, incoming: InputStream) -> Result<Vec<u8>> {
     // Read one byte beyond the limit to detect an input that is too long.
     let bytes = incoming
         .bytes(TEXT_LIMIT + 1)
@@ -80,44 +80,45 @@ fn read_all(file: &str, incoming: Incoming) -> Result<Vec<u8>> {
 
 /// Reads all bytes of a file or of standard input. Returns an error if they exceed `TEXT_LIMIT` or
 /// are in a recognised but unsupported format.
-/*>>read_bytes*/ pub fn bytes(file: &str) -> Result<Vec<u8>> {
-    let incoming = open_any(file)?;
-    ForeignFile::refuse(incoming.head()).with_context(|| display_name(file))?;
+pub fn read_bytes(file: &str) -> Result<Vec<u8>> {
+    let incoming = open_unchecked(file)?;
+    UnsupportedFormat::reject_if_detected(incoming.head()).with_context(|| display_name(file))?;
     read_all(file, incoming)
 }
 
 /// Returns a list of students, from a text or a workbook.
-/*>>read_student_list*/ pub fn students(file: &str) -> Result<String> {
+pub fn read_student_list(file: &str) -> Result<String> {
     TableFile::open(file, TableContent::Students)?.into_text()
 }
 
 /// Converts `file` from `format` into a scenario.
-fn import(format: Format, file: &str) -> Result<Contents> {
+fn import(format: Format, file: &str) -> Result<ImportedConfig> {
     if matches!(format, Format::Csv | Format::Swf) {
         let map = ColumnMap::default();
         return TableFile::open(file, TableContent::Tasks(&map))?.import_rows(format, &map);
     }
-    let imported =
-        import::open_beside(Some(format), file, &bytes(file)?, &|path| read_relative(file, path));
-    imported.map(Contents::from).with_context(|| display_name(file))
+    let imported = import::open_with_loader(Some(format), file, &read_bytes(file)?, &|path| {
+        read_relative(file, path)
+    });
+    imported.map(ImportedConfig::from).with_context(|| display_name(file))
 }
 
 /// Reads `path` relative to the directory of `file`. Returns `None` if `file` is standard input or
 /// reading fails.
 pub fn read_relative(file: &str, path: &str) -> Option<Vec<u8>> {
     let folder = Path::new(file).parent().filter(|_| file != "-")?;
-    bytes(folder.join(path).to_str()?).ok()
+    read_bytes(folder.join(path).to_str()?).ok()
 }
 
 /// Reads a file or standard input as UTF-8 text.
-/*>>read_utf8*/ pub fn text(file: &str) -> Result<String> {
-    String::from_utf8(bytes(file)?)
+pub fn read_utf8(file: &str) -> Result<String> {
+    String::from_utf8(read_bytes(file)?)
         .with_context(|| format!("{} is not a text in UTF-8", display_name(file)))
 }
 
 /// Reads a file or standard input as text in any encoding that spreadsheet programs use.
-/*>>read_text_any_encoding*/ pub fn decoded_text(file: &str) -> Result<String> {
-    Ok(import::text(&bytes(file)?).with_context(|| display_name(file))?.into_owned())
+pub fn read_text_any_encoding(file: &str) -> Result<String> {
+    Ok(import::decode_file(&read_bytes(file)?).with_context(|| display_name(file))?.into_owned())
 }
 
 /// The flags that override parts of a scenario before it runs.
@@ -151,7 +152,7 @@ fn parse_assignment(text: &str) -> Result<Assignment, String> {
     let (path, value) =
         text.split_once('=').ok_or("expected path=value, such as policies.queue=sjf")?;
     let path = race::full_path(path.trim());
-    let file = ScriptFile::from_override(&path, value, decoded_text)
+    let file = ScriptFile::from_override(&path, value, read_text_any_encoding)
         .map_err(|error| format!("{error:#}"))?;
     Ok(Assignment { path, value: value.to_owned(), file })
 }
@@ -159,31 +160,30 @@ fn parse_assignment(text: &str) -> Result<Assignment, String> {
 impl Overrides {
     /// Returns all overrides as pairs of a field path and a value.
     pub fn pairs(&self) -> Vec<(&str, &str)> {
-        let overrides = self
-            .sets
-            .iter()
-            .map(|set| (&*set.path, &**set.file.as_ref().map_or(&set.value, |file| &file.policy)));
+        let overrides = self.sets.iter().map(|set| {
+            (&*set.path, &**set.file.as_ref().map_or(&set.value, |file| &file.policy_json))
+        });
         self.scripts
             .iter()
-            .flat_map(ScriptFile::pairs)
+            .flat_map(ScriptFile::overrides)
             .chain(overrides)
-            .chain(self.run_pairs())
+            .chain(self.until_and_seed_pairs())
             .collect()
     }
 
-    /// Returns the overrides for display: like [`Self::pairs`], but with a script's file name
+    /// Returns the overrides for display: like [`Self::overrides`], but with a script's file name
     /// instead of its source.
-    /*>>display_pairs*/ pub fn shown_pairs(&self) -> Vec<(&str, &str)> {
+    pub fn display_pairs(&self) -> Vec<(&str, &str)> {
         let scripts = self.scripts.iter().flat_map(|file| {
             [(&*file.policy_path, &*file.name)].into_iter().chain(file.required_override())
         });
         scripts
             .chain(self.sets.iter().map(|set| (&*set.path, &*set.value)))
-            .chain(self.run_pairs())
+            .chain(self.until_and_seed_pairs())
             .collect()
     }
 
-    /*>>until_and_seed_pairs*/ fn run_pairs(&self) -> impl Iterator<Item = (&str, &str)> {
+    fn until_and_seed_pairs(&self) -> impl Iterator<Item = (&str, &str)> {
         let until = self.until.as_deref().map(|until| ("until", until));
         until.into_iter().chain(self.seed.as_deref().map(|seed| ("seed", seed)))
     }
@@ -215,13 +215,16 @@ impl LoadedScenario {
         Self { config, notes: Vec::new(), shared_run: None, lanes: Vec::new() }
     }
 
-    /*>>from_parsed*/ fn parsed(config: RunConfig) -> Self {
-        memory::allow_tasks(&config.scenario);
+    fn from_parsed(config: RunConfig) -> Self {
+        memory::raise_limit_for_tasks(&config.scenario);
         Self::new(config)
     }
 
-    /*>>from_imported*/ fn imported(imported: impl Into<Contents>, overrides: &[(&str, &str)]) -> Result<Self> {
-        let Contents { config, ignored } = imported.into();
+    fn from_imported(
+        imported: impl Into<ImportedConfig>,
+        overrides: &[(&str, &str)],
+    ) -> Result<Self> {
+        let ImportedConfig { config, ignored } = imported.into();
         Ok(Self { notes: ignored, ..Self::new(with_overrides(config, overrides)?) })
     }
 }
@@ -244,7 +247,7 @@ fn scenario(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> 
     }
     if source != "-" && !Path::new(source).exists() {
         let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
-        let hint = switchyard::hint::hint(source, &keys);
+        let hint = switchyard::hint::spelling_hint(source, &keys);
         bail!(
             "there is no file {source:?}, and no built-in scenario of that name{hint}: see switchyard list scenario"
         );
@@ -263,39 +266,40 @@ fn load_file(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
     let is_saved_scenario = opened.incoming.is_written_scenario();
     let name_for_detection = if is_saved_scenario && source == "-" { ".yaml" } else { source };
     let format = opened.is_workbook.then_some(Format::Csv);
-    let bytes = match opened.incoming.log(format, name_for_detection) {
+    let bytes = match opened.incoming.log_format(format, name_for_detection) {
         Some(format) => {
-            return LoadedScenario::imported(opened.import_rows(format, &map)?, overrides);
+            return LoadedScenario::from_imported(opened.import_rows(format, &map)?, overrides);
         }
         None if is_saved_scenario => {
-            bounds::load_scenario(opened.incoming).with_context(|| display_name(source))?
+            size_limits::load_scenario(opened.incoming).with_context(|| display_name(source))?
         }
         None => read_all(source, opened.incoming)?,
     };
     if bytes.len() > TEXT_LIMIT {
-        return Ok(LoadedScenario::parsed(
+        return Ok(LoadedScenario::from_parsed(
             import::open_long_config(&bytes, overrides).with_context(|| display_name(source))?,
         ));
     }
-    let text = import::text(&bytes).with_context(|| display_name(source))?;
+    let text = import::decode_file(&bytes).with_context(|| display_name(source))?;
     if link::is_link(text.trim()) {
         // The file holds the link of a saved run.
         return load_link(text.trim(), overrides).with_context(|| display_name(source));
     }
     if import::format_of(name_for_detection, &text) == Some(Format::Scenario) {
         // Apply the overrides while parsing, so that errors keep their line numbers.
-        return Ok(LoadedScenario::parsed(
+        return Ok(LoadedScenario::from_parsed(
             RunConfig::parse_with(&text, overrides).with_context(|| display_name(source))?,
         ));
     }
-    let imported = import::open_beside(None, source, &bytes, &|path| read_relative(source, path))
-        .with_context(|| display_name(source))?;
-    LoadedScenario::imported(imported, overrides)
+    let imported =
+        import::open_with_loader(None, source, &bytes, &|path| read_relative(source, path))
+            .with_context(|| display_name(source))?;
+    LoadedScenario::from_imported(imported, overrides)
 }
 
 fn load_folder(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
     let Some(file) = multi_file::main_file(source)? else {
-        return LoadedScenario::imported(multi_file::import(&[source.to_owned()])?, overrides);
+        return LoadedScenario::from_imported(multi_file::import(&[source.to_owned()])?, overrides);
     };
     let mut loaded = scenario(&file, overrides)?;
     loaded.notes.insert(0, format!("running {file} from the folder"));
@@ -317,17 +321,17 @@ fn load_link(source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario>
     } else {
         vec![format!(
             "the link was made by version {}, this is {current_version}",
-            switchyard::hint::short(&link.engine)
+            switchyard::hint::truncate_for_message(&link.engine)
         )]
     };
     Ok(LoadedScenario {
         config: with_overrides(run_link.to_config(), overrides)?,
         notes,
         shared_run,
-        lanes: race::of_link(&link.lanes, &link.lane_sets),
+        lanes: race::settings_from_link(&link.lanes, &link.lane_sets),
     })
 }
 
 fn with_overrides(config: RunConfig, overrides: &[(&str, &str)]) -> Result<RunConfig> {
-    if overrides.is_empty() { Ok(config) } else { Ok(config.changed(overrides)?) }
+    if overrides.is_empty() { Ok(config) } else { Ok(config.into_overridden(overrides)?) }
 }

@@ -37,18 +37,18 @@ struct Source {
 
 impl Source {
     fn open(&self) -> Result<LabInput> {
-        let subject = open(&self.subject, &self.overrides.pairs())?;
+        let subject = open_lab_input(&self.subject, &self.overrides.pairs())?;
         // A trace can be drawn, but not searched.
-        import::ForeignFile::refuse(subject.about().text.as_bytes())
+        import::UnsupportedFormat::reject_if_detected(subject.about().text.as_bytes())
             .with_context(|| input::display_name(&self.subject))?;
-        subject.notes().iter().for_each(output::note);
+        subject.notes().iter().for_each(output::print_note);
         Ok(subject)
     }
 }
 
 /// Adapts the help of an argument of [`Source`] for a command that does not accept scheduler
 /// scenarios.
-/*>>adapt_help_for_experiments*/ fn without_scenarios(arg: Arg, subject_help: &'static str) -> Arg {
+fn adapt_help_for_experiments(arg: Arg, subject_help: &'static str) -> Arg {
     match arg.get_id().as_str() {
         "subject" => arg.help(subject_help),
         "sets" => arg.help("Override a field of the experiment. Repeatable"),
@@ -69,7 +69,7 @@ fn is_file(source: &str) -> bool {
 pub fn read_recording(source: &str) -> Result<Vec<u8>> {
     const BYTES_MAX: usize = 256_000_000;
     let name = || input::display_name(source);
-    let bytes = input::open(source)?
+    let bytes = input::open_recording(source)?
         .bytes(BYTES_MAX + 1)
         .with_context(|| format!("{} cannot be read", name()))?;
     ensure!(
@@ -83,10 +83,12 @@ pub fn read_recording(source: &str) -> Result<Vec<u8>> {
 
 /// Opens a file, a link or a built-in input, and applies `overrides`. A file takes precedence over
 /// a built-in of the same name.
-/*>>open_lab_input*/ pub fn open(source: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {
+pub fn open_lab_input(source: &str, overrides: &[(&str, &str)]) -> Result<LabInput> {
     if is_file(source) {
         let bytes = read_recording(source)?;
-        // Fall back to raw UTF-8, because an event's text may contain any character. NUL and ESC are still rejected. ESC starts a terminal colour code, which would be mistaken for part of a value.
+        // Fall back to raw UTF-8, because an event's text may contain any character. NUL and ESC
+        // are still rejected. ESC starts a terminal colour code, which would be mistaken for part
+        // of a value.
         let raw = || {
             str::from_utf8(&bytes)
                 .ok()
@@ -103,7 +105,7 @@ pub fn read_recording(source: &str) -> Result<Vec<u8>> {
         .chain(builtin::SCENARIOS.iter().map(|(key, _)| *key))
         .collect();
     if !names.contains(&source) && !link::is_link(source) && !LabInput::is_experiment(source) {
-        let hint = hint::hint(source, &names);
+        let hint = hint::spelling_hint(source, &names);
         bail!(
             "there is no file {source:?}, and no built-in of that name{hint}: see switchyard list experiment"
         );
@@ -128,16 +130,16 @@ pub fn is_experiment(source: &str) -> bool {
         return LabInput::is_experiment(source);
     }
     let is_short = match source {
-        "-" => input::is_stdin_within(BYTES_MAX),
+        "-" => input::try_buffer_stdin(BYTES_MAX),
         _ => std::fs::metadata(source).is_ok_and(|file| file.is_file() && file.len() <= BYTES_MAX),
     };
-    let bytes = is_short.then(|| input::bytes(source).ok()).flatten().unwrap_or_default();
-    import::text(&bytes).is_ok_and(|text| LabInput::is_experiment(&text))
+    let bytes = is_short.then(|| input::read_bytes(source).ok()).flatten().unwrap_or_default();
+    import::decode_file(&bytes).is_ok_and(|text| LabInput::is_experiment(&text))
 }
 
-/*>>reserve_threads*/ fn threads(requested: Option<NonZero<usize>>) -> usize {
-    let threads = requested.map_or_else(super::cores, NonZero::get).min(THREADS_MAX);
-    memory::allow_threads(threads);
+fn reserve_threads(requested: Option<NonZero<usize>>) -> usize {
+    let threads = requested.map_or_else(super::available_cores, NonZero::get).min(THREADS_MAX);
+    memory::raise_limit_for_threads(threads);
     threads
 }
 
@@ -150,23 +152,27 @@ fn format_output(
 ) -> Result<String> {
     let sanitise = |line: String| line.replace(|ch: char| ch.is_control(), " ") + "\n";
     Ok(if as_json {
-        output::json(data)? + "\n"
+        output::to_escaped_json(data)? + "\n"
     } else {
         lines().into_iter().map(sanitise).collect()
     })
 }
 
-/*>>print_json_or_lines*/ fn print(as_json: bool, data: &impl Serialize, lines: impl FnOnce() -> Vec<String>) -> Result<()> {
+fn print_json_or_lines(
+    as_json: bool,
+    data: &impl Serialize,
+    lines: impl FnOnce() -> Vec<String>,
+) -> Result<()> {
     output::write(None, &format_output(as_json, data, lines)?)
 }
 
-/*>>save_if_requested*/ fn save(file: Option<&Path>, text: &str) -> Result<()> {
+fn save_if_requested(file: Option<&Path>, text: &str) -> Result<()> {
     file.map_or(Ok(()), |_| output::write(file, text))
 }
 
 /// Returns the `requested` condition, or by default the first condition of `subject`. The default
 /// varies with the subject, so it is printed in a note.
-/*>>condition_or_default*/ fn condition(requested: Option<&str>, subject: &LabInput) -> String {
+fn condition_or_default(requested: Option<&str>, subject: &LabInput) -> String {
     if let Some(requested) = requested {
         return requested.to_owned();
     }
@@ -177,7 +183,7 @@ fn format_output(
         .iter()
         .find(|other| *other != first)
         .map(|other| format!("; or give one, such as '{other}'"));
-    output::note(format_args!(
+    output::print_note(format_args!(
         "looking for '{first}', the default condition here{}",
         other.unwrap_or_default()
     ));

@@ -15,12 +15,12 @@ use switchyard::exercise::{CODE_EXERCISES, EXERCISES, ExerciseFile, puzzle};
 use switchyard::expect::{METRICS, Metric};
 use switchyard::guard::Guard;
 use switchyard::heal::Heal;
-use switchyard::hint::hint;
+use switchyard::hint::spelling_hint;
 use switchyard::import::FORMATS;
 use switchyard::lab;
 use switchyard::place::Place;
 use switchyard::policy::{Family, Param};
-use switchyard::predicate::plain_name;
+use switchyard::predicate::metric_display_name;
 use switchyard::predict::Predict;
 use switchyard::queue::Queue;
 use switchyard::retry::Retry;
@@ -105,7 +105,7 @@ pub fn list(options: &Options) -> Result<ExitCode> {
     let mut items = items(options.what);
     items.retain(|item| options.words.iter().all(|word| item.mentions(word)));
     if items.is_empty() {
-        output::note("no entry has all these words");
+        output::print_note("no entry has all these words");
     }
     if options.json {
         let items: Vec<_> =
@@ -115,9 +115,9 @@ pub fn list(options: &Options) -> Result<ExitCode> {
     }
     let is_brief = options.what == Listing::Scenario && items.len() > SUMMARIES_MAX;
     items.iter_mut().filter(|_| is_brief).for_each(|item| item.detail_lines.clear());
-    output::write(None, &text(items))?;
+    output::write(None, &format_items(items))?;
     if is_brief {
-        output::note(format_args!(
+        output::print_note(format_args!(
             "add words to narrow the list; up to {SUMMARIES_MAX} scenarios come with summaries"
         ));
     }
@@ -125,7 +125,7 @@ pub fn list(options: &Options) -> Result<ExitCode> {
 }
 
 /// Formats `items` as text. Groups appear in the order of their first items.
-/*>>format_items*/ fn text(mut items: Vec<Item>) -> String {
+fn format_items(mut items: Vec<Item>) -> String {
     let groups: Vec<_> = items.iter().map(|item| item.group).collect();
     items.sort_by_key(|item| groups.iter().position(|group| *group == item.group));
     let format_group = |items: &[Item]| {
@@ -173,11 +173,11 @@ fn items(listing: Listing) -> Vec<Item> {
             .collect(),
         Listing::Exercise => exercises(),
         Listing::Format => formats(),
-        Listing::Metric => METRICS.iter().map(metric).collect(),
+        Listing::Metric => METRICS.iter().map(metric_item).collect(),
         Listing::Figure => METRICS
             .iter()
             .filter(|definition| !definition.key.contains(char::is_uppercase))
-            .map(metric)
+            .map(metric_item)
             .collect(),
     }
 }
@@ -197,13 +197,13 @@ fn policies<F: Family>() -> Vec<Item> {
         group: "",
         key: entry.key.to_owned(),
         description: format!("{}. {}", entry.name, entry.summary),
-        detail_lines: entry.params.iter().map(describe).collect(),
+        detail_lines: entry.params.iter().map(describe_param).collect(),
         json: json!({
             "key": entry.key,
             "name": entry.name,
             "summary": entry.summary,
             "source": entry.source,
-            "params": entry.params.iter().map(param).collect::<Vec<_>>(),
+            "params": entry.params.iter().map(param_json).collect::<Vec<_>>(),
         }),
     };
     let scripted = Role::from_key(F::NAME).map(|role| {
@@ -216,11 +216,11 @@ fn policies<F: Family>() -> Vec<Item> {
     F::TABLE.iter().map(item).chain(scripted).collect()
 }
 
-/*>>describe_param*/ fn describe(param: &Param) -> String {
+fn describe_param(param: &Param) -> String {
     format!("{}: {} ({}; default {})", param.key, param.help, param.kind, param.kind.default_text())
 }
 
-/*>>param_json*/ fn param(param: &Param) -> Value {
+fn param_json(param: &Param) -> Value {
     json!({"key": param.key, "help": param.help, "values": param.kind.to_string(), "default": param.kind.default_text()})
 }
 
@@ -268,13 +268,13 @@ fn exercises() -> Vec<Item> {
 
 /// Returns a spelling suggestion for the unknown exercise name `word`.
 pub fn exercise_hint(word: &str) -> String {
-    hint(word, &exercises().iter().map(|item| item.key.as_str()).collect::<Vec<_>>())
+    spelling_hint(word, &exercises().iter().map(|item| item.key.as_str()).collect::<Vec<_>>())
 }
 
 /// Returns the entry for a metric. The text shows its preferred name; the JSON has both the
 /// originally released `key` and the preferred `name`.
-/*>>metric_item*/ fn metric(&Metric { key, label, unit, .. }: &Metric) -> Item {
-    let name = plain_name(key);
+fn metric_item(&Metric { key, label, unit, .. }: &Metric) -> Item {
+    let name = metric_display_name(key);
     let alias = if name == key { String::new() } else { format!(", also {key}") };
     Item {
         json: json!({"key": key, "name": name, "summary": label, "unit": unit.name()}),

@@ -9,7 +9,7 @@ use std::io::Write as _;
 use std::path::Path;
 use std::process::ExitCode;
 
-/*>>SWEEP_HELP*/ pub const SWEEP: &str = "A plan:
+pub const SWEEP_HELP: &str = "A plan:
   version: 1
   scenario: single-queue
   set: {until: 60s}
@@ -19,30 +19,30 @@ use std::process::ExitCode;
   stop: {within: 0.01}";
 
 #[cfg(unix)]
-/*>>TEST_HELP*/ pub const TEST: &str = "The program runs with your rights: this is no sandbox.";
+pub const TEST_HELP: &str = "The program runs with your rights: this is no sandbox.";
 
-/*>>NODE_HELP*/ pub const NODE: &str = "\
+pub const NODE_HELP: &str = "\
 The node serves the workload lin-kv on standard input and output, and opens no
 network port. It syncs its log before it answers, and recovers it at a restart.";
 
-/*>>CHECK_HELP*/ pub const CHECK: &str =
+pub const CHECK_HELP: &str =
     "A table has a row for each operation. `answered` is empty if it never returned:
   client,operation,key,value,called,answered
   A,write,x,1,0,10
   B,read,x,1,5,20";
 
-/*>>CLUSTER_HELP*/ pub const CLUSTER: &str = r"To make a dump:
+pub const CLUSTER_HELP: &str = r"To make a dump:
   kubectl get -A -o yaml > dump.yaml \
     nodes,ns,pods,deploy,sts,pdb,pc,quota,limits,pvc,pv,sc,runtimeclass";
 
-/*>>HOMEWORK_HELP*/ pub const HOMEWORK: &str = "\
+pub const HOMEWORK_HELP: &str = "\
 A table has a job in each line: name, arrival, burst, and optionally priority
 and deadline.
   P1 0 8
   P2 1 4
   P3 2 9";
 
-/*>>SOLVE_HELP*/ pub const SOLVE: &str = r#"An input:
+pub const SOLVE_HELP: &str = r#"An input:
   {"kind": "cpu_sched/cases", "cases": [
     {"policy": "round_robin", "params": {"quantum": 2},
      "jobs": [{"id": "P1", "arrival": 0, "length": 5},
@@ -70,7 +70,7 @@ optional "deadline" and "offset". It repeats until the "horizon" in "params".
 A field that has no effect is named on standard error. Inside "params" or
 another part of a case, it is also listed under "notes" in the answer."#;
 
-/*>>print_completions*/ pub fn completions(shell: Shell) -> Result<ExitCode> {
+pub fn print_completions(shell: Shell) -> Result<ExitCode> {
     // Generate into a buffer, because the generator panics on a write error such as a closed pipe.
     let mut script = Vec::new();
     clap_complete::generate(shell, &mut command(), "switchyard", &mut script);
@@ -80,7 +80,7 @@ another part of a case, it is also listed under "notes" in the answer."#;
     Ok(ExitCode::SUCCESS)
 }
 
-/*>>write_man_pages*/ pub fn pages(folder: Option<&Path>) -> Result<ExitCode> {
+pub fn write_man_pages(folder: Option<&Path>) -> Result<ExitCode> {
     let program = with_examples_last(command());
     match folder {
         Some(folder) => {
@@ -106,7 +106,8 @@ fn write_page(page: &clap_mangen::Man, file: Option<&Path>) -> Result<()> {
     Ok(out.flush()?)
 }
 
-/// Copies the examples from `before_help` to the start of `after_help`, recursively, because man pages omit `before_help`.
+/// Copies the examples from `before_help` to the start of `after_help`, recursively, because man
+/// pages omit `before_help`.
 fn with_examples_last(command: Command) -> Command {
     let parts = [command.get_before_help(), command.get_after_help()];
     let parts: Vec<_> = parts.into_iter().flatten().map(ToString::to_string).collect();

@@ -20,16 +20,16 @@ use switchyard::scenario::Scenario;
 
 const MB: u64 = 1_000_000;
 const GB: u64 = 1_000 * MB;
-/*>>DEFAULT_LIMIT*/ pub const DEFAULT: Size = Size(2 * GB);
+pub const DEFAULT_LIMIT: ByteSize = ByteSize(2 * GB);
 
 /// The allowance in bytes for each task listed in the input: enough for its copies when 6 settings
 /// are run side by side.
 const LISTED_TASK_BYTES: u64 = 8_000;
 /// The number of bytes that a thread accumulates before it updates `ALLOCATED`, to avoid
 /// contention.
-/*>>BATCH_BYTES*/ const BATCH: i64 = 1 << 16;
+const BATCH_BYTES: i64 = 1 << 16;
 
-static LIMIT: AtomicU64 = AtomicU64::new(DEFAULT.0);
+static LIMIT: AtomicU64 = AtomicU64::new(DEFAULT_LIMIT.0);
 static ALLOWANCE: AtomicU64 = AtomicU64::new(0);
 /// The number of simulations that may run concurrently.
 static THREADS: AtomicU64 = AtomicU64::new(1);
@@ -45,9 +45,9 @@ thread_local! {
 
 /// An amount of memory, in bytes.
 #[derive(Clone, Copy, PartialEq)]
-/*>>ByteSize*/ pub struct Size(pub u64);
+pub struct ByteSize(pub u64);
 
-impl FromStr for Size {
+impl FromStr for ByteSize {
     type Err = &'static str;
 
     fn from_str(text: &str) -> Result<Self, Self::Err> {
@@ -66,7 +66,7 @@ impl FromStr for Size {
     }
 }
 
-impl fmt::Display for Size {
+impl fmt::Display for ByteSize {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.0.is_multiple_of(GB) {
             write!(f, "{}GB", self.0 / GB)
@@ -76,24 +76,28 @@ impl fmt::Display for Size {
     }
 }
 
-pub fn limit() -> Size {
-    Size(LIMIT.load(Relaxed))
+pub fn limit() -> ByteSize {
+    ByteSize(LIMIT.load(Relaxed))
 }
 
-pub fn set_limit(size: Size) {
+pub fn set_limit(size: ByteSize) {
     LIMIT.store(size.0, Relaxed);
 }
 
 /// Returns the flag that passes the current limit to another process, or `None` if the limit is the
 /// default.
 pub fn limit_flag() -> Option<String> {
-    (limit() != DEFAULT).then(|| format!("--max-memory={}", limit()))
+    (limit() != DEFAULT_LIMIT).then(|| format!("--max-memory={}", limit()))
 }
 
 /// Returns the advice that ends every error message about a limit derived from `--max-memory`.
 pub fn limit_hint() -> impl fmt::Display {
     fmt::from_fn(|f| {
-        write!(f, "raise the limit with --max-memory, such as --max-memory {}", Size(2 * limit().0))
+        write!(
+            f,
+            "raise the limit with --max-memory, such as --max-memory {}",
+            ByteSize(2 * limit().0)
+        )
     })
 }
 
@@ -102,21 +106,22 @@ pub fn allow_extra_bytes(bytes: u64) {
     let _ = ALLOWANCE.fetch_update(Relaxed, Relaxed, |allowed| Some(allowed.saturating_add(bytes)));
 }
 
-/// Allows an extra eighth of the limit for each thread after the first. Must be called before [`raise_limit_for_tasks`].
-/*>>raise_limit_for_threads*/ pub fn allow_threads(threads: usize) {
+/// Allows an extra eighth of the limit for each thread after the first. Must be called before
+/// [`raise_limit_for_tasks`].
+pub fn raise_limit_for_threads(threads: usize) {
     THREADS.store(threads as u64, Relaxed);
     allow_extra_bytes((limit().0 / 8).saturating_mul(threads.saturating_sub(1) as u64));
 }
 
 /// Allows extra memory for the tasks listed in `scenario`, once per thread.
-/*>>raise_limit_for_tasks*/ pub fn allow_tasks(scenario: &Scenario) {
+pub fn raise_limit_for_tasks(scenario: &Scenario) {
     let tasks: usize = scenario.workload.iter().map(|source| source.tasks.len()).sum();
     LISTED_TASKS.store(tasks as u64, Relaxed);
     allow_extra_bytes((tasks as u64 * LISTED_TASK_BYTES).saturating_mul(THREADS.load(Relaxed)));
 }
 
 /// Returns the number of tasks listed explicitly in the input.
-/*>>listed_task_count*/ pub fn listed_tasks() -> u64 {
+pub fn listed_task_count() -> u64 {
     LISTED_TASKS.load(Relaxed)
 }
 
@@ -128,46 +133,46 @@ static ALLOCATOR: BoundedAllocator = BoundedAllocator;
 // SAFETY: every call is forwarded to mimalloc unchanged, and nothing here unwinds.
 unsafe impl GlobalAlloc for BoundedAllocator {
     unsafe fn alloc(&self, layout: Layout) -> *mut u8 {
-        count(layout.size() as i64);
+        count_bytes(layout.size() as i64);
         // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc`.
         check_allocation(unsafe { MiMalloc.alloc(layout) })
     }
 
     unsafe fn alloc_zeroed(&self, layout: Layout) -> *mut u8 {
-        count(layout.size() as i64);
+        count_bytes(layout.size() as i64);
         // SAFETY: the caller upholds the contract of `GlobalAlloc::alloc_zeroed`.
         check_allocation(unsafe { MiMalloc.alloc_zeroed(layout) })
     }
 
     unsafe fn realloc(&self, block: *mut u8, layout: Layout, size: usize) -> *mut u8 {
-        count(size as i64 - layout.size() as i64);
+        count_bytes(size as i64 - layout.size() as i64);
         // SAFETY: the caller upholds the contract of `GlobalAlloc::realloc`.
         check_allocation(unsafe { MiMalloc.realloc(block, layout, size) })
     }
 
     unsafe fn dealloc(&self, block: *mut u8, layout: Layout) {
-        count(-(layout.size() as i64));
+        count_bytes(-(layout.size() as i64));
         // SAFETY: the caller upholds the contract of `GlobalAlloc::dealloc`.
         unsafe { MiMalloc.dealloc(block, layout) }
     }
 }
 
 #[inline]
-/*>>count_bytes*/ fn count(bytes: i64) {
+fn count_bytes(bytes: i64) {
     let uncounted = UNCOUNTED.get().saturating_add(bytes);
     UNCOUNTED.set(uncounted);
-    if !(-BATCH..BATCH).contains(&uncounted) {
-        publish();
+    if !(-BATCH_BYTES..BATCH_BYTES).contains(&uncounted) {
+        flush_and_check_limit();
     }
 }
 
 #[cold]
-/*>>flush_and_check_limit*/ fn publish() {
+fn flush_and_check_limit() {
     let bytes = UNCOUNTED.take();
     let allocated = ALLOCATED.fetch_add(bytes, Relaxed).saturating_add(bytes).max(0) as u64;
     if bytes > 0 && allocated > limit().0.saturating_add(ALLOWANCE.load(Relaxed)) {
         exit_with(format_args!(
-            "this needs more memory than the limit of {}{CAUSE}: {}",
+            "this needs more memory than the limit of {}{LIKELY_CAUSE}: {}",
             limit(),
             limit_hint()
         ));
@@ -186,14 +191,14 @@ fn check_allocation(block: *mut u8) -> *mut u8 {
 fn out_of_memory() {
     let megabytes = ALLOCATED.load(Relaxed) / MB as i64;
     exit_with(format_args!(
-        "this needs {megabytes}MB of memory or more{CAUSE}: the system has no more, whatever --max-memory allows"
+        "this needs {megabytes}MB of memory or more{LIKELY_CAUSE}: the system has no more, whatever --max-memory allows"
     ));
     // Another thread is already exiting. Wait, because returning a null pointer would abort before
     // its message is printed.
     std::thread::sleep(Duration::from_secs(5));
 }
 
-/*>>LIKELY_CAUSE*/ const CAUSE: &str = " (as when tasks arrive faster than they end)";
+const LIKELY_CAUSE: &str = " (as when tasks arrive faster than they end)";
 
 /// Prints `message` as an error and exits with code 1. Returns only if the process is already
 /// exiting.
@@ -203,6 +208,6 @@ fn exit_with(message: fmt::Arguments) {
     }
     let erase_progress_bar = if io::stderr().is_terminal() { "\r\x1b[2K" } else { "" };
     output::eprint_line(format_args!("{erase_progress_bar}error: {message}"));
-    output::remove_unfinished();
+    output::clean_up_before_exit();
     std::process::exit(1);
 }

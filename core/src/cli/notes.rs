@@ -26,7 +26,7 @@ pub struct WithNotes<'a, T> {
 /// settings that have no effect.
 pub fn report_run_notes(input: &[String], scenario_notes: Vec<Note>) -> Vec<Note> {
     let notes: Vec<_> = input_notes(input).chain(scenario_notes).collect();
-    notes.iter().for_each(output::note);
+    notes.iter().for_each(output::print_note);
     notes
 }
 
@@ -49,8 +49,10 @@ pub fn report_lane_notes<'a>(
     }
     for LaneNote { lane, note } in &all_notes {
         match lane {
-            Some(lane) => output::note(output::escape_controls(&format!("under {lane}, {note}"))),
-            None => output::note(note),
+            Some(lane) => {
+                output::print_note(output::escape_controls(&format!("under {lane}, {note}")))
+            }
+            None => output::print_note(note),
         }
     }
     all_notes

@@ -10,7 +10,7 @@ pub mod signal;
 
 use anyhow::{Context as _, Result};
 use clap::ValueEnum;
-use replacement::Replacement;
+use replacement::ReplacementFile;
 use serde::Serialize;
 use std::fmt::Display;
 use std::fs::File;
@@ -24,9 +24,9 @@ static IS_PIPE_CLOSED: AtomicBool = AtomicBool::new(false);
 /// content until `flush` is called, so call `flush` only after the last write.
 pub fn open(file: Option<&Path>) -> Result<Box<dyn Write>> {
     let Some(file) = file else { return Ok(Box::new(BufWriter::new(Pipe(io::stdout().lock())))) };
-    guard::protect(file, guard::Role::Output);
+    guard::protect(file, guard::FileRole::Output);
     let error_prefix = format!("{} cannot be written", file.display());
-    let out: Box<dyn Write> = match Replacement::new(file).context(error_prefix.clone())? {
+    let out: Box<dyn Write> = match ReplacementFile::new(file).context(error_prefix.clone())? {
         Some(replacement) => Box::new(replacement),
         None => Box::new(Pipe(File::create(file).context(error_prefix.clone())?)),
     };
@@ -45,7 +45,7 @@ pub fn eprint_line(line: impl Display) {
 }
 
 /// Writes `sentence` to standard error, prefixed with `note:`.
-/*>>print_note*/ pub fn note(sentence: impl Display) {
+pub fn print_note(sentence: impl Display) {
     eprint_line(format_args!("note: {sentence}"));
 }
 
@@ -61,7 +61,7 @@ pub fn warn_if_extension_differs<F: ValueEnum>(file: Option<&Path>, format: &F) 
         .iter()
         .find(|other| extension.eq_ignore_ascii_case(other) && name(format) == names[0])
     {
-        note(format_args!(
+        print_note(format_args!(
             "the .{intended} file is written as {}: add --format {intended}",
             names[0]
         ));
@@ -129,14 +129,14 @@ fn ignore_broken_pipe<T>(result: io::Result<T>, fallback: T) -> io::Result<T> {
 
 /// Removes the temporary output file and kills child processes. Call it before exiting without
 /// running destructors.
-/*>>clean_up_before_exit*/ pub fn remove_unfinished() {
+pub fn clean_up_before_exit() {
     #[cfg(unix)]
-    signal::kill_groups();
+    signal::kill_all_children();
     replacement::remove_temporary();
 }
 
 /// Prints untrusted `text` to standard output, with its control characters escaped.
-/*>>print_escaped*/ pub fn print(text: &str) -> Result<()> {
+pub fn print_escaped(text: &str) -> Result<()> {
     write(None, &escape_controls(text))
 }
 
@@ -156,7 +156,10 @@ pub fn escape_controls(text: &str) -> String {
 
 /// Formats `header` and `rows` as a table in which each column is as wide as its widest cell, up to
 /// 200 characters.
-/*>>format_table*/ pub fn table<const N: usize>(header: [&str; N], rows: impl Iterator<Item = [String; N]>) -> String {
+pub fn format_table<const N: usize>(
+    header: [&str; N],
+    rows: impl Iterator<Item = [String; N]>,
+) -> String {
     let rows: Vec<_> = [header.map(str::to_owned)].into_iter().chain(rows).map(Vec::from).collect();
     align_columns(&rows, "  ", 200)
 }
@@ -178,7 +181,7 @@ pub fn align_columns(rows: &[Vec<String>], gap: &str, max_width: usize) -> Strin
 
 /// Serialises `data` as JSON, also escaping the control characters from U+007F on. JSON allows
 /// those unescaped, but a terminal interprets them.
-/*>>to_escaped_json*/ pub fn json(data: &impl Serialize) -> Result<String> {
+pub fn to_escaped_json(data: &impl Serialize) -> Result<String> {
     Ok(escape_controls(&serde_json::to_string(data)?))
 }
 

@@ -17,7 +17,7 @@ pub fn spinner() -> ProgressBar {
 }
 
 /// Updates the position and message of `bar`, once `DELAY_MS` has passed.
-/*>>update*/ pub fn show(bar: &ProgressBar, position: u64, message: impl FnOnce() -> String) {
+pub fn update(bar: &ProgressBar, position: u64, message: impl FnOnce() -> String) {
     if !bar.is_hidden() && bar.elapsed().as_millis() > DELAY_MS {
         bar.set_message(message());
         bar.set_position(position);

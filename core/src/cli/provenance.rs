@@ -8,22 +8,22 @@ use std::io::{self, Write};
 use switchyard::export::document;
 use switchyard::scenario::Scenario;
 
-/// The provenance of an output. Wraps the library's `document::MadeBy` with methods that embed it
-/// in each output format.
+/// The provenance of an output. Wraps the library's `document::ReportProvenance` with methods that
+/// embed it in each output format.
 #[derive(Serialize)]
 #[serde(transparent)]
 pub struct Provenance<'a> {
-    pub full: document::MadeBy<'a>,
+    pub full: document::ReportProvenance<'a>,
     /// The short form for a line of text, with scripts' file names instead of their sources.
     #[serde(skip)]
-    short: document::MadeBy<'a>,
+    short: document::ReportProvenance<'a>,
 }
 
 impl<'a> Provenance<'a> {
     /// Creates the provenance of a run. `scenario` is `None` for a protocol experiment, which has
     /// no policies.
     pub fn new(source: &'a str, overrides: &'a Overrides, scenario: Option<&'a Scenario>) -> Self {
-        Self::from_overrides(source, [overrides.pairs(), overrides.shown_pairs()], scenario)
+        Self::from_overrides(source, [overrides.pairs(), overrides.display_pairs()], scenario)
     }
 
     pub fn from_plan(source: &'a str) -> Self {
@@ -35,7 +35,8 @@ impl<'a> Provenance<'a> {
         overrides: [Vec<(&'a str, &'a str)>; 2],
         scenario: Option<&'a Scenario>,
     ) -> Self {
-        let [full, short] = overrides.map(|pairs| document::MadeBy::new(source, pairs, scenario));
+        let [full, short] =
+            overrides.map(|pairs| document::ReportProvenance::new(source, pairs, scenario));
         Self { full, short }
     }
 
@@ -48,8 +49,8 @@ impl<'a> Provenance<'a> {
 
     /// Wraps a CSV writer to add a `made_by` column, whose first row holds the provenance as JSON.
     /// A column is used because CSV has no comments.
-    /*>>wrap_csv_writer*/ pub fn in_csv<W: Write>(&self, out: W) -> anyhow::Result<CsvColumnWriter<W>> {
-        let cell = format!(",\"{}\"", output::json(self)?.replace('"', "\"\""));
+    pub fn wrap_csv_writer<W: Write>(&self, out: W) -> anyhow::Result<CsvColumnWriter<W>> {
+        let cell = format!(",\"{}\"", output::to_escaped_json(self)?.replace('"', "\"\""));
         Ok(CsvColumnWriter {
             out,
             pending_cells: vec![cell, ",made_by".to_owned()],
@@ -59,15 +60,18 @@ impl<'a> Provenance<'a> {
 
     /// Wraps an NDJSON trace writer to add a `made_by` field to the first line. A separate line
     /// would be mistaken for an event.
-    /*>>wrap_ndjson_writer*/ pub fn in_ndjson<W: Write>(&self, out: W) -> anyhow::Result<JsonFieldWriter<W>> {
-        Ok(JsonFieldWriter { out, field: Some(format!("{{\"made_by\":{},", output::json(self)?)) })
+    pub fn wrap_ndjson_writer<W: Write>(&self, out: W) -> anyhow::Result<JsonFieldWriter<W>> {
+        Ok(JsonFieldWriter {
+            out,
+            field: Some(format!("{{\"made_by\":{},", output::to_escaped_json(self)?)),
+        })
     }
 }
 
 /// Formats the provenance as one line for the end of a text output.
 impl fmt::Display for Provenance<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let line = self.short.line(&super::input::display_name(self.full.source));
+        let line = self.short.footer_line(&super::input::display_name(self.full.source));
         f.write_str(&output::escape_controls(&line).replace('\n', " "))
     }
 }

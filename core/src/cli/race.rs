@@ -11,7 +11,7 @@ use std::io::{self, Write};
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::export;
-use switchyard::race::{self, Axis, Race, Refused, Setting, Sweep};
+use switchyard::race::{self, Axis, Race, RaceError, Setting, Sweep};
 
 #[derive(Args)]
 pub struct Options {
@@ -64,8 +64,8 @@ enum Format {
 
 fn parse_loads(text: &str) -> Result<Loads, String> {
     match text.split_once('=') {
-        Some((name, values)) if name.trim() == "rho" => race::loads(values).map(Loads),
-        None => race::loads(text).map(Loads),
+        Some((name, values)) if name.trim() == "rho" => race::parse_loads(values).map(Loads),
+        None => race::parse_loads(text).map(Loads),
         _ => Err("expected rho and its loads, such as rho=0.1..0.95".to_owned()),
     }
 }
@@ -79,29 +79,30 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
     let runs =
         if options.sweep.is_some() { usize::MAX } else { options.seeds.unwrap_or(1) as usize };
-    memory::allow_threads(super::cores().min(runs));
-    let mut loaded = options.columns.scenario(&options.scenario, &options.overrides.pairs())?;
+    memory::raise_limit_for_threads(super::available_cores().min(runs));
+    let mut loaded =
+        options.columns.load_scenario(&options.scenario, &options.overrides.pairs())?;
     let config = &loaded.config;
     let scenario = &loaded.config.scenario;
     let name = || input::display_name(&options.scenario);
     let mut settings = options.settings().map_err(anyhow::Error::msg)?;
     // Read script files only for lanes from the user's flags. The lanes of a link or a scenario are
     // untrusted.
-    settings
-        .iter_mut()
-        .try_for_each(|setting| scripts::inline_script_files(setting, input::decoded_text))?;
+    settings.iter_mut().try_for_each(|setting| {
+        scripts::inline_script_files(setting, input::read_text_any_encoding)
+    })?;
     if settings.is_empty() {
         settings = loaded.lanes;
     }
     if settings.is_empty() {
         let lane = |(index, text): (usize, &String)| {
-            race::setting(text)
+            race::parse_setting(text)
                 .map_err(|message| anyhow::anyhow!("{}: lanes.{index}: {message}", name()))
         };
         settings = scenario.lanes.iter().enumerate().map(lane).collect::<Result<_>>()?;
     }
     if settings.is_empty() {
-        settings = race::of_protocols(scenario);
+        settings = race::settings_from_protocols(scenario);
     }
     if settings.is_empty() {
         let message = "no lanes: expected --policy, --lane, or a link that was shared as a race";
@@ -111,8 +112,12 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         .with_columns(&options.columns);
     let lanes = race::lane_configs(config, &settings).with_context(name)?;
     let scenarios = lanes.iter().map(|lane| &lane.config.scenario);
-    loaded.notes.extend(scripts::unused_notes(&options.overrides.scripts, scenarios.clone()));
-    loaded.notes.extend(scripts::silenced_note(scenarios).filter(|_| options.sweep.is_some()));
+    loaded
+        .notes
+        .extend(scripts::unused_script_notes(&options.overrides.scripts, scenarios.clone()));
+    loaded
+        .notes
+        .extend(scripts::suppressed_output_note(scenarios).filter(|_| options.sweep.is_some()));
     let notes = notes::report_lane_notes(
         &loaded.notes,
         lanes.iter().map(|lane| (&lane.setting.name, &lane.config)),
@@ -120,12 +125,12 @@ pub fn race(options: &Options) -> Result<ExitCode> {
     let mut out;
     match &options.sweep {
         None => {
-            if backlog::check_offered(scenario).is_err() {
+            if backlog::check_offered_load(scenario).is_err() {
                 // The base scenario is overloaded, but each lane's policies may still shed the
                 // load.
                 lanes
                     .iter()
-                    .try_for_each(|lane| backlog::check_offered(&lane.config.scenario))
+                    .try_for_each(|lane| backlog::check_offered_load(&lane.config.scenario))
                     .with_context(name)?;
             }
             scripts::show_output_of_lanes(&lanes).with_context(name)?;
@@ -133,7 +138,7 @@ pub fn race(options: &Options) -> Result<ExitCode> {
             let race = Race::from_config(config, &settings, options.seeds.unwrap_or(1))
                 .with_context(name)?;
             let (table, percentiles) =
-                with_progress(|on_progress| race.finish_with_percentiles(on_progress))
+                with_progress(|on_progress| race.run_to_end_with_percentiles(on_progress))
                     .with_context(name)?;
             let percentiles = if options.percentiles { percentiles.as_slice() } else { &[] };
             out = output::open(options.output.as_deref())?;
@@ -146,9 +151,9 @@ pub fn race(options: &Options) -> Result<ExitCode> {
                 Format::Csv => export::race::csv_with_percentiles(
                     &table,
                     percentiles,
-                    provenance.in_csv(&mut out)?,
+                    provenance.wrap_csv_writer(&mut out)?,
                 )?,
-                Format::Json => print(
+                Format::Json => write_json(
                     &mut out,
                     export::race::json_with_percentiles(scenario, &table, percentiles),
                     &notes,
@@ -158,20 +163,27 @@ pub fn race(options: &Options) -> Result<ExitCode> {
         }
         Some(Loads(loads)) => {
             drop(lanes);
-            let sweep =
-                Sweep::from_config(config, &settings, loads.clone(), options.seeds.unwrap_or(DEFAULT_LOAD_SWEEP_SEEDS));
+            let sweep = Sweep::from_config(
+                config,
+                &settings,
+                loads.clone(),
+                options.seeds.unwrap_or(DEFAULT_LOAD_SWEEP_SEEDS),
+            );
             let sweep = sweep.with_context(name)?;
             let curves =
-                with_progress(|on_progress| sweep.finish(on_progress)).with_context(name)?;
+                with_progress(|on_progress| sweep.run_to_end(on_progress)).with_context(name)?;
             out = output::open(options.output.as_deref())?;
             match options.format {
                 Format::Text => {
                     writeln!(out, "{}\n{provenance}", export::sweep::text(scenario, &curves))?
                 }
-                Format::Csv => export::sweep::csv(&curves, provenance.in_csv(&mut out)?)?,
-                Format::Json => {
-                    print(&mut out, export::sweep::json(scenario, &curves), &notes, &provenance)?
-                }
+                Format::Csv => export::sweep::csv(&curves, provenance.wrap_csv_writer(&mut out)?)?,
+                Format::Json => write_json(
+                    &mut out,
+                    export::sweep::json(scenario, &curves),
+                    &notes,
+                    &provenance,
+                )?,
             }
         }
     }
@@ -182,17 +194,17 @@ pub fn race(options: &Options) -> Result<ExitCode> {
 /// Runs `work` with a progress bar. `work` receives a callback for reporting the completed
 /// fraction.
 fn with_progress<T>(
-    work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, Refused>,
-) -> Result<T, Refused> {
+    work: impl FnOnce(&(dyn Fn(f64) + Sync)) -> Result<T, RaceError>,
+) -> Result<T, RaceError> {
     let bar = progress::bar(PROGRESS_STEPS);
     let result = work(&|fraction| {
-        progress::show(&bar, (fraction * PROGRESS_STEPS as f64) as u64, String::new)
+        progress::update(&bar, (fraction * PROGRESS_STEPS as f64) as u64, String::new)
     });
     bar.finish_and_clear();
     result
 }
 
-/*>>write_json*/ fn print(
+fn write_json(
     out: &mut impl Write,
     mut value: serde_json::Value,
     notes: &[notes::LaneNote],
@@ -209,7 +221,7 @@ impl Options {
     /// each `--lane`.
     fn settings(&self) -> Result<Vec<Setting>, String> {
         let mut settings =
-            if self.axes.is_empty() { Vec::new() } else { race::product(&self.axes)? };
+            if self.axes.is_empty() { Vec::new() } else { race::combine_axes(&self.axes)? };
         settings.extend(self.lanes.iter().cloned());
         Ok(settings)
     }

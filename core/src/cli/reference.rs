@@ -2,7 +2,7 @@
 //! `BLESS=1 cargo test -p switchyard --features cli --bin switchyard` writes it to
 //! `static/manual/commands.md`, where the site reads it.
 
-use super::help::DOCUMENTATION;
+use super::help::DOCUMENTATION_PREFIX;
 use clap::{Arg, Command, Id};
 use std::path::Path;
 
@@ -28,7 +28,7 @@ fn section(command: &mut Command, name: &str, level: &str, inherited: &[Id]) -> 
     let after = command.get_after_help().map(ToString::to_string).unwrap_or_default();
     text.extend(
         after
-            .rsplit_once(&format!("\n\n{DOCUMENTATION}"))
+            .rsplit_once(&format!("\n\n{DOCUMENTATION_PREFIX}"))
             .map(|(details, _)| format!("```text\n{details}\n```\n\n")),
     );
     let is_shared = |arg: &&Arg| arg.is_global_set() || arg.get_id() == "help";

@@ -3,10 +3,10 @@
 mod driver;
 
 use super::input::{self, Overrides};
+use super::monitoring::otlp::OtlpTraces;
+use super::monitoring::{self, Monitor};
 use super::provenance::Provenance;
 use super::store::StoreWriter;
-use super::watch::otlp::Traces;
-use super::watch::{self, Monitor};
 use super::{lab, notes, output, progress, scripts};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use clap::{Args, ValueEnum};
@@ -15,15 +15,15 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::clock::Time;
-use switchyard::export::database::{End, Origin};
+use switchyard::export::database::{RunInputs, RunResults};
 use switchyard::export::document::Document;
-use switchyard::export::funnels::Funnels;
+use switchyard::export::funnels::FunnelWriter;
 use switchyard::export::gantt::Bars;
-use switchyard::export::ndjson::Lines;
-use switchyard::export::shiviz::Clocks;
+use switchyard::export::ndjson::NdjsonWriter;
+use switchyard::export::shiviz::VectorClockLog;
 use switchyard::export::tasks::Table;
 use switchyard::export::{Report, alert_rules, invariant_name, metrics, summary};
-use switchyard::predicate::{Predicate, released_name};
+use switchyard::predicate::{Predicate, canonical_metric_key};
 use switchyard::scenario::RunConfig;
 use switchyard::scenario::Scenario;
 use switchyard::trace::Fingerprint;
@@ -58,7 +58,7 @@ pub struct Options {
     #[arg(long, requires = "store")]
     all_events: bool,
     #[command(flatten)]
-    watching: watch::Options,
+    watching: monitoring::Options,
 }
 
 #[derive(Clone, Copy, PartialEq, ValueEnum)]
@@ -95,7 +95,7 @@ fn run_experiment(options: &Options, source: &str) -> Result<ExitCode> {
         options.has_only_output(),
         "--store, --metrics and --stop-when are for scenarios of the scheduler"
     );
-    let lab_input = lab::open(source, &options.overrides.pairs())?;
+    let lab_input = lab::open_lab_input(source, &options.overrides.pairs())?;
     let file = options.output.as_deref();
     match options.format {
         Format::Text | Format::Json => {
@@ -105,7 +105,7 @@ fn run_experiment(options: &Options, source: &str) -> Result<ExitCode> {
         Format::EtcdTrace => {
             let switchyard::lab::EtcdTrace { text: trace, warning, .. } =
                 lab_input.try_etcd_trace().map_err(anyhow::Error::msg)?;
-            warning.iter().for_each(output::note);
+            warning.iter().for_each(output::print_note);
             output::write(file, &trace).map(|()| ExitCode::SUCCESS)
         }
         _ => bail!("an experiment is printed as text or JSON: for a diagram, use switchyard draw"),
@@ -120,18 +120,19 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         ensure!(options.columns.is_empty(), "--column applies to a table, not to an experiment");
         return run_experiment(options, source);
     }
-    let mut loaded = options.columns.scenario_of_all(&sources, &options.overrides.pairs())?;
-    loaded.notes.extend(scripts::unused_notes(
+    let mut loaded =
+        options.columns.load_combined_scenario(&sources, &options.overrides.pairs())?;
+    loaded.notes.extend(scripts::unused_script_notes(
         &options.overrides.scripts,
         std::iter::once(&loaded.config.scenario),
     ));
     let notes = notes::report_run_notes(&loaded.notes, loaded.config.notes());
     let world = World::from_config(&loaded.config).with_context(|| input::display_name(source))?;
     if options.stop_when.is_none() {
-        super::backlog::check_offered(&loaded.config.scenario)
+        super::backlog::check_offered_load(&loaded.config.scenario)
             .with_context(|| input::display_name(source))?;
     }
-    let progress_bar = match world.until() {
+    let progress_bar = match world.end_time() {
         Time::NEVER => progress::spinner(),
         until => progress::bar(until.0),
     };
@@ -147,8 +148,12 @@ pub fn run(options: &Options) -> Result<ExitCode> {
     let provenance = Provenance::new(source, &options.overrides, Some(&loaded.config.scenario))
         .with_columns(&options.columns);
     let fingerprint = Fingerprint::default();
-    let has_injected_bug =
-        loaded.config.scenario.control.as_ref().is_some_and(|control| control.mistake().is_some());
+    let has_injected_bug = loaded
+        .config
+        .scenario
+        .control
+        .as_ref()
+        .is_some_and(|control| control.injected_bug().is_some());
     let is_only_output =
         loaded.config.scenario.expect.is_empty() && options.has_only_output() && !has_injected_bug;
     let shared_run = loaded.shared_run;
@@ -177,15 +182,15 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             run.monitor.keep_history(&options.watching);
             run.run_to_end(&mut (), |_, ()| Ok(()))?;
             run.monitor
-                .write_history(options.watching.backfill_epoch(run.world.now()), &mut out)?;
+                .write_history(options.watching.backfill_start_micros(run.world.now()), &mut out)?;
         }
         Format::Otlp => {
-            let mut traces = Traces::default();
+            let mut traces = OtlpTraces::default();
             run.run_to_end(&mut traces, |world, traces| {
-                traces.learn_names(world);
+                traces.collect_ended_tasks(world);
                 Ok(())
             })?;
-            let epoch = options.watching.epoch(run.world.now());
+            let epoch = options.watching.trace_start_micros(run.world.now());
             traces.write(
                 (&loaded.config.scenario, &run.world, run.fingerprint),
                 epoch,
@@ -193,27 +198,27 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             )?;
         }
         Format::Ndjson => {
-            let mut lines = Lines::new(provenance.in_ndjson(&mut out)?);
+            let mut lines = NdjsonWriter::new(provenance.wrap_ndjson_writer(&mut out)?);
             run.run_to_end(&mut lines, |_, lines| lines.check())?;
         }
         Format::Csv => {
             let mut table = Table::default();
             run.run_to_end(&mut table, |world, table| {
-                table.learn_names(world);
+                table.record_task_names(world);
                 Ok(())
             })?;
-            table.write(&run.world, provenance.in_csv(&mut out)?)?;
+            table.write(&run.world, provenance.wrap_csv_writer(&mut out)?)?;
         }
         Format::GanttCsv => {
             let mut bars = Bars::default();
             run.run_to_end(&mut bars, |world, bars| {
-                bars.learn_names(world);
+                bars.record_task_names(world);
                 Ok(())
             })?;
-            bars.write(&run.world, provenance.in_csv(&mut out)?)?;
+            bars.write(&run.world, provenance.wrap_csv_writer(&mut out)?)?;
         }
         Format::Funnels => {
-            let mut placement_log = Funnels::default();
+            let mut placement_log = FunnelWriter::default();
             run.run_to_end(&mut placement_log, |world, placement_log| {
                 placement_log.write_pending(world, &mut out)
             })?;
@@ -221,45 +226,45 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             writeln!(out, "{provenance}")?;
         }
         Format::Shiviz => {
-            let mut clocks = Clocks::default();
+            let mut clocks = VectorClockLog::default();
             run.run_to_end(&mut clocks, |_, _| Ok(()))?;
             clocks.write(&run.world, &mut out)?;
             // ShiViz ignores a line that is not followed by a vector clock.
             writeln!(out, "{provenance}")?;
-            if clocks.left_out() > 0 {
-                output::note(format_args!(
+            if clocks.dropped_count() > 0 {
+                output::print_note(format_args!(
                     "the last {} events are left out: too many clocks",
-                    clocks.left_out()
+                    clocks.dropped_count()
                 ));
             }
         }
     }
     if run.is_abandoned() {
         return Ok(if run.world.violation().is_some() {
-            ExitCode::from(super::EXIT_NO)
+            ExitCode::from(super::EXIT_NEGATIVE_VERDICT)
         } else {
             ExitCode::SUCCESS
         });
     }
-    run.world.skipped_steps().iter().for_each(output::note);
-    let notes = run.world.notes_after(notes);
+    run.world.skipped_steps().iter().for_each(output::print_note);
+    let notes = run.world.append_skipped_step_notes(notes);
     let view = run.world.view();
     let report = Report::new(&loaded.config.scenario, &view, &run.world, run.fingerprint);
     let run_progress = run.world.progress();
     let text = || {
         format!(
             "{}{provenance}\n",
-            summary::with_progress(&loaded.config.scenario, &view, &report, &run_progress)
+            summary::text_with_progress(&loaded.config.scenario, &view, &report, &run_progress)
         )
     };
     let json = || {
         Document::new(&report, &view, &provenance.full, run.stopped)
             .with_progress(&run_progress)
             .with_notes(&notes)
-            .text()
+            .to_json()
     };
     if let Some((store_writer, file)) = run.store_writer.take().zip(options.store.as_ref()) {
-        let end = End { report: &report, text: text(), json: json(), is_early: run.stopped };
+        let end = RunResults { report: &report, text: text(), json: json(), is_early: run.stopped };
         let number = store_writer.finish(&run.world, run.fingerprint, &end)?;
         output::eprint_line(format_args!("stored as run {number} of {}", file.display()));
     }
@@ -267,7 +272,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         Format::Text => out.write_all(text().as_bytes())?,
         Format::Json => out.write_all(json().as_bytes())?,
         Format::Metrics => {
-            metrics::write(&view.metrics.series, view.now, provenance.in_csv(&mut out)?)?
+            metrics::write(&view.metrics.series, view.now, provenance.wrap_csv_writer(&mut out)?)?
         }
         Format::Ndjson
         | Format::Csv
@@ -319,18 +324,24 @@ impl Options {
             "--format alert-rules runs nothing that --store could save"
         );
         let overrides = &self.overrides.pairs();
-        let origin =
-            Origin { source, overrides, scenario: &config.scenario, all_events: self.all_events };
+        let origin = RunInputs {
+            source,
+            overrides,
+            scenario: &config.scenario,
+            all_events: self.all_events,
+        };
         StoreWriter::begin(file, &origin, &config.additions).map(Some)
     }
 }
 
 /// Parses the `--stop-when` condition. An error quotes `text` and underlines the faulty part.
 fn parse_condition(text: &str, scenario: &Scenario) -> Result<Predicate> {
-    let parsed = Predicate::parse(text)
-        .and_then(|condition| condition.check(&scenario.names()).map(|()| condition));
+    let parsed = Predicate::parse(text).and_then(|condition| {
+        condition.check_names(&scenario.condition_names()).map(|()| condition)
+    });
     parsed.map_err(|error| {
-        // Quote at most 120 characters, starting up to 60 before the error. `error.at` counts from 1.
+        // Quote at most 120 characters, starting up to 60 before the error. `error.at` counts
+        // from 1.
         let before = (error.at - 1).min(60);
         let quoted: String = text.chars().skip(error.at - 1 - before).take(120).collect();
         let underline = format!("{}{}", " ".repeat(before), "^".repeat(error.length.clamp(1, 60)));
@@ -345,7 +356,7 @@ fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
     let mut violation_expectations = report
         .claims
         .iter()
-        .filter(|expectation| released_name(&expectation.name) == "control.broken");
+        .filter(|expectation| canonical_metric_key(&expectation.name) == "control.broken");
     let is_expected = violation_expectations.any(|expectation| expectation.bounds.min > Some(0.0));
     let is_violated = (report.broken.is_some() || is_stalled) && !is_expected;
     if options.format != Format::Text || options.output.is_some() {
@@ -361,9 +372,9 @@ fn exit_code(options: &Options, report: &Report, is_stalled: bool) -> ExitCode {
             None => output::eprint_line("liveness violated: no progress"),
         }
     }
-    match (report.is_met(), is_violated) {
+    match (report.meets_expectations(), is_violated) {
         (false, _) => ExitCode::FAILURE,
-        (true, true) => ExitCode::from(super::EXIT_NO),
+        (true, true) => ExitCode::from(super::EXIT_NEGATIVE_VERDICT),
         (true, false) => ExitCode::SUCCESS,
     }
 }

@@ -5,11 +5,11 @@ use anyhow::{Context as _, Result};
 use switchyard::clock::Time;
 use switchyard::race::{LaneConfig, Setting};
 use switchyard::scenario::Scenario;
-use switchyard::script::{PrintedLine, Role, Script, sliders};
+use switchyard::script::{PrintedLine, Role, Script, compile_sliders};
 use switchyard::world::World;
 
 /// The number of steps between checks of whether the script output has reached its limit.
-/*>>STEPS_PER_CHECK*/ const STEPS: u64 = 20_000;
+const STEPS_PER_CHECK: u64 = 20_000;
 
 /// A script file that replaces a policy.
 #[derive(Clone)]
@@ -19,21 +19,21 @@ pub struct ScriptFile {
     pub name: String,
     pub policy_path: String,
     /// The policy as JSON, to be assigned to `policy_path`.
-    /*>>policy_json*/ pub policy: String,
+    pub policy_json: String,
 }
 
 impl ScriptFile {
     /// Compiles the text of a file.
     pub fn new(role: Role, name: &str, source: &str) -> Result<Self> {
         let script = Script::new(source);
-        sliders(role, &script).with_context(|| input::display_name(name))?;
+        compile_sliders(role, &script).with_context(|| input::display_name(name))?;
         let policy = serde_json::json!({ "script": script }).to_string();
         Ok(Self {
             role,
             script,
             name: name.to_owned(),
             policy_path: format!("policies.{}", role.key()),
-            policy,
+            policy_json: policy,
         })
     }
 
@@ -42,7 +42,7 @@ impl ScriptFile {
         let (family, name) = text.split_once('=').unwrap_or_default();
         let role = Role::from_key(family.trim())
             .ok_or("expected queue, balance, place, retry or autoscaler, then = and a file")?;
-        input::decoded_text(name)
+        input::read_text_any_encoding(name)
             .and_then(|source| Self::new(role, name, &source))
             .map_err(|error| format!("{error:#}"))
     }
@@ -70,8 +70,8 @@ impl ScriptFile {
 
     /// Returns the overrides that `--script` implies. They clear the scenario's expectations, which
     /// apply only to its original policies.
-    /*>>overrides*/ pub fn pairs(&self) -> impl Iterator<Item = (&str, &str)> {
-        [(&*self.policy_path, &*self.policy), ("expect", "{}")]
+    pub fn overrides(&self) -> impl Iterator<Item = (&str, &str)> {
+        [(&*self.policy_path, &*self.policy_json), ("expect", "{}")]
             .into_iter()
             .chain(self.required_override())
     }
@@ -84,14 +84,14 @@ pub fn inline_script_files(
 ) -> Result<()> {
     for (path, value) in &mut setting.sets {
         if let Some(file) = ScriptFile::from_override(path, value, &mut read)? {
-            *value = file.policy;
+            *value = file.policy_json;
         }
     }
     Ok(())
 }
 
 /// Returns a note for each `--script` file that none of the `scenarios` uses.
-/*>>unused_script_notes*/ pub fn unused_notes<'a>(
+pub fn unused_script_notes<'a>(
     files: &[ScriptFile],
     scenarios: impl Iterator<Item = &'a Scenario> + Clone,
 ) -> Vec<String> {
@@ -121,8 +121,8 @@ pub fn show_output(world: &World, lane: Option<&str>) {
                 .replace('\n', "\\n"),
         );
     }
-    if world.is_script_output_cut() {
-        output::note(format_args!(
+    if world.is_script_output_truncated() {
+        output::print_note(format_args!(
             "only the first {} lines of print and debug are shown",
             world.script_output().len()
         ));
@@ -134,7 +134,9 @@ pub fn show_output(world: &World, lane: Option<&str>) {
 pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
     for lane in lanes.iter().filter(|lane| may_print(&lane.config.scenario)) {
         let mut world = World::from_config(&lane.config)?;
-        while !world.is_script_output_cut() && !world.run_some(Time::NEVER, STEPS, &mut ()) {}
+        while !world.is_script_output_truncated()
+            && !world.run_with_step_limit(Time::NEVER, STEPS_PER_CHECK, &mut ())
+        {}
         show_output(&world, Some(&lane.setting.name));
     }
     Ok(())
@@ -142,7 +144,9 @@ pub fn show_output_of_lanes(lanes: &[LaneConfig]) -> Result<()> {
 
 /// Returns a note that script output is suppressed, if any scenario may print. Used by commands
 /// with too many runs to show it.
-/*>>suppressed_output_note*/ pub fn silenced_note<'a>(mut scenarios: impl Iterator<Item = &'a Scenario>) -> Option<String> {
+pub fn suppressed_output_note<'a>(
+    mut scenarios: impl Iterator<Item = &'a Scenario>,
+) -> Option<String> {
     scenarios
         .any(may_print)
         .then(|| "print and debug show nothing in a sweep: use switchyard run".to_owned())

@@ -1,16 +1,18 @@
-//! `switchyard serve`: serves the website on the loopback interface, optionally opening a file, link or built-in scenario in it. The server writes nothing, and exposes only the site's files and those of the item that it opens.
+//! `switchyard serve`: serves the website on the loopback interface, optionally opening a file,
+//! link or built-in scenario in it. The server writes nothing, and exposes only the site's files
+//! and those of the item that it opens.
 
-mod subject;
+mod served_item;
 mod files;
 mod store;
 
 use super::output;
 use anyhow::{Context as _, Result, ensure};
 use clap::Args;
+use served_item::ServedItem;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::{env, thread};
-use subject::Subject;
 use switchyard_serve::{Server, listen, open_browser, uncached_site_file};
 
 /// The port used whenever it is free. A stable port matters because browser storage, such as saved
@@ -42,16 +44,16 @@ pub struct Options {
 /// Serves the site until the process is terminated. Returns only on a startup error.
 pub fn serve(options: &Options) -> Result<ExitCode> {
     let item =
-        options.file.as_deref().map_or(Ok(Subject::Page(String::new())), Subject::named)?;
+        options.file.as_deref().map_or(Ok(ServedItem::Page(String::new())), ServedItem::resolve)?;
     let site = find_site(options.site.clone())?;
     let listener =
         options.port.map_or_else(|| listen(DEFAULT_PORT).or_else(|_| listen(0)), listen)?;
-    let page = item.page().to_owned();
+    let page = item.page_url().to_owned();
     let server = Server::start(listener, move |target| {
         item.reply(target.path).unwrap_or_else(|| uncached_site_file(&site, target))
     })?;
     let address = format!("http://127.0.0.1:{}/{page}", server.port());
-    output::print(&format!("{address}\n"))?;
+    output::print_escaped(&format!("{address}\n"))?;
     output::eprint_line("Switchyard is served there until you press Ctrl-C.");
     if !options.no_open {
         open_browser(&address);
@@ -70,7 +72,7 @@ fn find_site(explicit_folder: Option<PathBuf>) -> Result<PathBuf> {
             is_site(&folder),
             "{} is not the site: it has no play/index.html\n{}",
             folder.display(),
-            advice()
+            missing_site_advice()
         );
         return Ok(folder);
     }
@@ -81,11 +83,11 @@ fn find_site(explicit_folder: Option<PathBuf>) -> Result<PathBuf> {
     let mut candidates = SITE_LOCATIONS.iter().map(|path| program.with_file_name(path));
     candidates
         .find(|folder| is_site(folder))
-        .with_context(|| format!("no site came with this program\n{}", advice()))
+        .with_context(|| format!("no site came with this program\n{}", missing_site_advice()))
 }
 
 /// Returns advice on where to get the site. URLs are included only if they were set at build time.
-/*>>missing_site_advice*/ fn advice() -> String {
+fn missing_site_advice() -> String {
     let setting = |value: Option<&'static str>| value.filter(|address| !address.is_empty());
     let lines = [
         Some("The archive and the wheel of a release include the site.".to_owned()),

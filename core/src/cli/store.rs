@@ -10,29 +10,32 @@ pub mod show;
 
 pub use writer::StoreWriter;
 
-use super::output::guard::{self, Role};
+use super::output::guard::{self, FileRole};
 use anyhow::{Context as _, Result, bail, ensure};
 use rusqlite::{Connection, ErrorCode, OpenFlags, TransactionBehavior};
 use std::fs;
 use std::path::Path;
 use std::time::Duration;
-use switchyard::export::database::{APPLICATION, MIGRATIONS, Table};
+use switchyard::export::database::{APPLICATION_ID, MIGRATIONS, Table};
 
 /// The maximum time that a writer waits for another writer's lock.
 const BUSY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Opens a database for writing, creating it if necessary.
-/*>>open_or_create*/ pub fn create(file: &Path) -> Result<Connection> {
-    guard::protect(file, Role::Database);
+pub fn open_or_create(file: &Path) -> Result<Connection> {
+    guard::protect(file, FileRole::Database);
     let try_open = || -> Result<Connection> {
         let mut db = connect(file, OpenFlags::SQLITE_OPEN_CREATE)?;
         // Check the version first, so that another program's database is left unmodified.
-        version(&db, &MIGRATIONS)?;
+        schema_version(&db, &MIGRATIONS)?;
         enable_wal(&db)?;
         migrate(&mut db, &MIGRATIONS)?;
         if db.pragma_query_value(None, "application_id", |row| row.get::<_, i32>(0))? == 0 {
             // The database was restored from an SQL dump, which omits the header fields.
-            db.execute_batch(&format!("BEGIN IMMEDIATE; {}; COMMIT", header(MIGRATIONS.len())))?;
+            db.execute_batch(&format!(
+                "BEGIN IMMEDIATE; {}; COMMIT",
+                header_pragmas(MIGRATIONS.len())
+            ))?;
         }
         Ok(db)
     };
@@ -41,14 +44,14 @@ const BUSY_TIMEOUT: Duration = Duration::from_secs(60);
 
 /// Opens an existing database. It is opened read-only if its folder is not writable.
 pub fn open(file: &Path) -> Result<Connection> {
-    guard::protect(file, Role::Database);
+    guard::protect(file, FileRole::Database);
     let try_open = || -> Result<Connection> {
         ensure!(file.is_file(), "there is no such file");
         let mut db = match connect(file, OpenFlags::empty()) {
             Err(error) if is_wal_missing(&error) => open_immutable(file)?,
             connected => connected?,
         };
-        if version(&db, &MIGRATIONS)? == 0 {
+        if schema_version(&db, &MIGRATIONS)? == 0 {
             // A writer was killed before its first transaction: the file holds nothing.
             db = Connection::open_in_memory()?;
         }
@@ -110,7 +113,7 @@ fn enable_wal(db: &Connection) -> Result<()> {
 }
 
 /// Returns the schema version of the database, or 0 if it is empty.
-/*>>schema_version*/ fn version(db: &Connection, migrations: &[&str]) -> Result<usize> {
+fn schema_version(db: &Connection, migrations: &[&str]) -> Result<usize> {
     let header = "SELECT *, (SELECT count(*) FROM sqlite_schema) FROM pragma_application_id, pragma_user_version";
     let (application, version, tables): (i32, i32, i64) =
         db.query_row(header, [], |row| row.try_into())?;
@@ -124,7 +127,7 @@ fn enable_wal(db: &Connection) -> Result<()> {
     {
         return Ok(1);
     }
-    ensure!(application == APPLICATION && version > 0, "this is a database of another program");
+    ensure!(application == APPLICATION_ID && version > 0, "this is a database of another program");
     let latest_version = migrations.len();
     ensure!(
         version as usize <= latest_version,
@@ -135,20 +138,20 @@ fn enable_wal(db: &Connection) -> Result<()> {
 
 /// Applies all missing migrations in one transaction.
 fn migrate(db: &mut Connection, migrations: &[&str]) -> Result<()> {
-    if version(db, migrations)? == migrations.len() {
+    if schema_version(db, migrations)? == migrations.len() {
         return Ok(());
     }
     let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
     // Read the version again under the lock, because another process may have migrated meanwhile.
-    for migration in &migrations[version(&transaction, migrations)?..] {
+    for migration in &migrations[schema_version(&transaction, migrations)?..] {
         transaction.execute_batch(migration)?;
     }
-    transaction.execute_batch(&header(migrations.len()))?;
+    transaction.execute_batch(&header_pragmas(migrations.len()))?;
     Ok(transaction.commit()?)
 }
 
-/*>>header_pragmas*/ fn header(version: usize) -> String {
-    format!("PRAGMA application_id = {APPLICATION}; PRAGMA user_version = {version}")
+fn header_pragmas(version: usize) -> String {
+    format!("PRAGMA application_id = {APPLICATION_ID}; PRAGMA user_version = {version}")
 }
 
 #[cfg(test)]
@@ -181,14 +184,14 @@ mod tests {
         for _ in 0..2 {
             migrate(&mut db, &migrations).unwrap();
         }
-        assert_eq!(version(&db, &migrations).unwrap(), 2);
+        assert_eq!(schema_version(&db, &migrations).unwrap(), 2);
         for query in ["SELECT * FROM tasks", "SELECT * FROM documents", "SELECT * FROM trials"] {
             assert!(!rows(&old, query).is_empty(), "{query}");
             assert!(rows(&db, query) == rows(&old, query), "{query}");
         }
         assert_eq!(rows(&db, "SELECT * FROM runs"), rows(&old, "SELECT *, 'migrated' FROM runs"));
         assert!(
-            version(&db, &migrations[..1])
+            schema_version(&db, &migrations[..1])
                 .unwrap_err()
                 .to_string()
                 .contains("use a newer switchyard")

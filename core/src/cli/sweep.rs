@@ -6,7 +6,7 @@
 //! ran: the sweep's result is computed from the trials in seed order.
 
 mod chart;
-mod conclusion;
+mod result;
 pub mod stored;
 mod kubernetes;
 pub mod merge;
@@ -15,7 +15,7 @@ mod plan;
 mod report;
 mod slurm;
 mod trials;
-mod work;
+mod runner;
 
 use super::notes::WithNotes;
 use super::provenance::Provenance;
@@ -23,8 +23,8 @@ use super::scripts::ScriptFile;
 use super::{memory, output, store};
 use anyhow::{Context as _, Result};
 use clap::{Args, ValueEnum};
-use conclusion::Expectations;
 use plan::LoadedSweep;
+use result::ExpectationRule;
 use std::io::Write;
 use std::num::NonZeroUsize;
 use std::path::PathBuf;
@@ -134,8 +134,8 @@ fn parse_part(text: &str) -> Result<Part, String> {
 }
 
 pub fn sweep(options: &Options) -> Result<ExitCode> {
-    let threads = options.threads.map_or_else(super::cores, NonZeroUsize::get);
-    memory::allow_threads(threads);
+    let threads = options.threads.map_or_else(super::available_cores, NonZeroUsize::get);
+    memory::raise_limit_for_threads(threads);
     let sweep = LoadedSweep::read(&options.plan, &options.scripts, &options.columns)?;
     if let (Some(Cluster::Kubernetes), Some(image), Some(volume)) =
         (options.on, &options.image, &options.volume)
@@ -147,17 +147,19 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     output::warn_if_extension_differs(options.output.as_deref(), &options.format);
-    let file = options.database();
+    let file = options.database_path();
     let file_name = || file.display().to_string();
-    let mut db = store::create(&file)?;
-    stored::note_other_versions(&db, &sweep.design, &sweep.scenario).with_context(file_name)?;
+    let mut db = store::open_or_create(&file)?;
+    stored::note_other_versions(&db, &sweep.design, &sweep.scenario_yaml)
+        .with_context(file_name)?;
     if options.on == Some(Cluster::Slurm) && !slurm::advance_job(&sweep, &mut db, options)? {
         return Ok(ExitCode::SUCCESS);
     }
-    let mut trials =
-        Trials::load(&mut db, &sweep.design, &sweep.scenario).with_context(file_name)?;
+    let mut trials = Trials::register_and_read(&mut db, &sweep.design, &sweep.scenario_yaml)
+        .with_context(file_name)?;
     let trial_count =
-        work::run(&sweep, &mut trials, &mut db, options.part, threads).with_context(file_name)?;
+        runner::run_missing_trials(&sweep, &mut trials, &mut db, options.part, threads)
+            .with_context(file_name)?;
     output::eprint_line(format_args!("ran {trial_count} trials, stored in {}", file.display()));
     if options.part.is_some() {
         // Expectations are checked only for the complete sweep, because a cluster would retry a
@@ -165,8 +167,8 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
         return Ok(ExitCode::SUCCESS);
     }
     let expectations =
-        if options.no_expect { Expectations::Optional } else { Expectations::Required };
-    let mut conclusion = conclusion::from_trials_with(&sweep.design, &trials, expectations)
+        if options.no_expect { ExpectationRule::Optional } else { ExpectationRule::Required };
+    let mut conclusion = result::from_trials_with(&sweep.design, &trials, expectations)
         .context("trials are missing")?;
     if options.percentiles {
         conclusion.add_percentiles(&trials);
@@ -176,14 +178,14 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     let provenance = Provenance::from_plan(&plan).with_columns(&options.columns);
     let add_provenance = |table: String| -> Result<String> {
         let mut buffer = Vec::new();
-        provenance.in_csv(&mut buffer)?.write_all(table.as_bytes())?;
+        provenance.wrap_csv_writer(&mut buffer)?.write_all(table.as_bytes())?;
         Ok(String::from_utf8(buffer)?)
     };
     let text = match options.format {
         Format::Text => output::escape_controls(&report::text(&conclusion)),
         Format::Csv => add_provenance(report::csv(&conclusion)?)?,
         Format::Json => {
-            output::json(&WithNotes { result: &conclusion, notes: &sweep.notes })? + "\n"
+            output::to_escaped_json(&WithNotes { result: &conclusion, notes: &sweep.notes })? + "\n"
         }
         Format::TrialsCsv => add_provenance(report::trials_csv(&conclusion, &trials)?)?,
     };
@@ -193,7 +195,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
     }
     match conclusion.first_unmet.filter(|_| !options.no_expect) {
         Some(first) => {
-            let count = conclusion.unmet;
+            let count = conclusion.unmet_trial_count;
             let first = output::escape_controls(&first);
             output::eprint_line(format_args!(
                 "expectations unmet in {count} trials, first in {first}\nuse --no-expect to ignore them"
@@ -205,7 +207,7 @@ pub fn sweep(options: &Options) -> Result<ExitCode> {
 }
 
 impl Options {
-    /*>>database_path*/ fn database(&self) -> PathBuf {
+    fn database_path(&self) -> PathBuf {
         let extension = self.part.map_or_else(
             || "db".to_owned(),
             |Part { number, part_count }| format!("{number}-of-{part_count}.db"),

@@ -30,23 +30,23 @@ use serde_json::{Value, json};
 use std::path::Path;
 use std::process::ExitCode;
 use store::RunFolder;
-use switchyard::lab::workbench::{Script, Test, Verdict, shrink};
+use switchyard::lab::workbench::{Script, TestSettings, Verdict, shrink};
 use switchyard_history::Holds;
 use switchyard_history::workload::Rules;
 
 // Maelstrom's exit codes.
-/*>>EXIT_VALID*/ const VALID: u8 = 0;
-/*>>EXIT_INVALID*/ const INVALID: u8 = 1;
-/*>>EXIT_UNKNOWN*/ const UNKNOWN: u8 = 2;
-/*>>EXIT_USAGE*/ pub const USAGE: u8 = 254;
-/*>>EXIT_CRASH*/ const CRASH: u8 = 255;
+const EXIT_VALID: u8 = 0;
+const EXIT_INVALID: u8 = 1;
+const EXIT_UNKNOWN: u8 = 2;
+pub const EXIT_USAGE: u8 = 254;
+const EXIT_CRASH: u8 = 255;
 
 pub fn test(options: &Options) -> ExitCode {
-    let code = match plan(options) {
+    let code = match select_tests(options) {
         Ok((tests, script)) => {
-            run(options, &tests, script.as_ref()).map_err(|error| (CRASH, error))
+            run(options, &tests, script.as_ref()).map_err(|error| (EXIT_CRASH, error))
         }
-        Err(error) => Err((USAGE, error)),
+        Err(error) => Err((EXIT_USAGE, error)),
     };
     ExitCode::from(code.unwrap_or_else(|(code, error)| {
         output::eprint_line(output::escape_controls(&format!("error: {error:#}")));
@@ -57,31 +57,34 @@ pub fn test(options: &Options) -> ExitCode {
 /// Returns the tests to run and the `--replay` script, if any. A script brings its own faults, so
 /// only one of a challenge's tests is kept: the last if the script has faults, and otherwise the
 /// first, which has the thresholds.
-/*>>select_tests*/ fn plan(options: &Options) -> Result<(Vec<Test>, Option<Script>)> {
+fn select_tests(options: &Options) -> Result<(Vec<TestSettings>, Option<Script>)> {
     let mut tests = options.tests()?;
     let Some(file) = &options.replay else { return Ok((tests, None)) };
-    let script = Script::parse(&input::text(file)?, &tests[0])
+    let script = Script::parse(&input::read_utf8(file)?, &tests[0])
         .map_err(Error::msg)
         .with_context(|| file.clone())?;
     let test = tests.remove(if script.has_faults() { tests.len() - 1 } else { 0 });
     Ok((vec![test], Some(script)))
 }
 
-fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8> {
+fn run(options: &Options, tests: &[TestSettings], script: Option<&Script>) -> Result<u8> {
     let program = Program::new(&options.bin, &options.arguments)?;
     let folder = RunFolder::create(&options.store, tests[0].workload.name())?;
     let runner = ProgramRunner {
         program,
         clock: options.clock,
-        copies_logs: options.log_stderr,
+        copies_logs_to_console: options.log_stderr,
         progress: Some(Progress::start()),
     };
     let rules = if options.strict { Rules::Strict } else { Rules::Maelstrom };
     let mut session =
         Session { options, runner, rules, console: String::new(), reports: Vec::new() };
-    options.misplaced_flag().into_iter().for_each(|note| session.eprint(&format!("note: {note}")));
+    options
+        .misplaced_flag_note()
+        .into_iter()
+        .for_each(|note| session.eprint(&format!("note: {note}")));
     if options.clock == Clock::Real {
-        output::note(format_args!(
+        output::print_note(format_args!(
             "running in real time: operations are issued for {}",
             tests[0].time_limit
         ));
@@ -90,7 +93,9 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
     if options.json {
         output::write(
             None,
-            &(output::json(&json!({"valid": code == VALID, "runs": session.reports}))? + "\n"),
+            &(output::to_escaped_json(
+                &json!({"valid": code == EXIT_VALID, "runs": session.reports}),
+            )? + "\n"),
         )?;
     }
     Ok(code)
@@ -100,7 +105,7 @@ fn run(options: &Options, tests: &[Test], script: Option<&Script>) -> Result<u8>
 /// exit code. `folder` receives the first run's files.
 fn run_all(
     session: &mut Session,
-    tests: &[Test],
+    tests: &[TestSettings],
     script: Option<&Script>,
     folder: RunFolder,
 ) -> Result<u8> {
@@ -115,18 +120,18 @@ fn run_all(
         let code = match (options.hunt, script) {
             (Some(count), _) => session.search_seeds(test, count.get(), &folder)?,
             (None, Some(script)) => session.run_single(test, script, &folder)?,
-            (None, None) => session.run_single(test, &Script::draw(test, seed), &folder)?,
+            (None, None) => session.run_single(test, &Script::generate(test, seed), &folder)?,
         };
-        if code != VALID {
+        if code != EXIT_VALID {
             return Ok(code);
         }
     }
-    session.runner.try_two_lines(&tests[0])?.into_iter().for_each(output::note);
+    session.runner.check_line_splitting(&tests[0])?.into_iter().for_each(output::print_note);
     let is_one_seed = options.hunt.is_none() && script.is_none() && options.test_count.get() == 1;
     if is_one_seed && tests.iter().any(|test| !test.nemeses.is_empty()) {
-        output::note("the same seed gives the same faults again: --hunt 20 tries 20 seeds");
+        output::print_note("the same seed gives the same faults again: --hunt 20 tries 20 seeds");
     }
-    Ok(VALID)
+    Ok(EXIT_VALID)
 }
 
 /// Returns the current command line with `--seed` and `--hunt` replaced by `--replay` of `script`.
@@ -164,23 +169,29 @@ struct Session<'o> {
 }
 
 impl Session<'_> {
-    fn run_single(&mut self, test: &Test, script: &Script, folder: &RunFolder) -> Result<u8> {
+    fn run_single(
+        &mut self,
+        test: &TestSettings,
+        script: &Script,
+        folder: &RunFolder,
+    ) -> Result<u8> {
         let stopwatch = Stopwatch::start();
-        let outcome = self.play((test, script), folder, true)?;
-        self.conclude(&outcome, &stopwatch, folder)
+        let outcome = self.run_script((test, script), folder, true)?;
+        self.report_and_save(&outcome, &stopwatch, folder)
     }
 
-    /// Tries up to `count` seeds, stopping at a crash or at the first invalid run, which is shrunk if it is repeatable. If none is invalid, the last run is saved.
-    fn search_seeds(&mut self, test: &Test, count: u64, folder: &RunFolder) -> Result<u8> {
+    /// Tries up to `count` seeds, stopping at a crash or at the first invalid run, which is shrunk
+    /// if it is repeatable. If none is invalid, the last run is saved.
+    fn search_seeds(&mut self, test: &TestSettings, count: u64, folder: &RunFolder) -> Result<u8> {
         let stopwatch = Stopwatch::start();
         let mut tried = 0;
         let (outcome, verdict) = loop {
-            let script = Script::draw(test, self.options.seed.wrapping_add(tried));
-            let outcome = self.play((test, &script), folder, tried == 0)?;
+            let script = Script::generate(test, self.options.seed.wrapping_add(tried));
+            let outcome = self.run_script((test, &script), folder, tried == 0)?;
             tried += 1;
             let verdict = outcome.crash.is_none().then(|| outcome.run.judge());
             let is_invalid = |verdict: &Verdict| {
-                verdict.reason(self.rules).is_some_and(|reason| reason.holds == Holds::No)
+                verdict.failure_reason(self.rules).is_some_and(|reason| reason.holds == Holds::No)
             };
             match verdict {
                 Some(verdict) if is_invalid(&verdict) => break (outcome, verdict),
@@ -189,9 +200,9 @@ impl Session<'_> {
                     self.print(&format!(
                         "No invalid run among {count} seeds. The last one follows."
                     ))?;
-                    return self.conclude(&outcome, &stopwatch, folder);
+                    return self.report_and_save(&outcome, &stopwatch, folder);
                 }
-                None => return self.conclude(&outcome, &stopwatch, folder),
+                None => return self.report_and_save(&outcome, &stopwatch, folder),
             }
         };
         let seed = outcome.run.script.seed;
@@ -199,7 +210,7 @@ impl Session<'_> {
         self.print(&format!("Found with seed {seed}, which has {size}."))?;
         if self.runner.clock == Clock::Real || outcome.divergence.is_some() {
             self.print("It is not shrunk, since its runs cannot be repeated.")?;
-            return self.conclude(&outcome, &stopwatch, folder);
+            return self.report_and_save(&outcome, &stopwatch, folder);
         }
         let mut trial = |script: &Script| {
             self.runner.run_once(test, script, None).expect("no file is written").run
@@ -208,27 +219,32 @@ impl Session<'_> {
         let size = shrunk.script.size_text();
         let file = folder.path().join("script.json");
         self.print(&format!("Shrunk to {size}. To run it again: {}", replay_command(&file)))?;
-        let outcome = self.play((test, &shrunk.script), folder, true)?;
-        self.conclude(&outcome, &stopwatch, folder)
+        let outcome = self.run_script((test, &shrunk.script), folder, true)?;
+        self.report_and_save(&outcome, &stopwatch, folder)
     }
 
-    /*>>run_script*/ fn play(
+    fn run_script(
         &mut self,
-        run: (&Test, &Script),
+        run: (&TestSettings, &Script),
         folder: &RunFolder,
         check_determinism: bool,
     ) -> Result<ProcessRun> {
-        self.runner.play(run, Some(&folder.logs_path()), check_determinism, &mut |reason| {
-            let note = output::escape_controls(&format!(
-                "note: falling back to real time, because {reason}"
-            ));
-            output::eprint_line(&note);
-            self.console += &(note + "\n");
-        })
+        self.runner.run_with_fallback(
+            run,
+            Some(&folder.logs_path()),
+            check_determinism,
+            &mut |reason| {
+                let note = output::escape_controls(&format!(
+                    "note: falling back to real time, because {reason}"
+                ));
+                output::eprint_line(&note);
+                self.console += &(note + "\n");
+            },
+        )
     }
 
     /// Prints the verdict, saves the run's files and returns the exit code.
-    /*>>report_and_save*/ fn conclude(
+    fn report_and_save(
         &mut self,
         outcome: &ProcessRun,
         stopwatch: &Stopwatch,
@@ -253,7 +269,7 @@ impl Session<'_> {
         if let Some(crash) = crash {
             self.reports.push(report);
             self.eprint(&format!("error: {crash}\n{clock}\nLogs and history: {}", path.display()));
-            return folder.save(run, None, &self.console).map(|()| CRASH);
+            return folder.save(run, None, &self.console).map(|()| EXIT_CRASH);
         }
         let judge_stopwatch = Stopwatch::start();
         let verdict = run.judge();
@@ -263,10 +279,10 @@ impl Session<'_> {
             path.display()
         );
         let [lenient, strict] =
-            [Rules::Maelstrom, Rules::Strict].map(|rules| verdict.sentence(rules));
-        let holds = |rules| verdict.reason(rules).map_or(Holds::Yes, |reason| reason.holds);
+            [Rules::Maelstrom, Rules::Strict].map(|rules| verdict.describe(rules));
+        let holds = |rules| verdict.failure_reason(rules).map_or(Holds::Yes, |reason| reason.holds);
         for (name, rules) in [("maelstrom", Rules::Maelstrom), ("strict", Rules::Strict)] {
-            report[name] = json!({"holds": holds(rules), "sentence": verdict.sentence(rules)});
+            report[name] = json!({"holds": holds(rules), "sentence": verdict.describe(rules)});
         }
         report["hints"] = json!(verdict.hints);
         report["facts"] = json!(verdict.facts);
@@ -277,19 +293,20 @@ impl Session<'_> {
                 vec![strict, format!("By Maelstrom's rules, {}", uncapitalised(&lenient))]
             }
             (true, _) => vec![lenient, format!("Strictly, {}", uncapitalised(&strict))],
-            (false, rules) => vec![verdict.sentence(rules)],
+            (false, rules) => vec![verdict.describe(rules)],
         };
         self.print(
             &[lines, verdict.hints.clone(), verdict.facts.clone(), vec![clock, timing_line]]
                 .concat()
                 .join("\n"),
         )?;
-        let reason = verdict.reason(if verdicts_differ { Rules::Strict } else { self.rules });
+        let reason =
+            verdict.failure_reason(if verdicts_differ { Rules::Strict } else { self.rules });
         folder.save(run, Some((&verdict, reason)), &std::mem::take(&mut self.console))?;
         Ok(match holds(self.rules) {
-            Holds::Yes => VALID,
-            Holds::No => INVALID,
-            Holds::Unknown => UNKNOWN,
+            Holds::Yes => EXIT_VALID,
+            Holds::No => EXIT_INVALID,
+            Holds::Unknown => EXIT_UNKNOWN,
         })
     }
 
@@ -315,7 +332,7 @@ impl Session<'_> {
         }
         let text = output::escape_controls(lines) + "\n";
         self.console += &text;
-        output::print(&text)
+        output::print_escaped(&text)
     }
 
     fn eprint(&mut self, lines: &str) {

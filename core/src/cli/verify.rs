@@ -6,7 +6,9 @@ use clap::Args;
 use serde::Serialize;
 use std::path::Path;
 use std::process::ExitCode;
-use switchyard::exercise::{self, Assignment, Exercise, Grade, Refused, Replayed, Solved};
+use switchyard::exercise::{
+    self, Assignment, CodeError, Exercise, Grade, ReplayMatch, VerifiedSolution,
+};
 use switchyard::link;
 use switchyard::scenario::Step;
 
@@ -56,14 +58,18 @@ pub fn verify(options: &Options) -> Result<ExitCode> {
     } else {
         replay(text, custom_exercise)
     }?;
-    output::print(&if options.json { output::json(&report)? + "\n" } else { report.text()? })?;
+    output::print_escaped(&if options.json {
+        output::to_escaped_json(&report)? + "\n"
+    } else {
+        report.text()?
+    })?;
     Ok(if report.solved { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 /// Replays a completion code. Returns an error if it does not solve its exercise.
 fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
     if custom_exercise.is_none()
-        && exercise::name_in(code).and_then(exercise::puzzle::solutions).is_some()
+        && exercise::exercise_name_in_code(code).and_then(exercise::puzzle::solutions).is_some()
     {
         return Ok(Report {
             exercise: exercise::puzzle::verify(code)?.to_owned(),
@@ -71,36 +77,39 @@ fn replay(code: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
             ..Report::default()
         });
     }
-    let Solved { exercise, inputs, grade, replayed } =
-        match (&custom_exercise, exercise::name_in(code)) {
+    let VerifiedSolution { exercise, inputs, grade, replayed } =
+        match (&custom_exercise, exercise::exercise_name_in_code(code)) {
             (Some(custom_exercise), _) => custom_exercise
                 .verify(code)
-                .map_err(|rejection| explain(rejection, custom_exercise.name()))?,
+                .map_err(|rejection| rejection_error(rejection, custom_exercise.name()))?,
             (None, Some(name)) if name.starts_with("own-") => {
                 bail!("the code is for a teacher's own exercise: give --exercise")
             }
             (None, _) => exercise::verify(code)?,
         };
     let note = match replayed {
-        Replayed::Same => None,
-        Replayed::Changed => Some(
+        ReplayMatch::Same => None,
+        ReplayMatch::Changed => Some(
             "an earlier version of the program gave the code; the same inputs solve the exercise",
         ),
-        Replayed::Near => Some(
+        ReplayMatch::Near => Some(
             "an earlier version of the program gave the code; the inputs solve the exercise with other random draws, or \
              a little earlier or later",
         ),
     };
-    let student = exercise::student_in(code);
-    let goals = goals(&exercise, &grade);
+    let student = exercise::student_id_in_code(code);
+    let goals = goal_results(&exercise, &grade);
     let exercise = custom_exercise.as_ref().map_or(exercise.key, Assignment::name).to_owned();
     Ok(Report { exercise, solved: true, student, goals, inputs, note, code: None })
 }
 
 /// Reads an exercise from a file, or else from its link or key.
 pub fn read_assignment(source: &str) -> Result<Assignment> {
-    let text =
-        if Path::new(source).is_file() { super::input::text(source)? } else { source.to_owned() };
+    let text = if Path::new(source).is_file() {
+        super::input::read_utf8(source)?
+    } else {
+        source.to_owned()
+    };
     let with_advice = |message: String| {
         if Assignment::is_key(&text) {
             anyhow!("{message}{}: see switchyard list exercise", list::exercise_hint(source))
@@ -114,16 +123,17 @@ pub fn read_assignment(source: &str) -> Result<Assignment> {
     // Skip the notes for a coding exercise, whose scenario is incomplete without a student's
     // script.
     if assignment.coding().is_none() {
-        assignment.config().notes().iter().for_each(output::note);
+        assignment.config().notes().iter().for_each(output::print_note);
     }
     Ok(assignment)
 }
 
-/// Grades the run of a link. The report has the completion code if the run solves the exercise with the exercise's default seed.
+/// Grades the run of a link. The report has the completion code if the run solves the exercise with
+/// the exercise's default seed.
 fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report> {
     let link::RunLink { link, additions, .. } = link::RunLink::decode(text)?;
-    let candidate =
-        custom_exercise.or_else(|| Assignment::released(exercise::of_scenario(&link.scenario)?));
+    let candidate = custom_exercise
+        .or_else(|| Assignment::released(exercise::find_by_scenario(&link.scenario)?));
     let candidate = candidate.filter(|candidate| *candidate.additions() == additions);
     let Some((exercise, assignment)) =
         candidate.and_then(|candidate| Some((candidate.exercise_in(&link.scenario)?, candidate)))
@@ -140,19 +150,21 @@ fn grade_link(text: &str, custom_exercise: Option<Assignment>) -> Result<Report>
     // A completion code for a per-student seed needs the student's ID, which a link does not
     // contain.
     let earns_code = solved && exercise.scenario.seed == assignment.exercise().scenario.seed;
-    let code =
-        earns_code.then(|| assignment.code(link.inputs())).transpose().context("it is solved")?;
+    let code = earns_code
+        .then(|| assignment.completion_code(link.inputs()))
+        .transpose()
+        .context("it is solved")?;
     Ok(Report {
         exercise: exercise.key.to_owned(),
         solved,
-        goals: goals(exercise, &grade),
+        goals: goal_results(exercise, &grade),
         code,
         ..Report::default()
     })
 }
 
 /// Returns each goal of `exercise` with its result.
-/*>>goal_results*/ fn goals(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
+fn goal_results(exercise: &Exercise, grade: &Grade) -> Vec<GoalResult> {
     let mut goals = Vec::new();
     let mut add = |kind, condition: &str, met, result| {
         goals.push(GoalResult { kind, condition: condition.to_owned(), met, result });
@@ -200,11 +212,11 @@ impl Report {
     }
 }
 
-/// Converts the rejection of a code for the exercise `expected` into an error. `Refused::Unknown`
+/// Converts the rejection of a code for the exercise `expected` into an error. `CodeError::Unknown`
 /// here means that the code is for a different exercise.
-/*>>rejection_error*/ pub(super) fn explain(rejection: Refused, expected: &str) -> Error {
+pub(super) fn rejection_error(rejection: CodeError, expected: &str) -> Error {
     match rejection {
-        Refused::Unknown(name) => anyhow!("the code is for {name}, not for {expected}"),
+        CodeError::Unknown(name) => anyhow!("the code is for {name}, not for {expected}"),
         other => other.into(),
     }
 }

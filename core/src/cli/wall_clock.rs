@@ -1,4 +1,5 @@
-//! The wall clock, for pacing, time limits, timestamps and nodes that run in real time. It never influences a run in simulated time.
+//! The wall clock, for pacing, time limits, timestamps and nodes that run in real time. It never
+//! influences a run in simulated time.
 
 #![allow(clippy::disallowed_types)]
 

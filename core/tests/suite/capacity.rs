@@ -6,20 +6,21 @@
 use std::f64::consts::E;
 use switchyard::clock::Time;
 use switchyard::expect;
-use switchyard::race::{Estimate, FewestPlan, FewestSearch, Findings};
+use switchyard::race::{Estimate, MinimumSearch, MinimumSearchPlan, MinimumSearchResults};
 use switchyard::scenario::RunConfig;
 use switchyard::world::World;
 
 fn run(config: &RunConfig) -> World {
     let mut world = World::from_config(config).unwrap();
-    assert!(world.run_some(Time::NEVER, u64::MAX, &mut ()));
+    assert!(world.run_with_step_limit(Time::NEVER, u64::MAX, &mut ()));
     world
 }
 
 fn measure<const N: usize>(text: &str, seed: u64, names: [&str; N]) -> [f64; N] {
     let world = run(&RunConfig::parse_with(text, &[("seed", &seed.to_string())]).unwrap());
     let view = world.view();
-    names.map(|name| expect::measured(&view, &world, name).unwrap_or_else(|| panic!("{name}")))
+    names
+        .map(|name| expect::measured_value(&view, &world, name).unwrap_or_else(|| panic!("{name}")))
 }
 
 fn assert_within_intervals<const N: usize>(text: &str, names: [&str; N], expected: [f64; N]) {
@@ -47,18 +48,27 @@ fn erlang_c_wait(servers: u32, load: f64) -> f64 {
     }
 }
 
-/*>>search_min_servers*/ fn search(text: &str, start: u32, metric: &str) -> Findings {
+fn search_min_servers(text: &str, start: u32, metric: &str) -> MinimumSearchResults {
     search_concurrently(text, start, metric, 1)
 }
 
 /// Searches for the minimum server count with `concurrency` trials at a time. Each batch finishes
 /// in reverse order of urgency.
-fn search_concurrently(text: &str, start: u32, metric: &str, concurrency: usize) -> Findings {
-    let plan =
-        FewestPlan { path: "nodes.0.count".to_owned(), start, metric: metric.to_owned(), seeds: 5 };
+fn search_concurrently(
+    text: &str,
+    start: u32,
+    metric: &str,
+    concurrency: usize,
+) -> MinimumSearchResults {
+    let plan = MinimumSearchPlan {
+        path: "nodes.0.count".to_owned(),
+        start,
+        metric: metric.to_owned(),
+        seeds: 5,
+    };
     let config = RunConfig::parse(text).unwrap();
-    let mut search = FewestSearch::new(&plan);
-    while let due = search.due()
+    let mut search = MinimumSearch::new(&plan);
+    while let due = search.pending_trials()
         && !due.is_empty()
     {
         for trial in due.into_iter().take(concurrency).rev() {
@@ -68,7 +78,7 @@ fn search_concurrently(text: &str, start: u32, metric: &str, concurrency: usize)
     search.findings()
 }
 
-/*>>pool_scenario*/ fn pool(load: f64, max_wait: f64) -> String {
+fn pool_scenario(load: f64, max_wait: f64) -> String {
     format!(
         "{{version: 1, seed: 1, warm_up: 20s, nodes: [{{}}], policies: {{binding: late}}, expect: {{all.wait.mean: {{max: {max_wait}}}}},
           workload: [{{arrivals: {{poisson: {{rate: {load}}}}}, service: {{exponential: {{mean: 1s}}}}, limit: 2500}}]}}"
@@ -83,9 +93,9 @@ fn minimum_server_count_matches_erlang_c_or_is_reported_as_uncertain() {
         .flat_map(|load| [1.5, 0.5, 0.1, 0.02].map(|wait| (load, wait)))
     {
         let exact = (1..).find(|servers| erlang_c_wait(*servers, load) <= wait).unwrap();
-        let found = search(&pool(load, wait), 4, "all.wait.mean");
+        let found = search_min_servers(&pool_scenario(load, wait), 4, "all.wait.mean");
         exact_count += u32::from(found.fewest == Some(exact));
-        let is_uncertain = found.doubtful().any(|(servers, _)| *servers == exact);
+        let is_uncertain = found.partly_passing_values().any(|(servers, _)| *servers == exact);
         assert!(
             found.fewest == Some(exact) || is_uncertain,
             "{load} erlangs, {wait} s: {exact}, but {found:?}"
@@ -97,7 +107,7 @@ fn minimum_server_count_matches_erlang_c_or_is_reported_as_uncertain() {
 
 #[test]
 fn the_findings_do_not_depend_on_how_many_trials_run_at_once() {
-    let text = pool(2.6, 0.3).replace("2500", "200");
+    let text = pool_scenario(2.6, 0.3).replace("2500", "200");
     for start in [1, 3, 4, 9] {
         let [sequential, concurrent] = [1, 4]
             .map(|concurrency| search_concurrently(&text, start, "all.wait.mean", concurrency));
@@ -108,22 +118,24 @@ fn the_findings_do_not_depend_on_how_many_trials_run_at_once() {
 
 #[test]
 fn a_goal_that_no_number_meets_has_no_answer() {
-    let text = pool(1.0, 0.0).replace("all.wait.mean", "all.turnaround.mean").replace("2500", "20");
-    assert_eq!(search(&text, 1, "all.turnaround.mean").fewest, None);
+    let text = pool_scenario(1.0, 0.0)
+        .replace("all.wait.mean", "all.turnaround.mean")
+        .replace("2500", "20");
+    assert_eq!(search_min_servers(&text, 1, "all.turnaround.mean").fewest, None);
 }
 
 #[cfg(feature = "cli")]
 #[test]
 fn a_sweep_gives_the_answer_of_the_search_and_calls_no_failing_setting_best() {
-    let folder = super::store_cli::Folder::new("fewest");
-    let text = pool(2.6, 0.5);
+    let folder = super::store_cli::TestFolder::new("fewest");
+    let text = pool_scenario(2.6, 0.5);
     folder.write("pool.yaml", &text);
     folder.write(
         "plan.yaml",
         "{version: 1, scenario: pool.yaml, vary: {nodes.0.count: 3..5}, seeds: 5, metrics: [utilisation]}",
     );
-    let (_, stdout, _) = folder.call("sweep plan.yaml");
-    assert_eq!(search(&text, 1, "all.wait.mean").fewest, Some(4));
+    let (_, stdout, _) = folder.run("sweep plan.yaml");
+    assert_eq!(search_min_servers(&text, 1, "all.wait.mean").fewest, Some(4));
     assert!(stdout.contains("These meet them with every seed: count=4, count=5."), "{stdout}");
     assert!(
         stdout.lines().any(|line| line.contains("count=3") && line.ends_with("fails expectations")),
@@ -139,7 +151,11 @@ fn a_jackson_network_has_the_means_of_its_stations() {
         {class: c, nodes: [c], service: {exponential: {mean: 200ms}}}]}";
     let station_turnaround =
         |servers, rate: f64, mean: f64| mean * (1.0 + erlang_c_wait(servers, rate * mean));
-    let [a, b, c] = [station_turnaround(2, 10.0, 0.12), station_turnaround(1, 10.0, 0.05), station_turnaround(1, 3.0, 0.2)];
+    let [a, b, c] = [
+        station_turnaround(2, 10.0, 0.12),
+        station_turnaround(1, 10.0, 0.05),
+        station_turnaround(1, 3.0, 0.2),
+    ];
     let names = [
         "classes.a.turnaround.mean",
         "classes.b.turnaround.mean",

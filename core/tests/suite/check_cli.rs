@@ -7,11 +7,11 @@ use serde_json::{Value, json};
 use std::io::Write;
 use std::process::{Command, Stdio};
 
-/*>>STALE_READ_HISTORY*/ const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,30.29,50\n";
+const STALE_READ_HISTORY: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,30.29,50\n";
 
 /// Runs `switchyard` with the space-separated `args`, and returns its exit code, standard output
 /// and standard error.
-/*>>run_with_stdin*/ pub fn call(args: &str, stdin: &str) -> (i32, String, String) {
+pub fn run_with_stdin(args: &str, stdin: &str) -> (i32, String, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     command
         .args(args.split(' '))
@@ -49,23 +49,28 @@ fn the_exit_code_is_the_verdict() {
             0,
             "Line 2 is not a client operation",
         ),
-        ("check -", STALE, 3, "Not linearizable: B's read x → 1 (line 3) fits nowhere."),
-        ("check - --consistency sequential", STALE, 0, "Sequentially consistent."),
-        ("check - --max-versions 1", STALE, 0, "Within the bound"),
-        ("check - --max-behind 0.29", STALE, 0, "Within the bound"),
-        ("check - --max-behind 0.28", STALE, 3, "was answered 0.29 before it began"),
+        (
+            "check -",
+            STALE_READ_HISTORY,
+            3,
+            "Not linearizable: B's read x → 1 (line 3) fits nowhere.",
+        ),
+        ("check - --consistency sequential", STALE_READ_HISTORY, 0, "Sequentially consistent."),
+        ("check - --max-versions 1", STALE_READ_HISTORY, 0, "Within the bound"),
+        ("check - --max-behind 0.29", STALE_READ_HISTORY, 0, "Within the bound"),
+        ("check - --max-behind 0.28", STALE_READ_HISTORY, 3, "was answered 0.29 before it began"),
         ("check - --initial 7", "A,read,x,7,0,1", 0, "starting at 7"),
         ("check - --consistency snapshot-isolation", undecidable, 4, "Unknown whether"),
         (
             "check - --model queue",
-            STALE,
+            STALE_READ_HISTORY,
             1,
             "standard input: line 1, column 1: the model queue cannot take this write",
         ),
         ("check -", "A,read,x,1,soon,2", 1, "standard input: line 1, column 12: expected a time"),
-        ("check - --consistency casual", STALE, 2, "did you mean"),
+        ("check - --consistency casual", STALE_READ_HISTORY, 2, "did you mean"),
     ] {
-        let (exit_code, out, error) = call(args, text);
+        let (exit_code, out, error) = run_with_stdin(args, text);
         assert_eq!(exit_code, code, "{args}: {out}{error}");
         assert!(
             if matches!(code, 1 | 2) { &error } else { &out }.contains(expected),
@@ -76,7 +81,8 @@ fn the_exit_code_is_the_verdict() {
 
 #[test]
 fn json_has_linearization_points_and_no_control_characters() {
-    let (_, out, _) = call("check - --format json", &STALE.replace('B', "\u{9b}"));
+    let (_, out, _) =
+        run_with_stdin("check - --format json", &STALE_READ_HISTORY.replace('B', "\u{9b}"));
     assert!(!out.trim_end().contains(char::is_control), "{out:?}");
     let report: Value = serde_json::from_str(&out).unwrap();
     assert_eq!(report["order"], json!([{"operation": 0, "at": 500}, {"operation": 1, "at": 2500}]));
@@ -91,7 +97,7 @@ fn json_has_linearization_points_and_no_control_characters() {
 #[test]
 fn solve_answers_every_kind_about_histories_and_stores() {
     let oracles = include_str!("../../../tests/oracles/history.json");
-    let (code, out, _) = call("solve", oracles);
+    let (code, out, _) = run_with_stdin("solve", oracles);
     assert_eq!(code, 0, "{out}");
     assert_eq!(out.lines().count(), switchyard_history::cases::kinds().count(), "{out}");
     for (document, line) in
@@ -107,7 +113,7 @@ fn solve_answers_every_kind_about_histories_and_stores() {
         assert_eq!(serde_json::from_str::<Value>(line).unwrap(), expected);
     }
     let (code, out, _) =
-        call("solve", r#"{"kind": "etcd/script", "cases": [{"steps": [["fly"]]}]}"#);
+        run_with_stdin("solve", r#"{"kind": "etcd/script", "cases": [{"steps": [["fly"]]}]}"#);
     assert!(code == 1, "{out}");
     assert!(out.contains(r#""path":"cases[0].steps[0][0]""#), "{out}");
 }

@@ -13,7 +13,7 @@ use switchyard::scenario::Input;
 use switchyard::session::Session;
 
 /// Runs `switchyard` with `args`, writing `stdin` to its standard input.
-/*>>run_cli*/ fn call(args: &[&str], stdin: &[u8]) -> Output {
+fn run_cli(args: &[&str], stdin: &[u8]) -> Output {
     let mut child = Command::new(env!("CARGO_BIN_EXE_switchyard"))
         .args(args)
         .stdin(Stdio::piped())
@@ -35,7 +35,7 @@ fn text(bytes: &[u8]) -> String {
 /// Runs a command, asserts that it succeeds, and returns its standard output.
 #[track_caller]
 fn run_ok(args: &[&str], stdin: &str) -> String {
-    let output = call(args, stdin.as_bytes());
+    let output = run_cli(args, stdin.as_bytes());
     assert!(output.status.success(), "{args:?}: {}", text(&output.stderr));
     text(&output.stdout)
 }
@@ -44,16 +44,16 @@ fn run_ok(args: &[&str], stdin: &str) -> String {
 /// error.
 #[track_caller]
 fn run_err(args: &[&str], stdin: &[u8], code: i32) -> String {
-    let output = call(args, stdin);
+    let output = run_cli(args, stdin);
     assert_eq!(output.status.code(), Some(code), "{args:?}: {}", text(&output.stderr));
     assert_eq!(text(&output.stdout), "", "{args:?} prints no result");
     text(&output.stderr)
 }
 
 /// A temporary file that is deleted on drop.
-/*>>TempFile*/ struct Temporary(PathBuf);
+struct TempFile(PathBuf);
 
-impl Temporary {
+impl TempFile {
     fn new(name: &str, content: &[u8]) -> Self {
         let path = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
         std::fs::write(&path, content).expect("the directory for temporary files can be written");
@@ -65,39 +65,40 @@ impl Temporary {
     }
 }
 
-impl Drop for Temporary {
+impl Drop for TempFile {
     fn drop(&mut self) {
         let _ = std::fs::remove_file(&self.0);
     }
 }
 
-/*>>SMALL_SCENARIO*/ const SMALL: &str =
+const SMALL_SCENARIO: &str =
     "version: 1\ntitle: Small\nnodes: [{name: A}]\nworkload: [{tasks: [{work: 2s}, {work: 3s}]}]\n";
 
 #[test]
 fn run_prints_every_format() {
-    let summary = run_ok(&["run", "-"], SMALL);
+    let summary = run_ok(&["run", "-"], SMALL_SCENARIO);
     assert!(summary.starts_with("Small\n"), "{summary}");
     assert!(summary.contains("2 arrived, 2 completed"), "{summary}");
     assert!(summary.contains("fingerprint "), "{summary}");
     let report: serde_json::Value =
-        serde_json::from_str(&run_ok(&["run", "-", "--format", "json"], SMALL)).expect("JSON");
+        serde_json::from_str(&run_ok(&["run", "-", "--format", "json"], SMALL_SCENARIO))
+            .expect("JSON");
     assert_eq!(report["metrics"]["makespan"], 5.0);
     assert_eq!(report["tally"]["completed"], 2);
-    let trace = run_ok(&["run", "-", "--format", "ndjson"], SMALL);
+    let trace = run_ok(&["run", "-", "--format", "ndjson"], SMALL_SCENARIO);
     for line in trace.lines() {
         let event: serde_json::Value = serde_json::from_str(line).expect("each line is JSON");
         assert!(event["kind"]["event"].is_string(), "{line}");
     }
     assert_eq!(report["events"], trace.lines().count());
-    let tasks = run_ok(&["run", "-", "--format", "csv"], SMALL);
+    let tasks = run_ok(&["run", "-", "--format", "csv"], SMALL_SCENARIO);
     assert_eq!(
         without_provenance(&tasks),
         "task,class,priority,arrival,work,outcome,node,attempts,first_run,completed,response,wait,turnaround,slowdown,late\n\
          T1,tasks,0,0,2,completed,A,1,0,2,0,0,2,1,false\n\
          T2,tasks,0,0,3,completed,A,1,2,5,2,2,5,1.6666666666666667,false\n"
     );
-    let bars = run_ok(&["run", "-", "--format", "gantt-csv"], SMALL);
+    let bars = run_ok(&["run", "-", "--format", "gantt-csv"], SMALL_SCENARIO);
     assert_eq!(
         without_provenance(&bars),
         "node,task,class,attempt,start,end,outcome\nA,T1,tasks,1,0,2,finished\nA,T2,tasks,1,2,5,finished\n"
@@ -118,7 +119,7 @@ fn without_provenance(table: &str) -> String {
 #[test]
 fn every_output_includes_its_provenance() {
     let version = env!("CARGO_PKG_VERSION");
-    let scenario = SMALL.replace("name: A", "name: 'A,\"'");
+    let scenario = SMALL_SCENARIO.replace("name: A", "name: 'A,\"'");
     let flags = ["-", "--set", "policies.queue=sjf", "--seed", "3", "--format"];
     let run: &[&str] = &["run"];
     let race: &[&str] = &["race", "--policy", "balance=random,round_robin"];
@@ -181,14 +182,14 @@ fn summary_includes_protocol_metrics() {
     let summary = run_ok(&["run", "leader-crash"], "");
     assert!(summary.contains("Raft: 3 leaders, term 3, "), "{summary}");
     assert!(summary.contains(", 288 entries committed"), "{summary}");
-    assert!(!run_ok(&["run", "-"], SMALL).contains("leader"));
+    assert!(!run_ok(&["run", "-"], SMALL_SCENARIO).contains("leader"));
 }
 
 #[test]
 fn values_can_be_replaced() {
     let tasks = run_ok(
         &["run", "-", "--set", "nodes.0.speed=2", "--until", "2s", "--format", "gantt-csv"],
-        SMALL,
+        SMALL_SCENARIO,
     );
     assert!(tasks.ends_with("A,T2,tasks,1,1,,running,\n"), "{tasks}");
     let seeded = |seed| {
@@ -208,7 +209,8 @@ fn values_can_be_replaced() {
     };
     assert_eq!(seeded("7"), seeded("7"));
     assert_ne!(seeded("7"), seeded("8"));
-    let error_message = run_err(&["run", "-", "--set", "policies.queue=fifo"], SMALL.as_bytes(), 1);
+    let error_message =
+        run_err(&["run", "-", "--set", "policies.queue=fifo"], SMALL_SCENARIO.as_bytes(), 1);
     assert!(
         error_message.starts_with(
             "error: standard input: policies.queue: there is no queue policy \"fifo\": expected one of fcfs"
@@ -221,15 +223,16 @@ fn values_can_be_replaced() {
 
 #[test]
 fn unmet_expectation_fails_the_run() {
-    let with_expectation = |bounds: &str| format!("{SMALL}expect: {{makespan: {bounds}}}\n");
+    let with_expectation =
+        |bounds: &str| format!("{SMALL_SCENARIO}expect: {{makespan: {bounds}}}\n");
     assert!(
         run_ok(&["run", "-"], &with_expectation("{max: 5}"))
             .contains("✓ makespan: 5 s, expected at most 5 s")
     );
-    let output = call(&["run", "-"], with_expectation("{max: 4}").as_bytes());
+    let output = run_cli(&["run", "-"], with_expectation("{max: 4}").as_bytes());
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stdout).contains("✗ makespan: 5 s, expected at most 4 s"));
-    let output = call(&["run", "-", "--format", "csv"], with_expectation("{max: 4}").as_bytes());
+    let output = run_cli(&["run", "-", "--format", "csv"], with_expectation("{max: 4}").as_bytes());
     assert_eq!(output.status.code(), Some(1));
     assert_eq!(text(&output.stderr).as_str(), "unmet: makespan: 5 s, expected at most 4 s\n");
 }
@@ -237,7 +240,7 @@ fn unmet_expectation_fails_the_run() {
 #[test]
 fn run_stops_when_its_condition_holds() {
     let call = |condition: &str| {
-        call(&["run", "stale-leader", "--stop-when", condition, "--format", "ndjson"], b"")
+        run_cli(&["run", "stale-leader", "--stop-when", condition, "--format", "ndjson"], b"")
     };
     let output = call("on leader change");
     assert_eq!(output.status.code(), Some(0));
@@ -272,7 +275,7 @@ fn a_shared_link_runs() {
     let mut session = Session::new(builtin::scenario("playground").expect("it is in the table"))
         .expect("it is sound");
     session.seek(Time(3_000_000));
-    session.act(Input::Crash("w1".to_owned())).expect("w1 is up");
+    session.apply_input(Input::Crash("w1".to_owned())).expect("w1 is up");
     session.seek(Time(9_000_000));
     let inputs = &session.branches()[0].inputs;
     let hash = session.fingerprint().value();
@@ -284,7 +287,7 @@ fn a_shared_link_runs() {
     let other = link::encode(&scenario, &[], Time(1_000_000), Some(1));
     // A link whose fingerprint does not match still runs, with the usual exit code.
     let run_link = |link: &str| {
-        let output = call(&["run", link], b"");
+        let output = run_cli(&["run", link], b"");
         assert!(output.status.success(), "{}", text(&output.stderr));
         (text(&output.stdout), text(&output.stderr))
     };
@@ -315,7 +318,7 @@ fn a_shared_link_runs() {
 #[test]
 fn invalid_input_is_rejected_with_its_location() {
     let error_for = |name: &str, content: &[u8]| {
-        let file = Temporary::new(name, content);
+        let file = TempFile::new(name, content);
         let error_message = run_err(&["run", file.path()], b"", 1);
         assert!(error_message.len() < 600, "{} bytes of complaint", error_message.len());
         let start = format!("error: {}: ", file.path());
@@ -325,7 +328,7 @@ fn invalid_input_is_rejected_with_its_location() {
             .trim_end()
             .to_owned()
     };
-    let scenario_with = |rest: &str| format!("{SMALL}{rest}").into_bytes();
+    let scenario_with = |rest: &str| format!("{SMALL_SCENARIO}{rest}").into_bytes();
     assert!(
         error_for("policy.yaml", &scenario_with("policies:\n  queue: fifo\n"))
             .starts_with("line 6, column 10, policies.queue: there is no queue policy")
@@ -361,7 +364,7 @@ fn invalid_input_is_rejected_with_its_location() {
     // One byte more than the 10 MB limit, of printable characters from a multiplicative hash.
     let garbage: Vec<u8> =
         (0..10_000_001_u32).map(|i| b'!' + (i.wrapping_mul(2_654_435_761) >> 27) as u8).collect();
-    let file = Temporary::new("garbage", &garbage);
+    let file = TempFile::new("garbage", &garbage);
     assert_eq!(
         run_err(&["run", file.path()], b"", 1),
         format!("error: {} has 11 MB: expected at most 10 MB\n", file.path())
@@ -394,12 +397,12 @@ fn errors_name_missing_inputs() {
 #[test]
 fn every_command_that_reads_a_table_takes_its_columns() {
     let table = "Tilaus,Saapui,Kesto\nA,0,2\nB,1,5\n";
-    let file = Temporary::new("orders.txt", table.as_bytes());
-    let plan = Temporary::new(
+    let file = TempFile::new("orders.txt", table.as_bytes());
+    let plan = TempFile::new(
         "orders-plan.yaml",
         b"version: 1\nscenario: orders.txt\nseeds: 2\nmetrics: [makespan]\n",
     );
-    let store = Temporary::new("orders-plan.db", b"");
+    let store = TempFile::new("orders-plan.db", b"");
     for (args, expected) in [
         (&["run", "-", "--until", "1h30m"][..], "makespan 7.000 s"),
         (&["race", file.path(), "--policy", "queue=fcfs,sjf"], "7.0"),
@@ -434,7 +437,7 @@ fn every_command_that_reads_a_table_takes_its_columns() {
 fn solve_names_the_fields_that_it_does_not_read() {
     let document =
         br#"{"kind": "history/session", "cases": [{"sessions": {}, "order": [], "strict": true}]}"#;
-    let output = call(&["solve"], document);
+    let output = run_cli(&["solve"], document);
     assert!(output.status.success());
     assert!(text(&output.stderr).starts_with("note: cases[0].strict: has no effect"));
 }
@@ -447,9 +450,9 @@ fn imports_become_scenarios_that_run() {
     );
     assert!(scenario.starts_with("version: 1\n"), "{scenario}");
     assert!(run_ok(&["run", "-"], &scenario).contains("makespan 5.000 s"));
-    let file = Temporary::new("imported.yaml", b"");
+    let file = TempFile::new("imported.yaml", b"");
     let output =
-        call(&["import", "csv", "-", "-o", file.path()], b"arrival,length,colour\n0,2,red\n");
+        run_cli(&["import", "csv", "-", "-o", file.path()], b"arrival,length,colour\n0,2,red\n");
     assert_eq!(output.status.code(), Some(0));
     assert_eq!(text(&output.stderr).as_str(), "note: the column \"colour\" is not used\n");
     assert!(run_ok(&["run", file.path()], "").contains("1 arrived, 1 completed"));
@@ -483,7 +486,7 @@ fn funnels_format_explains_placements() {
     ] {
         assert!(printed.contains(expected), "{expected}:\n{printed}");
     }
-    let tasks = format!("{SMALL}policies: {{binding: late, place: kube}}\n");
+    let tasks = format!("{SMALL_SCENARIO}policies: {{binding: late, place: kube}}\n");
     let printed = run_ok(&["run", "-", "--format", "funnels"], &tasks);
     assert!(
         printed.contains("T1 goes to A, attempt 1\n  nodes                    1\n"),
@@ -491,7 +494,7 @@ fn funnels_format_explains_placements() {
     );
     assert!(printed.contains("T2 goes to A"), "{printed}");
     assert!(
-        run_ok(&["run", "-", "--format", "funnels"], SMALL)
+        run_ok(&["run", "-", "--format", "funnels"], SMALL_SCENARIO)
             .starts_with("no placement by the kube-scheduler's rules\n")
     );
 }
@@ -511,10 +514,10 @@ fn the_tables_and_the_schema_are_printed() {
 #[test]
 fn exercises_are_solved() {
     let input = r#"{"kind": "balance/smooth_weighted_round_robin", "cases": [{"weights": {"a": 5, "b": 1, "c": 1}}]}"#;
-    let output = call(&["solve"], input.as_bytes());
+    let output = run_cli(&["solve"], input.as_bytes());
     let answers: serde_json::Value = serde_json::from_slice(&output.stdout).expect("JSON");
     assert!(answers[0].is_object(), "{answers}");
-    let output = call(&["solve", "-"], br#"{"kind": "cpu_sched/cases", "cases": [{}]}"#);
+    let output = run_cli(&["solve", "-"], br#"{"kind": "cpu_sched/cases", "cases": [{}]}"#);
     assert_eq!(output.status.code(), Some(1));
     assert!(text(&output.stdout).contains("\"error\""));
 }
@@ -623,7 +626,7 @@ fn load_sweep_prints_every_format() {
             "--seeds",
             "6",
         ];
-        run_ok(&[&args[..], &["--format", format]].concat(), FAST_OR_TWO)
+        run_ok(&[&args[..], &["--format", format]].concat(), VARIABLE_WORK_SCENARIO)
     };
     let summary = call("text");
     assert!(summary.contains("at rising load, 6 seeds starting at 0"), "{summary}");
@@ -668,7 +671,7 @@ fn load_sweep_names_no_winner_without_a_significant_difference() {
 
 /// A scenario for comparing one double-speed server with two servers. The fast server wins at low
 /// load; two servers win when short tasks would wait behind long ones.
-/*>>VARIABLE_WORK_SCENARIO*/ const FAST_OR_TWO: &str = "version: 1
+const VARIABLE_WORK_SCENARIO: &str = "version: 1
 nodes: [{}]
 policies: {binding: late}
 workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95, mean1: 500ms, mean2: 10500ms}}, limit: 1500}]
@@ -681,8 +684,12 @@ fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
         scenario.with(&[("policies.queue", queue)]).expect("it is a discipline").policies
     };
     let lanes = [policies_with("fcfs"), policies_with("sjf"), policies_with("srtf")];
-    let shared =
-        Link { at: Time(1_000_000), lanes: lanes.to_vec(), ..Link::to(scenario.clone()) }.encode();
+    let shared = Link {
+        at: Time(1_000_000),
+        lanes: lanes.to_vec(),
+        ..Link::from_scenario(scenario.clone())
+    }
+    .encode();
     let rows = without_provenance(&run_ok(&["race", &shared, "--format", "csv"], ""));
     let expected_rows = without_provenance(&run_ok(
         &["race", "convoy-fcfs", "--policy", "queue=fcfs,sjf,srtf", "--format", "csv"],
@@ -709,8 +716,9 @@ fn a_link_that_was_shared_as_a_race_brings_its_lanes() {
 
 #[test]
 fn invalid_race_is_rejected_with_its_location() {
-    let error_for =
-        |args: &[&str], code: i32| run_err(&[&["race"], args].concat(), SMALL.as_bytes(), code);
+    let error_for = |args: &[&str], code: i32| {
+        run_err(&[&["race"], args].concat(), SMALL_SCENARIO.as_bytes(), code)
+    };
     let policy = ["-", "--policy", "queue=fcfs,sjf"];
     for (args, code, expected) in [
         (&["-"][..], 2, "--policy"),
@@ -772,7 +780,7 @@ fn solving_link_earns_a_valid_completion_code() {
     let printed = run_ok(&["verify-code", code], "");
     assert!(printed.contains(r#"  by     {"at":"4s","isolate":"n1"}"#), "{printed}");
 
-    let output = call(&["verify-code", &shared(&solved[..1])], b"");
+    let output = run_cli(&["verify-code", &shared(&solved[..1])], b"");
     assert_eq!(output.status.code(), Some(1));
     let printed = text(&output.stdout);
     assert!(printed.starts_with("partition: not solved yet"), "{printed}");
@@ -784,7 +792,9 @@ fn the_code_of_a_teachers_exercise_is_verified_against_its_link() {
     let file = "scenario: first-election\nset: [until=2s]\nmay: [crash]\ninputs_max: 1\nreach: [n2 is down]";
     let assignment = switchyard::exercise::Assignment::parse(file).unwrap();
     let code = assignment
-        .code(&switchyard::scenario::from_text::<Vec<_>>("[{at: 1s, crash: n2}]").unwrap())
+        .completion_code(
+            &switchyard::scenario::from_text::<Vec<_>>("[{at: 1s, crash: n2}]").unwrap(),
+        )
         .unwrap();
     let printed = run_ok(&["verify-code", &code, "--exercise", &assignment.link()], "");
     assert!(

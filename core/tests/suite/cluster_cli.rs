@@ -90,7 +90,7 @@ fn an_anonymous_dump_is_read_again() {
     let (_, dump, _) = run_cluster(&["example", "anonymize"], "");
     assert!(!dump.contains("checkout"));
     let (_, summary, _) = run_cluster(&["-"], &dump);
-assert!(summary.starts_with("12 nodes with 47 pods; 2 pending"));
+    assert!(summary.starts_with("12 nodes with 47 pods; 2 pending"));
 }
 
 #[test]
@@ -99,5 +99,5 @@ fn control_characters_in_names_do_not_reach_the_terminal() {
     assert!(code == 1, "{error:?}");
     assert!(!(out + &error).contains('\u{1b}'), "{error:?}");
     let (_, summary, _) = run_cluster(&["-"], &NODE.replace("n1", "\"n\\e\""));
-assert!(summary.contains("n\u{fffd}"));
+    assert!(summary.contains("n\u{fffd}"));
 }

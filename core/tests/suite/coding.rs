@@ -3,7 +3,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "script")]
 
-use switchyard::exercise::{Assignment, CODE_EXERCISES, Judged};
+use switchyard::exercise::{Assignment, CODE_EXERCISES, TestVerdict};
 use switchyard::script::Script;
 
 const CUSTOM_EXERCISE: &str = "task: Place them.
@@ -18,7 +18,7 @@ start: 'fn score(task, node) { 0 }'
 seeds: 3
 tests: [{metric: all.wait.mean, max: 1.0, reference: as-is}]";
 
-fn grade_script(file: &str, source: &str, seeds: &[u64]) -> Judged {
+fn grade_script(file: &str, source: &str, seeds: &[u64]) -> TestVerdict {
     switchyard::script::install();
     Assignment::parse(file).unwrap().coding().unwrap().judge(&Script::new(source), seeds).remove(0)
 }
@@ -47,7 +47,7 @@ fn seeds_cycle_through_the_variants() {
     let counts = coding
         .seeds_from(1_000)
         .into_iter()
-        .map(|seed| coding.scenario(&coding.start(), seed).nodes[0].count);
+        .map(|seed| coding.scenario(&coding.starter_script(), seed).nodes[0].count);
     assert_eq!(counts.map(usize::from).sum::<usize>(), 2 + 3 + 4);
     assert_ne!(varied.name(), Assignment::parse(CUSTOM_EXERCISE).unwrap().name());
 }
@@ -91,7 +91,7 @@ fn exercise_name_depends_on_its_rules_and_it_has_no_completion_code() {
     let name = |text: &str| Assignment::parse(text).unwrap().name().to_owned();
     let assignment = Assignment::parse(CUSTOM_EXERCISE).unwrap();
     assert!(Assignment::is_file(CUSTOM_EXERCISE));
-    assert!(assignment.code(&[]).is_err());
+    assert!(assignment.completion_code(&[]).is_err());
     assert_eq!(
         [name(&assignment.link()), name(&CUSTOM_EXERCISE.replace("{ 0 }", "{ 1 }"))],
         [assignment.name(); 2]

@@ -3,7 +3,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::store_cli::Folder;
+use super::store_cli::TestFolder;
 use serde_json::{Value, json};
 use switchyard::clock::Time;
 use switchyard::progress::Progress;
@@ -14,7 +14,7 @@ const ONE_FAILOVER: &str = "{at: 1s, crash: n1}, {at: 1.5s, timeout: n2}";
 
 /// Returns a Raft scenario in which n1 leads first, and only the script starts elections. A
 /// candidate serves after 40 ms: one round trip for the votes, and one for its first entry.
-/*>>raft_scenario*/ fn raft(steps: &str) -> String {
+fn raft_scenario(steps: &str) -> String {
     format!(
         "version: 1
 until: 4s
@@ -34,14 +34,14 @@ fn run(text: &str) -> Progress {
     world.progress()
 }
 
-fn folder_with(name: &str, scenario: &str) -> Folder {
-    let folder = Folder::new(name);
+fn folder_with(name: &str, scenario: &str) -> TestFolder {
+    let folder = TestFolder::new(name);
     folder.write("raft.yaml", scenario);
     folder
 }
 
-fn json_of(folder: &Folder, command: &str) -> Value {
-    serde_json::from_str(&folder.ok(&format!("{command} --format json"))).unwrap()
+fn json_of(folder: &TestFolder, command: &str) -> Value {
+    serde_json::from_str(&folder.run_ok(&format!("{command} --format json"))).unwrap()
 }
 
 #[track_caller]
@@ -52,7 +52,7 @@ fn assert_has_line(text: &str, expected: &str) {
 #[test]
 fn a_failover_lasts_from_the_fault_until_the_successor_serves() {
     for fault in ["crash", "pause", "isolate"] {
-        let progress = run(&raft(&ONE_FAILOVER.replace("crash", fault)));
+        let progress = run(&raft_scenario(&ONE_FAILOVER.replace("crash", fault)));
         assert_eq!(progress.failovers, 1, "{fault}");
         assert_eq!(progress.failover.unwrap().mean, 0.54, "{fault}");
         assert_eq!(progress.leader_failed_at, None, "{fault}");
@@ -67,14 +67,15 @@ fn a_leader_that_stays_has_no_failover() {
         "{at: 1s, pause: n1}, {at: 2s, resume: n1}",
         "{at: 1s, isolate: n1}, {at: 2s, heal: all}",
     ] {
-        assert_eq!(run(&raft(steps)).failover, None, "{steps}");
+        assert_eq!(run(&raft_scenario(steps)).failover, None, "{steps}");
     }
 }
 
 #[test]
 fn a_leader_that_returns_during_the_election_does_not_shorten_the_failover() {
-    let progress =
-        run(&raft("{at: 1s, isolate: n1}, {at: 1.5s, timeout: n2}, {at: 1515ms, heal: all}"));
+    let progress = run(&raft_scenario(
+        "{at: 1s, isolate: n1}, {at: 1.5s, timeout: n2}, {at: 1515ms, heal: all}",
+    ));
     assert_eq!(progress.failover.unwrap().max, 0.54);
 }
 
@@ -94,9 +95,9 @@ fn every_protocol_has_one_failover_after_one_crash() {
 fn an_unfinished_failover_counts_with_its_time_so_far() {
     let folder = folder_with(
         "unfinished-failover",
-        &raft(&format!("{ONE_FAILOVER}, {{at: 2s, crash: n2}}")),
+        &raft_scenario(&format!("{ONE_FAILOVER}, {{at: 2s, crash: n2}}")),
     );
-    let summary = folder.ok("run raft.yaml");
+    let summary = folder.run_ok("run raft.yaml");
     assert_has_line(
         &summary,
         "1 failover and 1 unfinished: mean 1.270 s, p50 540.0 ms, p99 2.000 s, max 2.000 s",
@@ -111,8 +112,8 @@ fn an_unfinished_failover_counts_with_its_time_so_far() {
 fn a_run_reports_its_failover_without_a_probe() {
     let expectations =
         "expect: {control.failovers: 1, control.failover.p50: 540ms, failover_max: 540ms}";
-    let folder = folder_with("failover-outputs", &(raft(ONE_FAILOVER) + expectations));
-    let summary = folder.ok("run raft.yaml");
+    let folder = folder_with("failover-outputs", &(raft_scenario(ONE_FAILOVER) + expectations));
+    let summary = folder.run_ok("run raft.yaml");
     assert_has_line(&summary, "1 failover: 540.0 ms from the leader's failure to its successor");
     assert_has_line(&summary, "✓ max failover time: 540 ms, expected 540 ms");
     assert_eq!(json_of(&folder, "run raft.yaml")["progress"]["failover"]["max"], 0.54);
@@ -120,8 +121,10 @@ fn a_run_reports_its_failover_without_a_probe() {
 
 #[test]
 fn an_expectation_on_the_failover_time_fails_without_a_failover() {
-    let folder =
-        folder_with("no-failover", &(raft("") + "expect: {control.failover.max: {max: 1s}}"));
+    let folder = folder_with(
+        "no-failover",
+        &(raft_scenario("") + "expect: {control.failover.max: {max: 1s}}"),
+    );
     assert_has_line(
         &folder.stdout("run raft.yaml"),
         "✗ max failover time: no value, expected at most 1 s",
@@ -130,9 +133,9 @@ fn an_expectation_on_the_failover_time_fails_without_a_failover() {
 
 #[test]
 fn a_write_takes_a_round_trip_to_the_leader_and_one_to_a_follower() {
-    let folder = folder_with("write-latency", &(raft("") + "compare: {probe: 100ms}"));
+    let folder = folder_with("write-latency", &(raft_scenario("") + "compare: {probe: 100ms}"));
     assert_has_line(
-        &folder.ok("run raft.yaml"),
+        &folder.run_ok("run raft.yaml"),
         "write latency: mean 40.0 ms, p50 40.0 ms, p99 40.0 ms, max 40.0 ms",
     );
     assert_eq!(json_of(&folder, "run raft.yaml")["progress"]["write_latency"]["p50"], 0.04);
@@ -140,7 +143,8 @@ fn a_write_takes_a_round_trip_to_the_leader_and_one_to_a_follower() {
 
 #[test]
 fn races_and_sweeps_report_write_latency_and_failover_time() {
-    let folder = folder_with("control-race", &(raft(ONE_FAILOVER) + "compare: {probe: 300ms}"));
+    let folder =
+        folder_with("control-race", &(raft_scenario(ONE_FAILOVER) + "compare: {probe: 300ms}"));
     let race = json_of(&folder, "race raft.yaml --policy network.latency.fixed=10ms,20ms");
     let metrics = &race["lanes"][1]["figures"];
     assert_eq!(metrics["probe_latency_p50"]["mean"], 0.08);
@@ -163,9 +167,9 @@ fn races_and_sweeps_report_write_latency_and_failover_time() {
 fn stale_reads_are_reported_without_an_expectation() {
     let steps =
         "{at: 0.5s, read: n1}, {at: 1s, isolate: n1}, {at: 1.5s, timeout: n2}, {at: 2s, read: n1}";
-    let folder = folder_with("stale-reads", &raft(steps));
+    let folder = folder_with("stale-reads", &raft_scenario(steps));
     assert_has_line(
-        &folder.ok("run raft.yaml --set control.raft.reads=local"),
+        &folder.run_ok("run raft.yaml --set control.raft.reads=local"),
         "1 stale read of 2 requested",
     );
     let race = json_of(&folder, "race raft.yaml --policy control.raft.reads=local,read_index");

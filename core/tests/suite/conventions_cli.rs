@@ -4,13 +4,13 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::store_cli::Folder;
+use super::store_cli::TestFolder;
 use serde_json::{Value, json};
 use std::fs;
 use switchyard::exercise::puzzle;
 
-/*>>folder_with_inputs*/ fn folder(name: &str) -> Folder {
-    let folder = Folder::new(name);
+fn folder_with_inputs(name: &str) -> TestFolder {
+    let folder = TestFolder::new(name);
     folder.write("jobs.csv", "name,arrival,length\nA,0,3\nB,1,2\n");
     folder.write("history.csv", "client,operation,key,value,called,answered\nA,write,x,1,0,10\n");
     folder.write(
@@ -33,10 +33,10 @@ use switchyard::exercise::puzzle;
 
 #[test]
 fn two_spellings_give_the_same_output() {
-    let folder = folder("spellings");
-    folder.write("dump.json", &folder.ok("cluster example anonymize"));
-    folder.ok("sweep plan.yaml --part 1/2 --no-claims");
-    folder.ok("sweep plan.yaml --part 2/2 --no-expect");
+    let folder = folder_with_inputs("spellings");
+    folder.write("dump.json", &folder.run_ok("cluster example anonymize"));
+    folder.run_ok("sweep plan.yaml --part 1/2 --no-claims");
+    folder.run_ok("sweep plan.yaml --part 2/2 --no-expect");
     for (call, first, second) in [
         ("homework jobs.csv --sheets 1 --policy {}", "rr", "round_robin"),
         ("homework jobs.csv --sheets 1 {} zh", "--lang", "--language"),
@@ -57,9 +57,9 @@ fn two_spellings_give_the_same_output() {
         ("grade clocks {}", "in[1]/*", "in[1]/ada.txt in[1]/bo.txt"),
         ("merge {}", "plan.*.db --into a.db", "plan.1-of-2.db plan.2-of-2.db --into b.db"),
     ] {
-        let [first, second] = [first, second].map(|args| folder.call(&call.replace("{}", args)));
+        let [first, second] = [first, second].map(|args| folder.run(&call.replace("{}", args)));
         let (exit_code, stdout, _) = &first;
-assert!([0, 3].contains(exit_code), "{call}: {first:?}\n{second:?}");
+        assert!([0, 3].contains(exit_code), "{call}: {first:?}\n{second:?}");
         assert!(!stdout.is_empty(), "{call}: {first:?}\n{second:?}");
         assert!(first == second, "{call}: {first:?}\n{second:?}");
     }
@@ -67,17 +67,18 @@ assert!([0, 3].contains(exit_code), "{call}: {first:?}\n{second:?}");
 
 #[test]
 fn scenario_accepts_policy_and_metric_aliases() {
-    let folder = folder("names");
-    let text = folder
-        .ok("run jobs.csv --set queue=rr --set expect={\"wait_mean\":{\"min\":1.5,\"max\":1.5}}");
+    let folder = folder_with_inputs("names");
+    let text = folder.run_ok(
+        "run jobs.csv --set queue=rr --set expect={\"wait_mean\":{\"min\":1.5,\"max\":1.5}}",
+    );
     assert!(text.contains("round_robin"), "{text}");
     assert!(text.contains("wait_mean"), "{text}");
 }
 
 #[test]
 fn a_result_goes_to_a_file_and_a_misleading_extension_is_noted() {
-    let folder = folder("files");
-    folder.ok("run jobs.csv --store runs.db");
+    let folder = folder_with_inputs("files");
+    folder.run_ok("run jobs.csv --store runs.db");
     for call in [
         "run jobs.csv",
         "race jobs.csv --policy queue=fcfs,sjf",
@@ -90,7 +91,7 @@ fn a_result_goes_to_a_file_and_a_misleading_extension_is_noted() {
         "grade clocks in[1]/ada.txt",
     ] {
         for (flag, is_json) in [("", false), (" --json", true)] {
-            let (code, out, stderr) = folder.call(&format!("{call} -o out.json{flag}"));
+            let (code, out, stderr) = folder.run(&format!("{call} -o out.json{flag}"));
             assert_eq!(code, 0, "{call}: {stderr}");
             assert_eq!(&*out, "", "{call}: {stderr}");
             assert_eq!(stderr.contains("add --format json"), !is_json, "{call}: {stderr}");
@@ -101,12 +102,12 @@ fn a_result_goes_to_a_file_and_a_misleading_extension_is_noted() {
             );
         }
     }
-    folder.fails("show runs.db -o runs.db", "would replace the database");
+    folder.assert_fails("show runs.db -o runs.db", "would replace the database");
 }
 
 #[test]
 fn grades_and_codes_are_printed_as_json() {
-    let folder = folder("json");
+    let folder = folder_with_inputs("json");
     let print = |args: &str| serde_json::from_str::<Value>(&folder.stdout(args)).unwrap();
     let graded = print("grade clocks in[1]/* missing.txt --json");
     let scores: Vec<_> = graded["submissions"]
@@ -123,17 +124,17 @@ fn grades_and_codes_are_printed_as_json() {
 
 #[test]
 fn a_list_is_grouped_and_filtered() {
-    let folder = Folder::new("lists");
-    let all = folder.ok("list scenario");
-    let filtered = folder.ok("list scenario CONVOY fcfs");
+    let folder = TestFolder::new("lists");
+    let all = folder.run_ok("list scenario");
+    let filtered = folder.run_ok("list scenario CONVOY fcfs");
     assert!(all.contains("\nqueue:\n"), "{all}");
     assert!(all.lines().all(|line| line.len() < 120), "{all}");
     let summary = switchyard::builtin::scenario("convoy-fcfs").unwrap().summary;
     assert!(filtered.contains(&summary), "{filtered}");
     assert!(!filtered.contains("leader-crash"), "{filtered}");
-    assert!(folder.ok("list queue").contains("--script queue="));
-    assert!(!folder.ok("list guard").contains("--script"));
-    let exercises = folder.ok("list exercise");
+    assert!(folder.run_ok("list queue").contains("--script queue="));
+    assert!(!folder.run_ok("list guard").contains("--script"));
+    let exercises = folder.run_ok("list exercise");
     assert!(
         ["queues", "clocks", "write-shortest"]
             .iter()
@@ -143,7 +144,7 @@ fn a_list_is_grouped_and_filtered() {
 
 #[test]
 fn an_error_names_the_remedy() {
-    let folder = folder("remedies");
+    let folder = folder_with_inputs("remedies");
     for (call, code, expected) in [
         ("list", 2, "experiment"),
         ("grade write-shortst a", 1, "did you mean \"write-shortest\""),
@@ -152,15 +153,16 @@ fn an_error_names_the_remedy() {
         ("explore leader-crash", 1, "use switchyard hunt"),
         ("draw dynamo --set queue=sjf", 1, "an experiment has no policies"),
     ] {
-        let (exit_code, _, stderr) = folder.call(call);
+        let (exit_code, _, stderr) = folder.run(call);
         assert!(exit_code == code, "{call}: {exit_code}, {stderr}");
         assert!(stderr.contains(expected), "{call}: {exit_code}, {stderr}");
     }
 }
 
-/// Runs a command whose standard input and standard error are a pseudo-terminal, and enters `typed`. Returns the standard output followed by the terminal's text.
+/// Runs a command whose standard input and standard error are a pseudo-terminal, and enters
+/// `typed`. Returns the standard output followed by the terminal's text.
 #[cfg(unix)]
-fn on_terminal(folder: &Folder, args: &str, typed: &str) -> String {
+fn on_terminal(folder: &TestFolder, args: &str, typed: &str) -> String {
     const PROGRAM: &str = "import os, pty, subprocess, sys
 ours, theirs = pty.openpty()
 os.write(ours, sys.argv[1].encode())
@@ -177,7 +179,7 @@ print(os.read(ours, 10000).decode())";
 #[cfg(unix)]
 #[test]
 fn command_announces_terminal_input_and_stops_at_the_first_ctrl_d() {
-    let folder = Folder::new("terminal");
+    let folder = TestFolder::new("terminal");
     for call in ["solve", "class", "run -", "check -", "cluster -"] {
         assert_eq!(
             on_terminal(&folder, call, "x\n\x04").matches("until Ctrl-D").count(),
@@ -191,17 +193,17 @@ fn command_announces_terminal_input_and_stops_at_the_first_ctrl_d() {
 #[cfg(unix)]
 #[test]
 fn delete_asks_on_a_terminal_and_supports_dry_run() {
-    let folder = folder("deletion");
+    let folder = folder_with_inputs("deletion");
     for _ in 0..2 {
-        folder.ok("run jobs.csv --store runs.db");
+        folder.run_ok("run jobs.csv --store runs.db");
     }
-    assert!(folder.ok("show runs.db 1 --delete --dry-run").starts_with("would delete run 1"));
+    assert!(folder.run_ok("show runs.db 1 --delete --dry-run").starts_with("would delete run 1"));
     for (args, typed, remaining_runs) in
         [("1", "\n", "1\n2"), ("1", "y\n", "2"), ("2 --yes", "", "")]
     {
         on_terminal(&folder, &format!("show runs.db {args} --delete"), typed);
         assert_eq!(
-            folder.rows("runs.db", "SELECT run FROM runs"),
+            folder.query_rows("runs.db", "SELECT run FROM runs"),
             remaining_runs,
             "{args} {typed:?}"
         );

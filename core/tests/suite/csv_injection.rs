@@ -17,11 +17,13 @@ fn text_that_a_spreadsheet_would_evaluate_gets_an_apostrophe() {
 #[cfg(feature = "cli")]
 #[test]
 fn csv_outputs_escape_names_but_not_negative_numbers() {
-    let folder = super::store_cli::Folder::new("formulas");
+    let folder = super::store_cli::TestFolder::new("formulas");
     let tasks = "{version: 1, nodes: [{name: '@n'}], workload: [{class: +c, tasks: [{name: =t, work: 1s, priority: -2}]}]}";
     folder.write("tasks.yaml", tasks);
-    assert!(folder.ok("run tasks.yaml --format csv").contains("\n'=t,'+c,-2,0,1,completed,'@n,"));
-    assert!(folder.ok("run tasks.yaml --format gantt-csv").contains("\n'@n,'=t,'+c,1,"));
+    assert!(
+        folder.run_ok("run tasks.yaml --format csv").contains("\n'=t,'+c,-2,0,1,completed,'@n,")
+    );
+    assert!(folder.run_ok("run tasks.yaml --format gantt-csv").contains("\n'@n,'=t,'+c,1,"));
 }
 
 #[test]
@@ -32,11 +34,11 @@ fn race_csv_escapes_setting_names() {
     let lanes = ["=a", "@b"].map(|name| Setting { name: name.to_owned(), sets: Vec::new() });
     let mut csv = Vec::new();
     switchyard::export::race::csv(
-        &Race::new(&scenario, &lanes, 1).unwrap().finish(&|_| ()).unwrap(),
+        &Race::new(&scenario, &lanes, 1).unwrap().run_to_end(&|_| ()).unwrap(),
         &mut csv,
     )
     .unwrap();
-    let curves = Sweep::new(&scenario, &lanes, vec![0.5], 1).unwrap().finish(&|_| ()).unwrap();
+    let curves = Sweep::new(&scenario, &lanes, vec![0.5], 1).unwrap().run_to_end(&|_| ()).unwrap();
     switchyard::export::sweep::csv(&curves, &mut csv).unwrap();
     let csv = String::from_utf8(csv).unwrap();
     assert_eq!([csv.matches("'=a,").count(), csv.matches("'@b,").count()], [2, 2], "{csv}");

@@ -23,7 +23,7 @@ struct Output {
 }
 
 /// Runs a command in a folder that has `content` as the file `input`, which is also standard input.
-/*>>run_with_input*/ fn call(test: &str, command: &str, content: &[u8]) -> Output {
+fn run_with_input(test: &str, command: &str, content: &[u8]) -> Output {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("file-kinds").join(test);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
@@ -47,7 +47,7 @@ struct Output {
 
 /// Returns the folder of example files from other programs. Each file name begins with the program
 /// that produced it.
-/*>>foreign_examples_folder*/ fn examples() -> PathBuf {
+fn foreign_examples_folder() -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join("import/tests/foreign")
 }
 
@@ -68,9 +68,13 @@ fn a_workbook_gives_the_result_of_its_sheet() {
         ("check input", "History", HISTORY),
         ("draw input", "History", HISTORY),
     ] {
-        let output = call("workbook", command, WORKBOOK);
+        let output = run_with_input("workbook", command, WORKBOOK);
         assert!(output.is_success, "{command}: {}", output.stderr);
-        assert_eq!(output.stdout, call("workbook", command, text.as_bytes()).stdout, "{command}");
+        assert_eq!(
+            output.stdout,
+            run_with_input("workbook", command, text.as_bytes()).stdout,
+            "{command}"
+        );
         assert_eq!(
             output.stderr.matches(&format!("the sheet {sheet:?}")).count(),
             1,
@@ -82,12 +86,14 @@ fn a_workbook_gives_the_result_of_its_sheet() {
 
 #[test]
 fn an_imported_scenario_keeps_the_note_about_the_sheet() {
-    assert!(call("import", "import csv input", WORKBOOK).stdout.contains("only the sheet"));
+    assert!(
+        run_with_input("import", "import csv input", WORKBOOK).stdout.contains("only the sheet")
+    );
 }
 
 #[test]
 fn an_error_in_a_workbook_names_its_sheet_and_row() {
-    let stderr = call("error", "run input --column work=Process", WORKBOOK).stderr;
+    let stderr = run_with_input("error", "run input --column work=Process", WORKBOOK).stderr;
     assert!(stderr.contains("the sheet \"Jobs\""), "{stderr}");
     assert!(stderr.contains("line 4,"), "{stderr}");
 }
@@ -95,7 +101,7 @@ fn an_error_in_a_workbook_names_its_sheet_and_row() {
 #[test]
 fn a_truncated_workbook_is_called_damaged() {
     assert!(
-        call("truncated", "run input", &WORKBOOK[..WORKBOOK.len() / 2])
+        run_with_input("truncated", "run input", &WORKBOOK[..WORKBOOK.len() / 2])
             .stderr
             .contains("is damaged")
     );
@@ -109,7 +115,9 @@ fn homework_reports_how_it_read_the_table() {
         "homework input --policy fcfs --sheets 1 --column name=Job",
     ] {
         assert!(
-            call("homework", command, table).stderr.contains("\"tape\" is read as a device"),
+            run_with_input("homework", command, table)
+                .stderr
+                .contains("\"tape\" is read as a device"),
             "{command}"
         );
     }
@@ -117,10 +125,11 @@ fn homework_reports_how_it_read_the_table() {
 
 #[test]
 fn every_example_is_named_by_its_program() {
-    for entry in fs::read_dir(examples()).unwrap().map(Result::unwrap) {
+    for entry in fs::read_dir(foreign_examples_folder()).unwrap().map(Result::unwrap) {
         let name = entry.file_name().into_string().unwrap();
         for command in ["run -", "check input", "hunt input"] {
-            let stderr = call("examples", command, &fs::read(entry.path()).unwrap()).stderr;
+            let stderr =
+                run_with_input("examples", command, &fs::read(entry.path()).unwrap()).stderr;
             let (kind, _) = stderr.split_once("cannot be used here").expect(&name);
             assert!(
                 kind.to_lowercase().contains(name.split(['-', '.']).next().unwrap()),
@@ -132,7 +141,7 @@ fn every_example_is_named_by_its_program() {
 
 #[test]
 fn every_command_names_a_foreign_file() {
-    let log = fs::read(examples().join("nginx-access.txt")).unwrap();
+    let log = fs::read(foreign_examples_folder().join("nginx-access.txt")).unwrap();
     for command in [
         "run input jobs.csv",
         "run input --column work=time",
@@ -153,7 +162,7 @@ fn every_command_names_a_foreign_file() {
         "class input",
         "grade shortest input",
     ] {
-        let Output { is_success, stdout, stderr } = call("commands", command, &log);
+        let Output { is_success, stdout, stderr } = run_with_input("commands", command, &log);
         assert!(!is_success, "{command}");
         assert!(
             format!("{stdout}{stderr}").contains("nginx or Apache access log"),
@@ -164,10 +173,14 @@ fn every_command_names_a_foreign_file() {
 
 #[test]
 fn the_advised_scenario_runs() {
-    let stderr =
-        call("scenario", "run input", &fs::read(examples().join("prometheus.txt")).unwrap()).stderr;
+    let stderr = run_with_input(
+        "scenario",
+        "run input",
+        &fs::read(foreign_examples_folder().join("prometheus.txt")).unwrap(),
+    )
+    .stderr;
     let scenario = &stderr[stderr.find('{').unwrap()..];
-    assert!(call("scenario", "run input", scenario.as_bytes()).is_success);
+    assert!(run_with_input("scenario", "run input", scenario.as_bytes()).is_success);
 }
 
 #[test]
@@ -177,7 +190,11 @@ fn traces_are_drawn_and_named_columns_are_read() {
         ("otlp.json", "draw input -o trace.svg"),
         ("k6-points.csv", "run input --column work=metric_value(ms)"),
     ] {
-        let output = call("accepted", command, &fs::read(examples().join(name)).unwrap());
+        let output = run_with_input(
+            "accepted",
+            command,
+            &fs::read(foreign_examples_folder().join(name)).unwrap(),
+        );
         assert!(output.is_success, "{name}: {}", output.stderr);
     }
 }

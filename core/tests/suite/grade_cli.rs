@@ -18,7 +18,7 @@ const FCFS: &str = "fn key(task, now) { task.arrival }";
 const ENDLESS: &str = "fn key(task, now) {\n    loop {}\n}";
 
 /// Creates a folder that contains `files`, each a name and its content.
-/*>>folder_with_files*/ fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
+fn folder_with_files(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("grade").join(name);
     fs::create_dir_all(&folder).unwrap();
     files.iter().for_each(|(name, text)| fs::write(folder.join(name), text).unwrap());
@@ -28,10 +28,10 @@ const ENDLESS: &str = "fn key(task, now) {\n    loop {}\n}";
 /// Runs `switchyard grade` and returns its exit code and its combined standard output and standard
 /// error.
 fn grade(folder: &Path, args: &[&str]) -> (i32, String) {
-    switchyard(folder, "grade", args)
+    run_subcommand(folder, "grade", args)
 }
 
-/*>>run_subcommand*/ fn switchyard(folder: &Path, name: &str, args: &[&str]) -> (i32, String) {
+fn run_subcommand(folder: &Path, name: &str, args: &[&str]) -> (i32, String) {
     let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
     let output = command.arg(name).args(args).current_dir(folder).output().unwrap();
     (
@@ -51,7 +51,7 @@ fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
         .map(|(name, (source, _))| (name.as_str(), *source))
         .collect();
     let args = ["write-shortest", "--seed", "1000", "--format", "junit"].into_iter();
-    let folder = folder("hundred", &files);
+    let folder = folder_with_files("hundred", &files);
     let (code, xml) =
         grade(&folder, &args.chain(files.iter().map(|(name, _)| *name)).collect::<Vec<_>>());
     let document = roxmltree::Document::parse(&xml).unwrap();
@@ -76,7 +76,7 @@ fn a_hundred_submissions_are_graded_and_a_parser_reads_the_junit_file() {
 
 #[test]
 fn a_failed_test_links_to_its_run_and_the_link_can_be_handed_in() {
-    let folder = folder("link", &[("sjf.rhai", SJF)]);
+    let folder = folder_with_files("link", &[("sjf.rhai", SJF)]);
     let flags = ["--seed", "1000", "--format", "gradescope", "--site", "https://example.org/sy/"];
     let results = |submission: &str| {
         grade(&folder, &[&["write-shortest", submission], &flags[..]].concat()).1
@@ -103,7 +103,7 @@ fn a_failed_test_links_to_its_run_and_the_link_can_be_handed_in() {
 
 #[test]
 fn seeds_are_new_each_time_and_the_printed_one_repeats_the_result() {
-    let folder = folder("seeds", &[("fcfs.rhai", FCFS)]);
+    let folder = folder_with_files("seeds", &[("fcfs.rhai", FCFS)]);
     let [first, second] = [(); 2].map(|()| grade(&folder, &["write-graphs", "fcfs.rhai"]).1);
     let seed = first.trim_end().trim_end_matches('.').rsplit(' ').next().unwrap();
     assert_ne!(first, second);
@@ -114,7 +114,7 @@ fn seeds_are_new_each_time_and_the_printed_one_repeats_the_result() {
 fn student_text_is_escaped_in_every_format() {
     let throwing_script =
         "fn key(task, now) { throw \"</failure>&\\x1b[2J\\uffff\\nforged.rhai  1/1\" }";
-    let folder = folder("text", &[("=1+1&.rhai", throwing_script)]);
+    let folder = folder_with_files("text", &[("=1+1&.rhai", throwing_script)]);
     let printed = |format| {
         grade(&folder, &["write-queues", "=1+1&.rhai", "missing.rhai", "--format", format]).1
     };
@@ -139,9 +139,9 @@ fn a_completion_code_or_a_run_counts_for_its_own_exercise_only() {
     let run = |inputs| {
         format!("#{}", link::encode(&queues.exercise().scenario, inputs, Time::ZERO, None))
     };
-    let code = queues.code(&inputs).unwrap();
+    let code = queues.completion_code(&inputs).unwrap();
     let clocks = puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
-    let folder = folder("codes", &[("code.txt", &format!("{code}\n"))]);
+    let folder = folder_with_files("codes", &[("code.txt", &format!("{code}\n"))]);
     for (exercise, submission, expected_code, expected) in [
         ("queues", "code.txt", 0, "1 of 1 passed"),
         ("queues", &run(&inputs), 0, "1 of 1 passed"),
@@ -167,7 +167,7 @@ fn no_command_reports_a_run_that_a_script_has_stopped() {
     let plan = "version: 1\nscenario: slip.yaml\nseeds: 2\nvary: {nodes.0.speed: [1, 2]}";
     let scenario = r#"{version: 1, until: 20s, nodes: [{}], workload: [{arrivals: {poisson: {rate: 1}}, service: {fixed: 1s}}],
         policies: {queue: {script: {source: "fn key(task, now) { task.wrok }"}}}}"#;
-    let folder = folder(
+    let folder = folder_with_files(
         "stopped",
         &[
             ("slip.yaml", scenario),
@@ -185,7 +185,7 @@ fn no_command_reports_a_run_that_a_script_has_stopped() {
         "hunt slip.yaml",
     ] {
         let args: Vec<_> = line.split(' ').collect();
-        let (code, output) = switchyard(&folder, args[0], &args[1..]);
+        let (code, output) = run_subcommand(&folder, args[0], &args[1..]);
         assert!(code == 1, "{line}: {output}");
         assert!(
             output.contains("line 1 of the script: task has no field \"wrok\""),

@@ -4,7 +4,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::store_cli::Folder;
+use super::store_cli::TestFolder;
 use std::fs::{self, File};
 
 fn deployment(name: &str, replicas: &str) -> String {
@@ -14,8 +14,8 @@ fn deployment(name: &str, replicas: &str) -> String {
     )
 }
 
-/*>>folder_with_manifests*/ fn application(name: &str) -> Folder {
-    let folder = Folder::new(name);
+fn folder_with_manifests(name: &str) -> TestFolder {
+    let folder = TestFolder::new(name);
     fs::create_dir_all(folder.0.join("app/jobs")).unwrap();
     folder.write(
         "app/api.yaml",
@@ -33,7 +33,7 @@ fn deployment(name: &str, replicas: &str) -> String {
 
 #[test]
 fn manifests_are_run_together() {
-    let folder = application("manifests");
+    let folder = folder_with_manifests("manifests");
     folder.write("more.yaml", &format!("%YAML 1.2\n---\n{}", deployment("api", "5")));
     for (args, ready, expected_note) in [
         ("app", 8, "app/lint.yaml is not a manifest: it is skipped"),
@@ -46,7 +46,7 @@ fn manifests_are_run_together() {
             "Deployment api is defined in app/api.yaml and in more.yaml: the later counts",
         ),
     ] {
-        let (code, summary, notes) = folder.call(&format!("run {args}"));
+        let (code, summary, notes) = folder.run(&format!("run {args}"));
         let is_ready = summary.contains(&format!("{ready} of {ready} containers ready"));
         assert!(code == 0, "{args}: {summary}{notes}");
         assert!(is_ready, "{args}: {summary}{notes}");
@@ -56,14 +56,14 @@ fn manifests_are_run_together() {
 
 #[test]
 fn compose_files_are_merged_in_their_order() {
-    let folder = application("merged");
+    let folder = folder_with_manifests("merged");
     folder.write("large.yaml", "services: {web: {scale: 5}}");
     folder.write("volumes.yaml", "volumes: {data: {}}");
     folder.write("compose.override.yaml", "services: {db: {scale: 7}}");
     for (args, ready) in
         [("compose.yaml large.yaml volumes.yaml", 6), ("large.yaml compose.yaml", 3), (".", 9)]
     {
-        let summary = folder.ok(&format!("run {args}"));
+        let summary = folder.run_ok(&format!("run {args}"));
         assert!(
             summary.contains(&format!("{ready} of {ready} containers ready")),
             "{args}: {summary}"
@@ -73,7 +73,7 @@ fn compose_files_are_merged_in_their_order() {
 
 #[test]
 fn error_location_is_the_same_for_one_file_and_for_several() {
-    let folder = application("places");
+    let folder = folder_with_manifests("places");
     for text in [
         deployment("bad", "many"),
         format!("{}\n---\n{}", deployment("good", "1"), deployment("bad", "many")),
@@ -82,15 +82,13 @@ fn error_location_is_the_same_for_one_file_and_for_several() {
         deployment("bad", "{{ .Values.count }}"),
     ] {
         folder.write("app/later.yaml", &text);
-        let single_file_result = folder.call("run app/later.yaml");
+        let single_file_result = folder.run("run app/later.yaml");
         let (_, _, stderr) = &single_file_result;
-assert!(stderr.starts_with("error: app/later.yaml: line "),
-            "{single_file_result:?}"
-        );
-        assert_eq!(folder.call("run app"), single_file_result);
+        assert!(stderr.starts_with("error: app/later.yaml: line "), "{single_file_result:?}");
+        assert_eq!(folder.run("run app"), single_file_result);
     }
     folder.write("bad.yaml", "services:\n  web:\n    scale: many\n");
-    folder.fails(
+    folder.assert_fails(
         "run compose.yaml bad.yaml",
         "error: bad.yaml: line 3, column 12, services.web.scale: ",
     );
@@ -98,38 +96,41 @@ assert!(stderr.starts_with("error: app/later.yaml: line "),
 
 #[test]
 fn other_mixtures_are_refused() {
-    let folder = application("mixtures");
+    let folder = folder_with_manifests("mixtures");
     folder.write("own.yaml", "{version: 1, nodes: [{}]}");
     folder.write("jobs.csv", "arrival,length\n0,1\n");
     fs::create_dir(folder.0.join("nothing")).unwrap();
-    folder.fails(
+    folder.assert_fails(
         "run app compose.yaml",
         "compose.yaml is a Compose file, and app/api.yaml is a Kubernetes manifest",
     );
-    folder.fails(
+    folder.assert_fails(
         "run app own.yaml",
         "own.yaml is a scenario: only Kubernetes manifests, or Compose files, are run",
     );
-    folder.fails("run jobs.csv app", "jobs.csv is a table: only");
-    folder.fails("run app/api.yaml app/lint.yaml", "app/lint.yaml is not a manifest: only");
-    folder.fails("run app gone.yaml", "gone.yaml cannot be opened");
-    folder.fails("run nothing", "there are no Kubernetes manifests or Compose files in nothing");
+    folder.assert_fails("run jobs.csv app", "jobs.csv is a table: only");
+    folder.assert_fails("run app/api.yaml app/lint.yaml", "app/lint.yaml is not a manifest: only");
+    folder.assert_fails("run app gone.yaml", "gone.yaml cannot be opened");
+    folder.assert_fails(
+        "run nothing",
+        "there are no Kubernetes manifests or Compose files in nothing",
+    );
 }
 
 #[test]
 fn policies_have_short_paths() {
-    let folder = Folder::new("short");
+    let folder = TestFolder::new("short");
     folder.write("jobs.csv", "arrival,length\n0,9\n0,1\n");
     for set in ["queue=sjf", "queue.round_robin.quantum=2s", "queue_limit=1", "balance=random"] {
-        let [short, long] =
-            ["", "policies."].map(|start| folder.ok(&format!("run jobs.csv --set {start}{set}")));
+        let [short, long] = ["", "policies."]
+            .map(|start| folder.run_ok(&format!("run jobs.csv --set {start}{set}")));
         assert_eq!(short, long);
     }
 }
 
 #[test]
 fn a_log_beyond_a_limit_is_refused_until_the_flag_raises_it() {
-    let folder = Folder::new("long");
+    let folder = TestFolder::new("long");
     let job = "1 0 -1 10 1 -1 -1 1 10 -1 1 1 1 -1 1 -1 -1 -1\n";
     folder.write("jobs.swf", &job.repeat(20_001));
     folder.write("rows.csv", &format!("arrival,length\r{}", "0,1\r".repeat(20_001)));
@@ -152,16 +153,16 @@ fn a_log_beyond_a_limit_is_refused_until_the_flag_raises_it() {
         let expected = format!(
             "error: {file}: it has {excess}: raise the limit with --max-memory, such as --max-memory 20MB\n"
         );
-        folder.fails(&format!("run {file} --max-memory 10MB"), &expected);
-        folder.ok(&format!("run {file} --max-memory 0.1G"));
+        folder.assert_fails(&format!("run {file} --max-memory 10MB"), &expected);
+        folder.run_ok(&format!("run {file} --max-memory 0.1G"));
     }
-    folder.fails("import swf jobs.swf --max-memory 10MB", "more than 20000 lines");
+    folder.assert_fails("import swf jobs.swf --max-memory 10MB", "more than 20000 lines");
     assert_eq!(folder.exit_code("run jobs.swf --max-memory 8"), 2);
 }
 
 #[test]
 fn tasks_that_pile_up_end_at_the_memory_limit() {
-    let folder = Folder::new("pile");
+    let folder = TestFolder::new("pile");
     let load = "workload: [{arrivals: {poisson: {rate: 1e5}}, service: {fixed: 1s}}]";
     folder.write("flood.yaml", &format!("{{version: 1, nodes: [{{}}], until: 1h, {load}}}"));
     let growing = "until: 1h, script: [{at: 3000s, add_node: {}}]";
@@ -184,7 +185,7 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
         ("race pile.yaml --policy queue=fcfs,sjf", memory_error),
         ("hunt pile.yaml --threads 1", memory_error),
     ] {
-        folder.fails(&format!("{args} --max-memory 10MB"), expected);
+        folder.assert_fails(&format!("{args} --max-memory 10MB"), expected);
     }
     assert!(
         fs::read_dir(&folder.0).unwrap().all(|file| !file
@@ -193,19 +194,19 @@ fn tasks_that_pile_up_end_at_the_memory_limit() {
             .to_string_lossy()
             .starts_with("out"))
     );
-    folder.ok("run flood.yaml --until 150ms --max-memory 20MB");
+    folder.run_ok("run flood.yaml --until 150ms --max-memory 20MB");
 }
 
 #[test]
 fn a_stored_scenario_of_any_length_runs_again() {
-    let folder = Folder::new("again");
+    let folder = TestFolder::new("again");
     let name = "n".repeat(3_500);
     let rows: String = (0..3_000).map(|task| format!("{name}{task},{task},2\n")).collect();
     folder.write("long.csv", &format!("name,arrival,length\n{rows}"));
     folder.write("quoted.yaml", "{version: 1, nodes: [{}], notes: ['id, arrival, length, class']}");
     for (run, file) in [(1, "long.csv"), (2, "quoted.yaml")] {
-        folder.ok(&format!("run {file} --store runs.db"));
-        let scenario = folder.ok(&format!("show runs.db {run} --format scenario"));
+        folder.run_ok(&format!("run {file} --store runs.db"));
+        let scenario = folder.run_ok(&format!("show runs.db {run} --format scenario"));
         assert_eq!(scenario.len() > switchyard::scenario::TEXT_LIMIT, run == 1);
         folder.write("shown", &scenario);
         let rerun = folder
@@ -213,17 +214,17 @@ fn a_stored_scenario_of_any_length_runs_again() {
             .stdin(File::open(folder.0.join("shown")).unwrap())
             .output()
             .unwrap();
-        let fingerprint =
-            folder.rows("runs.db", &format!("SELECT fingerprint FROM runs WHERE run = {run}"));
+        let fingerprint = folder
+            .query_rows("runs.db", &format!("SELECT fingerprint FROM runs WHERE run = {run}"));
         assert!(String::from_utf8_lossy(&rerun.stdout).contains(&fingerprint), "{rerun:?}");
     }
 }
 
 #[test]
 fn a_folder_does_not_hide_the_built_in_scenario_of_its_name() {
-    let folder = Folder::new("namesake");
+    let folder = TestFolder::new("namesake");
     fs::create_dir_all(folder.0.join("convoy-fcfs")).unwrap();
     folder.write("convoy-fcfs/api.yaml", &deployment("api", "2"));
-    assert!(folder.ok("run convoy-fcfs").starts_with("Convoy effect"));
-    assert!(folder.ok("run ./convoy-fcfs").contains("2 of 2 containers ready"));
+    assert!(folder.run_ok("run convoy-fcfs").starts_with("Convoy effect"));
+    assert!(folder.run_ok("run ./convoy-fcfs").contains("2 of 2 containers ready"));
 }

@@ -3,7 +3,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::check_cli::call;
+use super::check_cli::run_with_stdin;
 use serde_json::Value;
 
 #[test]
@@ -35,7 +35,7 @@ fn exit_code_reports_whether_a_property_is_violated() {
         ("draw leader-crash", 1, "the playground draws it"),
         ("list experiment", 0, "live-partial-5"),
     ] {
-        let (exit_code, out, error) = call(args, "");
+        let (exit_code, out, error) = run_with_stdin(args, "");
         assert_eq!(exit_code, code, "{args}: {out}{error}");
         assert!(if code == 1 { &error } else { &out }.contains(expected), "{args}: {out}{error}");
     }
@@ -43,17 +43,19 @@ fn exit_code_reports_whether_a_property_is_violated() {
 
 #[test]
 fn counterexample_is_independent_of_thread_count_and_runs_from_its_link() {
-    let hunt = |threads| call(&format!("hunt zab-no-trunc --json --threads {threads}"), "").1;
+    let hunt =
+        |threads| run_with_stdin(&format!("hunt zab-no-trunc --json --threads {threads}"), "").1;
     assert_eq!(hunt(1), hunt(7));
     let counterexample: Value = serde_json::from_str(&hunt(1)).unwrap();
-    let (code, out, _) = call(&format!("run {}", counterexample["link"].as_str().unwrap()), "");
+    let (code, out, _) =
+        run_with_stdin(&format!("run {}", counterexample["link"].as_str().unwrap()), "");
     assert!(code == 3, "{out}");
     assert!(out.contains("state machine safety"), "{out}");
 }
 
 #[test]
 fn a_history_from_standard_input_is_drawn_with_its_names_as_text() {
-    let (code, svg, _) = call("draw -", "<b>,write,x,1,0,10\nB,read,x,2,20,30\n");
+    let (code, svg, _) = run_with_stdin("draw -", "<b>,write,x,1,0,10\nB,read,x,2,20,30\n");
     assert!(code == 0, "{svg}");
     assert!(svg.contains("&lt;b&gt;"), "{svg}");
     assert!(!svg.contains("<b>"), "{svg}");
@@ -61,21 +63,28 @@ fn a_history_from_standard_input_is_drawn_with_its_names_as_text() {
 
 #[test]
 fn run_reads_experiments_and_scenarios_from_stdin_and_exits_3_on_an_unexpected_violation() {
-    assert_eq!(call("run -", "{version: 1, schedule: {control: raft, steps: [timeout n1]}}").0, 0);
+    assert_eq!(
+        run_with_stdin("run -", "{version: 1, schedule: {control: raft, steps: [timeout n1]}}").0,
+        0
+    );
     let violating_scenario = "version: 1\nuntil: 2s\ncontrol: primary_backup\nnodes: []
 script: [{at: 0s, drift: {node: n1, rate: 0.5}}, {at: 1s, partition: [[n1], [n2, n3]]}]\n";
-    let (code, out, _) = call("run -", violating_scenario);
+    let (code, out, _) = run_with_stdin("run -", violating_scenario);
     assert!(code == 3, "{out}");
     assert!(out.contains("leaves the protocol's assumptions"), "{out}");
     assert_eq!(
-        call("run -", &format!("{violating_scenario}expect: {{control.broken: {{min: 1}}}}")).0,
+        run_with_stdin(
+            "run -",
+            &format!("{violating_scenario}expect: {{control.broken: {{min: 1}}}}")
+        )
+        .0,
         0
     );
 }
 
 #[test]
 fn eventually_consistent_store_passes_and_reports_the_non_linearizable_operation() {
-    let (code, out, _) = call("run version-vectors --json", "");
+    let (code, out, _) = run_with_stdin("run version-vectors --json", "");
     let verdict = &serde_json::from_str::<Value>(&out).unwrap()["verdict"];
     assert!(code == 0, "{verdict}");
     assert!(verdict["holds"] == "yes", "{verdict}");
@@ -85,8 +94,8 @@ fn eventually_consistent_store_passes_and_reports_the_non_linearizable_operation
 #[test]
 fn a_ballot_is_written_as_round_and_node() {
     let text = "{version: 1, until: 100ms, control: multi_paxos, nodes: [], script: [{at: 10ms, timeout: n3}]}";
-    let (_, trace, _) = call("run - --format ndjson", text);
+    let (_, trace, _) = run_with_stdin("run - --format ndjson", text);
     assert!(trace.contains(r#""ballot":"1.3""#));
-    let (_, summary, _) = call("run -", text);
-assert!(summary.contains(", ballot 1.3,"));
+    let (_, summary, _) = run_with_stdin("run -", text);
+    assert!(summary.contains(", ballot 1.3,"));
 }

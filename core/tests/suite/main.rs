@@ -8,7 +8,7 @@
 
 #![allow(clippy::unwrap_used)]
 
-mod additions;
+mod added_scenario_keys;
 mod capacity;
 mod check_cli;
 mod cli;
@@ -20,7 +20,7 @@ mod solutions;
 mod database_edits_cli;
 mod file_kinds_cli;
 mod csv_injection;
-mod downloads_cli;
+mod lms_exports_cli;
 mod random_classes_cli;
 mod grade_cli;
 mod input_cli;

@@ -42,7 +42,7 @@ fn bash(script: &str, folder: &Path) -> (Option<i32>, String) {
 
 /// Returns the `switchyard` commands in `script` with `--help` appended, so that they are parsed
 /// but not executed. clap rejects an unknown flag or an invalid value before it reaches `--help`.
-/*>>parse_only_script*/ fn parsed_only(script: &str) -> String {
+fn parse_only_script(script: &str) -> String {
     let script = script.replace("\\\n", " ");
     let calls = script.lines().filter(|line| line.starts_with("switchyard "));
     calls
@@ -71,7 +71,8 @@ fn example_failures(chapter: &Path) -> Vec<String> {
                 .filter(|_| LabInput::open(body).is_err())
                 .map(|error| error.to_string()),
             ("sh", (option, value)) => {
-                let script = if option == "needs" { parsed_only(body) } else { body.to_owned() };
+                let script =
+                    if option == "needs" { parse_only_script(body) } else { body.to_owned() };
                 let expected = if option == "exit" { value.parse().unwrap() } else { 0 };
                 let code;
                 (code, output) = bash(&script, &folder);

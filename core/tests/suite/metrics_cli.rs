@@ -4,7 +4,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::store_cli::{Folder, Running, eventually};
+use super::store_cli::{ChildGuard, TestFolder, wait_until};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use std::fs::File;
@@ -34,14 +34,14 @@ alarms:
   - {name: Burn, metric: burn_rate, objective: 0.99, above: 0, over: 12m}
 "#;
 
-fn folder_with_scenario(name: &str) -> Folder {
-    let folder = Folder::new(name);
+fn folder_with_scenario(name: &str) -> TestFolder {
+    let folder = TestFolder::new(name);
     folder.write("watched.yaml", MONITORED_SCENARIO);
     folder
 }
 
 /// Sends an HTTP GET request and returns the response's head (status line and headers) and body.
-/*>>http_get*/ fn get(address: &str, path: &str) -> Option<(String, String)> {
+fn http_get(address: &str, path: &str) -> Option<(String, String)> {
     let mut stream = TcpStream::connect(address).ok()?;
     let mut response = String::new();
     stream.write_all(format!("GET {path} HTTP/1.0\r\nHost: {address}\r\n\r\n").as_bytes()).ok()?;
@@ -50,8 +50,8 @@ fn folder_with_scenario(name: &str) -> Folder {
 }
 
 /// Starts a run that serves live metrics, and returns the process and its address.
-fn serve(folder: &Folder, args: &str) -> (Running, String) {
-    let mut running = folder.start(&format!("run {args} --metrics 127.0.0.1:0"));
+fn serve(folder: &TestFolder, args: &str) -> (ChildGuard, String) {
+    let mut running = folder.spawn(&format!("run {args} --metrics 127.0.0.1:0"));
     let mut line = String::new();
     BufReader::new(running.0.stderr.as_mut().unwrap()).read_line(&mut line).unwrap();
     let address =
@@ -63,7 +63,7 @@ fn has_prometheus() -> bool {
     ["prometheus", "promtool"].into_iter().all(switchyard_support::scope::has_program)
 }
 
-fn promtool(folder: &Folder, args: &str, input: &str) {
+fn promtool(folder: &TestFolder, args: &str, input: &str) {
     let mut command = Command::new("promtool");
     command
         .args(args.split(' '))
@@ -73,8 +73,8 @@ fn promtool(folder: &Folder, args: &str, input: &str) {
     assert!(output.status.success(), "{args}: {output:?}");
 }
 
-fn dashboard_panels(folder: &Folder) -> Vec<Value> {
-    let dashboard: Value = serde_json::from_str(&folder.ok("dashboard")).unwrap();
+fn dashboard_panels(folder: &TestFolder) -> Vec<Value> {
+    let dashboard: Value = serde_json::from_str(&folder.run_ok("dashboard")).unwrap();
     dashboard["panels"].as_array().unwrap().clone()
 }
 
@@ -91,11 +91,11 @@ struct Prometheus {
     address: String,
     /// The evaluation time of queries in Unix seconds, or an empty string for the current time.
     time: String,
-    _process: Running,
+    _process: ChildGuard,
 }
 
 impl Prometheus {
-    fn start(folder: &Folder, config: &str) -> Self {
+    fn start(folder: &TestFolder, config: &str) -> Self {
         folder.write("prometheus.yml", config);
         let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
         let mut command = Command::new("prometheus");
@@ -106,9 +106,9 @@ impl Prometheus {
             &address,
         ]);
         let process =
-            Running(command.current_dir(&folder.0).stderr(Stdio::null()).spawn().unwrap());
-        eventually("Prometheus", || {
-            get(&address, "/-/ready").is_some_and(|(head, _)| head.contains(" 200 "))
+            ChildGuard(command.current_dir(&folder.0).stderr(Stdio::null()).spawn().unwrap());
+        wait_until("Prometheus", || {
+            http_get(&address, "/-/ready").is_some_and(|(head, _)| head.contains(" 200 "))
         });
         Self { address, time: String::new(), _process: process }
     }
@@ -117,7 +117,8 @@ impl Prometheus {
     fn query(&self, query: &str) -> Vec<f64> {
         let query: String = query.bytes().map(|byte| format!("%{byte:02x}")).collect();
         let (_, body) =
-            get(&self.address, &format!("/api/v1/query?query={query}&time={}", self.time)).unwrap();
+            http_get(&self.address, &format!("/api/v1/query?query={query}&time={}", self.time))
+                .unwrap();
         let response: Value = serde_json::from_str(&body).unwrap();
         let series = response["data"]["result"].as_array().unwrap_or_else(|| panic!("{body}"));
         series
@@ -137,8 +138,9 @@ impl Prometheus {
         self.query(&format!("max_over_time(({query})[5m:{step}s])"))
     }
 
-    /// Asserts that a run of the built-in scenario `alarms` fills every panel except those that ask for a control plane.
-    /*>>assert_panels_have_data*/ fn assert_shows_alarms(&self, panels: &[Value]) {
+    /// Asserts that a run of the built-in scenario `alarms` fills every panel except those that ask
+    /// for a control plane.
+    fn assert_panels_have_data(&self, panels: &[Value]) {
         for panel in panels {
             let applies = !panel["fieldConfig"]["defaults"]["noValue"]
                 .as_str()
@@ -152,13 +154,13 @@ impl Prometheus {
 
     /// Asserts that every query of the dashboard and the alert rules has data, and that the final
     /// values match the run's report.
-    fn assert_matches_run(&self, folder: &Folder) {
+    fn assert_matches_run(&self, folder: &TestFolder) {
         let panels = dashboard_panels(folder);
         let targets = panels.iter().flat_map(|panel| panel["targets"].as_array().unwrap());
         let mut queries: Vec<_> = targets
             .map(|target| target["expr"].as_str().unwrap().replace("$__rate_interval", "2m"))
             .collect();
-        let rules = folder.ok("run watched.yaml --format alert-rules");
+        let rules = folder.run_ok("run watched.yaml --format alert-rules");
         let rules = rules.lines().filter_map(|line| line.trim().strip_prefix("expr: "));
         queries.extend(rules.map(|rule| serde_json::from_str::<String>(rule).unwrap()));
         assert!(queries.len() > 20);
@@ -166,7 +168,7 @@ impl Prometheus {
             assert!(!self.query(&query).is_empty(), "{query}");
         }
         let report: Value =
-            serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
+            serde_json::from_str(&folder.run_ok("run watched.yaml --format json")).unwrap();
         assert_eq!(
             self.query("switchyard_tasks_completed_total"),
             [report["tally"]["completed"].as_f64().unwrap()]
@@ -181,9 +183,9 @@ fn prometheus_takes_a_backfilled_run_and_its_rules() {
         return;
     }
     let folder = folder_with_scenario("backfilled");
-    folder.ok("run watched.yaml --format alert-rules -o rules.yml");
+    folder.run_ok("run watched.yaml --format alert-rules -o rules.yml");
     promtool(&folder, "check rules rules.yml", "rules.yml");
-    folder.ok("run watched.yaml --format openmetrics -o run.om");
+    folder.run_ok("run watched.yaml --format openmetrics -o run.om");
     promtool(&folder, "tsdb create-blocks-from openmetrics run.om data", "run.om");
     let time = last_timestamp(&folder.read("run.om")).to_string();
     Prometheus { time, ..Prometheus::start(&folder, "{}") }.assert_matches_run(&folder);
@@ -194,8 +196,8 @@ fn burn_rate_alert_fires_only_during_the_outage_at_common_scrape_intervals() {
     if !has_prometheus() {
         return;
     }
-    let folder = Folder::new("burning");
-    folder.ok("run alarms --format alert-rules -o rules.yml");
+    let folder = TestFolder::new("burning");
+    folder.run_ok("run alarms --format alert-rules -o rules.yml");
     let test = |seconds: u32| {
         // Requests fail from minute 4 to minute 8.
         let steps = 240 / seconds;
@@ -224,8 +226,9 @@ fn last_timestamp(openmetrics: &str) -> f64 {
 
 #[test]
 fn backfilled_samples_end_before_the_head_block_of_prometheus() {
-    let last =
-        last_timestamp(&folder_with_scenario("age").ok("run watched.yaml --format openmetrics"));
+    let last = last_timestamp(
+        &folder_with_scenario("age").run_ok("run watched.yaml --format openmetrics"),
+    );
     let hours = (std::time::UNIX_EPOCH.elapsed().unwrap().as_secs_f64() - last) / 3_600.0;
     assert!((4.0..4.1).contains(&hours), "{hours}");
 }
@@ -243,12 +246,12 @@ fn prometheus_scrapes_a_live_run() {
         "{{job_name: run, scrape_interval: 300ms, static_configs: [{{targets: ['{address}']}}]}}"
     );
     let prometheus = Prometheus::start(&folder, &format!("scrape_configs: [{job}]"));
-    eventually("the first scrape", || !prometheus.query("up").is_empty());
+    wait_until("the first scrape", || !prometheus.query("up").is_empty());
     let _running =
-        folder.start(&format!("run watched.yaml --metrics {address} --speed 3 --linger 5m"));
-    eventually("the end of the run", || prometheus.query("switchyard_simulated_seconds") == [10.0]);
+        folder.spawn(&format!("run watched.yaml --metrics {address} --speed 3 --linger 5m"));
+    wait_until("the end of the run", || prometheus.query("switchyard_simulated_seconds") == [10.0]);
     prometheus.assert_matches_run(&folder);
-    folder.write("scraped", &get(&address, "/metrics").unwrap().1);
+    folder.write("scraped", &http_get(&address, "/metrics").unwrap().1);
     promtool(&folder, "check metrics", "scraped");
 }
 
@@ -258,21 +261,21 @@ fn the_live_example_of_the_manual_fills_the_dashboard() {
     if !has_prometheus() {
         return;
     }
-    let folder = Folder::new("manual-live");
+    let folder = TestFolder::new("manual-live");
     let address = TcpListener::bind("127.0.0.1:0").unwrap().local_addr().unwrap().to_string();
     let config = MANUAL
         .split("```")
         .find_map(|block| block.strip_prefix("yaml,file=prometheus.yml"))
         .unwrap();
     let prometheus = Prometheus::start(&folder, &config.replace(MANUAL_ADDRESS, &address));
-    eventually("the first scrape", || !prometheus.query("up").is_empty());
+    wait_until("the first scrape", || !prometheus.query("up").is_empty());
     // At the manual's speed, the run takes 50 s.
-    let speed = switchyard_support::scope::cases("--speed 12 ", "--speed 1 ");
+    let speed = switchyard_support::scope::quick_or_full("--speed 12 ", "--speed 1 ");
     let call =
         manual_call("--speed 1 ").replace(MANUAL_ADDRESS, &address).replace("--speed 1 ", speed);
-    let _running = folder.start(&call);
-    eventually("the end of the run", || prometheus.query("switchyard_simulated_seconds") == [50.0]);
-    prometheus.assert_shows_alarms(&dashboard_panels(&folder));
+    let _running = folder.spawn(&call);
+    wait_until("the end of the run", || prometheus.query("switchyard_simulated_seconds") == [50.0]);
+    prometheus.assert_panels_have_data(&dashboard_panels(&folder));
 }
 
 #[test]
@@ -280,13 +283,13 @@ fn the_backfill_of_the_manual_shows_the_outage_on_the_dashboard() {
     if !has_prometheus() {
         return;
     }
-    let folder = Folder::new("manual-backfill");
-    folder.ok(manual_call("openmetrics"));
+    let folder = TestFolder::new("manual-backfill");
+    folder.run_ok(manual_call("openmetrics"));
     promtool(&folder, "tsdb create-blocks-from openmetrics run.om data", "run.om");
     let time = last_timestamp(&folder.read("run.om")).to_string();
     let prometheus = Prometheus { time, ..Prometheus::start(&folder, "{}") };
     let panels = dashboard_panels(&folder);
-    prometheus.assert_shows_alarms(&panels);
+    prometheus.assert_panels_have_data(&panels);
     let mut targets = panels.iter().flat_map(|panel| panel["targets"].as_array().unwrap());
     let rejections =
         prometheus.peaks(targets.find(|target| target["legendFormat"] == "rejected").unwrap());
@@ -304,7 +307,7 @@ fn the_backfill_of_the_manual_shows_the_outage_on_the_dashboard() {
 #[test]
 fn a_live_run_prints_its_scrape_configuration() {
     let (_, _, stderr) =
-        Folder::new("scrape-config").call("run alarms --metrics 127.0.0.1:0 --speed 1e6");
+        TestFolder::new("scrape-config").run("run alarms --metrics 127.0.0.1:0 --speed 1e6");
     let config = stderr.lines().find_map(|line| line.strip_prefix("for prometheus.yml: ")).unwrap();
     let config: Value = switchyard::scenario::from_text(config).unwrap();
     let job = &config["scrape_configs"][0];
@@ -319,9 +322,11 @@ fn a_live_run_keeps_to_its_speed_and_serves_nothing_but_metrics() {
     let (_running, address) = serve(&folder, "watched.yaml --speed 0.001");
     let _silent = TcpStream::connect(&address).unwrap();
     std::thread::sleep(std::time::Duration::from_millis(300));
-    assert!(get(&address, "/metrics").unwrap().1.contains("\nswitchyard_simulated_seconds 0.0"));
-    assert!(get(&address, "/other").unwrap().0.contains("404"));
-    folder.fails(&format!("run watched.yaml --metrics {address}"), "cannot be used");
+    assert!(
+        http_get(&address, "/metrics").unwrap().1.contains("\nswitchyard_simulated_seconds 0.0")
+    );
+    assert!(http_get(&address, "/other").unwrap().0.contains("404"));
+    folder.assert_fails(&format!("run watched.yaml --metrics {address}"), "cannot be used");
     for args in [
         "--speed 2",
         "--metrics 127.0.0.1:0 --speed 0",
@@ -336,22 +341,22 @@ fn a_live_run_keeps_to_its_speed_and_serves_nothing_but_metrics() {
 fn monitoring_does_not_change_a_run() {
     let folder = folder_with_scenario("unchanged");
     for (run, args) in (1..).zip(["watched.yaml", "convoy-fcfs", "crash-and-recovery"]) {
-        let plain = folder.ok(&format!("run {args} --format json"));
-        folder.ok(&format!(
+        let plain = folder.run_ok(&format!("run {args} --format json"));
+        folder.run_ok(&format!(
             "run {args} --format openmetrics --every 700ms --metrics 127.0.0.1:0 --speed 1000 --store runs.db"
         ));
-        assert!(folder.ok(&format!("show runs.db {run} --format json")) == plain, "{args}");
+        assert!(folder.run_ok(&format!("show runs.db {run} --format json")) == plain, "{args}");
     }
 }
 
 #[test]
 fn samples_have_the_time_of_the_run_from_its_start_to_its_end() {
-    let folder = Folder::new("samples");
+    let folder = TestFolder::new("samples");
     folder.write(
         "two.yaml",
         "{version: 1, nodes: [{}], workload: [{tasks: [{work: 1s}, {work: 1500001us}]}]}",
     );
-    let text = folder.ok("run two.yaml --format openmetrics --start 100");
+    let text = folder.run_ok("run two.yaml --format openmetrics --start 100");
     let done: Vec<_> = text
         .lines()
         .filter_map(|line| line.strip_prefix("switchyard_tasks_completed_total "))
@@ -362,11 +367,11 @@ fn samples_have_the_time_of_the_run_from_its_start_to_its_end() {
 
 #[test]
 fn busy_seconds_count_the_work_between_samples() {
-    let folder = Folder::new("busy");
+    let folder = TestFolder::new("busy");
     let scenario = "{version: 1, until: 2s, nodes: [{cpu: 2}], workload: [{tasks: [{work: 250ms}, {work: 1500ms}]}],
         script: [{at: 1500ms, add_node: {name: late}}]}";
     folder.write("busy.yaml", scenario);
-    let text = folder.ok("run busy.yaml --format openmetrics --start 100");
+    let text = folder.run_ok("run busy.yaml --format openmetrics --start 100");
     for sample in [
         r#"busy_seconds_total{worker="w1"} 1.25 101.000"#,
         r#"busy_seconds_total{worker="w1"} 1.75 102.000"#,
@@ -381,7 +386,7 @@ fn busy_seconds_count_the_work_between_samples() {
 fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
     let folder = folder_with_scenario("traces");
     let traces: Value =
-        serde_json::from_str(&folder.ok("run watched.yaml --format otlp --start 100")).unwrap();
+        serde_json::from_str(&folder.run_ok("run watched.yaml --format otlp --start 100")).unwrap();
     let spans = traces["resourceSpans"][0]["scopeSpans"][0]["spans"].as_array().unwrap();
     let by_id: BTreeMap<_, _> =
         spans.iter().map(|span| (span["spanId"].as_str().unwrap(), span)).collect();
@@ -401,7 +406,8 @@ fn every_task_is_a_span_below_its_request_and_above_its_attempts() {
         assert!(parent.is_none_or(|parent| parent["traceId"] == span["traceId"]
             && nanos(parent, "startTimeUnixNano") <= from));
     }
-    let report: Value = serde_json::from_str(&folder.ok("run watched.yaml --format json")).unwrap();
+    let report: Value =
+        serde_json::from_str(&folder.run_ok("run watched.yaml --format json")).unwrap();
     let tasks = spans.iter().filter(|span| span["name"] == "task web").count();
     // OTLP's status code 2 marks a failed span.
     let failed = spans

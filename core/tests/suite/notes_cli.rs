@@ -4,14 +4,14 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::store_cli::Folder;
+use super::store_cli::TestFolder;
 use serde_json::{Value, json};
 
 const REASON: &str = "has no effect, because backfilling chooses the node of each task itself";
 
 #[test]
 fn each_command_prints_a_note_once() {
-    let folder = Folder::new("notes");
+    let folder = TestFolder::new("notes");
     let policies = "policies: {binding: late, queue: easy, place: best_fit}";
     folder.write(
         "s.yaml",
@@ -27,7 +27,7 @@ fn each_command_prints_a_note_once() {
         ("race s.yaml --policy queue=fcfs,easy", Some("easy")),
         ("sweep plan.yaml", Some("easy")),
     ] {
-        let (code, out, stderr) = folder.call(&format!("{args} --format json"));
+        let (code, out, stderr) = folder.run(&format!("{args} --format json"));
         let prefix = lane.map_or_else(String::new, |lane| format!("under {lane}, "));
         let notes: Vec<_> = stderr.lines().filter_map(|line| line.strip_prefix("note: ")).collect();
         assert_eq!(code, 0, "{args}");
@@ -44,7 +44,7 @@ fn each_command_prints_a_note_once() {
 
 #[test]
 fn json_has_the_notes_of_an_importer() {
-    let folder = Folder::new("imported-notes");
+    let folder = TestFolder::new("imported-notes");
     folder.write("jobs.csv", "name,arrival,burst,colour\na,0,1,red\n");
     let report: Value = serde_json::from_str(&folder.stdout("run jobs.csv --format json")).unwrap();
     assert!(report["notes"].to_string().contains("colour"), "{}", report["notes"]);
@@ -52,7 +52,7 @@ fn json_has_the_notes_of_an_importer() {
 
 #[test]
 fn a_search_names_its_default_condition() {
-    let folder = Folder::new("default-condition");
+    let folder = TestFolder::new("default-condition");
     for (args, expected) in [
         ("hunt convoy-fcfs --seeds 1", "looking for 'p99 above 2 s'"),
         ("futures convoy-fcfs --samples 1", "looking for 'p99 above 2 s'"),
@@ -65,11 +65,11 @@ fn a_search_names_its_default_condition() {
 
 #[test]
 fn a_step_that_cannot_be_taken_gets_a_note_and_a_random_fault_gets_none() {
-    let folder = Folder::new("skipped-step");
+    let folder = TestFolder::new("skipped-step");
     let script = "script: [{at: 1s, crash: w1}, {at: 2s, crash: w1}], faults: {random: {worker_crash: 9}, until: 8s}";
     folder.write("s.yaml", &format!("{{version: 1, until: 9s, nodes: [{{count: 2}}], {script}}}"));
     let (_, out, stderr) =
-        folder.call("run s.yaml --set faults.random.worker_crash=0 --format json");
+        folder.run("run s.yaml --set faults.random.worker_crash=0 --format json");
     assert!(stderr.starts_with("note: script.1: was skipped at 2s, because w1 "), "{stderr}");
     assert_eq!(serde_json::from_str::<Value>(&out).unwrap()["notes"][0]["path"], "script.1");
     assert_eq!(folder.stderr("run s.yaml --set script=[]"), "");

@@ -4,7 +4,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::store_cli::Folder;
+use super::store_cli::TestFolder;
 use std::collections::BTreeSet;
 use std::fs;
 
@@ -43,8 +43,8 @@ const CALLS: &[(&str, &str)] = &[
     ("class class/*.txt -o", "class/mails.txt"),
 ];
 
-fn folder_with_inputs(name: &str) -> Folder {
-    let folder = Folder::new(name);
+fn folder_with_inputs(name: &str) -> TestFolder {
+    let folder = TestFolder::new(name);
     for subfolder in ["class", "compose"] {
         fs::create_dir_all(folder.0.join(subfolder)).unwrap();
     }
@@ -79,9 +79,9 @@ fn folder_with_inputs(name: &str) -> Folder {
 }
 
 #[track_caller]
-fn assert_refused(folder: &Folder, call: &str, file: &str) {
+fn assert_refused(folder: &TestFolder, call: &str, file: &str) {
     let before = fs::read(folder.0.join(file)).unwrap();
-    folder.fails(call, "choose another output file");
+    folder.assert_fails(call, "choose another output file");
     assert!(fs::read(folder.0.join(file)).unwrap() == before, "{call} changed {file}");
 }
 
@@ -118,15 +118,15 @@ fn the_calls_cover_every_command_with_an_output_file() {
 #[test]
 fn merging_a_database_into_itself_keeps_its_trials() {
     let folder = folder_with_inputs("merge-itself");
-    let before = folder.rows("runs.db", "SELECT * FROM trials");
-    folder.ok("merge runs.db --into runs.db");
-    assert_eq!(folder.rows("runs.db", "SELECT * FROM trials"), before);
+    let before = folder.query_rows("runs.db", "SELECT * FROM trials");
+    folder.run_ok("merge runs.db --into runs.db");
+    assert_eq!(folder.query_rows("runs.db", "SELECT * FROM trials"), before);
 }
 
 #[test]
 fn two_outputs_need_two_files() {
     folder_with_inputs("two-outputs")
-        .fails("sweep plan.yaml -o out --chart ./out", "named for two outputs");
+        .assert_fails("sweep plan.yaml -o out --chart ./out", "named for two outputs");
 }
 
 #[cfg(unix)]
@@ -154,13 +154,13 @@ fn an_input_is_recognised_on_standard_input() {
 #[cfg(unix)]
 #[test]
 fn a_failure_leaves_the_old_output() {
-    let folder = Folder::new("failed-output");
+    let folder = TestFolder::new("failed-output");
     let longest_name = "x".repeat(255);
     folder.write(&longest_name, "old");
     std::os::unix::fs::symlink(&longest_name, folder.0.join("link")).unwrap();
     for output in ["link", &longest_name] {
         // The output is opened before the database.
-        folder.fails(
+        folder.assert_fails(
             &format!("run convoy-fcfs -o {output} --store missing/runs.db"),
             "missing/runs.db",
         );

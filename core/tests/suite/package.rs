@@ -7,10 +7,10 @@ use std::path::Path;
 
 /// Returns the paths that the sources below `folder` embed with `static_text!`, each up to its
 /// first variable part.
-/*>>embedded_files*/ fn compiled_in(folder: &Path) -> Vec<String> {
+fn embedded_files(folder: &Path) -> Vec<String> {
     let embedded_paths = |path: &Path| {
         if path.is_dir() {
-            compiled_in(path)
+            embedded_files(path)
         } else {
             let source = fs::read_to_string(path).unwrap_or_default();
             let code = source.split("#[cfg(test)]\nmod tests").next().unwrap_or_default();
@@ -36,7 +36,7 @@ fn each_package_includes_its_licences_and_every_file_that_is_compiled_in() {
     let mut seen = 0;
     for package in folders.filter(|folder| folder.join("Cargo.toml").exists()) {
         let compiled =
-            compiled_in(&package.join("src")).into_iter().map(|path| format!("static/{path}"));
+            embedded_files(&package.join("src")).into_iter().map(|path| format!("static/{path}"));
         for path in compiled.inspect(|_| seen += 1) {
             assert!(package.join(&path).exists(), "{} has no link to {path}", package.display());
         }

@@ -4,14 +4,14 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::store_cli::Folder;
+use super::store_cli::TestFolder;
 use serde_json::Value;
 
 const RACE: &str = "race task.yaml --policy queue=fcfs,sjf --seeds 200 --percentiles";
 const NAMES: [&str; 3] = ["median", "p99", "max"];
 
 /// Sweeps one random task, and returns the 100th, 198th and 200th smallest of its 200 makespans.
-/*>>sweep_percentiles*/ fn sweep(folder: &Folder) -> [f64; 3] {
+fn sweep_percentiles(folder: &TestFolder) -> [f64; 3] {
     let source =
         "{arrivals: {poisson: {rate: 1}}, service: {uniform: {low: 1s, high: 9s}}, limit: 1}";
     folder.write("task.yaml", &format!("{{version: 1, nodes: [{{}}], workload: [{source}]}}"));
@@ -19,7 +19,7 @@ const NAMES: [&str; 3] = ["median", "p99", "max"];
         "plan.yaml",
         "{version: 1, scenario: task.yaml, seeds: 200, metrics: [makespan, failover_max]}",
     );
-    let trials = folder.ok("sweep plan.yaml --format trials-csv");
+    let trials = folder.run_ok("sweep plan.yaml --format trials-csv");
     let mut values: Vec<f64> =
         column(&trials, "makespan").iter().map(|cell| cell.parse().unwrap()).collect();
     values.sort_by(f64::total_cmp);
@@ -42,11 +42,12 @@ fn assert_has_row(text: &str, expected: &str) {
 
 #[test]
 fn a_race_has_percentiles_in_every_format() {
-    let folder = Folder::new("race-percentiles");
-    let expected = sweep(&folder);
-    let text = folder.ok(RACE);
-    let csv = folder.ok(&format!("{RACE} --format csv"));
-    let json: Value = serde_json::from_str(&folder.ok(&format!("{RACE} --format json"))).unwrap();
+    let folder = TestFolder::new("race-percentiles");
+    let expected = sweep_percentiles(&folder);
+    let text = folder.run_ok(RACE);
+    let csv = folder.run_ok(&format!("{RACE} --format csv"));
+    let json: Value =
+        serde_json::from_str(&folder.run_ok(&format!("{RACE} --format json"))).unwrap();
     for (name, value) in NAMES.into_iter().zip(expected) {
         assert_has_row(&text, &format!("{name} of seeds {value:.3} s {value:.3} s"));
         assert_eq!(column(&csv, &format!("makespan_{name}"))[1], value.to_string());
@@ -56,13 +57,14 @@ fn a_race_has_percentiles_in_every_format() {
 
 #[test]
 fn a_stored_sweep_has_percentiles_in_every_format() {
-    let folder = Folder::new("sweep-percentiles");
-    let expected @ [median, p99, max] = sweep(&folder);
-    let text = folder.ok("show plan.db --sweep 1 --percentiles");
+    let folder = TestFolder::new("sweep-percentiles");
+    let expected @ [median, p99, max] = sweep_percentiles(&folder);
+    let text = folder.run_ok("show plan.db --sweep 1 --percentiles");
     assert!(text.contains(&format!("{median:.4}  {p99:.4}  {max:.4}")), "{text}");
-    let csv = folder.ok("sweep plan.yaml --percentiles --format csv");
+    let csv = folder.run_ok("sweep plan.yaml --percentiles --format csv");
     let json: Value =
-        serde_json::from_str(&folder.ok("sweep plan.yaml --percentiles --format json")).unwrap();
+        serde_json::from_str(&folder.run_ok("sweep plan.yaml --percentiles --format json"))
+            .unwrap();
     for (name, value) in NAMES.into_iter().zip(expected) {
         assert_eq!(column(&csv, name), [value.to_string().as_str(), ""]);
         assert_eq!(json["comparisons"][0]["rows"][0]["percentiles"][name], value);
@@ -71,8 +73,8 @@ fn a_stored_sweep_has_percentiles_in_every_format() {
 
 #[test]
 fn race_reports_how_many_seeds_have_a_value() {
-    let folder = Folder::new("missing-percentiles");
-    let text = folder.ok(
+    let folder = TestFolder::new("missing-percentiles");
+    let text = folder.run_ok(
         "race protocols-crash --policy script.1.crash=n1,n2 --until 1400ms --seeds 3 --percentiles",
     );
     assert_has_row(&text, "seeds counted 3 0");

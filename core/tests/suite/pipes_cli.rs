@@ -3,24 +3,24 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::store_cli::{Folder, Running, eventually};
+use super::store_cli::{ChildGuard, TestFolder, wait_until};
 
 const LOAD: &str = "version: 1\nnodes: [{}]\nworkload: [{arrivals: {deterministic: {every: 1s}}, service: {fixed: 1ms}}]\n";
 
 /// Runs a command whose standard output and standard error are closed pipes, and returns its exit
 /// code.
-fn run_with_closed_pipes(folder: &Folder, args: &str) -> Option<i32> {
+fn run_with_closed_pipes(folder: &TestFolder, args: &str) -> Option<i32> {
     // Keep only the pipe's writing end.
     let closed = || std::io::pipe().unwrap().1;
     let mut running =
-        Running(folder.command(args).stdout(closed()).stderr(closed()).spawn().unwrap());
-    eventually(args, || running.0.try_wait().unwrap().is_some());
+        ChildGuard(folder.command(args).stdout(closed()).stderr(closed()).spawn().unwrap());
+    wait_until(args, || running.0.try_wait().unwrap().is_some());
     running.0.wait().unwrap().code()
 }
 
 #[test]
 fn a_closed_pipe_changes_no_exit_code() {
-    let folder = Folder::new("closed");
+    let folder = TestFolder::new("closed");
     folder.write(
         "met.yaml",
         &format!("{LOAD}until: 999500ms\nexpect: {{tally.completed: {{min: 999}}}}"),
@@ -60,7 +60,7 @@ fn a_closed_pipe_changes_no_exit_code() {
 
 #[test]
 fn closed_pipe_stops_a_plain_run_but_not_a_stored_one() {
-    let folder = Folder::new("unread");
+    let folder = TestFolder::new("unread");
     folder.write("load.yaml", LOAD);
     assert_eq!(
         run_with_closed_pipes(&folder, "run load.yaml --until 1000000h --format ndjson"),
@@ -73,8 +73,9 @@ fn closed_pipe_stops_a_plain_run_but_not_a_stored_one() {
         ),
         Some(0)
     );
-    folder.ok("run load.yaml --until 999500ms --store runs.db");
-    let runs = folder.rows("runs.db", "SELECT DISTINCT state, reached_us, fingerprint FROM runs");
+    folder.run_ok("run load.yaml --until 999500ms --store runs.db");
+    let runs =
+        folder.query_rows("runs.db", "SELECT DISTINCT state, reached_us, fingerprint FROM runs");
     assert!(runs.starts_with("finished,999500000,"), "{runs}");
     assert!(!runs.contains('\n'), "{runs}");
 }

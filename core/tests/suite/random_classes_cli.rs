@@ -5,7 +5,10 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use crate::downloads_cli::{call, code_for, csv_file, folder, grades, workbook, zipped};
+use crate::lms_exports_cli::{
+    completion_code_for, csv_file, folder_with_files, run_grade, run_in_folder, workbook,
+    zip_archive,
+};
 use std::collections::BTreeMap;
 use switchyard::rng::Rng;
 
@@ -74,7 +77,7 @@ const fn table(
 struct Student {
     name: String,
     /// The number that the course system has for the student.
-    /*>>user_number*/ user: String,
+    user_number: String,
     true_id: String,
     written_id: String,
     attempts: Vec<String>,
@@ -96,22 +99,23 @@ fn no_student_disappears_and_nobody_gets_another_students_points() {
     for (seed, layout) in (0..).zip(LAYOUTS.repeat(CLASSES_PER_LAYOUT)) {
         let students = random_class(&mut Rng::stream(seed, "class"));
         let (argument, files) = export(layout, &students);
-        let folder = folder("random", &borrow_files(&files));
+        let folder = folder_with_files("random", &borrow_files(&files));
         let context =
             format!("seed {seed}, {layout:?}; the input is {}", folder.join(argument).display());
-        let [gradebook, _] = call(&folder, &format!("class {argument} --format gradebook"));
-        check(&students, &parse_gradebook(&gradebook), &format!("class, {context}"));
+        let [gradebook, _] =
+            run_in_folder(&folder, &format!("class {argument} --format gradebook"));
+        assert_grades_match(&students, &parse_gradebook(&gradebook), &format!("class, {context}"));
         // Skip plain text, which `grade` treats as a single submission.
         if !matches!(layout, Layout::Text(_)) {
             let (rows, _) =
-                grades(&folder, &format!("queues {argument}"), &["student", "score", "id"]);
+                run_grade(&folder, &format!("queues {argument}"), &["student", "score", "id"]);
             let grade_rows: Vec<_> = rows.iter().map(|row| parse_grade(row)).collect();
-            check(&students, &grade_rows, &format!("grade, {context}"));
+            assert_grades_match(&students, &grade_rows, &format!("grade, {context}"));
         }
     }
 }
 
-/*>>assert_grades_match*/ fn check(students: &[Student], grade_rows: &[GradeRow], context: &str) {
+fn assert_grades_match(students: &[Student], grade_rows: &[GradeRow], context: &str) {
     assert!(grade_rows.len() >= students.len(), "a student has disappeared: {context}");
     // Later attempts that cannot be matched follow the students as rows of their own.
     for (index, grade_row) in grade_rows.iter().enumerate() {
@@ -127,7 +131,7 @@ fn no_student_disappears_and_nobody_gets_another_students_points() {
             .unwrap_or_else(|| panic!("not a student: {context}"));
         assert!(grade_row.name.starts_with(&student.name), "expected {}: {context}", student.name);
         assert!(
-            ["", &student.true_id, &student.user].contains(&&*grade_row.id),
+            ["", &student.true_id, &student.user_number].contains(&&*grade_row.id),
             "a wrong id: {context}"
         );
         if student.needs_score || !grade_row.score.is_empty() {
@@ -137,7 +141,7 @@ fn no_student_disappears_and_nobody_gets_another_students_points() {
 }
 
 fn random_class(rng: &mut Rng) -> Vec<Student> {
-    let code_without_id = code_for("");
+    let code_without_id = completion_code_for("");
     let mut students = Vec::<Student>::new();
     for (index, initial) in ('A'..).take(CLASS_SIZE).enumerate() {
         let true_id = format!("20270112340{index}");
@@ -158,7 +162,7 @@ fn random_class(rng: &mut Rng) -> Vec<Student> {
             .filter(|code| !code.is_empty() && **code != code_without_id)
             .collect();
         let (attempts, has_solved) = match draw(6) {
-            0 => (vec![code_for(&true_id)], true),
+            0 => (vec![completion_code_for(&true_id)], true),
             1 => (vec![code_without_id.clone()], true),
             2 => (vec![String::new(), code_without_id.clone()], true),
             3 => (vec![codes_with_id[draw(codes_with_id.len() as u64) as usize].clone()], false),
@@ -168,7 +172,7 @@ fn random_class(rng: &mut Rng) -> Vec<Student> {
         let name = format!("Student {initial}");
         let mut student = Student {
             name,
-            user: format!("70{index}"),
+            user_number: format!("70{index}"),
             true_id,
             written_id,
             attempts,
@@ -198,7 +202,7 @@ fn fill(pattern: &str, students: &[Student]) -> Vec<String> {
             .replace("NAME", &student.name)
             .replace("ID", &student.written_id)
             .replace("MAIL", "sUSER@example.org")
-            .replace("USER", &student.user)
+            .replace("USER", &student.user_number)
             .replace("FILE", &file.to_string())
             .replace("CODE", code)
     };
@@ -230,7 +234,7 @@ fn export(layout: Layout, students: &[Student]) -> (&'static str, BTreeMap<Strin
             if !argument.ends_with(".zip") {
                 return (argument, files);
             }
-            (argument, zipped(&borrow_files(&files)))
+            (argument, zip_archive(&borrow_files(&files)))
         }
     };
     (argument, [(argument.to_owned(), bytes)].into())

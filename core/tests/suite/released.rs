@@ -20,7 +20,7 @@ use switchyard::exercise;
 use switchyard::export::{Report, ndjson::Line};
 use switchyard::link::RunLink;
 use switchyard::scenario::RunConfig;
-use switchyard::trace::{Candidate, Event, EventKind, Fingerprint, Sink, Site};
+use switchyard::trace::{DecisionCandidate, Event, EventKind, Fingerprint, Sink, Site};
 use switchyard::world::World;
 use switchyard::{builtin, race};
 
@@ -49,7 +49,7 @@ fn read(path: &Path) -> String {
     fs::read_to_string(path).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
-/*>>read_json_array*/ fn json(path: &Path) -> Vec<Value> {
+fn read_json_array(path: &Path) -> Vec<Value> {
     serde_json::from_str(&read(path)).unwrap_or_else(|error| panic!("{}: {error}", path.display()))
 }
 
@@ -61,20 +61,20 @@ fn string_field(value: &Value, key: &str) -> String {
 fn links_open_where_they_did() {
     #[cfg(feature = "script")]
     switchyard::script::install();
-    for link in releases().iter().flat_map(|release| json(&release.join("links.json"))) {
+    for link in releases().iter().flat_map(|release| read_json_array(&release.join("links.json"))) {
         let name = string_field(&link, "name");
         let run = RunLink::decode(&string_field(&link, "link"))
             .unwrap_or_else(|error| panic!("{name}: {error}"));
         let decoded = &run.link;
         assert_eq!(decoded.scenario.title, string_field(&link, "title"), "{name}");
-        let lanes = race::of_policies(&decoded.lanes);
+        let lanes = race::settings_from_policies(&decoded.lanes);
         assert_eq!(lanes.len() as u64, link["lanes"], "{name}");
         if !lanes.is_empty() {
             race::lanes(&decoded.scenario, &lanes)
                 .unwrap_or_else(|error| panic!("{name}: {error}"));
         }
         if let Some(key) = link["exercise"].as_str() {
-            let exercise = exercise::of_scenario(&decoded.scenario)
+            let exercise = exercise::find_by_scenario(&decoded.scenario)
                 .unwrap_or_else(|| panic!("{name}: of no exercise"));
             let solved =
                 exercise.grade(decoded.inputs()).is_ok_and(|grade| grade.is_solved(&exercise));
@@ -92,7 +92,8 @@ fn links_open_where_they_did() {
 fn released_completion_codes_still_verify() {
     let codes: Vec<_> = releases().iter().map(|release| read(&release.join("codes.txt"))).collect();
     let rejections = codes.iter().flat_map(|codes| codes.lines()).filter_map(|code| {
-        let is_puzzle = exercise::name_in(code).and_then(exercise::puzzle::solutions).is_some();
+        let is_puzzle =
+            exercise::exercise_name_in_code(code).and_then(exercise::puzzle::solutions).is_some();
         let error = if is_puzzle {
             exercise::puzzle::verify(code).err()?
         } else {
@@ -114,10 +115,10 @@ fn released_commands_keep_their_exit_codes_and_output_names() {
     for release in &releases {
         let mut names = BTreeSet::new();
         let scratch = scratch_for(release);
-        for call in json(&release.join("calls.json")) {
-            names_of_call(release, &scratch, &call, &mut names);
+        for call in read_json_array(&release.join("calls.json")) {
+            collect_command_names(release, &scratch, &call, &mut names);
         }
-        names_of_runs(release, &mut names);
+        collect_scenario_names(release, &mut names);
         let file = release.join("names.txt");
         if std::env::var_os("BLESS").is_some() && Some(release) == releases.last() {
             let text =
@@ -150,7 +151,12 @@ fn scratch_for(release: &Path) -> PathBuf {
 /// Replays a recorded command line and adds the names in its output to `names`. An argument `<FILE`
 /// is standard input, `OUT` is an output file, and `NAME.db` is a database shared with later
 /// commands.
-/*>>collect_command_names*/ fn names_of_call(release: &Path, scratch: &Path, call: &Value, names: &mut BTreeSet<String>) {
+fn collect_command_names(
+    release: &Path,
+    scratch: &Path,
+    call: &Value,
+    names: &mut BTreeSet<String>,
+) {
     let Some([code, kind, args @ ..]) = call.as_array().map(Vec::as_slice) else {
         panic!("{call}: expected a list")
     };
@@ -185,8 +191,10 @@ fn scratch_for(release: &Path) -> PathBuf {
     };
     match kind.as_str().expect("the second word says what is printed") {
         "none" => assert!(printed.is_empty() && !stderr.is_empty(), "{args:?}: {printed}"),
-        "json" if command == "list" => list(&format!("list {}", args[1]), &parsed(), names),
-        "json" => paths(command, &parsed(), names),
+        "json" if command == "list" => {
+            collect_listing_names(&format!("list {}", args[1]), &parsed(), names)
+        }
+        "json" => collect_json_paths(command, &parsed(), names),
         "schema" => schema_paths("schema", &parsed(), &parsed(), &mut Vec::new(), names),
         "csv" => {
             let header = printed.lines().next().expect("a table has a head");
@@ -203,8 +211,9 @@ fn scratch_for(release: &Path) -> PathBuf {
     }
 }
 
-/// Runs the scenarios of a release and the built-in ones that it lists, and adds the field names of their events and reports to `names`.
-/*>>collect_scenario_names*/ fn names_of_runs(release: &Path, names: &mut BTreeSet<String>) {
+/// Runs the scenarios of a release and the built-in ones that it lists, and adds the field names of
+/// their events and reports to `names`.
+fn collect_scenario_names(release: &Path, names: &mut BTreeSet<String>) {
     let files = ["scenarios", "events"]
         .into_iter()
         .flat_map(|folder| fs::read_dir(release.join(folder)).expect("a folder"));
@@ -214,13 +223,13 @@ fn scratch_for(release: &Path) -> PathBuf {
     for file in files.iter().filter(|path| !is_list(path)) {
         let mut config = RunConfig::parse(&read(file))
             .unwrap_or_else(|error| panic!("{}: {error}", file.display()));
-        names_of_run(&config, names);
+        collect_run_names(&config, names);
         // Try more seeds, because the reasons in a protocol's events depend on its message order,
         // which a bug fix may change.
         if config.scenario.is_replicated() {
             for seed in 1..=EXTRA_SEEDS {
                 config.scenario.seed = seed;
-                names_of_run(&config, names);
+                collect_run_names(&config, names);
             }
         }
     }
@@ -229,36 +238,41 @@ fn scratch_for(release: &Path) -> PathBuf {
         .filter(|path| is_list(path))
         .flat_map(|path| read(path).lines().map(str::to_owned).collect::<Vec<_>>())
     {
-        names_of_run(
+        collect_run_names(
             &builtin::scenario(&key).unwrap_or_else(|| panic!("{key} is gone")).into(),
             names,
         );
     }
 }
 
-/*>>collect_run_names*/ fn names_of_run(config: &RunConfig, names: &mut BTreeSet<String>) {
+fn collect_run_names(config: &RunConfig, names: &mut BTreeSet<String>) {
     let scenario = &config.scenario;
     let mut world = World::from_config(config)
         .unwrap_or_else(|problem| panic!("{}: {problem}", scenario.title));
-    let mut events = Samples { seen: Vec::new(), names: BTreeSet::new() };
+    let mut events = EventNameSink { seen: Vec::new(), names: BTreeSet::new() };
     world.run(Time::NEVER, &mut events);
     names.append(&mut events.names);
     let view = world.view();
     let report = Report::new(scenario, &view, &world, Fingerprint::default());
-    paths("run", &serde_json::to_value(report).expect("a report is plain data"), names);
+    collect_json_paths(
+        "run",
+        &serde_json::to_value(report).expect("a report is plain data"),
+        names,
+    );
 }
 
-/// The type of an event: its kind, the kind of site where it happened, and Raft's reason if it is a Raft decision.
+/// The type of an event: its kind, the kind of site where it happened, and Raft's reason if it is a
+/// Raft decision.
 type EventType = (Discriminant<EventKind>, Discriminant<Site>, Option<Discriminant<Why>>);
 
 /// A sink that collects the field names of the first `SAMPLES` events of each type.
-/*>>EventNameSink*/ struct Samples {
+struct EventNameSink {
     seen: Vec<(EventType, u32)>,
     names: BTreeSet<String>,
 }
 
-impl Sink for Samples {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+impl Sink for EventNameSink {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         let note = match &event.kind {
             EventKind::Consensus { note } => Some(discriminant(&**note)),
             _ => None,
@@ -278,24 +292,26 @@ impl Sink for Samples {
                 .expect("events are plain data");
             let name =
                 format!("event {}", line["kind"]["event"].as_str().expect("events have names"));
-            paths(&name, &line, &mut self.names);
+            collect_json_paths(&name, &line, &mut self.names);
         }
     }
 }
 
 /// Adds the path of every non-null JSON value in `value`, with its type, to `names`.
-/*>>collect_json_paths*/ fn paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
+fn collect_json_paths(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     let kind = match value {
         Value::Null => return,
         Value::Bool(_) => "bool",
         Value::Number(_) => "number",
         Value::String(_) => "text",
         Value::Array(items) => {
-            items.iter().for_each(|item| paths(&format!("{path}[]"), item, names));
+            items.iter().for_each(|item| collect_json_paths(&format!("{path}[]"), item, names));
             "list"
         }
         Value::Object(fields) => {
-            fields.iter().for_each(|(key, field)| paths(&format!("{path}.{key}"), field, names));
+            fields.iter().for_each(|(key, field)| {
+                collect_json_paths(&format!("{path}.{key}"), field, names)
+            });
             "object"
         }
     };
@@ -304,7 +320,7 @@ impl Sink for Samples {
 
 /// Adds the entries of a `switchyard list` output to `names`: their keys, their parameters' keys
 /// and the parameters' allowed values.
-/*>>collect_listing_names*/ fn list(path: &str, value: &Value, names: &mut BTreeSet<String>) {
+fn collect_listing_names(path: &str, value: &Value, names: &mut BTreeSet<String>) {
     for entry in value.as_array().into_iter().flatten() {
         let path = format!("{path} {}", string_field(entry, "key"));
         if let Some(choices) =
@@ -312,7 +328,7 @@ impl Sink for Samples {
         {
             names.extend(choices.split(", ").map(|choice| format!("{path} {choice}")));
         }
-        list(&path, &entry["params"], names);
+        collect_listing_names(&path, &entry["params"], names);
         names.insert(path);
     }
 }

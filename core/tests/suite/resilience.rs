@@ -10,14 +10,14 @@ use serde_json::{Value, json};
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
-use switchyard::trace::{Incident, Trace};
+use switchyard::trace::{ResilienceEvent, Trace};
 use switchyard::world::World;
 
-/*>>parse_scenario*/ fn parse(text: &str) -> Scenario {
+fn parse_scenario(text: &str) -> Scenario {
     Scenario::parse(&format!("version: 1\n{text}")).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/*>>builtin_scenario*/ fn built_in(key: &str, overrides: &[(&str, &str)]) -> Scenario {
+fn builtin_scenario(key: &str, overrides: &[(&str, &str)]) -> Scenario {
     builtin::scenario(key).unwrap().with(overrides).unwrap()
 }
 
@@ -31,21 +31,21 @@ fn final_metrics<const N: usize>(scenario: &Scenario, names: [&str; N]) -> [f64;
     })
 }
 
-/*>>run_with_trace*/ fn trace(scenario: &Scenario) -> Trace {
+fn run_with_trace(scenario: &Scenario) -> Trace {
     let mut trace = Trace::new(1_000_000);
     World::new(scenario).unwrap().run(Time::NEVER, &mut trace);
     trace
 }
 
 /// Runs `scenario` and returns its resilience events, each with its time in milliseconds.
-/*>>resilience_events*/ fn incidents(scenario: &Scenario) -> Vec<(u64, Incident)> {
-    trace(scenario)
+fn resilience_events(scenario: &Scenario) -> Vec<(u64, ResilienceEvent)> {
+    run_with_trace(scenario)
         .iter()
-        .filter_map(|event| Some((event.at.0 / 1_000, event.kind.incident()?)))
+        .filter_map(|event| Some((event.at.0 / 1_000, event.kind.resilience_event()?)))
         .collect()
 }
 
-/*>>solve_case*/ fn solve(kind: &str, case: &Value) -> Value {
+fn solve_case(kind: &str, case: &Value) -> Value {
     let answers = switchyard::solve::solve(&json!({"kind": kind, "cases": [case]}).to_string());
     serde_json::from_str::<Value>(&answers.text).unwrap()[0].take()
 }

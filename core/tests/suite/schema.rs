@@ -1,4 +1,6 @@
-//! Tests that the JSON Schema accepts the same scenarios as the parser. It has its own small validator, because complete validator crates take minutes to build. The validator ignores `format` and `pattern`, and panics on keywords that it does not know.
+//! Tests that the JSON Schema accepts the same scenarios as the parser. It has its own small
+//! validator, because complete validator crates take minutes to build. The validator ignores
+//! `format` and `pattern`, and panics on keywords that it does not know.
 
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "schema")]

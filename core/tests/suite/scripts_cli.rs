@@ -20,7 +20,7 @@ const SJF: &str = "fn key(task, now) { task.work }";
 const LJF: &str = "fn key(task, now) { -task.work }";
 
 /// Creates a fresh folder that contains `files` and `three.yaml`.
-/*>>folder_with_files*/ fn folder(name: &str, files: &[(&str, &str)]) -> PathBuf {
+fn folder_with_files(name: &str, files: &[(&str, &str)]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("scripts").join(name);
     let _ = fs::remove_dir_all(&folder);
     fs::create_dir_all(&folder).unwrap();
@@ -32,7 +32,7 @@ const LJF: &str = "fn key(task, now) { -task.work }";
 }
 
 /// Runs the command `line` in `folder` and returns its standard output and standard error.
-/*>>run_cli*/ fn switchyard(folder: &Path, line: &str) -> (String, String) {
+fn run_cli(folder: &Path, line: &str) -> (String, String) {
     let output = Command::new(env!("CARGO_BIN_EXE_switchyard"))
         .args(line.split(' '))
         .current_dir(folder)
@@ -41,12 +41,12 @@ const LJF: &str = "fn key(task, now) { -task.work }";
     (String::from_utf8(output.stdout).unwrap(), String::from_utf8(output.stderr).unwrap())
 }
 
-/*>>scenario_with_script*/ fn scripted(scenario: &str, role: Role, source: &str) -> Scenario {
+fn scenario_with_script(scenario: &str, role: Role, source: &str) -> Scenario {
     switchyard::script::install();
-    Scenario::parse(scenario).unwrap().scripted(role, Script::new(source))
+    Scenario::parse(scenario).unwrap().with_script(role, Script::new(source))
 }
 
-/*>>run_to_end*/ fn finished(scenario: &Scenario) -> (World, Fingerprint) {
+fn run_to_end(scenario: &Scenario) -> (World, Fingerprint) {
     let mut world = World::new(scenario).unwrap();
     let mut fingerprint = Fingerprint::default();
     world.run(Time::NEVER, &mut fingerprint);
@@ -54,22 +54,28 @@ const LJF: &str = "fn key(task, now) { -task.work }";
     (world, fingerprint)
 }
 
-/*>>backlog_scenario*/ fn backlog(tasks: u32) -> String {
+fn backlog_scenario(tasks: u32) -> String {
     let source = format!(
         "{{limit: {tasks}, arrivals: {{deterministic: {{every: 1ms}}}}, service: {{exponential: {{mean: 1s}}}}}}"
     );
     format!("{{version: 1, nodes: [{{}}], workload: [{source}]}}")
 }
 
-/*>>shuffle_script*/ fn shuffle() -> &'static str {
+fn shuffle_script() -> &'static str {
     Role::Queue.examples().find(|example| example.key == "shuffle").unwrap().source
 }
 
 /// Script operations count as simulation steps, so the step count measures the script's cost.
 #[test]
 fn a_queue_with_an_entry_for_each_task_takes_linear_time() {
-    let [few, many] = [40, 400]
-        .map(|tasks| { let (world, _) = finished(&scripted(&backlog(tasks), Role::Queue, shuffle())); world.steps() });
+    let [few, many] = [40, 400].map(|tasks| {
+        let (world, _) = run_to_end(&scenario_with_script(
+            &backlog_scenario(tasks),
+            Role::Queue,
+            shuffle_script(),
+        ));
+        world.steps()
+    });
     assert!(many <= 11 * few, "{few} and {many} steps");
 }
 
@@ -85,8 +91,9 @@ fn cached_keys_give_the_same_schedule_as_recomputed_keys() {
     ] {
         let fingerprint = |first: &str| {
             let source = format!("{hooks} fn key(task, now) {{ {first} {key} }}");
-            let (_, fingerprint) = finished(&scripted(&backlog(30), Role::Queue, &source));
-fingerprint.value()
+            let (_, fingerprint) =
+                run_to_end(&scenario_with_script(&backlog_scenario(30), Role::Queue, &source));
+            fingerprint.value()
         };
         assert_eq!(fingerprint(""), fingerprint("tick;"), "{key}");
     }
@@ -103,17 +110,20 @@ network: {latency: {exponential: {mean: 100ms}}, loss: 0.2}
 script: [{at: 2s, crash: w1}, {at: 2.2s, restart: w1}, {at: 4s, crash: w2}, {at: 4.1s, restart: w2}]";
     let faults = |source: &str| {
         let fault = |seed| {
-            let mut world =
-                World::new(&Scenario { seed, ..scripted(lossy_scenario, Role::Queue, source) })
-                    .unwrap();
+            let mut world = World::new(&Scenario {
+                seed,
+                ..scenario_with_script(lossy_scenario, Role::Queue, source)
+            })
+            .unwrap();
             world.run(Time::NEVER, &mut ());
             world.script_fault().map(ToString::to_string)
         };
         (1..=20).filter_map(fault).collect::<String>()
     };
-    assert_eq!(faults(shuffle()), "");
+    assert_eq!(faults(shuffle_script()), "");
     assert!(
-        faults(&shuffle().replace("task.turn", "task.id")).contains("keep state under task.turn")
+        faults(&shuffle_script().replace("task.turn", "task.id"))
+            .contains("keep state under task.turn")
     );
 }
 
@@ -122,7 +132,7 @@ fn a_list_as_a_key_breaks_ties_and_a_task_has_its_tenant_period_and_key() {
     let tasks = "[{work: 1s}, {work: 1s, tenant: b}, {work: 2s, tenant: a}, {work: 3s, tenant: b, period: 4s, key: k}]";
     let scenario = format!("{{version: 1, nodes: [{{}}], workload: [{{tasks: {tasks}}}]}}");
     let printed = |role, source| {
-        let (world, _) = finished(&scripted(&scenario, role, source));
+        let (world, _) = run_to_end(&scenario_with_script(&scenario, role, source));
         world.script_output().iter().map(|line| line.text.clone()).collect::<Vec<_>>()
     };
     let queue = r#"fn key(task, now) { [if task.tenant == "a" { 1 } else { 0 }, -task.work] } fn dequeued(task, now) { print(task.work); }"#;
@@ -150,14 +160,14 @@ fn unused_script_item_gets_a_note_with_the_likely_function() {
         ("const quantum = 2; const spare = 1; fn quantum(task) { quantum }", String::new()),
         ("fn a(x) { x } fn b() { 1 } fn quantum(task) { loop { break [b()].map(a).map(|x| x)[0]; } }", String::new()),
     ] {
-        let notes = scripted(THREE_TASKS, Role::Queue, &format!("{SJF}\n{line}")).notes();
+        let notes = scenario_with_script(THREE_TASKS, Role::Queue, &format!("{SJF}\n{line}")).notes();
         assert!(notes.iter().all(|note| note.path == "policies.queue"));
         assert_eq!(notes.into_iter().map(|note| note.reason).collect::<String>(), expected);
     }
     let both = format!("{SJF} fn pick(task, nodes) {{ nodes[0] }}");
     assert_eq!(
-        scripted(THREE_TASKS, Role::Queue, &both)
-            .scripted(Role::Balance, Script::new(&both))
+        scenario_with_script(THREE_TASKS, Role::Queue, &both)
+            .with_script(Role::Balance, Script::new(&both))
             .notes(),
         []
     );
@@ -171,9 +181,12 @@ fn only_the_operator_for_exclusive_or_gets_a_note() {
         ("let x = 2; x ^= 3; x", 1),
         (r#"print("2 ^ 3"); /* 2 ^ 3 */ pow(2, 3)"#, 0),
     ] {
-        let notes =
-            scripted(THREE_TASKS, Role::Queue, &format!("{SJF}\nfn quantum(task) {{ {body} }}"))
-                .notes();
+        let notes = scenario_with_script(
+            THREE_TASKS,
+            Role::Queue,
+            &format!("{SJF}\nfn quantum(task) {{ {body} }}"),
+        )
+        .notes();
         assert_eq!(
             notes.iter().filter(|note| note.reason.contains("not a power: line 2")).count(),
             note_count,
@@ -191,15 +204,18 @@ fn a_grade_names_pow_when_a_power_is_written_with_a_caret() {
         ),
         ("random() * 2 ^ attempt", "line 1 of the script: a power is written pow(x, y)"),
     ] {
-        let folder = folder("caret", &[("caret.rhai", &format!("fn delay(attempt) {{ {body} }}"))]);
-        let (report, _) = switchyard(&folder, "grade write-retries caret.rhai --seed 1000");
+        let folder = folder_with_files(
+            "caret",
+            &[("caret.rhai", &format!("fn delay(attempt) {{ {body} }}"))],
+        );
+        let (report, _) = run_cli(&folder, "grade write-retries caret.rhai --seed 1000");
         assert!(report.contains(expected), "{report}");
     }
 }
 
 #[test]
 fn printed_lines_go_to_standard_error_bounded_and_harmless() {
-    let folder = folder(
+    let folder = folder_with_files(
         "print",
         &[
             ("quiet.rhai", SJF),
@@ -212,7 +228,7 @@ fn printed_lines_go_to_standard_error_bounded_and_harmless() {
             ("endless.rhai", "fn key(task, now) { loop { print(1); } }"),
         ],
     );
-    let run = |file: &str| switchyard(&folder, &format!("run three.yaml --script queue={file}"));
+    let run = |file: &str| run_cli(&folder, &format!("run three.yaml --script queue={file}"));
     let (quiet, _) = run("quiet.rhai");
     let (loud, stderr) = run("loud.rhai");
     assert_eq!(loud.replace("loud", "quiet"), quiet);
@@ -223,18 +239,17 @@ fn printed_lines_go_to_standard_error_bounded_and_harmless() {
     assert_eq!(stderr.matches("] 1\n").count(), 1_000);
     assert!(stderr.contains("only the first 1000 lines"));
     assert!(stderr.contains("does a loop never end?"));
-    let (_, stderr) =
-        switchyard(&folder, "race three.yaml --policy queue=loud.rhai,fcfs --seeds 3");
+    let (_, stderr) = run_cli(&folder, "race three.yaml --policy queue=loud.rhai,fcfs --seeds 3");
     assert_eq!(stderr.matches("[loud.rhai, queue at 3s] 9.0").count(), 1, "{stderr}");
 }
 
 #[test]
 fn script_files_are_lanes_of_a_race() {
-    let folder = folder(
+    let folder = folder_with_files(
         "race",
         &[("sjf.rhai", SJF), ("ljf.rhai", LJF), ("bad.rhai", "fn kye(task, now) { 0 }")],
     );
-    let (json, _) = switchyard(
+    let (json, _) = run_cli(
         &folder,
         "race three.yaml --policy queue=sjf.rhai,ljf.rhai --lane queue=sjf --format json",
     );
@@ -262,15 +277,12 @@ fn script_files_are_lanes_of_a_race() {
             "there is no autoscaler policy \"hpa\": expected a script",
         ),
     ] {
-        let (_, stderr) = switchyard(&folder, line);
+        let (_, stderr) = run_cli(&folder, line);
         assert!(stderr.contains(expected), "{line}: {stderr}");
     }
     assert_eq!(
-        switchyard(
-            &folder,
-            "race three.yaml --script queue=sjf.rhai --lane as-is --lane queue=fcfs"
-        )
-        .1,
+        run_cli(&folder, "race three.yaml --script queue=sjf.rhai --lane as-is --lane queue=fcfs")
+            .1,
         ""
     );
 }
@@ -279,12 +291,14 @@ fn script_files_are_lanes_of_a_race() {
 fn a_sweep_of_script_files_depends_on_their_texts_and_travels_with_them() {
     let plan = "{version: 1, scenario: three.yaml, seeds: 2, vary: {queue: [mine.rhai, fcfs]}}";
     let speeds = "{version: 1, scenario: three.yaml, seeds: 2, vary: {nodes.0.speed: [1, 2]}}";
-    let folder =
-        folder("sweep", &[("plan.yaml", plan), ("speeds.yaml", speeds), ("mine.rhai", SJF)]);
+    let folder = folder_with_files(
+        "sweep",
+        &[("plan.yaml", plan), ("speeds.yaml", speeds), ("mine.rhai", SJF)],
+    );
     for line in ["sweep plan.yaml", "sweep speeds.yaml --script queue=mine.rhai"] {
         let ran = |source: &str| {
             fs::write(folder.join("mine.rhai"), source).unwrap();
-            switchyard(&folder, line).1.split(',').next().unwrap().to_owned()
+            run_cli(&folder, line).1.split(',').next().unwrap().to_owned()
         };
         assert_eq!(
             [SJF, SJF, LJF].map(ran),
@@ -292,13 +306,13 @@ fn a_sweep_of_script_files_depends_on_their_texts_and_travels_with_them() {
             "{line}"
         );
     }
-    let (manifest, _) = switchyard(&folder, "sweep plan.yaml --on kubernetes --image i --volume v");
+    let (manifest, _) = run_cli(&folder, "sweep plan.yaml --on kubernetes --image i --volume v");
     let objects: Value = switchyard::scenario::from_text(&manifest).unwrap();
     let data = &objects["items"][0]["data"];
-    let remote_folder = self::folder(
+    let remote_folder = folder_with_files(
         "away",
         &["plan.yaml", "scenario.yaml"].map(|name| (name, data[name].as_str().unwrap())),
     );
     fs::copy(folder.join("plan.db"), remote_folder.join("plan.db")).unwrap();
-    assert!(switchyard(&remote_folder, "sweep plan.yaml").1.starts_with("ran 0 trials"));
+    assert!(run_cli(&remote_folder, "sweep plan.yaml").1.starts_with("ran 0 trials"));
 }

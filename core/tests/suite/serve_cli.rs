@@ -17,7 +17,7 @@ const PROGRAM: &str = env!("CARGO_BIN_EXE_switchyard");
 
 /// Creates a fresh folder with a minimal site and the given `files`. Each file contains its own
 /// path.
-/*>>folder_with_site*/ fn folder(test: &str, files: &[&str]) -> PathBuf {
+fn folder_with_site(test: &str, files: &[&str]) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("serve").join(test);
     let _ = fs::remove_dir_all(&folder);
     for name in files.iter().chain(&["site/play/index.html"]) {
@@ -38,22 +38,22 @@ fn command(program: impl AsRef<Path>, folder: &Path, args: &[&str]) -> Command {
 }
 
 /// Asserts that `command` fails without starting to serve, and returns its standard error.
-/*>>expect_startup_error*/ fn refusal(mut command: Command) -> String {
+fn expect_startup_error(mut command: Command) -> String {
     let child = command.stdout(Stdio::piped()).stderr(Stdio::piped()).spawn().unwrap();
-    let mut served = Served { child, host: String::new(), page: String::new() };
+    let mut served = ServerProcess { child, host: String::new(), page: String::new() };
     assert_eq!(served.first_line(), "");
     assert_eq!(served.child.wait().unwrap().code(), Some(1));
     std::io::read_to_string(served.child.stderr.take().unwrap()).unwrap()
 }
 
-/*>>ServerProcess*/ struct Served {
+struct ServerProcess {
     child: Child,
     host: String,
     /// The part of the printed URL after the host and its slash.
     page: String,
 }
 
-impl Served {
+impl ServerProcess {
     fn start(folder: &Path, args: &[&str]) -> Self {
         Self::from_command(command(PROGRAM, folder, &[&["--site", "site"], args].concat()))
     }
@@ -97,7 +97,7 @@ impl Served {
         stream.read_to_string(&mut response).unwrap();
         let (head, body) = response.split_once("\r\n\r\n").unwrap();
         // The status code follows `HTTP/1.1 `.
-(head[9..12].parse().unwrap(), head.to_owned(), body.to_owned())
+        (head[9..12].parse().unwrap(), head.to_owned(), body.to_owned())
     }
 
     /// Returns the body served at `path`, or `None` for a 404.
@@ -108,7 +108,7 @@ impl Served {
     }
 }
 
-impl Drop for Served {
+impl Drop for ServerProcess {
     fn drop(&mut self) {
         let _ = self.child.kill();
         let _ = self.child.wait();
@@ -117,7 +117,7 @@ impl Drop for Served {
 
 #[test]
 fn the_site_is_served_as_a_static_host_does_it() {
-    let served = Served::start(&folder("site", &["site/a b.wasm"]), &[]);
+    let served = ServerProcess::start(&folder_with_site("site", &["site/a b.wasm"]), &[]);
     let _idle: Vec<_> = (0..40).map(|_| TcpStream::connect(&served.host).unwrap()).collect();
     assert_eq!(served.get("/play/?exercise=x").unwrap(), "site/play/index.html");
     let (status, head, body) = served.request("HEAD /a%20b.wasm", "localhost:9");
@@ -133,11 +133,11 @@ fn the_site_is_served_as_a_static_host_does_it() {
 
 #[test]
 fn nothing_else_of_the_disk_is_served() {
-    let folder = folder("disk", &["secret", "mine.yaml", "site/plain"]);
+    let folder = folder_with_site("disk", &["secret", "mine.yaml", "site/plain"]);
     for (name, to) in [("out", "../secret"), ("up", ".."), ("plain.gz", "../secret")] {
         symlink(to, folder.join("site").join(name)).unwrap();
     }
-    let served = Served::start(&folder, &["mine.yaml"]);
+    let served = ServerProcess::start(&folder, &["mine.yaml"]);
     let absolute = format!("/{}/secret", folder.display());
     let paths = [
         "/../secret",
@@ -155,7 +155,7 @@ fn nothing_else_of_the_disk_is_served() {
 
 #[test]
 fn a_foreign_page_can_read_no_file_that_is_opened() {
-    let served = Served::start(&folder("foreign", &["mine.yaml"]), &["mine.yaml"]);
+    let served = ServerProcess::start(&folder_with_site("foreign", &["mine.yaml"]), &["mine.yaml"]);
     for request in ["GET /open/0", "GET /open.json"] {
         assert_eq!(served.request(request, "example.org").0, 403);
         let (status, head, _) = served.request(request, &served.host);
@@ -166,7 +166,7 @@ fn a_foreign_page_can_read_no_file_that_is_opened() {
 
 #[test]
 fn a_name_or_a_link_is_opened_by_its_address() {
-    let folder = folder("names", &["leader-crash/notes"]);
+    let folder = folder_with_site("names", &["leader-crash/notes"]);
     let experiment = switchyard::lab::builtins().next().unwrap().name;
     let cases = [
         ("leader-crash", "play/#leader-crash"),
@@ -175,24 +175,24 @@ fn a_name_or_a_link_is_opened_by_its_address() {
         ("https://example.org/x/lab/?view=messages#lock", "lab/?view=messages#lock"),
     ];
     for (source, page) in cases {
-        assert_eq!(Served::start(&folder, &[source]).page, page);
+        assert_eq!(ServerProcess::start(&folder, &[source]).page, page);
     }
 }
 
 #[test]
 fn a_database_comes_with_its_log_and_the_latest_run_follows_its_link() {
-    let folder = folder(
+    let folder = folder_with_site(
         "files",
         &["a.db", "a.db-wal", "store/echo/1/recording.json", "store/echo/2/recording.json"],
     );
-    let served = Served::start(&folder, &["a.db"]);
+    let served = ServerProcess::start(&folder, &["a.db"]);
     assert!(served.get(&format!("/{}", served.page)).unwrap().contains("open.js"));
     let bodies = ["/open.json", "/open/0", "/open/1"].map(|path| served.get(path).unwrap());
     assert_eq!(bodies, [r#"["a.db","a.db-wal"]"#, "a.db", "a.db-wal"]);
 
     let latest = folder.join("store/latest");
     symlink("echo/1", &latest).unwrap();
-    let served = Served::start(&folder, &["store/latest"]);
+    let served = ServerProcess::start(&folder, &["store/latest"]);
     assert_eq!(served.get("/open/0").unwrap(), "store/echo/1/recording.json");
     fs::remove_file(&latest).and_then(|()| symlink("echo/2", &latest)).unwrap();
     assert_eq!(served.get("/open/0").unwrap(), "store/echo/2/recording.json");
@@ -207,9 +207,12 @@ fn a_store_lists_its_finished_runs_with_their_verdicts_from_the_newest() {
         "store/kafka/1/node-logs/n2.log",
         "store/echo/4/node-logs/n0.log",
     ];
-    let folder = folder("store", &[&recordings.each_ref().map(String::as_str)[..], &logs].concat());
+    let folder = folder_with_site(
+        "store",
+        &[&recordings.each_ref().map(String::as_str)[..], &logs].concat(),
+    );
     symlink("g-set/3", folder.join("store/latest")).unwrap();
-    let served = Served::start(&folder, &["store"]);
+    let served = ServerProcess::start(&folder, &["store"]);
     let verdicts =
         [(Holds::Yes, Holds::Yes), (Holds::Yes, Holds::No), (Holds::Unknown, Holds::Unknown)];
     for (run, (valid, strict)) in runs.iter().zip(verdicts) {
@@ -250,7 +253,8 @@ fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
         .map(|name| format!("store/echo/1/{name}"));
     let others =
         ["secret", "store/echo/notes", "store/echo/2/recording.json", "other/1/recording.json"];
-    let folder = folder("untrusted", &[&run.each_ref().map(String::as_str)[..], &others].concat());
+    let folder =
+        folder_with_site("untrusted", &[&run.each_ref().map(String::as_str)[..], &others].concat());
     let links = [
         ("echo/1/jepsen.log", "secret"),
         ("echo/1/node-logs/n1.log", "secret"),
@@ -261,7 +265,7 @@ fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
     for (name, to) in links {
         symlink(folder.join(to), folder.join("store").join(name)).unwrap();
     }
-    let served = Served::start(&folder, &["store"]);
+    let served = ServerProcess::start(&folder, &["store"]);
     let paths = [
         "1/notes",
         "1/jepsen.log",
@@ -286,7 +290,7 @@ fn a_store_sends_only_the_files_of_its_runs_and_none_that_a_browser_runs() {
 
 #[test]
 fn the_site_is_found_where_the_archive_and_the_wheel_have_it() {
-    let folder = folder(
+    let folder = folder_with_site(
         "beside",
         &["env/bin/python", "env/share/switchyard/site/play/index.html", "alone/README"],
     );
@@ -296,26 +300,28 @@ fn the_site_is_found_where_the_archive_and_the_wheel_have_it() {
     symlink("../env/bin/switchyard", folder.join("alone/linked")).unwrap();
     let call = |program: &str| command(folder.join(program), &folder.join("alone"), &[]);
     assert_eq!(
-        Served::from_command(call("switchyard")).get("/play/").unwrap(),
+        ServerProcess::from_command(call("switchyard")).get("/play/").unwrap(),
         "site/play/index.html"
     );
     assert_eq!(
-        Served::from_command(call("alone/linked")).get("/play/").unwrap(),
+        ServerProcess::from_command(call("alone/linked")).get("/play/").unwrap(),
         "env/share/switchyard/site/play/index.html"
     );
-    assert!(refusal(call("alone/switchyard")).contains("`cargo xtask build` writes it"));
+    assert!(
+        expect_startup_error(call("alone/switchyard")).contains("`cargo xtask build` writes it")
+    );
     let mut with_site_variable = call("alone/switchyard");
     with_site_variable.env("SWITCHYARD_SITE_DIR", "../site");
     assert_eq!(
-        Served::from_command(with_site_variable).get("/play/").unwrap(),
+        ServerProcess::from_command(with_site_variable).get("/play/").unwrap(),
         "site/play/index.html"
     );
 }
 
 #[test]
 fn serve_errors_name_their_cause() {
-    let folder = folder("refused", &["empty/notes"]);
-    let served = Served::start(&folder, &[]);
+    let folder = folder_with_site("refused", &["empty/notes"]);
+    let served = ServerProcess::start(&folder, &[]);
     let cases: [(&[&str], &str); 4] = [
         (&["--site", "empty"], "empty is not the site"),
         (&["--site", "site", "empty"], "empty is neither a file nor a store"),
@@ -323,7 +329,7 @@ fn serve_errors_name_their_cause() {
         (&["--site", "site", "--port", served.host.split_once(':').unwrap().1], "is busy"),
     ];
     for (args, expected) in cases {
-        let stderr = refusal(command(PROGRAM, &folder, args));
+        let stderr = expect_startup_error(command(PROGRAM, &folder, args));
         assert!(stderr.contains(expected), "{stderr}");
     }
 }

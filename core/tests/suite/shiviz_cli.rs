@@ -5,7 +5,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::store_cli::Folder;
+use super::store_cli::TestFolder;
 use std::process::Command;
 
 const AWKWARD_NAMES_SCENARIO: &str = r#"{version: 1, until: 1s, control: {raft: {nodes: 3}}, policies: {balance: round_robin},
@@ -35,21 +35,21 @@ fn shiviz_finds_every_event_with_its_host_and_clock() {
     if !switchyard_support::scope::has_program("node") {
         return;
     }
-    let folder = Folder::new("shiviz");
+    let folder = TestFolder::new("shiviz");
     folder.write("named.yaml", AWKWARD_NAMES_SCENARIO);
-    folder.ok("run named.yaml --format shiviz -o run.log");
+    folder.run_ok("run named.yaml --format shiviz -o run.log");
     let read = Command::new("node").args(["-e", READER]).current_dir(&folder.0).output().unwrap();
-    let events = folder.ok("run named.yaml --format ndjson").lines().count();
+    let events = folder.run_ok("run named.yaml --format ndjson").lines().count();
     assert_eq!(String::from_utf8_lossy(&read.stdout).trim(), events.to_string(), "{read:?}");
 }
 
 #[test]
 fn log_is_drawn_the_same_with_and_without_its_regex_header() {
-    let folder = Folder::new("headed");
-    let log = folder.ok("run convoy-fcfs --format shiviz");
+    let folder = TestFolder::new("headed");
+    let log = folder.run_ok("run convoy-fcfs --format shiviz");
     let drawn = [&log, &log[log.find('\n').unwrap()..]].map(|log| {
         folder.write("run.log", log);
-        folder.ok("draw run.log")
+        folder.run_ok("draw run.log")
     });
     assert!(log.starts_with("(?<event>"));
     assert!(drawn[0] == drawn[1]);

@@ -6,7 +6,8 @@
 use switchyard::builtin;
 use switchyard::export;
 use switchyard::race::{
-    FIGURES, Measure, Race, Setting, Sweep, Table, Work, frontier_without, setting, shortfalls,
+    RACE_METRICS, Race, Setting, Sweep, Table, TurnaroundStatistic, WorkCounts,
+    frontier_without_shortfalls, parse_setting, shortfalls,
 };
 use switchyard::scenario::Scenario;
 
@@ -17,19 +18,19 @@ const QUEUE: &str = "{version: 1, nodes: [{}], policies: {binding: late},
   workload: [{arrivals: {poisson: {rate: 0.9}}, service: {exponential: {mean: 1s}}, limit: 300}]}";
 
 fn settings(lanes: &[&str]) -> Vec<Setting> {
-    lanes.iter().map(|lane| setting(lane).unwrap()).collect()
+    lanes.iter().map(|lane| parse_setting(lane).unwrap()).collect()
 }
 
 fn race(scenario: &Scenario, lanes: &[&str]) -> Table {
-    Race::new(scenario, &settings(lanes), 1).unwrap().finish(&|_| ()).unwrap()
+    Race::new(scenario, &settings(lanes), 1).unwrap().run_to_end(&|_| ()).unwrap()
 }
 
-/*>>is_best_by_lane*/ fn best(table: &Table, key: &str) -> Vec<bool> {
-    let index = FIGURES.iter().position(|metric| metric.key == key).unwrap();
+fn is_best_by_lane(table: &Table, key: &str) -> Vec<bool> {
+    let index = RACE_METRICS.iter().position(|metric| metric.key == key).unwrap();
     table.lanes.iter().map(|lane| lane.best[index]).collect()
 }
 
-/*>>undone_tasks_by_lane*/ fn undone(table: &Table) -> Vec<Option<f64>> {
+fn undone_tasks_by_lane(table: &Table) -> Vec<Option<f64>> {
     table.shortfalls().into_iter().map(|work| Some(work?.undone)).collect()
 }
 
@@ -46,8 +47,9 @@ fn a_run_falls_short_when_it_is_stuck_or_leaves_far_more_than_another() {
         ([990.0, 0.0, 0.0], [800.0, 0.0, 0.0], true),
         ([1.0, 0.0, 1.0], [1.0, 0.0, 1.0], true),
     ] {
-        let runs = [candidate, other]
-            .map(|[undone, in_flight, stuck]| Work::new([1_000.0, undone, in_flight, stuck, 0.5]));
+        let runs = [candidate, other].map(|[undone, in_flight, stuck]| {
+            WorkCounts::new([1_000.0, undone, in_flight, stuck, 0.5])
+        });
         assert_eq!(shortfalls(&runs)[0].is_some(), falls_short, "{candidate:?} against {other:?}");
     }
 }
@@ -57,7 +59,10 @@ fn deadlocked_lane_wins_nothing_and_every_format_reports_its_undone_work() {
     let scenario = builtin::scenario("gang-deadlock").unwrap();
     let table = race(&scenario, &["as-is", "batch.gangs=backfill"]);
     assert!(!table.lanes[0].best.contains(&true));
-    assert_eq!([best(&table, "makespan"), best(&table, "batch_turnaround")], [[false, true]; 2]);
+    assert_eq!(
+        [is_best_by_lane(&table, "makespan"), is_best_by_lane(&table, "batch_turnaround")],
+        [[false, true]; 2]
+    );
     let text = export::race::text(&scenario, &table);
     assert!(text.contains("18.025 s!"), "{text}");
     assert!(text.contains("leaves 12 of 20 tasks undone (12 stuck)"), "{text}");
@@ -82,8 +87,12 @@ fn one_task_that_never_ends_is_enough_with_or_without_an_end_of_the_run() {
                 Scenario::parse_with(THREE_TASKS, until.map(|until| ("until", until)).as_slice())
                     .unwrap();
             let table = race(&scenario, &["as-is", &format!("script=[{{at: 2s, {fault}: w3}}]")]);
-            assert_eq!(undone(&table), [None, Some(1.0)], "{fault} until {until:?}");
-            assert_eq!(best(&table, "turnaround_mean"), [true, false], "{fault} until {until:?}");
+            assert_eq!(undone_tasks_by_lane(&table), [None, Some(1.0)], "{fault} until {until:?}");
+            assert_eq!(
+                is_best_by_lane(&table, "turnaround_mean"),
+                [true, false],
+                "{fault} until {until:?}"
+            );
         }
     }
 }
@@ -95,15 +104,16 @@ fn tasks_in_flight_at_the_end_take_no_winner_away() {
             let scenario =
                 Scenario::parse_with(QUEUE, &[("until", until), ("seed", seed)]).unwrap();
             let table = race(&scenario, &["queue=fcfs", "queue=sjf", "queue=lifo"]);
-            assert_eq!(undone(&table), [None; 3], "until {until}, seed {seed}");
+            assert_eq!(undone_tasks_by_lane(&table), [None; 3], "until {until}, seed {seed}");
         }
     }
 }
 
 #[test]
 fn a_longer_queue_counts_only_against_a_run_that_did_more_work() {
-    let run =
-        |waiting: f64, utilisation: f64| Work::new([1_000.0, waiting, waiting, 0.0, utilisation]);
+    let run = |waiting: f64, utilisation: f64| {
+        WorkCounts::new([1_000.0, waiting, waiting, 0.0, utilisation])
+    };
     assert_eq!(shortfalls(&[run(200.0, 0.9), run(30.0, 0.9)]), [None, None]);
     assert_eq!(shortfalls(&[run(200.0, 0.7), run(30.0, 0.9)]), [Some(run(200.0, 0.7)), None]);
 }
@@ -112,7 +122,7 @@ fn a_longer_queue_counts_only_against_a_run_that_did_more_work() {
 fn a_server_that_answers_nobody_wins_nothing() {
     let scenario = builtin::scenario("short-queue");
     let table = race(&scenario.unwrap(), &["admit=none", "as-is"]);
-    assert_eq!(undone(&table), [Some(234.0), None]);
+    assert_eq!(undone_tasks_by_lane(&table), [Some(234.0), None]);
     assert!(!table.lanes[0].best.contains(&true));
 }
 
@@ -120,14 +130,14 @@ fn a_server_that_answers_nobody_wins_nothing() {
 fn copies_that_are_cancelled_are_no_work_left_undone() {
     let scenario = builtin::scenario("mapreduce").unwrap();
     let lanes: Vec<_> = scenario.lanes.iter().map(String::as_str).collect();
-    assert!(undone(&race(&scenario, &lanes)).iter().all(Option::is_none));
+    assert!(undone_tasks_by_lane(&race(&scenario, &lanes)).iter().all(Option::is_none));
 }
 
 #[test]
 fn a_lane_that_falls_short_is_off_the_frontier_and_beats_no_other() {
-    let shortfall = Some(Work::new([10.0, 5.0, 0.0, 5.0, 0.5]));
+    let shortfall = Some(WorkCounts::new([10.0, 5.0, 0.0, 5.0, 0.5]));
     assert_eq!(
-        frontier_without(&[shortfall, None], &[Some([1.0, 1.0]), Some([2.0, 2.0])]),
+        frontier_without_shortfalls(&[shortfall, None], &[Some([1.0, 1.0]), Some([2.0, 2.0])]),
         [false, true]
     );
 }
@@ -138,8 +148,8 @@ fn a_lane_wins_no_load_at_which_it_rejects_its_tasks() {
     let sweep =
         Sweep::new(&scenario, &settings(&["as-is", "policies.queue_limit=2"]), vec![0.7, 0.9], 3)
             .unwrap();
-    let curves = sweep.finish(&|_| ()).unwrap();
-    assert_eq!(curves.clear_winners(Measure::P99), [Some(0), Some(0)]);
+    let curves = sweep.run_to_end(&|_| ()).unwrap();
+    assert_eq!(curves.significant_winners(TurnaroundStatistic::P99), [Some(0), Some(0)]);
     assert_eq!([curves.shortfalls(0).len(), curves.shortfalls(1).len()], [0, 2]);
     assert!(export::sweep::text(&scenario, &curves).contains("! queue_limit=2 leaves work undone"));
 }
@@ -165,26 +175,29 @@ fn cpu_reserved_by_containers_is_not_labelled_utilisation() {
 #[cfg(feature = "cli")]
 #[test]
 fn setting_that_rejects_tasks_loses_a_sweep_and_its_shortfall_is_stored() {
-    let folder = super::store_cli::Folder::new("undone");
+    let folder = super::store_cli::TestFolder::new("undone");
     folder.write("queue.yaml", QUEUE);
     folder.write(
         "plan.yaml",
         "{version: 1, scenario: queue.yaml, vary: {policies.queue_limit: [1, 1000]}, seeds: 4}",
     );
-    let text = folder.ok("sweep plan.yaml");
+    let text = folder.run_ok("sweep plan.yaml");
     assert!(text.contains("queue_limit=1000 is best"), "{text}");
     assert!(text.contains("queue_limit=1 leaves "), "{text}");
-    assert_eq!(folder.ok("show plan.db --sweep 1"), text);
-    assert_eq!(folder.rows("plan.db", "SELECT setting FROM shortfalls"), "queue_limit=1");
-    let csv = folder.ok("sweep plan.yaml --format csv");
+    assert_eq!(folder.run_ok("show plan.db --sweep 1"), text);
+    assert_eq!(folder.query_rows("plan.db", "SELECT setting FROM shortfalls"), "queue_limit=1");
+    let csv = folder.run_ok("sweep plan.yaml --format csv");
     assert!(csv.contains(",winner,undone,"), "{csv}");
     assert!(csv.contains(",false,0."), "{csv}");
     assert!(csv.contains(",true,,"), "{csv}");
-    folder.ok("merge plan.db --into all.db");
-    assert_eq!(folder.ok("show all.db --sweep 1"), text);
+    folder.run_ok("merge plan.db --into all.db");
+    assert_eq!(folder.run_ok("show all.db --sweep 1"), text);
     // Trials stored without their work totals still merge as the same trials.
-    folder.db("plan.db").execute_batch("DROP TABLE trial_work; DROP TABLE shortfalls").unwrap();
-    folder.ok("merge plan.db --into all.db");
+    folder
+        .open_db("plan.db")
+        .execute_batch("DROP TABLE trial_work; DROP TABLE shortfalls")
+        .unwrap();
+    folder.run_ok("merge plan.db --into all.db");
 }
 
 /// The slow lane completes the only task only with the seeds that make it short, so that lane has
@@ -199,7 +212,10 @@ fn a_lane_without_a_value_under_some_seeds_is_not_best() {
         40,
     )
     .unwrap();
-    assert_eq!(best(&race.finish(&|_| ()).unwrap(), "turnaround_mean"), [true, false]);
+    assert_eq!(
+        is_best_by_lane(&race.run_to_end(&|_| ()).unwrap(), "turnaround_mean"),
+        [true, false]
+    );
 }
 
 #[test]
@@ -211,6 +227,6 @@ fn a_control_plane_that_commits_nothing_is_not_the_cheapest() {
         &["control={raft: {nodes: 3}}", "control={raft: {nodes: 5}}"],
     );
     for metric in ["probe_messages", "probe_disk_writes", "probe_round_trips"] {
-        assert!(!best(&table, metric)[0], "{metric}");
+        assert!(!is_best_by_lane(&table, metric)[0], "{metric}");
     }
 }

@@ -4,7 +4,7 @@
 #![cfg(unix)]
 #![cfg(feature = "cli")]
 
-use super::store_cli::Folder;
+use super::store_cli::TestFolder;
 use std::fs;
 use std::os::unix::fs::PermissionsExt as _;
 use std::process::Command;
@@ -19,8 +19,8 @@ const SQUEUE: &str = r#"#!/bin/sh
 echo "6 another job"
 case "$*" in *--all*) [ -n "$SQUEUE_PARTITION" ] || cat "$HOME/queue" ;; esac"#;
 
-/*>>folder_with_mock_slurm*/ fn cluster(name: &str) -> Folder {
-    let folder = Folder::new(name);
+fn folder_with_mock_slurm(name: &str) -> TestFolder {
+    let folder = TestFolder::new(name);
     folder.write("plan.yaml", "{version: 1, scenario: convoy-fcfs, seeds: 4}");
     folder.write("queue", "");
     for (program, text) in [("sbatch", SBATCH), ("squeue", SQUEUE)] {
@@ -30,7 +30,7 @@ case "$*" in *--all*) [ -n "$SQUEUE_PARTITION" ] || cat "$HOME/queue" ;; esac"#;
     folder
 }
 
-/*>>assert_sweep_step*/ fn step(folder: &Folder, code: i32, expected: &[&str]) {
+fn assert_sweep_step(folder: &TestFolder, code: i32, expected: &[&str]) {
     let mut command = folder.command("sweep plan.yaml --on slurm --parts 2");
     command
         .env("HOME", &folder.0)
@@ -48,7 +48,7 @@ case "$*" in *--all*) [ -n "$SQUEUE_PARTITION" ] || cat "$HOME/queue" ;; esac"#;
 }
 
 /// Runs the given `parts` of the job array and then empties the queue.
-/*>>finish_job*/ fn end(folder: &Folder, parts: &[&str]) {
+fn finish_job(folder: &TestFolder, parts: &[&str]) {
     for part in parts {
         Command::new("sh")
             .arg(folder.read("script"))
@@ -61,18 +61,22 @@ case "$*" in *--all*) [ -n "$SQUEUE_PARTITION" ] || cat "$HOME/queue" ;; esac"#;
 
 #[test]
 fn an_array_is_submitted_once_and_a_part_that_failed_is_named() {
-    let folder = cluster("load 90%u");
-    step(&folder, 0, &["submitted parts 1-2 as job 7"]);
-    step(&folder, 0, &["1 parts of", "wait or run"]);
-    end(&folder, &["1"]);
-    step(&folder, 0, &["parts 2 of job 7 ended unfinished", "part-2.log", "submitted parts 2 "]);
+    let folder = folder_with_mock_slurm("load 90%u");
+    assert_sweep_step(&folder, 0, &["submitted parts 1-2 as job 7"]);
+    assert_sweep_step(&folder, 0, &["1 parts of", "wait or run"]);
+    finish_job(&folder, &["1"]);
+    assert_sweep_step(
+        &folder,
+        0,
+        &["parts 2 of job 7 ended unfinished", "part-2.log", "submitted parts 2 "],
+    );
     let script = folder.read("script");
     assert!(folder.read(&script).contains("--output=/dev/null"));
     folder.write(&script.replace("array.sh", "plan.yaml"), "{");
-    end(&folder, &["2"]);
-    step(&folder, 1, &["part-2.log ends with: error: plan.yaml", "added no trial"]);
+    finish_job(&folder, &["2"]);
+    assert_sweep_step(&folder, 1, &["part-2.log ends with: error: plan.yaml", "added no trial"]);
     assert_eq!(folder.read("queue"), "");
-    step(&folder, 0, &["submitted parts 2 "]);
-    end(&folder, &["2"]);
-    step(&folder, 0, &["ran 0 trials"]);
+    assert_sweep_step(&folder, 0, &["submitted parts 2 "]);
+    finish_job(&folder, &["2"]);
+    assert_sweep_step(&folder, 0, &["ran 0 trials"]);
 }

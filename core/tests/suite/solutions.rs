@@ -11,11 +11,11 @@ use std::fs;
 use switchyard::exercise::{Assignment, CODE_EXERCISES, EXERCISES, Exercise, Judge};
 use switchyard::scenario::{Step, from_text};
 use switchyard::script::Script;
-use switchyard_support::scope::cases;
+use switchyard_support::scope::quick_or_full;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
-/*>>Solutions*/ struct Row<T> {
+struct Solutions<T> {
     right: Vec<T>,
     wrong: Vec<T>,
     /// The 1-based numbers of the goals that every incorrect solution meets too.
@@ -27,7 +27,7 @@ fn read(path: &str) -> String {
     fs::read_to_string(format!("{}/../{path}", env!("CARGO_MANIFEST_DIR"))).unwrap()
 }
 
-/*>>read_solutions*/ fn table<T: DeserializeOwned>(name: &str) -> BTreeMap<String, Row<T>> {
+fn read_solutions<T: DeserializeOwned>(name: &str) -> BTreeMap<String, Solutions<T>> {
     from_text(&read(&format!("tests/solutions/{name}.yaml"))).unwrap()
 }
 
@@ -36,7 +36,7 @@ fn assignment(key: &str) -> Assignment {
 }
 
 /// Returns whether `inputs` meet each goal of `exercise`, in display order.
-/*>>goals_met*/ fn goals(exercise: &Exercise, inputs: &[Step]) -> Vec<bool> {
+fn goals_met(exercise: &Exercise, inputs: &[Step]) -> Vec<bool> {
     let grade =
         exercise.grade(inputs).unwrap_or_else(|violation| panic!("{inputs:?}: {violation}"));
     let reached = (0..exercise.reach.len()).map(|index| index < grade.reached.len());
@@ -47,11 +47,11 @@ fn assignment(key: &str) -> Assignment {
 
 #[test]
 fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_goal() {
-    let mut table = table::<Vec<Step>>("inputs");
+    let mut table = read_solutions::<Vec<Step>>("inputs");
     let mut problems = Vec::new();
     for (key, _) in EXERCISES {
         let assignment = assignment(key);
-        let Row { right: mut correct, wrong: mut incorrect, sure: always_met } =
+        let Solutions { right: mut correct, wrong: mut incorrect, sure: always_met } =
             table.remove(*key).unwrap();
         correct.insert(0, from_text(&read(&format!("tests/solutions/{key}.yaml"))).unwrap());
         incorrect.insert(0, Vec::new());
@@ -59,7 +59,7 @@ fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_g
         assert!(incorrect.len() >= 5, "{key}");
         let mut exercise = assignment.exercise().clone();
         let [right_goals, wrong_goals] = [&correct, &incorrect].map(|solutions| {
-            solutions.iter().map(|inputs| goals(&exercise, inputs)).collect::<Vec<_>>()
+            solutions.iter().map(|inputs| goals_met(&exercise, inputs)).collect::<Vec<_>>()
         });
         let fails = |(index, goals): (usize, &Vec<bool>)| {
             goals.contains(&false).then(|| format!("{key}: right {index} has {goals:?}"))
@@ -74,11 +74,11 @@ fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_g
                 .filter(|met| *met != always_met)
                 .map(|met| format!("{key}: none misses {met:?}")),
         );
-        for seed in assignment.file().student_seeds.iter().take(cases(1, usize::MAX)) {
+        for seed in assignment.file().student_seeds.iter().take(quick_or_full(1, usize::MAX)) {
             exercise.scenario.seed = *seed;
-            let solves = |inputs: &Vec<Step>| !goals(&exercise, inputs).contains(&false);
-            let is_sound =
-                solves(&correct[0]) && !incorrect.iter().take(cases(1, usize::MAX)).any(solves);
+            let solves = |inputs: &Vec<Step>| !goals_met(&exercise, inputs).contains(&false);
+            let is_sound = solves(&correct[0])
+                && !incorrect.iter().take(quick_or_full(1, usize::MAX)).any(solves);
             problems.extend((!is_sound).then(|| format!("{key}: not with the seed {seed}")));
         }
     }
@@ -90,16 +90,18 @@ fn right_inputs_solve_each_exercise_for_every_student_and_wrong_ones_miss_each_g
 #[test]
 fn correct_scripts_always_pass_incorrect_ones_never_and_starter_code_earns_nothing() {
     switchyard::script::install();
-    let rounds = std::env::var("ROUNDS").map_or(cases(0, 10), |rounds| rounds.parse().unwrap());
-    let mut table = table::<String>("scripts");
+    let rounds =
+        std::env::var("ROUNDS").map_or(quick_or_full(0, 10), |rounds| rounds.parse().unwrap());
+    let mut table = read_solutions::<String>("scripts");
     let mut problems = Vec::new();
     for (key, _) in CODE_EXERCISES {
         let assignment = assignment(key);
-        let Row { right: mut correct, wrong: mut incorrect, .. } = table.remove(*key).unwrap();
+        let Solutions { right: mut correct, wrong: mut incorrect, .. } =
+            table.remove(*key).unwrap();
         let tests = &assignment.file().tests;
         let coding = assignment.coding().unwrap();
         correct.insert(0, read(&format!("tests/solutions/{key}.rhai")));
-        incorrect.insert(0, coding.start().source().to_owned());
+        incorrect.insert(0, coding.starter_script().source().to_owned());
         assert!(correct.len() >= 3, "{key}");
         assert!(incorrect.len() >= 5, "{key}");
         let mut is_missed = vec![false; tests.len()];

@@ -3,36 +3,36 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use super::store_cli::Folder;
+use super::store_cli::TestFolder;
 use serde_json::{Value, json};
 
 const QUEUE: &str = "{version: 1, title: 'a <b> & c', seed: 18446744073709551610, nodes: [{}],
   workload: [{arrivals: {poisson: {rate: 0.8}}, service: {exponential: {mean: 1s}}, limit: 30}]}";
 const POLICIES: &str = "vary: {queue: [fcfs, sjf]}";
 
-fn folder_with_plan(name: &str, plan: &str) -> Folder {
-    let folder = Folder::new(name);
+fn folder_with_plan(name: &str, plan: &str) -> TestFolder {
+    let folder = TestFolder::new(name);
     folder.write("queue.yaml", QUEUE);
-    replan(&folder, plan);
+    write_plan(&folder, plan);
     folder
 }
 
-/*>>write_plan*/ fn replan(folder: &Folder, plan: &str) {
+fn write_plan(folder: &TestFolder, plan: &str) {
     folder.write("plan.yaml", &format!("{{version: 1, scenario: queue.yaml, {plan}}}"));
 }
 
 /// Runs a command and returns its JSON output without the notes, which belong to one invocation and
 /// are not stored.
-/*>>json_result*/ fn result(folder: &Folder, args: &str) -> Value {
+fn json_result(folder: &TestFolder, args: &str) -> Value {
     let mut result: Value =
-        serde_json::from_str(&folder.ok(&format!("{args} --format json"))).unwrap();
+        serde_json::from_str(&folder.run_ok(&format!("{args} --format json"))).unwrap();
     result.as_object_mut().unwrap().remove("notes");
     result
 }
 
 #[test]
 fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
-    let folder = Folder::new("versions");
+    let folder = TestFolder::new("versions");
     let release = concat!(env!("CARGO_MANIFEST_DIR"), "/../tests/released/2/");
     for (file, copy) in [
         ("databases/sweep.db", "plan.db"),
@@ -41,14 +41,14 @@ fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
     ] {
         std::fs::copy(format!("{release}{file}"), folder.0.join(copy)).unwrap();
     }
-    let before = result(&folder, "show plan.db --sweep 1");
+    let before = json_result(&folder, "show plan.db --sweep 1");
     folder.write("plan.yaml", &folder.read("plan.yaml").replace("seeds: 6", "seeds: 8"));
-    let (code, _, stderr) = folder.call("sweep plan.yaml");
+    let (code, _, stderr) = folder.run("sweep plan.yaml");
     assert!(code == 0, "{stderr}");
     assert!(stderr.contains("sweep 1 is the same plan under version 0.1.0"), "{stderr}");
     assert!(stderr.contains("ran 32 trials"), "{stderr}");
-    assert_eq!(result(&folder, "show plan.db --sweep 1"), before);
-    let merged = folder.ok("merge plan.db --into all.db");
+    assert_eq!(json_result(&folder, "show plan.db --sweep 1"), before);
+    let merged = folder.run_ok("merge plan.db --into all.db");
     assert!(merged.contains("24 of 24"), "{merged}");
     assert!(merged.contains("32 of 32"), "{merged}");
     assert_eq!(merged.matches("(version 0.1.0)").count(), 1, "{merged}");
@@ -57,16 +57,16 @@ fn a_sweep_of_another_version_is_named_and_its_trials_are_kept_apart() {
 #[test]
 fn a_corrected_title_and_summary_keep_the_trials() {
     let folder = folder_with_plan("corrected", &format!("{POLICIES}, seeds: 3"));
-    folder.ok("sweep plan.yaml");
+    folder.run_ok("sweep plan.yaml");
     folder.write(
         "queue.yaml",
         &QUEUE.replace("'a <b> & c'", "Queue, summary: \"One server.\\nseed: 1\""),
     );
-    replan(&folder, &format!("{POLICIES}, seeds: 4"));
-    let (code, _, stderr) = folder.call("sweep plan.yaml");
+    write_plan(&folder, &format!("{POLICIES}, seeds: 4"));
+    let (code, _, stderr) = folder.run("sweep plan.yaml");
     assert!(code == 0, "{stderr}");
     assert!(stderr.contains("ran 2 trials"), "{stderr}");
-    assert_eq!(folder.rows("plan.db", "SELECT design ->> 'title' FROM sweeps"), "Queue");
+    assert_eq!(folder.query_rows("plan.db", "SELECT design ->> 'title' FROM sweeps"), "Queue");
     folder.write("queue.yaml", &QUEUE.replace("0.8", "0.7"));
     assert!(folder.stderr("sweep plan.yaml").contains("ran 8 trials"));
 }
@@ -77,9 +77,9 @@ fn a_trial_is_the_run_with_that_setting_and_seed() {
         "trial",
         "vary: {queue: [fcfs, sjf], nodes.0.count: [1, 2]}, set: {until: 20s}, seeds: 8",
     );
-    let table = folder.ok("sweep plan.yaml --format trials-csv");
+    let table = folder.run_ok("sweep plan.yaml --format trials-csv");
     // The seeds have wrapped around.
-    let run = result(
+    let run = json_result(
         &folder,
         "run queue.yaml --until 20s --seed 1 --set policies.queue=sjf --set nodes.0.count=2",
     );
@@ -88,8 +88,10 @@ fn a_trial_is_the_run_with_that_setting_and_seed() {
     assert!(table.lines().last().unwrap().starts_with(&last), "{table}");
     assert!(table.contains(",made_by\n"), "{table}");
     assert!(table.contains(r#"""source"":""plan.yaml"""#), "{table}");
-    let stored = folder
-        .rows("plan.db", "SELECT value FROM trials WHERE seed = '1' AND setting = 'sjf count=2'");
+    let stored = folder.query_rows(
+        "plan.db",
+        "SELECT value FROM trials WHERE seed = '1' AND setting = 'sjf count=2'",
+    );
     assert!(
         (stored.parse::<f64>().unwrap()
             - run["metrics"]["all"]["turnaround"]["mean"].as_f64().unwrap())
@@ -101,33 +103,33 @@ fn a_trial_is_the_run_with_that_setting_and_seed() {
 #[test]
 fn pairing_finds_a_winner_where_the_intervals_overlap_and_none_is_named_inside_the_noise() {
     let folder = folder_with_plan("winner", &format!("{POLICIES}, seeds: 12"));
-    let comparison = &result(&folder, "sweep plan.yaml --chart chart.svg")["comparisons"][0];
+    let comparison = &json_result(&folder, "sweep plan.yaml --chart chart.svg")["comparisons"][0];
     let end = |row: usize, end: usize| {
         comparison["rows"][row]["estimate"]["interval"][end].as_f64().unwrap()
     };
     // The lower bound of fcfs is below the upper bound of sjf.
-assert!(end(0, 0) < end(1, 1), "{comparison}");
+    assert!(end(0, 0) < end(1, 1), "{comparison}");
     assert!(comparison["winner"] == "sjf", "{comparison}");
     let chart = folder.read("chart.svg");
     assert!(chart.contains("a &lt;b&gt; &amp; c"), "{chart}");
     assert!(chart.matches("<circle").count() == 2, "{chart}");
     // A queue discipline that ignores task lengths does not change the mean.
-    replan(&folder, "vary: {queue: [fcfs, lifo]}, seeds: 12");
-    let text = folder.ok("sweep plan.yaml");
+    write_plan(&folder, "vary: {queue: [fcfs, lifo]}, seeds: 12");
+    let text = folder.run_ok("sweep plan.yaml");
     assert!(text.contains("no setting is clearly best"), "{text}");
     assert!(text.contains("not significant"), "{text}");
     assert_eq!(
-        folder.rows("plan.db", "SELECT sweep, setting FROM estimates WHERE winner"),
+        folder.query_rows("plan.db", "SELECT sweep, setting FROM estimates WHERE winner"),
         "1,sjf"
     );
-    assert_eq!(folder.ok("show plan.db --sweep 2"), text);
+    assert_eq!(folder.run_ok("show plan.db --sweep 2"), text);
 }
 
 #[test]
 fn the_stop_comes_at_the_same_seed_whatever_the_threads_and_parts() {
     let folder =
         folder_with_plan("stop", &format!("{POLICIES}, seeds: 100, stop: {{within: 0.15}}"));
-    let single_threaded = result(&folder, "sweep plan.yaml --threads 1 --store one.db");
+    let single_threaded = json_result(&folder, "sweep plan.yaml --threads 1 --store one.db");
     assert!((21..100).contains(&single_threaded["seeds"].as_u64().unwrap()), "{single_threaded}");
     for row in single_threaded["comparisons"][0]["rows"].as_array().unwrap() {
         assert!(
@@ -135,60 +137,64 @@ fn the_stop_comes_at_the_same_seed_whatever_the_threads_and_parts() {
                 <= 1.15 * row["estimate"]["mean"].as_f64().unwrap()
         );
     }
-    assert_eq!(result(&folder, "sweep plan.yaml --threads 7 --store seven.db"), single_threaded);
-    folder.ok("sweep plan.yaml --part 1/2");
-    folder.ok("sweep plan.yaml --part 0/2");
-    folder.ok("merge plan.1-of-2.db plan.2-of-2.db --into all.db");
-    assert_eq!(result(&folder, "show all.db --sweep 1"), single_threaded);
+    assert_eq!(
+        json_result(&folder, "sweep plan.yaml --threads 7 --store seven.db"),
+        single_threaded
+    );
+    folder.run_ok("sweep plan.yaml --part 1/2");
+    folder.run_ok("sweep plan.yaml --part 0/2");
+    folder.run_ok("merge plan.1-of-2.db plan.2-of-2.db --into all.db");
+    assert_eq!(json_result(&folder, "show all.db --sweep 1"), single_threaded);
 }
 
 #[test]
 fn killed_sweep_resumes() {
     let folder = folder_with_plan("resumed", &format!("{POLICIES}, seeds: 100000"));
-    let running = folder.start("sweep plan.yaml --threads 1");
+    let running = folder.spawn("sweep plan.yaml --threads 1");
     folder.await_rows("plan.db", "trial_rows");
     drop(running);
-    let stored: usize = folder.rows("plan.db", "SELECT count(*) FROM trial_rows").parse().unwrap();
+    let stored: usize =
+        folder.query_rows("plan.db", "SELECT count(*) FROM trial_rows").parse().unwrap();
     let seeds = stored / 2 + 5;
-    replan(&folder, &format!("{POLICIES}, seeds: {seeds}"));
-    let (_, resumed, stderr) = folder.call("sweep plan.yaml --format csv");
+    write_plan(&folder, &format!("{POLICIES}, seeds: {seeds}"));
+    let (_, resumed, stderr) = folder.run("sweep plan.yaml --format csv");
     assert!(stderr.contains(&format!("ran {} trials", 2 * seeds - stored)), "{stderr}");
-    assert_eq!(resumed, folder.ok("sweep plan.yaml --format csv --store fresh.db"));
+    assert_eq!(resumed, folder.run_ok("sweep plan.yaml --format csv --store fresh.db"));
 }
 
 #[test]
 fn merging_counts_no_trial_twice_and_refuses_one_that_differs() {
     let folder = folder_with_plan("merged", &format!("{POLICIES}, seeds: 6"));
     for part in ["1/2", "1/3", "2/2"] {
-        folder.ok(&format!("sweep plan.yaml --part {part}"));
+        folder.run_ok(&format!("sweep plan.yaml --part {part}"));
     }
     assert!(
         folder
-            .ok("merge plan.1-of-2.db plan.1-of-3.db plan.1-of-2.db --into all.db")
+            .run_ok("merge plan.1-of-2.db plan.1-of-3.db plan.1-of-2.db --into all.db")
             .contains("unfinished  8 of 12")
     );
-    folder.fails("show all.db --sweep 1", "it has 8 of 12 trials");
-    folder.ok("merge plan.2-of-2.db --into all.db");
-    assert_eq!(folder.ok("show all.db --sweep 1"), folder.ok("sweep plan.yaml"));
-    folder.db("plan.db").execute_batch("UPDATE trial_values SET value = 1").unwrap();
-    folder.fails("merge plan.db --into all.db", "has a different result");
+    folder.assert_fails("show all.db --sweep 1", "it has 8 of 12 trials");
+    folder.run_ok("merge plan.2-of-2.db --into all.db");
+    assert_eq!(folder.run_ok("show all.db --sweep 1"), folder.run_ok("sweep plan.yaml"));
+    folder.open_db("plan.db").execute_batch("UPDATE trial_values SET value = 1").unwrap();
+    folder.assert_fails("merge plan.db --into all.db", "has a different result");
 }
 
 #[test]
 fn unmet_expectation_fails_a_sweep_unless_expectations_are_ignored() {
     let folder = folder_with_plan("claims", "set: {expect: {tally.completed: 31}}, seeds: 2");
-    folder.fails("sweep plan.yaml", "unmet in 2 trials");
-    assert!(folder.ok("sweep plan.yaml --no-claims").contains("are unmet in 2 trials"));
+    folder.assert_fails("sweep plan.yaml", "unmet in 2 trials");
+    assert!(folder.run_ok("sweep plan.yaml --no-claims").contains("are unmet in 2 trials"));
 }
 
 #[test]
 fn plain_names_of_metrics_make_the_same_sweep_as_released_keys() {
     let folder = folder_with_plan("aliases", "seeds: 2, figures: [missed]");
-    let released = result(&folder, "sweep plan.yaml");
-    replan(&folder, "seeds: 2, metrics: [missed_deadlines]");
-    assert_eq!(result(&folder, "sweep plan.yaml")["comparisons"], released["comparisons"]);
-    assert!(folder.ok("sweep plan.yaml").contains("\nmissed_deadlines"));
-    folder.fails("show plan.db --sweep 2", "no such sweep");
+    let released = json_result(&folder, "sweep plan.yaml");
+    write_plan(&folder, "seeds: 2, metrics: [missed_deadlines]");
+    assert_eq!(json_result(&folder, "sweep plan.yaml")["comparisons"], released["comparisons"]);
+    assert!(folder.run_ok("sweep plan.yaml").contains("\nmissed_deadlines"));
+    folder.assert_fails("show plan.db --sweep 2", "no such sweep");
 }
 
 #[test]
@@ -207,8 +213,8 @@ fn invalid_plan_is_rejected_with_its_location() {
         (&format!("seeds: 2, vary: {{a: {eleven}, b: {eleven}, c: {eleven}}}"), "not 1331"),
         ("seeds: 2, stop: {within: 5}", "stop.within"),
     ] {
-        replan(&folder, plan);
-        folder.fails("sweep plan.yaml", expected);
+        write_plan(&folder, plan);
+        folder.assert_fails("sweep plan.yaml", expected);
     }
     assert!(
         ["3/2", "0/0", "1"]
@@ -223,10 +229,10 @@ fn the_pods_of_the_job_yield_the_local_result() {
         "job",
         "vary: {queue: [sjf, {round_robin: {quantum: 1s}}], nodes.0.count: [2, 1]}, set: {until: 9s}, seeds: 3",
     );
-    let list =
-        folder.ok("sweep plan.yaml --on kubernetes --parts 2 --image switchyard --volume results");
+    let list = folder
+        .run_ok("sweep plan.yaml --on kubernetes --parts 2 --image switchyard --volume results");
     let list: Value = serde_json::from_str(&list).unwrap();
-    let pod = Folder::new("pod");
+    let pod = TestFolder::new("pod");
     let job = &list["items"][1]["spec"];
     assert_eq!(&job["completionMode"], &json!("Indexed"));
     assert_eq!(&job["completions"], &json!(2));
@@ -238,28 +244,31 @@ fn the_pods_of_the_job_yield_the_local_result() {
     let args: Vec<String> =
         serde_json::from_value(job["template"]["spec"]["containers"][0]["args"].clone()).unwrap();
     for index in ["0", "1"] {
-        pod.ok(&args
-            .join(" ")
-            .replace("$(PART)", index)
-            .replace("/plan/", "")
-            .replace("/results/", ""));
+        pod.run_ok(
+            &args
+                .join(" ")
+                .replace("$(PART)", index)
+                .replace("/plan/", "")
+                .replace("/results/", ""),
+        );
     }
     let part = args.iter().find_map(|arg| arg.strip_prefix("/results/")).unwrap();
-    pod.ok(&format!(
+    pod.run_ok(&format!(
         "merge {} {} --into all.db",
         part.replace("$(PART)", "0"),
         part.replace("$(PART)", "1")
     ));
-    assert_eq!(result(&pod, "show all.db --sweep 1"), result(&folder, "sweep plan.yaml"));
+    assert_eq!(json_result(&pod, "show all.db --sweep 1"), json_result(&folder, "sweep plan.yaml"));
 }
 
 #[test]
 fn changing_seeds_or_parts_renames_kubernetes_objects_but_not_databases() {
     let folder = folder_with_plan("extended", "");
     let objects = [(100, 2), (10_000_000, 2), (10_000_000, 100_000)].map(|(seeds, parts)| {
-        replan(&folder, &format!("seeds: {seeds}"));
-        let list = folder
-            .ok(&format!("sweep plan.yaml --on kubernetes --parts {parts} --image i --volume v"));
+        write_plan(&folder, &format!("seeds: {seeds}"));
+        let list = folder.run_ok(&format!(
+            "sweep plan.yaml --on kubernetes --parts {parts} --image i --volume v"
+        ));
         let items = serde_json::from_str::<Value>(&list).unwrap()["items"].take();
         let name = &items[1]["metadata"]["name"];
         let pod = &items[1]["spec"]["template"]["spec"];
@@ -270,7 +279,7 @@ fn changing_seeds_or_parts_renames_kubernetes_objects_but_not_databases() {
         // The API server requires the last pod's host name to be a valid DNS label.
         assert!(format!("{}-{}", name.as_str().unwrap(), parts - 1).len() <= 63, "{name}");
         // Argument 5 is the path of the part's database.
-(name.clone(), pod["containers"][0]["args"][5].clone())
+        (name.clone(), pod["containers"][0]["args"][5].clone())
     });
     assert!(
         objects.windows(2).all(|pair| pair[0].0 != pair[1].0 && pair[0].1 == pair[1].1),
@@ -282,8 +291,8 @@ fn changing_seeds_or_parts_renames_kubernetes_objects_but_not_databases() {
 #[test]
 fn the_array_has_the_parts_that_are_missing_and_its_script_runs_them() {
     let folder = folder_with_plan("it's an array", &format!("{POLICIES}, seeds: 8"));
-    folder.ok("sweep plan.yaml --part 3/4 --store plan.db");
-    let (_, _, stderr) = folder.call("sweep plan.yaml --on slurm --parts 4 --dry-run");
+    folder.run_ok("sweep plan.yaml --part 3/4 --store plan.db");
+    let (_, _, stderr) = folder.run("sweep plan.yaml --on slurm --parts 4 --dry-run");
     let script = std::path::Path::new(stderr.trim().strip_prefix("wrote ").unwrap());
     assert!(std::fs::read_to_string(script).unwrap().contains("#SBATCH --array=1-2,4\n"));
     let output = std::process::Command::new("sh")
@@ -299,22 +308,22 @@ fn the_array_has_the_parts_that_are_missing_and_its_script_runs_them() {
 
 #[test]
 fn help_examples_run_and_commands_have_completions_and_man_pages() {
-    let folder = Folder::new("examples");
-    let help = folder.ok("sweep --help");
+    let folder = TestFolder::new("examples");
+    let help = folder.run_ok("sweep --help");
     let plan = help.split_once("A plan:\n").unwrap().1.split_once("\n\n").unwrap().0;
     folder.write("plan.yaml", &plan.replace("seeds: 1000", "seeds: 2"));
     folder.write("sjf.rhai", "fn key(task, now) { task.work }");
-    folder.ok("man pages");
-    let completions = folder.ok("completions bash");
+    folder.run_ok("man pages");
+    let completions = folder.run_ok("completions bash");
     for command in ["run", "race", "sweep", "merge", "show"] {
-        let help = folder.ok(&format!("{command} --help"));
+        let help = folder.run_ok(&format!("{command} --help"));
         let examples =
             help.split_once("Examples:\n").unwrap().1.lines().take_while(|line| !line.is_empty());
         // Skip the examples that need a network port or a Slurm cluster.
         for example in
             examples.filter(|line| !line.contains("--metrics") && !line.contains("slurm"))
         {
-            folder.ok(example.strip_prefix("  switchyard ").unwrap());
+            folder.run_ok(example.strip_prefix("  switchyard ").unwrap());
         }
         assert!(completions.contains(&format!("switchyard,{command})")), "{command}");
         let page = folder.read(&format!("pages/switchyard-{command}.1"));
@@ -336,24 +345,26 @@ fn a_setting_with_an_infinite_value_loses() {
         "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 60}}, limit: 300,
           service: {exponential: {mean: 10ms}}, timeout: 60s}]}",
     );
-    let report = folder.ok("sweep plan.yaml --chart chart.svg");
-    let infinite: u32 =
-        folder.rows("plan.db", "SELECT count(*) FROM trials WHERE value > 1e308").parse().unwrap();
+    let report = folder.run_ok("sweep plan.yaml --chart chart.svg");
+    let infinite: u32 = folder
+        .query_rows("plan.db", "SELECT count(*) FROM trials WHERE value > 1e308")
+        .parse()
+        .unwrap();
     assert!((1..12).contains(&infinite), "{report}");
     assert!(report.contains("queue_limit=1000 is best"), "{report}");
     assert!(report.contains(&format!("infinite with {infinite} of 12 seeds")), "{report}");
     assert_eq!(
-        folder.rows("plan.db", "SELECT setting FROM estimates ORDER BY mean LIMIT 1"),
+        folder.query_rows("plan.db", "SELECT setting FROM estimates ORDER BY mean LIMIT 1"),
         "queue_limit=1000"
     );
     assert!(!folder.read("chart.svg").contains("NaN"));
 
     // Earlier versions stored an infinite value as missing.
     folder
-        .db("plan.db")
+        .open_db("plan.db")
         .execute_batch("UPDATE trial_values SET value = NULL WHERE value > 1e308")
         .unwrap();
-    let report = folder.ok("show plan.db --sweep 1");
+    let report = folder.run_ok("show plan.db --sweep 1");
     assert!(report.contains("queue_limit=1000 is best"), "{report}");
     assert!(report.contains(&format!("no value with {infinite} of 12 seeds")), "{report}");
 }

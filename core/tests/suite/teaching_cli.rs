@@ -3,14 +3,14 @@
 #![cfg(not(target_arch = "wasm32"))]
 #![cfg(feature = "cli")]
 
-use crate::check_cli::call;
+use crate::check_cli::run_with_stdin;
 use serde_json::{Value, json};
 use std::collections::BTreeSet;
 
 const TABLE: &str = "Job,Arrival,Burst,Priority,Deadline\nP1,0,8,3,20\nP2,1,4,1,9\nP3,2,9,4,30\nP4,4,5,2,14\nP5,7,2,5,25\n";
 
 fn run_ok(args: &str, stdin: &str) -> String {
-    let (code, output, stderr) = call(args, stdin);
+    let (code, output, stderr) = run_with_stdin(args, stdin);
     assert_eq!(code, 0, "{args}: {stderr}");
     output
 }
@@ -20,7 +20,7 @@ fn list(value: &Value) -> &[Value] {
 }
 
 /// Asserts that a homework sheet's `answer` equals the result `solved` of `switchyard solve`.
-/*>>assert_matches_solver*/ fn compare(sheet: &Value, answer: &Value, solved: &Value) {
+fn assert_matches_solver(sheet: &Value, answer: &Value, solved: &Value) {
     let assert_close = |actual: &Value, expected: &Value| {
         assert!(
             (actual.as_f64().unwrap() - expected.as_f64().unwrap()).abs() < 1e-6,
@@ -82,10 +82,9 @@ fn thirty_sheets_all_differ_and_each_answer_is_that_of_solve() {
         };
         let cases = json!({"kind": "cpu_sched/cases", "cases": sheet_answers.iter().map(case).collect::<Value>()});
         let solved: Value = serde_json::from_str(&run_ok("solve -", &cases.to_string())).unwrap();
-        sheet_answers
-            .iter()
-            .enumerate()
-            .for_each(|(index, (sheet, answer))| compare(sheet, answer, &solved[index]));
+        sheet_answers.iter().enumerate().for_each(|(index, (sheet, answer))| {
+            assert_matches_solver(sheet, answer, &solved[index])
+        });
     }
 }
 
@@ -125,5 +124,5 @@ fn the_class_is_a_table_or_a_gradebook() {
     let table = run_ok("class", &text);
     assert!(table.contains("code cut or changed"), "{table}");
     assert!(table.contains("Valid codes: 1 of 2."), "{table}");
-    assert_eq!(call("class", "A\n").0, 1);
+    assert_eq!(run_with_stdin("class", "A\n").0, 1);
 }

@@ -1,4 +1,5 @@
-//! Tests of `switchyard test`. Most verdicts come from runs in virtual time, and no test measures the wall clock.
+//! Tests of `switchyard test`. Most verdicts come from runs in virtual time, and no test measures
+//! the wall clock.
 
 #![cfg(all(unix, feature = "cli"))]
 
@@ -12,8 +13,8 @@ use std::process::Command;
 use std::sync::LazyLock;
 use std::{env, fs, thread};
 
-/*>>EXAMPLES_DIR*/ const EXAMPLES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/manual/nodes");
-/*>>FIXTURES_DIR*/ const FIXTURES: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/nodes");
+const EXAMPLES_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../static/manual/nodes");
+const FIXTURES_DIR: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/tests/nodes");
 
 /// The `PATH` with the real Python's folder first, because a version manager's shim takes longer
 /// than a node's whole run.
@@ -37,7 +38,7 @@ impl Folder {
         Self(path)
     }
 
-    /*>>command*/ fn switchyard(&self, args: &str) -> Command {
+    fn command(&self, args: &str) -> Command {
         let mut command = Command::new(env!("CARGO_BIN_EXE_switchyard"));
         command
             .args(args.split_whitespace())
@@ -49,21 +50,21 @@ impl Folder {
 
     /// Returns a `switchyard test` command with a long hang timeout, so that a node on a busy
     /// machine is not considered hung.
-    /*>>test_command*/ fn test(&self, program: &str, flags: &str) -> Command {
-        let mut command = self.switchyard(&format!("test --hang-timeout 120 {flags} --bin"));
+    fn test_command(&self, program: &str, flags: &str) -> Command {
+        let mut command = self.command(&format!("test --hang-timeout 120 {flags} --bin"));
         command.arg(program);
         command
     }
 
     /// Reads a result file of the latest run.
-    /*>>read_latest_result*/ fn read(&self, name: &str) -> String {
+    fn read_latest_result(&self, name: &str) -> String {
         fs::read_to_string(self.0.join("store/latest").join(name)).unwrap()
     }
 }
 
 /// Runs a command, which must end with `code` and print each of `parts`.
 #[track_caller]
-/*>>assert_output*/ fn expect(command: &mut Command, code: i32, parts: &[&str]) {
+fn assert_output(command: &mut Command, code: i32, parts: &[&str]) {
     let output = command.output().unwrap();
     let text = String::from_utf8([output.stderr, output.stdout].concat()).unwrap();
     let is_right =
@@ -87,7 +88,7 @@ fn a_wrong_command_line_ends_with_254() {
         ("-w echo --nodes ../a", "--nodes: expected"),
         ("-w echo --replay nothing.json", "nothing.json"),
     ] {
-        expect(&mut folder.test("/bin/cat", flags), 254, &[expected]);
+        assert_output(&mut folder.test_command("/bin/cat", flags), 254, &[expected]);
     }
 }
 
@@ -96,7 +97,8 @@ fn the_defaults_run_and_the_verdict_is_printed_as_json() {
     let folder = Folder::new();
     let flags =
         "--node-count 1 --time-limit 500ms --latency 1ms --clock real --store-dir kept --json";
-    let output = folder.test(&format!("{EXAMPLES}/python/lin_kv.py"), flags).output().unwrap();
+    let output =
+        folder.test_command(&format!("{EXAMPLES_DIR}/python/lin_kv.py"), flags).output().unwrap();
     let report = serde_json::from_slice::<serde_json::Value>(&output.stdout);
     let stderr = String::from_utf8(output.stderr);
     assert!(stderr.as_ref().unwrap().starts_with("note: running in real time"), "{stderr:?}");

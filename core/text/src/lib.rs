@@ -46,7 +46,8 @@ impl Text {
     }
 }
 
-/// Formats the English or the Chinese format string, depending on the language. Spaces between Chinese characters are removed.
+/// Formats the English or the Chinese format string, depending on the language. Spaces between
+/// Chinese characters are removed.
 #[macro_export]
 macro_rules! translate {
     ($language:expr, $en:literal, $zh:literal $(,)?) => {
@@ -110,18 +111,28 @@ impl Language {
     }
 
     /// Translates `text` and replaces its placeholders with `values`.
-    /*>>translate_with*/ pub fn fill(self, text: impl Template, values: &[&str]) -> String {
+    pub fn translate_with(self, text: impl Template, values: &[&str]) -> String {
         fill_template(self.translate(text), values)
+    }
+
+    /// The older name of [`Self::translate_with`].
+    pub fn fill(self, text: impl Template, values: &[&str]) -> String {
+        self.translate_with(text, values)
     }
 
     /// Fills `singular` if `count` is 1 and `plural` otherwise, with the count as `{0}`. Chinese
     /// uses the same wording for both.
-    /*>>translate_count*/ pub fn count<T: Template>(self, count: u64, singular: T, plural: T) -> String {
-        self.fill(if count == 1 { singular } else { plural }, &[&count.to_string()])
+    pub fn translate_count<T: Template>(self, count: u64, singular: T, plural: T) -> String {
+        self.translate_with(if count == 1 { singular } else { plural }, &[&count.to_string()])
+    }
+
+    /// The older name of [`Self::translate_count`].
+    pub fn count<T: Template>(self, count: u64, singular: T, plural: T) -> String {
+        self.translate_count(count, singular, plural)
     }
 
     /// Joins `names` as in prose, such as "a, b and c".
-    /*>>join_with_and*/ pub fn list(self, names: &[String]) -> String {
+    pub fn join_with_and(self, names: &[String]) -> String {
         let (comma, and) = if self == Self::En { (", ", " and ") } else { ("、", " 和 ") };
         match names {
             [first @ .., last] if !first.is_empty() => first.join(comma) + and + last,
@@ -129,9 +140,14 @@ impl Language {
         }
     }
 
+    /// The older name of [`Self::join_with_and`].
+    pub fn list(self, names: &[String]) -> String {
+        self.join_with_and(names)
+    }
+
     /// Joins the non-empty `sentences` into a paragraph. Chinese has no space between them.
     #[doc(hidden)]
-    /*>>join_sentences*/ pub fn paragraph(self, sentences: impl IntoIterator<Item = String>) -> String {
+    pub fn join_sentences(self, sentences: impl IntoIterator<Item = String>) -> String {
         let sentences: Vec<_> =
             sentences.into_iter().filter(|sentence| !sentence.is_empty()).collect();
         sentences.join(if self == Self::En { " " } else { "" })
@@ -164,7 +180,7 @@ pub fn fill_template(template: &str, values: &[&str]) -> String {
 pub fn remove_cjk_spaces(text: &str) -> String {
     let mut result = String::with_capacity(text.len());
     for (index, word) in text.split(' ').enumerate() {
-        if index > 0 && !(result.ends_with(is_wide) && word.starts_with(is_wide)) {
+        if index > 0 && !(result.ends_with(is_full_width) && word.starts_with(is_full_width)) {
             result.push(' ');
         }
         result += word;
@@ -173,7 +189,7 @@ pub fn remove_cjk_spaces(text: &str) -> String {
 }
 
 /// Returns whether `ch` counts as full-width, like Chinese characters (U+2E80 and above).
-/*>>is_full_width*/ pub fn is_wide(ch: char) -> bool {
+pub fn is_full_width(ch: char) -> bool {
     ch >= '\u{2e80}'
 }
 
@@ -188,7 +204,7 @@ pub fn to_half_width(ch: char) -> char {
 }
 
 /// Formats `number` followed by an English `noun`, using the regular plural if needed.
-/*>>count_with_noun*/ pub fn count<N: Display + PartialEq + From<u8>>(number: N, noun: &str) -> String {
+pub fn count_with_noun<N: Display + PartialEq + From<u8>>(number: N, noun: &str) -> String {
     match noun.strip_suffix('y').filter(|stem| !stem.ends_with(['a', 'e', 'o', 'u'])) {
         _ if number == N::from(1) => format!("1 {noun}"),
         Some(stem) => format!("{number} {stem}ies"),
@@ -203,7 +219,7 @@ pub fn capitalised(text: &str) -> String {
 }
 
 /// Truncates `text` to `max` characters, the last of which is an ellipsis if anything was cut.
-/*>>truncate_with_ellipsis*/ pub fn shortened(text: &str, max: usize) -> String {
+pub fn truncate_with_ellipsis(text: &str, max: usize) -> String {
     match text.chars().nth(max) {
         Some(_) => text.chars().take(max.saturating_sub(1)).chain(['…']).collect(),
         None => text.to_owned(),
@@ -235,7 +251,7 @@ mod tests {
     #[test]
     fn nouns_get_their_plurals() {
         let counts = [(1, "dependency"), (2, "dependency"), (0, "key")]
-            .map(|(number, noun)| count::<u32>(number, noun));
+            .map(|(number, noun)| count_with_noun::<u32>(number, noun));
         assert_eq!(counts, ["1 dependency", "2 dependencies", "0 keys"]);
     }
 

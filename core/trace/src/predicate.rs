@@ -39,10 +39,10 @@ mod names;
 mod parse;
 mod token;
 
-pub use aliases::{plain_name, released_name};
+pub use aliases::{canonical_metric_key, metric_display_name, plain_name, released_name};
 pub use category::{EventCategories, EventCategory};
-pub use facts::{Facts, Gauge, NodeGroup, NodeState, TaskState};
-pub use names::{MetricValidator, Names};
+pub use facts::{Facts, Gauge, NodeGauge, NodeGroup, NodeState, TaskState};
+pub use names::{MetricValidator, Names, ValidNames};
 
 use std::fmt;
 
@@ -98,7 +98,7 @@ pub(crate) enum Quantity {
     Events,
     Queue,
     Count(NodeGroup, Option<NodeState>),
-    Gauge(Gauge, Name),
+    Gauge(NodeGauge, Name),
     Metric(Name),
 }
 
@@ -130,8 +130,13 @@ impl Predicate {
     }
 
     /// Creates a predicate that holds right after an event of `category`.
-    /*>>on_event*/ pub fn on(category: EventCategory) -> Self {
+    pub fn on_event(category: EventCategory) -> Self {
         Self { text: format!("on {}", category.name()), condition: Condition::On(category) }
+    }
+
+    /// The older name of [`Self::on_event`].
+    pub fn on(category: EventCategory) -> Self {
+        Self::on_event(category)
     }
 
     /// Returns the source text, without surrounding whitespace.
@@ -143,8 +148,13 @@ impl Predicate {
     ///
     /// # Errors
     /// Returns an error for the first unknown name. The message may suggest valid names.
-    /*>>check_names*/ pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
+    pub fn check_names(&self, names: &ValidNames<'_>) -> Result<(), ParseError> {
         names.check(&self.condition)
+    }
+
+    /// The older name of [`Self::check_names`].
+    pub fn check(&self, names: &ValidNames<'_>) -> Result<(), ParseError> {
+        self.check_names(names)
     }
 
     /// Returns whether the predicate is true for `facts`, where `latest_events` are the categories
@@ -221,7 +231,7 @@ impl Condition {
             },
             Self::Node(name, state) => facts.node(&name.text, *state).unwrap_or(false),
             Self::Task(name, state) => facts.task(&name.text, *state).unwrap_or(false),
-            Self::On(category) => latest_events.has(*category),
+            Self::On(category) => latest_events.contains(*category),
         }
     }
 }
@@ -282,14 +292,20 @@ impl ExpectationTarget {
     ///
     /// # Errors
     /// Returns an error for the first unknown name. The message may suggest valid names.
-    /*>>check_names*/ pub fn check(&self, names: &Names<'_>) -> Result<(), ParseError> {
+    pub fn check_names(&self, names: &ValidNames<'_>) -> Result<(), ParseError> {
         match &self.0 {
             TargetKind::Quantity(quantity) => names.check_quantity(quantity),
             TargetKind::Condition(condition) => names.check(condition),
         }
     }
 
-    /// Returns the target's current value, or `None` if it is a metric or a node's gauge that has no value in this run.
+    /// The older name of [`Self::check_names`].
+    pub fn check(&self, names: &ValidNames<'_>) -> Result<(), ParseError> {
+        self.check_names(names)
+    }
+
+    /// Returns the target's current value, or `None` if it is a metric or a node's gauge that has
+    /// no value in this run.
     pub fn value(&self, facts: &(impl Facts + ?Sized)) -> Option<f64> {
         match &self.0 {
             TargetKind::Quantity(quantity) => quantity.value(facts),

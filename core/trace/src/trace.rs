@@ -9,31 +9,34 @@
 //! containers.
 
 mod accessors;
-mod adjustment;
+mod scaling;
 mod container;
 mod disk;
 mod fingerprint;
-mod incident;
+mod resilience;
 mod job;
 mod record;
 mod sink;
 
-pub use adjustment::{Adjustment, Retirement, ScaleBasis, ScaleLimit};
-pub use container::{Displaced, Exit, StopReason};
-pub use disk::{Checksums, DiskEvent, RepairMessage};
+pub use container::{Displaced, DisplacementReason, Exit, ExitReason, StopReason};
+pub use disk::{ChecksumPolicy, Checksums, DiskEvent, RepairMessage};
 pub use fingerprint::Fingerprint;
-pub use incident::{Incident, Part, ResilienceMessage};
 pub use job::JobEvent;
 pub use record::Trace;
+pub use resilience::{Incident, Part, ReconfiguredPart, ResilienceEvent, ResilienceMessage};
+pub use scaling::{Adjustment, Retirement, RetirementReason, ScaleBasis, ScaleLimit, ScalingEvent};
 pub use sink::{AnySink, Discard, Sink};
-pub use switchyard_base::candidate::{CANDIDATES, Candidate, CandidateId, Verdict};
+pub use switchyard_base::candidate::{
+    CANDIDATES, Candidate, CandidateId, CandidateVerdict, DecisionCandidate,
+    RECORDED_CANDIDATES_MAX, Verdict,
+};
 pub use switchyard_consensus::{Invariant, Violation};
 
 use serde::Serialize;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, Seq, ServiceId, TaskId};
 use switchyard_consensus::raft::Why as RaftWhy;
-use switchyard_consensus::{AnyNote, MessageName, Purpose};
+use switchyard_consensus::{AnyNote, MessageName, MessagePurpose};
 
 // Aliases kept for compatibility with earlier releases.
 pub use self::{CandidateId as Who, DecisionReason as Why};
@@ -97,7 +100,8 @@ pub enum EventKind {
         remaining: Duration,
         why: DecisionReason,
     },
-    /// A worker stopped the task before its end, for example because its time slice expired, the task `by` displaced it, or the control plane recalled it.
+    /// A worker stopped the task before its end, for example because its time slice expired, the
+    /// task `by` displaced it, or the control plane recalled it.
     TaskPreempted {
         task: TaskId,
         node: NodeId,
@@ -211,7 +215,7 @@ pub enum EventKind {
     /// Too many checks failed in a row: the node stops the container.
     ContainerUnhealthy { container: ContainerId, node: NodeId },
     /// The container ended.
-    ContainerExited { container: ContainerId, node: NodeId, exit: Exit },
+    ContainerExited { container: ContainerId, node: NodeId, exit: ExitReason },
     /// The container has failed `failures` times in a row, and its node waits for `delay` before
     /// restarting it.
     ContainerBackedOff { container: ContainerId, node: NodeId, failures: u32, delay: Duration },
@@ -222,7 +226,12 @@ pub enum EventKind {
     /// The container was removed from the ledger.
     ContainerRemoved { container: ContainerId },
     /// The container was unassigned from its node.
-    ContainerDisplaced { container: ContainerId, node: NodeId, attempt: u32, reason: Displaced },
+    ContainerDisplaced {
+        container: ContainerId,
+        node: NodeId,
+        attempt: u32,
+        reason: DisplacementReason,
+    },
     /// A worker refused a container command from the deposed leader of `term`, because it has heard
     /// from the leader of term `current`.
     ContainerOrderRefused {
@@ -280,7 +289,7 @@ pub enum EventKind {
     Protocol { note: Box<AnyNote> },
     /// An event about resilience. It is serialised under the inner event's name.
     #[serde(untagged)]
-    Resilience(Box<Incident>),
+    Resilience(Box<ResilienceEvent>),
     /// An event about corrupted data. It is serialised under the inner event's name.
     #[serde(untagged)]
     Disk(DiskEvent),
@@ -292,7 +301,7 @@ pub enum EventKind {
 pub struct DecisionReason {
     /// The rule that decided.
     pub rule: Rule,
-    /// The total number of candidates. The trace keeps at most [`CANDIDATES`] of them.
+    /// The total number of candidates. The trace keeps at most [`RECORDED_CANDIDATES_MAX`] of them.
     pub among: u32,
 }
 
@@ -309,7 +318,8 @@ pub enum Rule {
     Place(u8),
     /// The time slice expired.
     Slice,
-    /// No queue policy of the worker decided: it followed a command of the control plane, or stopped a task that was dropped.
+    /// No queue policy of the worker decided: it followed a command of the control plane, or
+    /// stopped a task that was dropped.
     Order,
     /// An earlier leader made the decision, and its reason is no longer available.
     Inherited,
@@ -451,16 +461,21 @@ impl MessageKind {
     ];
 
     /// Returns the kind for the consensus message `name`.
-    /*>>from_consensus_message*/ pub fn between_replicas(name: MessageName) -> Self {
+    pub fn from_consensus_message(name: MessageName) -> Self {
         match name.protocol {
             0 => Self::RAFT_KINDS[usize::from(name.kind)],
             _ => Self::Protocol(name),
         }
     }
 
+    /// The older name of [`Self::from_consensus_message`].
+    pub fn between_replicas(name: MessageName) -> Self {
+        Self::from_consensus_message(name)
+    }
+
     /// Returns the protocol-independent purpose of a consensus message, or `None` for any other
     /// message.
-    pub fn purpose(self) -> Option<Purpose> {
+    pub fn purpose(self) -> Option<MessagePurpose> {
         let raft_index = || Self::RAFT_KINDS.iter().position(|kind| *kind == self);
         match self {
             Self::Protocol(name) => Some(name.purpose()),

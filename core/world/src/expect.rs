@@ -2,24 +2,26 @@
 //!
 //! An expectation names a metric by its path into the [`crate::view`], or states a condition
 //! ([`switchyard_trace::predicate`]), which is 1 when true and 0 when false, and gives bounds for
-//! the value. `core/scenario/src/metric.rs` validates the names, and [`METRICS`] has their labels and units.
+//! the value. `core/scenario/src/metric.rs` validates the names, and [`METRICS`] has their labels
+//! and units.
 
 mod metrics;
 
 pub use metrics::{METRICS, Metric, Unit};
 
-use crate::view::{LayerFigures, View};
+use crate::view::{LayerMetrics, View};
 use serde::Serialize;
 use serde_json::Value;
 use std::fmt;
 use switchyard_base::failure::Failure;
 use switchyard_scenario::{Bounds, Scenario};
-use switchyard_trace::predicate::{ExpectationTarget, Facts, Predicate, released_name};
+use switchyard_trace::predicate::{ExpectationTarget, Facts, Predicate, canonical_metric_key};
 
 /// An expectation together with the value that the run produced for it.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>ExpectationResult*/ pub struct Claim {
+#[cfg_attr(feature = "schema", schemars(rename = "Claim"))]
+pub struct ExpectationResult {
     /// The name of the metric, or the text of the condition.
     pub name: String,
     /// The bounds within which the value must lie.
@@ -28,7 +30,10 @@ use switchyard_trace::predicate::{ExpectationTarget, Facts, Predicate, released_
     pub value: Option<f64>,
 }
 
-impl Claim {
+/// The older name of [`ExpectationResult`].
+pub use self::ExpectationResult as Claim;
+
+impl ExpectationResult {
     /// Returns whether the value lies within its bounds. A missing or infinite value never does.
     pub fn is_met(&self) -> bool {
         let Bounds { min, max } = self.bounds;
@@ -41,11 +46,12 @@ impl Claim {
 }
 
 /// Formats the result as in `leaders elected: 3, expected 3`.
-impl fmt::Display for Claim {
+impl fmt::Display for ExpectationResult {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Bounds { min, max } = self.bounds;
         let is_condition = Predicate::parse(&self.name).is_ok();
-        let metric = metrics::describe(&released_name(&self.name)).filter(|_| !is_condition);
+        let metric =
+            metrics::label_and_unit(&canonical_metric_key(&self.name)).filter(|_| !is_condition);
         let (label, unit) = metric.unwrap_or_else(|| (self.name.clone(), Unit::Number));
         let format = |value: f64, decimals| {
             if is_condition && (value == 0.0 || value == 1.0) {
@@ -73,20 +79,33 @@ impl fmt::Display for Claim {
 
 /// Checks every expectation of `scenario` against `view` and `facts`, which usually describe the
 /// end of the run.
-/*>>check_expectations*/ pub fn claims(scenario: &Scenario, view: &View, facts: &dyn Facts) -> Vec<Claim> {
-    let claim = |(name, bounds): (&String, &Bounds)| Claim {
+pub fn check_expectations(
+    scenario: &Scenario,
+    view: &View,
+    facts: &dyn Facts,
+) -> Vec<ExpectationResult> {
+    let claim = |(name, bounds): (&String, &Bounds)| ExpectationResult {
         name: name.clone(),
         bounds: *bounds,
-        value: measured(view, facts, name),
+        value: measured_value(view, facts, name),
     };
     scenario.expect.iter().map(claim).collect()
 }
 
-/// Returns the [`value`] of a metric or condition, or `None` for a statistic without samples.
+/// The older name of [`check_expectations`].
+pub use self::check_expectations as claims;
+
+/// Returns the [`expectation_value`] of a metric or condition, or `None` for a statistic without
+/// samples.
 #[doc(hidden)]
-/*>>measured_value*/ pub fn measured(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
-    value(view, facts, name).filter(|_| !has_no_samples(view, &released_name(name)))
+pub fn measured_value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
+    expectation_value(view, facts, name)
+        .filter(|_| !has_no_samples(view, &canonical_metric_key(name)))
 }
+
+/// The older name of [`measured_value`].
+#[doc(hidden)]
+pub use self::measured_value as measured;
 
 /// Returns the value of the metric whose released (serialised) name is `key`, or `None` for a
 /// statistic without samples.
@@ -130,21 +149,24 @@ fn has_no_samples(view: &View, key: &str) -> bool {
 }
 
 /// Returns the value of the metric or condition that an expectation names.
-/*>>expectation_value*/ pub fn value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
+pub fn expectation_value(view: &View, facts: &dyn Facts, name: &str) -> Option<f64> {
     metric_value(view, name).or_else(|| ExpectationTarget::parse(name).ok()?.value(facts))
 }
 
+/// The older name of [`expectation_value`].
+pub use self::expectation_value as value;
+
 /// Returns the unit of a metric, or `None` for anything else that an expectation may name.
 #[doc(hidden)]
-/*>>metric_unit*/ pub fn unit(name: &str) -> Option<Unit> {
-    metrics::describe(&released_name(name)).map(|(_, unit)| unit)
+pub fn metric_unit(name: &str) -> Option<Unit> {
+    metrics::label_and_unit(&canonical_metric_key(name)).map(|(_, unit)| unit)
 }
 
 /// Returns the value of a metric such as `all.turnaround.mean`, `tasks.completed`,
 /// `classes.web.wait.p90`, `workers.w1.utilisation` or `services.web.ready`, or `None` if there is
 /// no such metric.
 pub fn metric_value(view: &View, name: &str) -> Option<f64> {
-    let key = released_name(name);
+    let key = canonical_metric_key(name);
     let name = key.as_str();
     let (first, rest) = name.split_once('.').unwrap_or((name, ""));
     match first {
@@ -201,7 +223,7 @@ pub fn metric_value(view: &View, name: &str) -> Option<f64> {
                 .layers
                 .iter()
                 .filter(|layer| view.classes[layer.class.index()].name == name);
-            number_at_path(&sources.copied().reduce(LayerFigures::merged)?, metric)
+            number_at_path(&sources.copied().reduce(LayerMetrics::merged)?, metric)
         }
         "failures" => {
             let (reason, _) = Failure::ALL.into_iter().find(|(_, label)| *label == rest)?;
@@ -258,8 +280,11 @@ mod tests {
             ("all.wait.max above 1", 1.0, 1.0, "all.wait.max above 1: true, expected true"),
             ("queue of w1", 1.0, 0.0, "queue of w1: 1, expected 0"),
         ] {
-            let claim =
-                Claim { name: name.to_owned(), bounds: Bounds::exactly(bound), value: Some(value) };
+            let claim = ExpectationResult {
+                name: name.to_owned(),
+                bounds: Bounds::exactly(bound),
+                value: Some(value),
+            };
             assert_eq!(claim.to_string(), expected);
         }
     }

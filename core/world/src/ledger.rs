@@ -12,7 +12,7 @@
 //! may still be running it, and is still completed exactly once.
 //!
 //! A client that repeats a request because it got no reply receives the original reply: the ledger
-//! keeps client sessions with their replies ([`Ledger::record`]).
+//! keeps client sessions with their replies ([`Ledger::apply_client_command`]).
 //!
 //! The ledger also holds the believed state of each node, the tasks that a node declared dead may
 //! still be running, and the active policies, so that the next leader inherits them.
@@ -26,7 +26,7 @@ mod container_command;
 mod records;
 mod shards;
 
-pub use command::{Command, NodeRecord, Outcome, Record};
+pub use command::{Command, NodeRecord, Outcome, Record, TaskRecord};
 pub use container::{ContainerRecord, Containers, ReportOrder, ServiceRecord};
 
 // Older names, kept for compatibility.
@@ -37,7 +37,7 @@ pub use container_command::{ContainerCommand, ContainerReport};
 pub use shards::ShardMap;
 
 use crate::view::TaskStatus;
-use command::UNKNOWN;
+use command::UNRECORDED_TASK;
 use records::Records;
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
@@ -46,7 +46,10 @@ use switchyard_consensus::{Admission, Index, SessionId, Sessions, Stamp, Term};
 use switchyard_trace::trace::{PolicyFamily, RequeueReason};
 
 /// The number of most recent tasks whose records are kept even after the tasks have ended.
-/*>>RETAINED_TASK_RECORDS*/ pub const RETAINED: usize = 1_024;
+pub const RETAINED_TASK_RECORDS: usize = 1_024;
+
+/// The older name of [`RETAINED_TASK_RECORDS`].
+pub use self::RETAINED_TASK_RECORDS as RETAINED;
 
 /// The replicated state.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
@@ -92,16 +95,26 @@ impl Ledger {
 
     /// Replaces the session table with one that holds up to `capacity` sessions, and opens those in
     /// `open`.
-    /*>>reset_sessions*/ pub fn keep_sessions(&mut self, capacity: usize, open: impl Iterator<Item = SessionId>) {
+    pub fn reset_sessions(&mut self, capacity: usize, open: impl Iterator<Item = SessionId>) {
         self.sessions = Sessions::new(capacity);
         for session in open {
             self.sessions.open(session);
         }
     }
 
+    /// The older name of [`Self::reset_sessions`].
+    pub fn keep_sessions(&mut self, capacity: usize, open: impl Iterator<Item = SessionId>) {
+        self.reset_sessions(capacity, open)
+    }
+
     /// Applies the client command at log position `index`, unless it was applied before.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>apply_client_command*/ pub fn record(&mut self, stamp: Stamp, index: Index, command: &Command) -> Outcome {
+    pub fn apply_client_command(
+        &mut self,
+        stamp: Stamp,
+        index: Index,
+        command: &Command,
+    ) -> Outcome {
         match self.sessions.admit(stamp) {
             Admission::Fresh => {}
             Admission::Duplicate(_) => return Outcome::Repeated,
@@ -114,6 +127,11 @@ impl Ledger {
         outcome
     }
 
+    /// The older name of [`Self::apply_client_command`].
+    pub fn record(&mut self, stamp: Stamp, index: Index, command: &Command) -> Outcome {
+        self.apply_client_command(stamp, index, command)
+    }
+
     /// Checks a client's command against the session table. For a duplicate, the stored reply is
     /// the log index at which it was first applied.
     pub fn admit(&self, stamp: Stamp) -> Admission<'_, Index> {
@@ -121,8 +139,13 @@ impl Ledger {
     }
 
     /// Returns the number of open sessions.
-    /*>>session_count*/ pub fn sessions(&self) -> usize {
+    pub fn session_count(&self) -> usize {
         self.sessions.len()
+    }
+
+    /// The older name of [`Self::session_count`].
+    pub fn sessions(&self) -> usize {
+        self.session_count()
     }
 
     /// Returns the tasks that `node` was running when it was last declared dead, with their attempt
@@ -182,7 +205,7 @@ impl Ledger {
             }
             Command::NodeDown { node, .. } => {
                 let outcome = self.update_node(node, |record| {
-                    let changed = record.serves();
+                    let changed = record.is_in_service();
                     record.down |= changed;
                     changed
                 });
@@ -250,7 +273,7 @@ impl Ledger {
     /// attempt number.
     pub fn is_duplicate_report(&self, command: &Command) -> bool {
         let has_state = |task, node, attempt, status| {
-            let is_match = |record: &Record| {
+            let is_match = |record: &TaskRecord| {
                 record.status == Some(status)
                     && record.attempt == attempt
                     && record.node == Some(node)
@@ -276,7 +299,7 @@ impl Ledger {
     /// Returns the task's current attempt number if `command` is a report whose attempt can never
     /// be current again.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>fencing_attempt*/ pub fn fences(&self, command: &Command) -> Option<u32> {
+    pub fn fencing_attempt(&self, command: &Command) -> Option<u32> {
         let (Command::Finish { task, node, attempt } | Command::Return { task, node, attempt, .. }) =
             *command
         else {
@@ -285,13 +308,18 @@ impl Ledger {
         let record = match self.get(task) {
             _ if self.unfenced => return None,
             Some(record) => record,
-            None if self.is_done(task) => &UNKNOWN,
+            None if self.is_done(task) => &UNRECORDED_TASK,
             // This replica may be lagging, and a more recent one may have the task.
             None => return None,
         };
         let is_current = record.status == Some(TaskStatus::Assigned) && record.node == Some(node);
         let is_stale = attempt < record.attempt || (attempt == record.attempt && !is_current);
         is_stale.then_some(record.attempt)
+    }
+
+    /// The older name of [`Self::fencing_attempt`].
+    pub fn fences(&self, command: &Command) -> Option<u32> {
+        self.fencing_attempt(command)
     }
 
     /// Returns whether `task` is completed, or ended so long ago that its record was dropped.
@@ -301,18 +329,24 @@ impl Ledger {
     }
 
     /// Returns the simulated size of a snapshot of the ledger, in bytes.
-    /*>>snapshot_bytes*/ pub fn bytes(&self) -> u64 {
+    pub fn snapshot_bytes(&self) -> u64 {
         const SESSION_BYTES: usize = 16;
         const REPLY_BYTES: usize = 12;
         const TASK_BYTES: usize = 32;
         const ORPHAN_BYTES: usize = 12;
         const NODE_BYTES: usize = 8;
         const FIXED_BYTES: usize = 64;
-        let sessions = self.sessions.len() * SESSION_BYTES + self.sessions.replies() * REPLY_BYTES;
+        let sessions =
+            self.sessions.len() * SESSION_BYTES + self.sessions.reply_count() * REPLY_BYTES;
         let tasks = self.records.len() * TASK_BYTES + self.orphans.len() * ORPHAN_BYTES;
         (tasks + self.nodes.len() * NODE_BYTES + sessions + FIXED_BYTES) as u64
-            + self.containers.bytes()
-            + self.shards.bytes()
+            + self.containers.snapshot_bytes()
+            + self.shards.snapshot_bytes()
+    }
+
+    /// The older name of [`Self::snapshot_bytes`].
+    pub fn bytes(&self) -> u64 {
+        self.snapshot_bytes()
     }
 
     /// Returns the record of `node`, or a default record if the node is unknown.
@@ -328,11 +362,16 @@ impl Ledger {
     }
 
     /// Returns every task that is waiting or assigned, oldest first.
-    /*>>open_tasks*/ pub fn open(&self) -> impl Iterator<Item = (TaskId, &Record)> {
-        let is_open = |record: &Record| {
+    pub fn open_tasks(&self) -> impl Iterator<Item = (TaskId, &TaskRecord)> {
+        let is_open = |record: &TaskRecord| {
             matches!(record.status, Some(TaskStatus::Waiting | TaskStatus::Assigned))
         };
         self.records.iter().filter(move |(_, record)| is_open(record))
+    }
+
+    /// The older name of [`Self::open_tasks`].
+    pub fn open(&self) -> impl Iterator<Item = (TaskId, &TaskRecord)> {
+        self.open_tasks()
     }
 
     fn update_node(
@@ -353,13 +392,13 @@ impl Ledger {
 
     /// Returns the record of `task`, or `None` if the task was never recorded or ended long ago.
     #[inline]
-    pub fn get(&self, task: TaskId) -> Option<&Record> {
+    pub fn get(&self, task: TaskId) -> Option<&TaskRecord> {
         self.records.get(task).filter(|record| record.status.is_some())
     }
 
     /// Returns the unfinished tasks that are assigned to `node`, oldest first.
-    pub fn assigned_to(&self, node: NodeId) -> impl Iterator<Item = (TaskId, &Record)> {
-        let is_assigned = move |record: &Record| {
+    pub fn assigned_to(&self, node: NodeId) -> impl Iterator<Item = (TaskId, &TaskRecord)> {
+        let is_assigned = move |record: &TaskRecord| {
             record.status == Some(TaskStatus::Assigned) && record.node == Some(node)
         };
         self.records.iter().filter(move |(_, record)| is_assigned(record))
@@ -367,14 +406,19 @@ impl Ledger {
 
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn submit(&mut self, task: TaskId, work: Duration) -> Outcome {
-        let new = Record { status: Some(TaskStatus::Waiting), work, remaining: work, ..UNKNOWN };
+        let new = TaskRecord {
+            status: Some(TaskStatus::Waiting),
+            work,
+            remaining: work,
+            ..UNRECORDED_TASK
+        };
         // Tasks can be recorded in another order than they were numbered, because messages overtake
         // each other.
         if self.records.is_next(task) {
-            let has_ended = |record: &Record| {
+            let has_ended = |record: &TaskRecord| {
                 matches!(record.status, Some(TaskStatus::Completed | TaskStatus::Rejected))
             };
-            self.records.forget_while(RETAINED, has_ended);
+            self.records.forget_while(RETAINED_TASK_RECORDS, has_ended);
             self.records.push(new);
             return Outcome::Applied { attempt: 0 };
         }
@@ -413,7 +457,7 @@ impl Ledger {
 
     #[inline]
     fn assign(&mut self, task: TaskId, node: NodeId) -> Outcome {
-        if !(self.node(node).accepts() || self.serves_requests(node)) {
+        if !(self.node(node).accepts_work() || self.serves_requests(node)) {
             return Outcome::Ignored;
         }
         let Some(record) =
@@ -435,7 +479,7 @@ impl Ledger {
         task: TaskId,
         node: Option<NodeId>,
         attempt: u32,
-        change: impl FnOnce(&mut Record),
+        change: impl FnOnce(&mut TaskRecord),
     ) -> Outcome {
         let Some(record) = self.records.get_mut(task) else {
             return Outcome::Fenced { current: 0 };

@@ -1,9 +1,9 @@
 //! Progress (liveness): what a run has left undone, since when, and why.
 //!
 //! The liveness property: once the last fault has ended, with a majority up and enough capacity for
-//! the work, no task waits longer than [`Unfinished::bound`] for anything but other running tasks.
-//! So a finite workload ends within its total work plus that bound for each task. If being stuck is
-//! the correct behaviour, the [`Cause`] gives the reason and the property holds.
+//! the work, no task waits longer than [`UnfinishedWork::bound`] for anything but other running
+//! tasks. So a finite workload ends within its total work plus that bound for each task. If being
+//! stuck is the correct behaviour, the [`Cause`] gives the reason and the property holds.
 //!
 //! ```
 //! # mod switchyard { pub use {switchyard_base::clock, switchyard_world::progress, switchyard_scenario as scenario, switchyard_world::world}; }
@@ -29,7 +29,7 @@ use switchyard_base::clock::{Duration, Time};
 #[non_exhaustive]
 pub struct Progress {
     /// The unfinished work, or `None` if every task that arrived has ended.
-    pub unfinished: Option<Unfinished>,
+    pub unfinished: Option<UnfinishedWork>,
     /// The number of tasks counted as rejected that were in fact cancelled: redundant copies that
     /// lost, and abandoned attempts.
     pub cancelled: u64,
@@ -58,7 +58,8 @@ pub struct Progress {
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[non_exhaustive]
-/*>>UnfinishedWork*/ pub struct Unfinished {
+#[cfg_attr(feature = "schema", schemars(rename = "Unfinished"))]
+pub struct UnfinishedWork {
     /// The number of unfinished tasks. It excludes periodic jobs that are released as the run ends,
     /// so it may be 0.
     pub tasks: u64,
@@ -79,6 +80,9 @@ pub struct Progress {
     pub sentence: String,
 }
 
+/// The older name of [`UnfinishedWork`].
+pub use self::UnfinishedWork as Unfinished;
+
 macro_rules! causes {
     ($($name:ident: $description:literal,)+) => {
         /// The reason why tasks are unfinished. If several apply, the first in declaration order is
@@ -95,7 +99,7 @@ macro_rules! causes {
             pub const ALL: &'static [Self] = &[$(Self::$name,)+];
 
             /// Returns an English clause that describes the cause, with `{0}` as a placeholder for
-            /// [`Unfinished::subject`].
+            /// [`UnfinishedWork::subject`].
             pub fn words(self) -> &'static str {
                 match self { $(Self::$name => $description,)+ }
             }
@@ -131,8 +135,9 @@ causes! {
     DeafLeader: "the leader can send but hears no majority, and without a quorum check it is never replaced",
 }
 
-impl Unfinished {
-    /// Returns the summary sentence, using `since` as the formatted value of [`Unfinished::since`].
+impl UnfinishedWork {
+    /// Returns the summary sentence, using `since` as the formatted value of
+    /// [`UnfinishedWork::since`].
     pub fn describe(&self, since: &str) -> String {
         let Self { tasks, stuck, .. } = *self;
         if tasks == 0 {

@@ -1,9 +1,9 @@
 //! Statistics of a run, gathered online in bounded memory.
 //!
-//! Means are exact. Percentiles are exact for up to [`EXACT`] tasks of a class (nearest rank).
-//! Beyond that they come from a histogram with a relative bucket width of 1/64. Time averages
-//! integrate step functions exactly, in integers, and a [`crate::view::Series`] keeps their history
-//! in at most [`crate::view::SERIES_BUCKETS`] buckets.
+//! Means are exact. Percentiles are exact for up to [`MAX_EXACT_SAMPLES`] tasks of a class (nearest
+//! rank). Beyond that they come from a histogram with a relative bucket width of 1/64. Time
+//! averages integrate step functions exactly, in integers, and a [`crate::view::Series`] keeps
+//! their history in at most [`crate::view::SERIES_BUCKETS`] buckets.
 
 mod flow;
 mod usage;
@@ -13,14 +13,14 @@ mod tail_latency;
 mod histogram;
 mod trend;
 
-pub use flow::Flow;
+pub use flow::{Flow, TaskFlow};
 pub(crate) use gauge::Gauge;
 pub(crate) use stopwatch::Stopwatch;
-pub use tail_latency::Tails;
+pub use tail_latency::{TailLatencies, Tails};
 pub use trend::TrendBuilder;
-pub use usage::{Meters, Usage};
+pub use usage::{CpuMeters, Meters, Usage};
 
-use crate::view::{Stat, Summary};
+use crate::view::{Stat, TaskSummary};
 use histogram::Histogram;
 use switchyard_base::clock::Duration;
 use switchyard_base::order::nearest_rank;
@@ -31,10 +31,13 @@ pub use self::TrendBuilder as Gatherer;
 
 /// The number of samples per class that are kept individually before they are moved into
 /// histograms.
-/*>>MAX_EXACT_SAMPLES*/ pub const EXACT: usize = 1_024;
+pub const MAX_EXACT_SAMPLES: usize = 1_024;
+
+/// The older name of [`MAX_EXACT_SAMPLES`].
+pub use self::MAX_EXACT_SAMPLES as EXACT;
 
 /// The initial bucket width of time series.
-/*>>INITIAL_BUCKET_WIDTH*/ const FIRST_WIDTH: Duration = Duration(10_000);
+const INITIAL_BUCKET_WIDTH: Duration = Duration(10_000);
 
 /// Slowdowns are kept in thousandths.
 const SLOWDOWN_UNIT: f64 = 1_000.0;
@@ -42,7 +45,7 @@ const SLOWDOWN_UNIT: f64 = 1_000.0;
 /// The measurements of one completed task. Times are in microseconds, and the slowdown is in
 /// thousandths.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>TaskSample*/ pub struct Sample {
+pub struct TaskSample {
     /// The time from the task's arrival until it first runs.
     pub response: u64,
     /// The turnaround time minus the time that the task ran or did I/O.
@@ -53,7 +56,10 @@ const SLOWDOWN_UNIT: f64 = 1_000.0;
     pub slowdown: u64,
 }
 
-// Indices into `Sample::fields`, and into the arrays of `ClassStats` that have one element per
+/// The older name of [`TaskSample`].
+pub use self::TaskSample as Sample;
+
+// Indices into `TaskSample::fields`, and into the arrays of `ClassStats` that have one element per
 // field.
 const RESPONSE: usize = 0;
 const WAIT: usize = 1;
@@ -61,7 +67,7 @@ const TURNAROUND: usize = 2;
 const SLOWDOWN: usize = 3;
 const FIELD_COUNT: usize = 4;
 
-impl Sample {
+impl TaskSample {
     /// Creates a sample, computing the slowdown from `turnaround` and `work`.
     #[inline]
     pub fn new(work: Duration, response: Duration, wait: Duration, turnaround: Duration) -> Self {
@@ -151,21 +157,22 @@ pub struct ClassStats {
     max: [u64; FIELD_COUNT],
     slowdown_squares: f64,
     /// The newest samples, not yet in the histograms.
-    recent: Vec<Sample>,
+    recent: Vec<TaskSample>,
     histograms: [Histogram; FIELD_COUNT],
 }
 
 impl ClassStats {
-    /// Records one completed task. `lateness` is its completion time minus its deadline in microseconds (negative if it was early), or `None` if it had no deadline.
+    /// Records one completed task. `lateness` is its completion time minus its deadline in
+    /// microseconds (negative if it was early), or `None` if it had no deadline.
     #[inline]
-    pub fn record(&mut self, sample: Sample, weight: u32, lateness: Option<i64>) {
+    pub fn record(&mut self, sample: TaskSample, weight: u32, lateness: Option<i64>) {
         self.tasks += 1;
         self.weighted_turnaround_sum += u128::from(sample.turnaround) * u128::from(weight);
         self.weight_sum += u64::from(weight);
         if let Some(lateness) = lateness {
             self.deadlines.record(lateness);
         }
-        if self.recent.len() == EXACT {
+        if self.recent.len() == MAX_EXACT_SAMPLES {
             self.flush();
         }
         self.recent.push(sample);
@@ -189,7 +196,7 @@ impl ClassStats {
         self.recent.clear();
     }
 
-    fn add(&mut self, sample: &Sample) {
+    fn add(&mut self, sample: &TaskSample) {
         for (field_index, value) in sample.fields().into_iter().enumerate() {
             self.sums[field_index] += u128::from(value);
             self.max[field_index] = self.max[field_index].max(value);
@@ -211,7 +218,7 @@ impl ClassStats {
             self.histograms[field_index].merge(&other.histograms[field_index]);
         }
         for sample in &other.recent {
-            if self.recent.len() == EXACT {
+            if self.recent.len() == MAX_EXACT_SAMPLES {
                 self.flush();
             }
             self.recent.push(*sample);
@@ -219,29 +226,42 @@ impl ClassStats {
     }
 
     /// Returns the number of completed tasks.
-    /*>>completed_count*/ pub fn tasks(&self) -> u64 {
+    pub fn completed_count(&self) -> u64 {
         self.tasks
     }
 
+    /// The older name of [`Self::completed_count`].
+    pub fn tasks(&self) -> u64 {
+        self.completed_count()
+    }
+
     /// Returns the number of tasks that were completed after their deadline.
-    /*>>late_count*/ pub fn late(&self) -> u64 {
+    pub fn late_count(&self) -> u64 {
         self.deadlines.late
     }
 
+    /// The older name of [`Self::late_count`].
+    pub fn late(&self) -> u64 {
+        self.late_count()
+    }
+
     /// Returns the statistics for display, with times in seconds.
-    pub fn summary(&self) -> Summary {
-        self.summary_with(std::iter::empty())
+    pub fn summary(&self) -> TaskSummary {
+        self.summary_with_overdue(std::iter::empty())
     }
 
     /// Returns a summary whose lateness and tardiness also cover unfinished tasks. `overdue` yields
     /// how far each of them is past its deadline.
-    /*>>summary_with_overdue*/ pub(crate) fn summary_with(&self, overdue: impl Iterator<Item = Duration>) -> Summary {
+    pub(crate) fn summary_with_overdue(
+        &self,
+        overdue: impl Iterator<Item = Duration>,
+    ) -> TaskSummary {
         let mut with_overdue = self.deadlines;
         overdue.for_each(|lateness| with_overdue.record(lateness.0 as i64));
         self.summarise(with_overdue)
     }
 
-    fn summarise(&self, with_overdue: DeadlineStats) -> Summary {
+    fn summarise(&self, with_overdue: DeadlineStats) -> TaskSummary {
         let sums = self.with_recent_sums();
         let [response, wait, turnaround, slowdown] =
             [RESPONSE, WAIT, TURNAROUND, SLOWDOWN].map(|field_index| self.stat(&sums, field_index));
@@ -252,7 +272,7 @@ impl ClassStats {
             0.0
         };
         let DeadlineStats { count, late, .. } = self.deadlines;
-        Summary {
+        TaskSummary {
             tasks: self.tasks,
             response,
             wait,
@@ -271,7 +291,7 @@ impl ClassStats {
 
     /// Records the latency of a request or a write in the turnaround field.
     pub(crate) fn record_latency(&mut self, latency: Duration) {
-        self.record(Sample::new(latency, Duration::ZERO, Duration::ZERO, latency), 1, None);
+        self.record(TaskSample::new(latency, Duration::ZERO, Duration::ZERO, latency), 1, None);
     }
 
     /// Returns the [`Self::statistic`] called `name` of the recorded latencies.
@@ -284,7 +304,9 @@ impl ClassStats {
         (self.tasks > 0).then(|| self.stat(&self.with_recent_sums(), TURNAROUND))
     }
 
-    /// Returns a statistic such as `p999` of a field such as `wait`, counting `infinite_count` additional samples as infinite. Returns `None` if there are no samples, or if `field` or `name` is unknown.
+    /// Returns a statistic such as `p999` of a field such as `wait`, counting `infinite_count`
+    /// additional samples as infinite. Returns `None` if there are no samples, or if `field` or
+    /// `name` is unknown.
     pub(crate) fn statistic(&self, field: &str, name: &str, infinite_count: u64) -> Option<f64> {
         let field_index = ["response", "wait", "turnaround", "slowdown"]
             .iter()
@@ -341,19 +363,22 @@ impl ClassStats {
     }
 }
 
-/// Returns the divisor that converts a field of [`Sample::fields`] to seconds, or to a plain ratio
-/// for the slowdown.
+/// Returns the divisor that converts a field of [`TaskSample::fields`] to seconds, or to a plain
+/// ratio for the slowdown.
 fn unit_of(field_index: usize) -> f64 {
     if field_index == SLOWDOWN { SLOWDOWN_UNIT } else { 1e6 }
 }
 
 /// Returns Jain's fairness index of `amounts`, (Σx)² / (n Σx²), which is 1 when all are equal or
 /// all zero.
-/*>>jain_index*/ pub fn jain(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
+pub fn jain_index(amounts: impl Iterator<Item = f64> + Clone) -> f64 {
     let (count, sum, squares) = amounts
         .fold((0.0, 0.0, 0.0), |(count, sum, squares), x| (count + 1.0, sum + x, squares + x * x));
     if squares > 0.0 { sum * sum / (count * squares) } else { 1.0 }
 }
+
+/// The older name of [`jain_index`].
+pub use self::jain_index as jain;
 
 #[cfg(test)]
 mod tests {
@@ -375,10 +400,10 @@ mod tests {
         let mut stats = ClassStats::default();
         let mut all = Vec::new();
         for _ in 0..50_500 {
-            let value = (1.0 / (1.0 - rng.unit()) * 1e4) as u64;
+            let value = (1.0 / (1.0 - rng.next_f64()) * 1e4) as u64;
             all.push(value);
             let d = Duration(value);
-            stats.record(Sample::new(d, d, d, d), 1, None);
+            stats.record(TaskSample::new(d, d, d, d), 1, None);
         }
         all.sort_unstable();
         let summary = stats.summary();
@@ -395,7 +420,7 @@ mod tests {
     fn lateness_is_measured_from_the_deadline() {
         let sample = |seconds| {
             let turnaround = Duration::from_secs(seconds);
-            Sample::new(turnaround, Duration::ZERO, Duration::ZERO, turnaround)
+            TaskSample::new(turnaround, Duration::ZERO, Duration::ZERO, turnaround)
         };
         let mut stats = ClassStats::default();
         assert_eq!(stats.summary().max_lateness, 0.0);
@@ -414,7 +439,7 @@ mod tests {
 
     #[test]
     fn jain_of_one_busy_node_among_four() {
-        assert_eq!(jain([1.0, 2.0, 3.0, 4.0].into_iter()), 100.0 / 120.0);
-        assert_eq!(jain([5.0, 0.0, 0.0, 0.0].into_iter()), 0.25);
+        assert_eq!(jain_index([1.0, 2.0, 3.0, 4.0].into_iter()), 100.0 / 120.0);
+        assert_eq!(jain_index([5.0, 0.0, 0.0, 0.0].into_iter()), 0.25);
     }
 }

@@ -8,7 +8,7 @@
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::{
-    All, ChangeWay, DirectedLink, Faults, Impair, Input, Scenario, Slow, Step,
+    All, DirectedLink, Faults, Impair, Input, MembershipMethod, Scenario, Slow, Step,
 };
 
 /// The maximum number of faults of one kind.
@@ -30,12 +30,19 @@ const CORRUPTION_WINDOW: u64 = 16;
 
 /// Returns the random faults of `scenario` in chronological order, or nothing if it configures
 /// none. `controls` and `workers` are the names of the control and worker nodes.
-/*>>random_fault_steps*/ pub fn steps(scenario: &Scenario, controls: &[String], workers: &[String]) -> Vec<Step> {
+pub fn random_fault_steps(
+    scenario: &Scenario,
+    controls: &[String],
+    workers: &[String],
+) -> Vec<Step> {
     scenario
         .faults
         .as_ref()
         .map_or_else(Vec::new, |faults| draw_faults(faults, scenario.seed, controls, workers))
 }
+
+/// The older name of [`random_fault_steps`].
+pub use self::random_fault_steps as steps;
 
 /// Draws the faults of every kind. Not inlined, because most scenarios have no random faults.
 #[inline(never)]
@@ -113,7 +120,8 @@ fn draw_faults(faults: &Faults, seed: u64, controls: &[String], workers: &[Strin
             (Input::Impair(impair), Some(Input::Heal(All::All)))
         });
         builder.draw("membership", rates.membership, |rng| {
-            let method = if rng.below(2) == 0 { ChangeWay::Joint } else { ChangeWay::Single };
+            let method =
+                if rng.below(2) == 0 { MembershipMethod::Joint } else { MembershipMethod::Single };
             let first = rng.below(controls.len() as u64) as usize;
             let count = controls.len().div_ceil(2).max(1);
             let voters = controls.iter().cycle().skip(first).take(count).cloned().collect();
@@ -225,7 +233,7 @@ impl FaultScriptBuilder<'_> {
         }
         if self.faults.random.membership > 0.0 {
             let restore_voters =
-                Input::SetReplicas { voters: controls.to_vec(), way: ChangeWay::Joint };
+                Input::SetReplicas { voters: controls.to_vec(), way: MembershipMethod::Joint };
             self.steps.push(Step { at, input: restore_voters });
         }
         switchyard_base::order::sort_by_key(&mut self.steps, |step| (step.at.0, 0));
@@ -235,10 +243,11 @@ impl FaultScriptBuilder<'_> {
 
 /// Samples the exponential distribution with mean 1.
 fn exponential(rng: &mut Rng) -> f64 {
-    -libm::log(1.0 - rng.unit())
+    -libm::log(1.0 - rng.next_f64())
 }
 
-/// Converts `seconds` to a duration of at least one microsecond, capped so that adding it to a time cannot overflow.
+/// Converts `seconds` to a duration of at least one microsecond, capped so that adding it to a time
+/// cannot overflow.
 fn seconds(seconds: f64) -> Duration {
     Duration((seconds * 1e6).clamp(1.0, 1e15) as u64)
 }

@@ -17,22 +17,27 @@ mod scaling;
 
 pub use batch::{BatchJobView, BatchQueueView, BatchStageView, BatchStatus, BatchView};
 pub use container::{
-    ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView,
+    ContainerCounts, ContainerStatus, ContainerTally, ContainerView, DependencyView,
+    DrainBlockerView, ProtectedView, ServiceView,
 };
-pub use control::{ControlTally, ControlView, EntryKind, EntryView, ProtocolView, TimerView};
-pub use disks::DiskFigures;
+pub use control::{
+    ControlCounts, ControlTally, ControlView, EntryKind, EntryView, ProtocolView, TimerView,
+};
+pub use disks::{DiskFigures, DiskMetrics};
 pub use elastic::{
-    AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice,
+    AutoscalerView, Bill, BillLine, CpuRecommendation, DataFigures, ElasticView, PoolFigures,
+    PoolMetrics, RequestAdvice, ShardMetrics,
 };
 pub use funnel::{FunnelNode, FunnelStage, FunnelView};
 pub use gang::GangView;
 pub use job_task::JobTask;
-pub use probe::{Failover, ProbeFigures};
+pub use probe::{Failover, ProbeFigures, ProbeMetrics};
 pub use resilience::{
-    AlarmView, AvailabilityFigures, ClientFigures, ClientView, DetectorFigures, FailureCount,
-    HealingFigures, LayerFigures, ResilienceView, SpareOption, Trend,
+    AlarmView, AvailabilityFigures, AvailabilityMetrics, ClientFigures, ClientMetrics, ClientView,
+    DetectorFigures, DetectorMetrics, FailureCount, HealingFigures, HealingMetrics, LayerFigures,
+    LayerMetrics, ResilienceView, SpareOption, Trend,
 };
-pub use scaling::ScalingTurn;
+pub use scaling::{AutoscalerIteration, ScalingTurn};
 
 use serde::Serialize;
 use switchyard_base::clock::{Duration, Time};
@@ -72,7 +77,7 @@ pub struct View {
     /// The nodes of a replicated control plane, indexed by ID. Empty with the control plane `none`.
     pub control: Vec<ControlView>,
     /// The counters of the replicated control plane.
-    pub control_tally: ControlTally,
+    pub control_tally: ControlCounts,
     /// The control node that the gateway believes to be the leader; `None` with the control plane
     /// `none`.
     pub gateway_leader: Option<ReplicaId>,
@@ -91,20 +96,23 @@ pub struct View {
     /// The containers, oldest first.
     pub containers: Vec<ContainerView>,
     /// The container counts across all services.
-    pub container_tally: ContainerTally,
+    pub container_tally: ContainerCounts,
     /// Containers that keep nodes from being drained.
-    pub protected: Vec<ProtectedView>,
-    /// The messages in flight, oldest first, at most four times [`SHOWN`] of them.
+    pub protected: Vec<DrainBlockerView>,
+    /// The messages in flight, oldest first, at most four times [`MAX_ITEMS_SHOWN`] of them.
     pub messages: Vec<MessageView>,
     /// The task counts by state.
-    pub tally: Tally,
+    pub tally: TaskCounts,
     /// The metrics of the run so far.
     pub metrics: Metrics,
 }
 
 /// The maximum number of items that a view includes from one list. The full length is reported
 /// separately.
-/*>>MAX_ITEMS_SHOWN*/ pub const SHOWN: usize = 64;
+pub const MAX_ITEMS_SHOWN: usize = 64;
+
+/// The older name of [`MAX_ITEMS_SHOWN`].
+pub use self::MAX_ITEMS_SHOWN as SHOWN;
 
 /// An active policy.
 #[derive(Clone, Debug, PartialEq, Serialize)]
@@ -137,11 +145,11 @@ pub struct ClassView {
     /// The name of the class.
     pub name: String,
     /// The metrics of the tasks in this class.
-    pub metrics: Summary,
+    pub metrics: TaskSummary,
 }
 
-/// Tasks that wait, in the order in which they would run if nothing changed, at most [`SHOWN`] of
-/// them.
+/// Tasks that wait, in the order in which they would run if nothing changed, at most
+/// [`MAX_ITEMS_SHOWN`] of them.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct QueueView {
@@ -152,7 +160,7 @@ pub struct QueueView {
     /// The tasks at the front of the queue.
     pub tasks: Vec<TaskView>,
     /// The tasks that are blocked on I/O and will return to this queue, soonest first, at most
-    /// [`SHOWN`] of them. They do not count as waiting in the queue.
+    /// [`MAX_ITEMS_SHOWN`] of them. They do not count as waiting in the queue.
     pub blocked: Vec<BlockedView>,
 }
 
@@ -379,7 +387,8 @@ pub struct MessageView {
 /// `rejected`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>TaskCounts*/ pub struct Tally {
+#[cfg_attr(feature = "schema", schemars(rename = "Tally"))]
+pub struct TaskCounts {
     /// The number of tasks that clients have sent.
     pub arrived: u64,
     /// The number of tasks that are sent but not yet recorded in the ledger.
@@ -393,7 +402,8 @@ pub struct MessageView {
     pub completed: u64,
     /// The number of rejected tasks.
     pub rejected: u64,
-    /// The number of times that a task was taken away from its node and requeued, for example because the node was lost.
+    /// The number of times that a task was taken away from its node and requeued, for example
+    /// because the node was lost.
     pub requeued: u64,
     /// Orders and reports refused because their attempt number was not the current one.
     pub fenced: u64,
@@ -405,19 +415,23 @@ pub struct MessageView {
     pub preempted: u64,
 }
 
+/// The older name of [`TaskCounts`].
+pub use self::TaskCounts as Tally;
+
 /// The metrics of a run so far.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Metrics {
     /// The statistics of all completed tasks that arrived after the warm-up.
-    pub all: Summary,
+    pub all: TaskSummary,
     /// The time from the first arrival to the last completion, in seconds.
     pub makespan: f64,
     /// The number of tasks in `all` per second since the end of the warm-up.
     pub throughput: f64,
     /// Busy processor time divided by the processor time of all nodes, including removed ones.
     pub utilisation: f64,
-    /// Mean number of tasks in the system (waiting, running or blocked on I/O) since the end of the warm-up.
+    /// Mean number of tasks in the system (waiting, running or blocked on I/O) since the end of the
+    /// warm-up.
     pub mean_in_system: f64,
     /// Mean number of tasks that neither run nor do I/O, since the end of the warm-up.
     pub mean_waiting: f64,
@@ -441,11 +455,12 @@ pub struct Metrics {
     pub series: Series,
     /// The measurements of the probe client, in a scenario with `compare`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub probe: Option<ProbeFigures>,
+    pub probe: Option<ProbeMetrics>,
     /// Clients, detection, healing, alarms and availability, where the run has any of them.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub resilience: Option<Box<ResilienceView>>,
-    /// Autoscalers, the bill and data, where the run has autoscalers, sharded data, or containers that serve a task class.
+    /// Autoscalers, the bill and data, where the run has autoscalers, sharded data, or containers
+    /// that serve a task class.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "schema", schemars(with = "Option<ElasticView>"))]
     pub elastic: Option<switchyard_scenario::Shared<ElasticView>>,
@@ -455,7 +470,7 @@ pub struct Metrics {
     pub batch: Option<switchyard_scenario::Shared<BatchView>>,
     /// Corrupted data, in a scenario with `disks`.
     #[serde(skip_serializing_if = "Option::is_none")]
-    pub disks: Option<DiskFigures>,
+    pub disks: Option<DiskMetrics>,
 }
 
 /// Statistics of completed tasks, with times in seconds. Percentiles use the nearest rank: the
@@ -464,7 +479,8 @@ pub struct Metrics {
 /// high.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>TaskSummary*/ pub struct Summary {
+#[cfg_attr(feature = "schema", schemars(rename = "Summary"))]
+pub struct TaskSummary {
     /// The number of completed tasks.
     pub tasks: u64,
     /// The time from a task's arrival until it first runs.
@@ -492,6 +508,9 @@ pub struct Metrics {
     pub weighted_turnaround: f64,
 }
 
+/// The older name of [`TaskSummary`].
+pub use self::TaskSummary as Summary;
+
 /// The mean, percentiles and maximum of one measurement over many tasks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -505,7 +524,8 @@ pub struct Stat {
     pub max: f64,
 }
 
-/// Time series in buckets of equal width. The width doubles whenever there would be more than [`SERIES_BUCKETS`] buckets.
+/// Time series in buckets of equal width. The width doubles whenever there would be more than
+/// [`SERIES_BUCKETS`] buckets.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct Series {

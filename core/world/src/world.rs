@@ -55,10 +55,10 @@ mod view;
 
 pub use elastic::Sharding;
 #[doc(hidden)]
-pub use resilience::{Clients, UnitState};
+pub use resilience::{ClientGroupView, UnitState};
 pub use view::log::ReplicaLog;
 
-use crate::stats::{ClassStats, Flow, Mean, Stopwatch, Tails, Usage};
+use crate::stats::{ClassStats, Mean, Stopwatch, TailLatencies, TaskFlow, Usage};
 use crate::swarm;
 use clients::dependencies::Vertex;
 use clients::keys::KeyTable;
@@ -74,13 +74,13 @@ use scheduler::route::{BalancerRngs, CandidateSet, Route};
 use setup::Setup;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
+use switchyard_base::event_queue::{EventQueue, EventRank};
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
-use switchyard_base::pending::{EventQueue, Rank};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::Term;
 use switchyard_scenario::{Additions, Input, Problem, RunConfig, Scenario, Step};
-use switchyard_trace::trace::{AnySink, Candidate, Sink, Violation};
+use switchyard_trace::trace::{AnySink, DecisionCandidate, Sink, Violation};
 use timer::Timer;
 use workers::worker::Worker;
 
@@ -133,7 +133,7 @@ pub struct World {
     /// Whether the run would have stopped as idle if `expects_input` had not been set.
     skipped_quiescence: bool,
     script: Vec<Step>,
-    skipped_steps: faults::skipped::SkippedSteps,
+    skipped_steps: faults::skipped_steps::SkippedSteps,
     sources: Vec<SourceState>,
     tasks: Tasks,
     /// The progress of each task in the dependency graph. Empty if no task has dependencies.
@@ -148,7 +148,7 @@ pub struct World {
     candidate_sets: Vec<CandidateSet>,
     /// The candidates of the last task that ran in a tier, kept for reuse. No decision depends on
     /// them.
-    /*>>reusable_route*/ spare_route: Option<Box<Route>>,
+    reusable_route: Option<Box<Route>>,
     /// The nodes of the control plane, indexed by ID; exactly one with the control plane `none`.
     control_nodes: Vec<ControlNode>,
     /// The additional state of a replicated control plane; `None` with the control plane `none`.
@@ -166,14 +166,14 @@ pub struct World {
     workers_by_name: Vec<NodeId>,
     /// The workers that have to decide what to run, in the order in which the need arose.
     undecided_workers: Vec<NodeId>,
-    flow: Flow,
+    flow: TaskFlow,
     /// [`World::task_times`] at the end of the warm-up, once that is over.
     warm_up_times: Option<[f64; 3]>,
     usage: Usage,
     /// The next time at which a bucket of `usage` or a one-second interval of the client metrics
     /// ends.
     next_meter_reading: Time,
-    latency_percentiles: Tails,
+    latency_percentiles: TailLatencies,
     class_stats: Vec<ClassStats>,
     /// The number of completed tasks and the sum of their slowdowns in thousandths, indexed by
     /// tenant.
@@ -188,14 +188,14 @@ pub struct World {
     /// The event that reported `violation`.
     violation_seq: Option<Seq>,
     /// The candidates of the decision in progress. Empty between steps.
-    candidates: Vec<Candidate>,
+    candidates: Vec<DecisionCandidate>,
     /// The data needed to explain the decision in progress, if it follows the kube-scheduler's
     /// rules. `None` between steps.
     decision: Option<PlacementDecision>,
     recent_decisions: RecentDecisions,
 }
 
-/*>>problem_without_path*/ fn without_path(message: String) -> Problem {
+fn problem_without_path(message: String) -> Problem {
     Problem { path: String::new(), message }
 }
 
@@ -207,7 +207,7 @@ impl World {
     /// its path.
     pub fn new(scenario: &Scenario) -> Result<Self, Problem> {
         scenario.check()?;
-        Self::build(scenario, &Additions::default(), scenario.seed).map_err(without_path)
+        Self::build(scenario, &Additions::default(), scenario.seed).map_err(problem_without_path)
     }
 
     /// Creates a world from a [`RunConfig`], which covers every key of a scenario file.
@@ -216,7 +216,8 @@ impl World {
     /// Returns an error if the configuration is invalid, as [`World::new`] does.
     pub fn from_config(config: &RunConfig) -> Result<Self, Problem> {
         config.check()?;
-        Self::build(&config.scenario, &config.additions, config.scenario.seed).map_err(without_path)
+        Self::build(&config.scenario, &config.additions, config.scenario.seed)
+            .map_err(problem_without_path)
     }
 
     /// Creates a world with the same tasks as [`World::new`], but adds `seed_offset` to the seed of
@@ -245,7 +246,8 @@ impl World {
             seed: config.scenario.seed.wrapping_add(seed_offset),
             ..config.scenario.clone()
         };
-        Self::build(&reseeded, &config.additions, config.scenario.seed).map_err(without_path)
+        Self::build(&reseeded, &config.additions, config.scenario.seed)
+            .map_err(problem_without_path)
     }
 
     /// Disables fencing, so that reports of outdated attempts are accepted from now on. Used to
@@ -272,8 +274,8 @@ impl World {
             expects_input: false,
             skipped_quiescence: false,
             script: Vec::new(),
-            skipped_steps: faults::skipped::SkippedSteps::new(scenario.script.len()),
-            sources: SourceState::all(&setup, task_seed)?,
+            skipped_steps: faults::skipped_steps::SkippedSteps::new(scenario.script.len()),
+            sources: SourceState::for_all_sources(&setup, task_seed)?,
             tasks: Tasks::default(),
             dependencies: vec![Vertex::default(); setup.graph.as_ref().map_or(0, Graph::len)],
             keys: KeyTable::new(&setup.keys),
@@ -281,7 +283,7 @@ impl World {
             active_policies: ActivePolicies::new(&setup.policies, additions.context_switch),
             policy_choices: Vec::new(),
             candidate_sets: vec![CandidateSet::default()],
-            spare_route: None,
+            reusable_route: None,
             control_nodes: vec![ControlNode::standalone(Dispatcher::new(
                 &setup.policies,
                 setup.task_graph_info(),
@@ -297,11 +299,11 @@ impl World {
             workers: Vec::new(),
             workers_by_name: Vec::new(),
             undecided_workers: Vec::new(),
-            flow: Flow::default(),
+            flow: TaskFlow::default(),
             warm_up_times: None,
             usage: Usage::default(),
             next_meter_reading: Time::ZERO,
-            latency_percentiles: Tails::default(),
+            latency_percentiles: TailLatencies::default(),
             class_stats: vec![ClassStats::default(); setup.classes.len()],
             tenant_slowdowns: vec![(0, 0); setup.tenants.len()],
             prediction_error: Mean::default(),
@@ -349,7 +351,7 @@ impl World {
             .filter_map(|node| Some(node.replica.as_ref()?.name.to_string()))
             .collect();
         let workers: Vec<_> = self.workers.iter().map(|worker| worker.name.to_string()).collect();
-        for step in swarm::steps(scenario, &controls, &workers) {
+        for step in swarm::random_fault_steps(scenario, &controls, &workers) {
             self.schedule(step);
         }
         let scripted = self.script.len();
@@ -384,8 +386,13 @@ impl World {
     }
 
     /// Returns the end time of the run, or [`Time::NEVER`] if the scenario sets none.
-    /*>>end_time*/ pub fn until(&self) -> Time {
+    pub fn end_time(&self) -> Time {
         self.setup.until
+    }
+
+    /// The older name of [`Self::end_time`].
+    pub fn until(&self) -> Time {
+        self.end_time()
     }
 
     /// Schedules an input at `step.at`, or at the current time if that is in the past.
@@ -396,7 +403,7 @@ impl World {
         }
         self.event_queue.push(
             step.at.max(self.now),
-            Rank::Input,
+            EventRank::Input,
             Timer::ScriptStep(self.script.len() as u32),
         );
         self.script.push(step);
@@ -404,14 +411,24 @@ impl World {
 
     /// Returns the number of inputs added by [`World::schedule`] beyond those of the scenario's
     /// script.
-    /*>>added_input_count*/ pub fn scheduled(&self) -> usize {
+    pub fn added_input_count(&self) -> usize {
         self.script.len() - self.setup.script_steps
+    }
+
+    /// The older name of [`Self::added_input_count`].
+    pub fn scheduled(&self) -> usize {
+        self.added_input_count()
     }
 
     /// Sets whether the caller will schedule another input later. This makes a run that receives
     /// its inputs one by one identical to a run that has them all in its script.
-    /*>>set_expects_input*/ pub fn await_input(&mut self, expects_input: bool) {
+    pub fn set_expects_input(&mut self, expects_input: bool) {
         self.expects_input = expects_input;
+    }
+
+    /// The older name of [`Self::set_expects_input`].
+    pub fn await_input(&mut self, expects_input: bool) {
+        self.set_expects_input(expects_input)
     }
 
     /// Returns whether only heartbeats are left unless an input arrives, or whether the run has
@@ -440,7 +457,7 @@ impl World {
             .filter_map(|control| control.replica.as_deref())
             .map(control::node::Replica::log_len);
         let ledgers = (1 + self.control_nodes.len())
-            * self.tasks.len().min(crate::ledger::RETAINED)
+            * self.tasks.len().min(crate::ledger::RETAINED_TASK_RECORDS)
             * LEDGER_RECORD_BYTES;
         FIXED_BYTES
             + self.workers.iter().map(|worker| 1 + worker.replicas.len()).sum::<usize>()
@@ -476,14 +493,16 @@ impl World {
         self.take_steps(self.setup.until, 1, sink) == 1
     }
 
-    /// Takes every step that is due at or before `until` or the end of the run, whichever is earlier, and advances the clock to that time. The clock stays at the last step if that time is [`Time::NEVER`] or a scripted policy has failed.
+    /// Takes every step that is due at or before `until` or the end of the run, whichever is
+    /// earlier, and advances the clock to that time. The clock stays at the last step if that time
+    /// is [`Time::NEVER`] or a scripted policy has failed.
     pub fn run<S: Sink>(&mut self, until: Time, sink: &mut S) {
-        self.run_some(until, u64::MAX, sink);
+        self.run_with_step_limit(until, u64::MAX, sink);
     }
 
     /// Runs like [`World::run`], but takes at most `steps` steps. Returns whether it finished
     /// before reaching that limit.
-    /*>>run_with_step_limit*/ pub fn run_some<S: Sink>(&mut self, until: Time, steps: u64, sink: &mut S) -> bool {
+    pub fn run_with_step_limit<S: Sink>(&mut self, until: Time, steps: u64, sink: &mut S) -> bool {
         let until = until.min(self.setup.until);
         if self.take_steps(until, steps, sink) == steps {
             return false;
@@ -492,6 +511,11 @@ impl World {
             self.now = self.now.max(until);
         }
         true
+    }
+
+    /// The older name of [`Self::run_with_step_limit`].
+    pub fn run_some<S: Sink>(&mut self, until: Time, steps: u64, sink: &mut S) -> bool {
+        self.run_with_step_limit(until, steps, sink)
     }
 
     /// Takes at most `max_steps` steps that are due by `until`, and returns the number taken.
@@ -528,7 +552,7 @@ impl World {
             self.skipped_quiescence = true;
         }
         self.steps += 1;
-        let (at, timer) = self.event_queue.pop_seen();
+        let (at, timer) = self.event_queue.pop_peeked();
         debug_assert!(at >= self.now, "time goes forward");
         if at >= self.next_meter_reading {
             self.read_meters(at);
@@ -557,7 +581,7 @@ impl World {
                 self.schedule_jobs(control, sink);
             }
             if self.replicated_plane.is_some() {
-                self.flush_drafts(control, sink);
+                self.propose_drafts(control, sink);
             }
         } else if let Some(node) = self.undecided_workers.pop() {
             self.workers[node.index()].needs_scheduling = false;
@@ -602,7 +626,12 @@ impl World {
     ///
     /// # Errors
     /// Returns an error message with the reason if the input would be refused.
-    /*>>validate_input*/ pub fn allows(&self, input: &Input) -> Result<(), String> {
+    pub fn validate_input(&self, input: &Input) -> Result<(), String> {
         self.check_input(input)
+    }
+
+    /// The older name of [`Self::validate_input`].
+    pub fn allows(&self, input: &Input) -> Result<(), String> {
+        self.validate_input(input)
     }
 }

@@ -26,7 +26,7 @@ pub enum LinkKind {
 
 /// An application that interprets its page's URL.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>Application*/ pub enum Program {
+pub enum Application {
     /// The playground, whose URL fragment describes a run.
     Playground,
     /// An embeddable figure, whose URL holds its parameters.
@@ -43,7 +43,7 @@ pub struct FileLinks {
     /// The IDs of the file's elements.
     pub ids: BTreeSet<String>,
     /// The application on this page, or `None` for a static file.
-    /*>>application*/ pub program: Option<Program>,
+    pub application: Option<Application>,
 }
 
 impl FileLinks {
@@ -127,12 +127,14 @@ impl FileLinks {
             found.map(|attribute| attribute.value.to_string())
         };
         if let Some(id) = value("id") {
-            self.program = self.program.or((id == "playground").then_some(Program::Playground));
-            self.program = self.program.or((id == "lab").then_some(Program::Laboratory));
+            self.application =
+                self.application.or((id == "playground").then_some(Application::Playground));
+            self.application =
+                self.application.or((id == "lab").then_some(Application::Laboratory));
             self.ids.insert(id);
         }
         if value("data-embed").is_some() && &*tag.name == "html" {
-            self.program = Some(Program::Embed);
+            self.application = Some(Application::Embed);
         }
         for name in URL_ATTRIBUTES {
             if let Some(link) = value(name) {
@@ -168,7 +170,8 @@ impl FileLinks {
         }
     }
 
-    /// Adds a figure's `scenario` attribute as a file link, unless it is a valid run link, a built-in name, a laboratory experiment or inline YAML.
+    /// Adds a figure's `scenario` attribute as a file link, unless it is a valid run link, a
+    /// built-in name, a laboratory experiment or inline YAML.
     fn scan_scenario(&mut self, scenario: &str) {
         let is_builtin_or_link = builtin::TITLES.iter().any(|(key, _)| *key == scenario)
             || link::RunLink::decode(scenario).is_ok();

@@ -8,7 +8,9 @@ use serde_json::json;
 use switchyard::exercise;
 
 use super::moodle::{Moodle, Network, with_moodle};
-use super::{EDITOR, LESSON_PRELUDE, editor_source, predict, solve, type_source};
+use super::{
+    EDITOR, LESSON_PRELUDE, answer_predictions, editor_source, solve_queues_exercise, type_source,
+};
 
 const CODE: &str = "SY1.queues.example";
 const RESPONSE: &str = "interactions.0.student_response";
@@ -57,19 +59,19 @@ async fn a_solved_script_returns_on_another_computer() -> Result<()> {
         let wait_for_tests = async |can_run: bool| {
             let script = format!("{LESSON_PRELUDE} {EDITOR} return one('run-tests').ariaDisabled");
             let expected = json!((!can_run).to_string());
-            page.wait_for("the state of the tests' button", async || Ok((moodle.run(&script).await? == expected).then_some(()))).await
+            page.wait_for("the state of the tests' button", async || Ok((moodle.evaluate(&script).await? == expected).then_some(()))).await
         };
         open().await?;
         type_draft("// An early draft").await?;
         wait_for_tests(false).await?;
-        moodle.run("window.otherComputer = { ...localStorage }").await?;
+        moodle.evaluate("window.otherComputer = { ...localStorage }").await?;
         type_source(page, solution).await?;
         wait_for_tests(true).await?;
-        moodle.run(&format!("{LESSON_PRELUDE} {EDITOR} one('run-tests').click()")).await?;
+        moodle.evaluate(&format!("{LESSON_PRELUDE} {EDITOR} one('run-tests').click()")).await?;
         moodle.expect_sent(100).await?;
         type_draft("// A later edit").await?;
         ensure!(open().await? == "// A later edit");
-        moodle.run("moodle.leave(); localStorage.clear(); Object.assign(localStorage, otherComputer)").await?;
+        moodle.evaluate("moodle.leave(); localStorage.clear(); Object.assign(localStorage, otherComputer)").await?;
         ensure!(open().await? == solution);
         block_storage(moodle).await?;
         ensure!(open().await? == solution);
@@ -81,19 +83,19 @@ async fn a_solved_script_returns_on_another_computer() -> Result<()> {
 async fn solving_offline(moodle: &Moodle<'_>) -> Result<()> {
     start_halfway(moodle, "student-a").await?;
     moodle
-        .run(&format!(
+        .evaluate(&format!(
             "{LESSON_PRELUDE} moodle.writeCount = 0; return figure.start().then(() => null)"
         ))
         .await?;
     moodle.set_network(Network::Offline).await?;
-    solve(moodle.page).await?;
+    solve_queues_exercise(moodle.page).await?;
     moodle.expect_status("100 of 100 · completed · not saved yet").await?;
-    ensure!(moodle.run("return moodle.writeCount").await? == 0);
+    ensure!(moodle.evaluate("return moodle.writeCount").await? == 0);
     moodle.set_network(Network::Up).await?;
     moodle.expect_sent(100).await?;
-    ensure!(exercise::verify(&moodle.field(RESPONSE).await?).is_ok());
-    ensure!(moodle.field("interactions.0.id").await? == "completion-code");
-    ensure!(moodle.field("interactions.0.type").await? == "fill-in");
+    ensure!(exercise::verify(&moodle.cmi_field(RESPONSE).await?).is_ok());
+    ensure!(moodle.cmi_field("interactions.0.id").await? == "completion-code");
+    ensure!(moodle.cmi_field("interactions.0.type").await? == "fill-in");
     Ok(())
 }
 
@@ -114,7 +116,7 @@ async fn outage_during_a_commit(moodle: &Moodle<'_>) -> Result<()> {
             moodle.losesCommits = false;
             return Promise.reject(new TypeError('Failed to fetch'));
         }";
-    moodle.run(outage).await?;
+    moodle.evaluate(outage).await?;
     moodle.announce_code(CODE).await?;
     expect_solved(moodle).await
 }
@@ -125,15 +127,15 @@ async fn unnoticed_loss(moodle: &Moodle<'_>) -> Result<()> {
     for (student, relaunches) in [("student-d", true), ("student-e", false)] {
         moodle.launch(student).await?;
         moodle.expect_sent(0).await?;
-        moodle.run("moodle.losesCommits = true").await?;
+        moodle.evaluate("moodle.losesCommits = true").await?;
         moodle.announce_code(CODE).await?;
         moodle.expect_status("50 of 100 · not yet completed · sent").await?;
-        moodle.run("moodle.losesCommits = false; moodle.falseClaims.pop()").await?;
+        moodle.evaluate("moodle.losesCommits = false; moodle.falseClaims.pop()").await?;
         if relaunches {
             moodle.launch(student).await?;
             moodle.expect_sent(50).await?;
         }
-        predict(moodle.page).await?;
+        answer_predictions(moodle.page).await?;
         expect_solved(moodle).await?;
     }
     Ok(())
@@ -141,11 +143,11 @@ async fn unnoticed_loss(moodle: &Moodle<'_>) -> Result<()> {
 
 async fn refused_commit(moodle: &Moodle<'_>) -> Result<()> {
     start_halfway(moodle, "student-f").await?;
-    moodle.run("moodle.refusesCommits = true").await?;
+    moodle.evaluate("moodle.refusesCommits = true").await?;
     moodle.announce_code(CODE).await?;
     moodle.expect_status("refused").await?;
-    moodle.run("moodle.refusesCommits = false; moodle.leave()").await?;
-    ensure!(moodle.field("core.score.raw").await? == "100", "leaving did not send the score");
+    moodle.evaluate("moodle.refusesCommits = false; moodle.leave()").await?;
+    ensure!(moodle.cmi_field("core.score.raw").await? == "100", "leaving did not send the score");
     Ok(())
 }
 
@@ -180,10 +182,10 @@ async fn new_attempt(moodle: &Moodle<'_>) -> Result<()> {
 async fn nothing_arrived(moodle: &Moodle<'_>) -> Result<()> {
     // Without an id, the next launch may be another student's.
     for (student, score) in [("student-d", 50), ("", 0)] {
-        moodle.run("moodle.refusesCommits = true").await?;
+        moodle.evaluate("moodle.refusesCommits = true").await?;
         moodle.launch(student).await?;
         moodle.announce_code(CODE).await?;
-        moodle.run("moodle.leave(); moodle.refusesCommits = false").await?;
+        moodle.evaluate("moodle.leave(); moodle.refusesCommits = false").await?;
         moodle.launch("student-e").await?;
         moodle.expect_sent(0).await?;
         moodle.launch(student).await?;
@@ -201,7 +203,7 @@ async fn review_and_preview(moodle: &Moodle<'_>) -> Result<()> {
         moodle.announce_code(CODE).await?;
         moodle.expect_status(status).await?;
         ensure!(
-            moodle.run("moodle.leave(); return moodle.writeCount").await? == 0,
+            moodle.evaluate("moodle.leave(); return moodle.writeCount").await? == 0,
             "{mode} wrote a value"
         );
     }
@@ -211,7 +213,7 @@ async fn review_and_preview(moodle: &Moodle<'_>) -> Result<()> {
     expect_solved(moodle).await?;
     moodle.launch("student-f").await?;
     moodle.expect_status("Review · your recorded score of 100 of 100 stands").await?;
-    moodle.run("moodle.fields['cmi.core.score.raw'] = '50'").await?;
+    moodle.evaluate("moodle.fields['cmi.core.score.raw'] = '50'").await?;
     moodle.launch("student-f").await?;
     moodle.expect_status("Your work earned 100").await
 }
@@ -219,12 +221,12 @@ async fn review_and_preview(moodle: &Moodle<'_>) -> Result<()> {
 async fn released_record(moodle: &Moodle<'_>) -> Result<()> {
     let record = json!({ "version": 1, "guesses": {}, "solved": true, "code": CODE });
     moodle
-        .run(&format!("moodle.attempts['student-g'] = {{ 'cmi.suspend_data': '{record}' }}"))
+        .evaluate(&format!("moodle.attempts['student-g'] = {{ 'cmi.suspend_data': '{record}' }}"))
         .await?;
-    moodle.run("localStorage['switchyard.scorm'] = 'damaged'").await?;
+    moodle.evaluate("localStorage['switchyard.scorm'] = 'damaged'").await?;
     moodle.launch("student-g").await?;
     moodle.expect_sent(50).await?;
-    ensure!(moodle.field(RESPONSE).await? == CODE);
+    ensure!(moodle.cmi_field(RESPONSE).await? == CODE);
     Ok(())
 }
 
@@ -232,14 +234,14 @@ async fn long_code(moodle: &Moodle<'_>) -> Result<()> {
     moodle.launch("student-h").await?;
     moodle.announce_code(&"x".repeat(5000)).await?;
     moodle.expect_sent(50).await?;
-    ensure!(moodle.field(RESPONSE).await? == "too long for this field");
+    ensure!(moodle.cmi_field(RESPONSE).await? == "too long for this field");
     moodle.expect_status("Your solution is too long").await
 }
 
 /// Launches the lesson and earns the half of the score that its predictions give.
 async fn start_halfway(moodle: &Moodle<'_>, student: &str) -> Result<()> {
     moodle.launch(student).await?;
-    predict(moodle.page).await?;
+    answer_predictions(moodle.page).await?;
     moodle.expect_sent(50).await
 }
 
@@ -253,16 +255,16 @@ async fn solve_in_outage(moodle: &Moodle<'_>, student: &str, network: Network) -
 async fn solve_and_leave_offline(moodle: &Moodle<'_>, student: &str) -> Result<()> {
     solve_in_outage(moodle, student, Network::Offline).await?;
     moodle.expect_status("later in this browser").await?;
-    moodle.run("moodle.leave()").await?;
-    ensure!(moodle.field("core.score.raw").await? == "50");
+    moodle.evaluate("moodle.leave()").await?;
+    ensure!(moodle.cmi_field("core.score.raw").await? == "50");
     moodle.set_network(Network::Up).await
 }
 
 async fn expect_solved(moodle: &Moodle<'_>) -> Result<()> {
     moodle.expect_sent(100).await?;
-    ensure!(moodle.field("core.lesson_status").await? == "completed");
-    ensure!(moodle.field("suspend_data").await?.contains(CODE));
-    ensure!(moodle.field(RESPONSE).await? == CODE);
+    ensure!(moodle.cmi_field("core.lesson_status").await? == "completed");
+    ensure!(moodle.cmi_field("suspend_data").await?.contains(CODE));
+    ensure!(moodle.cmi_field(RESPONSE).await? == CODE);
     Ok(())
 }
 

@@ -2,10 +2,10 @@
 
 use anyhow::{Context, Result, ensure};
 use serde_json::{Value, json};
-use xtask::{scope::needed, tools};
+use xtask::{scope::report_if_missing, tools};
 
 use super::{GUIDE, pack_and_serve};
-use crate::harness::{Page, visit};
+use crate::harness::{Page, with_page};
 
 /// The state of the browser's connection.
 #[derive(Clone, Copy, PartialEq)]
@@ -29,24 +29,26 @@ pub async fn with_moodle(
     choices: &[(&str, &str)],
     test: impl AsyncFnOnce(&Moodle) -> Result<()>,
 ) -> Result<()> {
-    let Some(tools) = needed("scorm-again", tools::node_modules()?) else { return Ok(()) };
-    visit(name, async |page| {
+    let Some(tools) = report_if_missing("scorm-again", tools::node_modules()?) else {
+        return Ok(());
+    };
+    with_page(name, async |page| {
         page.load(GUIDE).await?;
         for (field, value) in choices {
-            page.choose(field, value).await?;
+            page.select_option(field, value).await?;
         }
         let server = pack_and_serve(page, &tools, name).await?;
         // With reduced motion, no figure starts by itself at each launch.
         let media =
             json!({ "features": [{ "name": "prefers-reduced-motion", "value": "reduce" }] });
-        page.chromium("Emulation.setEmulatedMedia", media).await?;
-        page.chromium("Network.enable", json!({})).await?;
+        page.devtools_command("Emulation.setEmulatedMedia", media).await?;
+        page.devtools_command("Network.enable", json!({})).await?;
         page.client.goto(&format!("{}moodle.html", server.address())).await?;
         let moodle = Moodle { page };
         // An earlier test's server may have had the same port.
-        moodle.run("localStorage.clear()").await?;
+        moodle.evaluate("localStorage.clear()").await?;
         test(&moodle).await?;
-        let false_claims = moodle.run("moodle.leave(); return moodle.falseClaims").await?;
+        let false_claims = moodle.evaluate("moodle.leave(); return moodle.falseClaims").await?;
         ensure!(false_claims == json!([]), "the page claimed {false_claims}");
         let mut complaints = page.console_problems().await?;
         complaints.retain(|complaint| !complaint.contains("net::ERR_"));
@@ -58,7 +60,7 @@ pub async fn with_moodle(
 
 impl Moodle<'_> {
     /// Runs a script in the mock Moodle's page.
-    /*>>evaluate*/ pub async fn run(&self, script: &str) -> Result<Value> {
+    pub async fn evaluate(&self, script: &str) -> Result<Value> {
         self.page.evaluate(script, vec![]).await
     }
 
@@ -78,11 +80,11 @@ impl Moodle<'_> {
     pub async fn set_network(&self, network: Network) -> Result<()> {
         let is_failing = network == Network::Failing;
         let is_offline = network == Network::Offline;
-        self.run(&format!("moodle.losesCommits = {is_failing}")).await?;
+        self.evaluate(&format!("moodle.losesCommits = {is_failing}")).await?;
         let blocked = if is_failing { json!(["*"]) } else { json!([]) };
-        self.page.chromium("Network.setBlockedURLs", json!({ "urls": blocked })).await?;
+        self.page.devtools_command("Network.setBlockedURLs", json!({ "urls": blocked })).await?;
         let conditions = json!({ "offline": is_offline, "latency": 0, "downloadThroughput": -1, "uploadThroughput": -1 });
-        self.page.chromium("Network.emulateNetworkConditions", conditions).await?;
+        self.page.devtools_command("Network.emulateNetworkConditions", conditions).await?;
         self.page
             .wait_for_js("the new connection", &format!("navigator.onLine !== {is_offline}"))
             .await
@@ -96,7 +98,7 @@ impl Moodle<'_> {
     }
 
     /// Returns the server's value of a field below `cmi`, or an empty text.
-    /*>>cmi_field*/ pub async fn field(&self, name: &str) -> Result<String> {
+    pub async fn cmi_field(&self, name: &str) -> Result<String> {
         self.page
             .evaluate("return moodle.fields[`cmi.${arguments[0]}`] ?? ''", vec![json!(name)])
             .await
@@ -106,14 +108,14 @@ impl Moodle<'_> {
     pub async fn expect_status(&self, text: &str) -> Result<()> {
         let outcome =
             self.page.wait_for_js(text, &format!("moodle.status.includes({})", json!(text))).await;
-        outcome.context(format!("the status is {}", self.run("return moodle.status").await?))
+        outcome.context(format!("the status is {}", self.evaluate("return moodle.status").await?))
     }
 
     /// Waits until the package has sent `score`, and checks that the server has it.
     pub async fn expect_sent(&self, score: u32) -> Result<()> {
         self.expect_status(&format!("Score: {score} of 100")).await?;
         self.expect_status("sent to the course system").await?;
-        let recorded = self.field("core.score.raw").await?;
+        let recorded = self.cmi_field("core.score.raw").await?;
         ensure!(recorded == score.to_string(), "the server has {recorded:?} instead of {score}");
         Ok(())
     }

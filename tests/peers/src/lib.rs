@@ -1,8 +1,8 @@
 //! Clusters of Switchyard's consensus protocols and of third-party ones behind one trait, for
 //! differential tests and benchmarks.
 //!
-//! A cluster is driven manually: nothing happens between calls, [`Cluster::deliver_round`] delivers messages,
-//! and there is no clock.
+//! A cluster is driven manually: nothing happens between calls, [`Cluster::deliver_round`] delivers
+//! messages, and there is no clock.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -45,8 +45,8 @@ pub trait Cluster {
     fn elect(&mut self, replica: usize);
 }
 
-/// Commits `entries` commands with pipelining: a batch is proposed after every round, even if earlier
-/// ones are still in flight.
+/// Commits `entries` commands with pipelining: a batch is proposed after every round, even if
+/// earlier ones are still in flight.
 pub fn commit<C: Cluster>(cluster: &mut C, entries: u64, batch: u64) {
     let before = cluster.committed();
     for first in (0..entries).step_by(batch as usize) {

@@ -16,7 +16,8 @@ soak storm SEED [PROTOCOL]         its storm
 soak liveness SEED [PROTOCOL]      its scenario with drawn parameters, without the faults that a failure does not need
 soak shrink SEED MISTAKE           its storm, cut down to what shows the mistake";
 
-/// A soak suite that is not tied to one protocol: its name, a function that runs seeds, and a function that returns a seed's scenario.
+/// A soak suite that is not tied to one protocol: its name, a function that runs seeds, and a
+/// function that returns a seed's scenario.
 type Suite = (&'static str, fn(Range<u64>, OnSeedDone) -> Report, fn(u64) -> Scenario);
 
 const SUITES: [Suite; 3] = [
@@ -104,7 +105,8 @@ fn run_with_progress(name: &'static str, count: u64, run: &dyn Fn(OnSeedDone) ->
     report.failures.iter().for_each(|failure| println!("{failure}"));
     let passed = count - report.failures.len() as u64;
     println!("{name}: {passed} of {count} seeds kept every promise and finished every task");
-    report.failures.is_empty() && (report.missed_goals().is_empty() || count < SEEDS_FOR_FULL_COVERAGE)
+    report.failures.is_empty()
+        && (report.missed_goals().is_empty() || count < SEEDS_FOR_FULL_COVERAGE)
 }
 
 fn find_violation(trial: Trial, seeds: Range<u64>) -> bool {

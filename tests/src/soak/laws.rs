@@ -5,13 +5,13 @@
 //! compares equivalent scenarios. `tiers` has laws of both kinds for services that call each other.
 
 mod conservation;
-mod draw;
+mod setup;
 mod equivalence;
 mod record;
 mod tiers;
 
-use super::{Report, report};
-use draw::Setup;
+use super::{Report, run_and_report};
+use setup::Setup;
 use std::ops::Range;
 use switchyard::scenario::Scenario;
 
@@ -50,12 +50,15 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
     if violations.is_empty() { Ok(applied) } else { Err(violations.join("; ")) }
 }
 
-/// Runs `seeds` on all cores. A law that applies to none of them is reported as a missed coverage goal.
+/// Runs `seeds` on all cores. A law that applies to none of them is reported as a missed coverage
+/// goal.
 pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
-    let names =
-        conservation::LAWS.iter().map(|(name, _)| *name).chain(equivalence::LAWS.iter().map(|(name, _)| *name));
+    let names = conservation::LAWS
+        .iter()
+        .map(|(name, _)| *name)
+        .chain(equivalence::LAWS.iter().map(|(name, _)| *name));
     let names = names.chain(tiers::LAWS.iter().map(|(name, _)| *name));
-    report(seeds, &names.collect::<Vec<_>>(), run, on_seed_done)
+    run_and_report(seeds, &names.collect::<Vec<_>>(), run, on_seed_done)
 }
 
 /// Checks that two amounts agree, allowing for the rounding of times to microseconds.

@@ -4,7 +4,8 @@
 //! keep its leader. A run with faults has to recover while its load continues, even if a minority
 //! of the control nodes stays faulty (`checks`).
 //!
-//! The checks do not alter the run, so `switchyard run` on the scenario of a seed shows the same run.
+//! The checks do not alter the run, so `switchyard run` on the scenario of a seed shows the same
+//! run.
 
 mod checks;
 mod faults;

@@ -52,7 +52,7 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
         ("backups", one_of(&["1", "2"])),
     ];
     params.extend(timeouts.into_iter().filter(|_| slow));
-    let control = trial.control(&params);
+    let control = trial.control_yaml(&params);
     let text = format!(
         "version: 1
 seed: {seed}
@@ -75,11 +75,11 @@ fn limit_crashes(mut scenario: Scenario) -> Scenario {
     let Some(abilities) = abilities.filter(|abilities| abilities.volatile_log) else {
         return scenario;
     };
-    let controls = scenario.names().control;
+    let controls = scenario.condition_names().control;
     let spared = &controls[(controls.len() - 1) / 2..];
-    scenario.script = swarm::steps(&scenario, &controls, &scenario.node_names());
+    scenario.script = swarm::random_fault_steps(&scenario, &controls, &scenario.node_names());
     scenario.faults = None;
-    scenario.script.retain(|step| step.input.is_supported(abilities).is_ok());
+    scenario.script.retain(|step| step.input.check_supported(abilities).is_ok());
     for step in &mut scenario.script {
         match &step.input {
             Input::Crash(name) if spared.contains(name) => step.input = Input::Pause(name.clone()),

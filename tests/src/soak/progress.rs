@@ -1,7 +1,7 @@
 //! Soak tests of random feature combinations under temporary faults. After the faults, every task
 //! must end, unless the scenario has a known reason to get stuck (an exemption).
 
-use super::{Report, Trial, any_policy, one_of, report, world};
+use super::{Report, Trial, build_world, one_of, random_policy_key, run_and_report};
 use std::fmt::Write as _;
 use std::ops::Range;
 use switchyard::balance::Balance;
@@ -17,10 +17,10 @@ use switchyard::scenario::Scenario;
 pub const NAME: &str = "progress";
 
 /// The time in seconds at which the random arrivals end.
-/*>>ARRIVALS_END_SECS*/ const ARRIVALS: u64 = 12;
+const ARRIVALS_END_SECS: u64 = 12;
 /// The seconds allowed after the last fault. The slowest scenario has 6,000 tasks, of which late
 /// binding completes 8 per second on a slow network.
-/*>>DRAIN_SECS*/ const DRAIN: u64 = 1_500;
+const DRAIN_SECS: u64 = 1_500;
 /// The step limit. Exceeding it indicates a flood of messages.
 const STEPS_MAX: u64 = 30_000_000;
 
@@ -31,7 +31,8 @@ const DETECTORS: &str =
 const FAULT_RATES: &str = "{crash: 0.3, pause: 0.2, worker_crash: 0.2, partition: 0.2, cut: 0.2}|{worker_crash: 0.5, isolate: 0.5}\
     |{fill_disk: 0.3, slow_disk: 0.3, slow: 0.3, impair: 0.3, drift: 0.2}";
 
-/// The coverage goals: each listed feature must be enabled for some seed, and every exemption must be needed for one.
+/// The coverage goals: each listed feature must be enabled for some seed, and every exemption must
+/// be needed for one.
 const COVERAGE_GOALS: [&str; 12] = [
     "containers",
     "an autoscaler",
@@ -79,7 +80,7 @@ impl ScenarioBuilder {
     }
 
     fn pick_policy<F: Family>(&mut self) -> &'static str {
-        any_policy::<F>(&mut self.rng)
+        random_policy_key::<F>(&mut self.rng)
     }
 
     /// Enables `feature` with a probability of 1 in `odds`, and returns whether it did.
@@ -90,7 +91,7 @@ impl ScenarioBuilder {
     }
 
     /// Picks a control plane and returns its number of nodes, or 0 if it is not replicated.
-    /*>>add_control_plane*/ fn control(&mut self) -> u64 {
+    fn add_control_plane(&mut self) -> u64 {
         let Some(trial) =
             Trial::all().nth(self.rng.below(Trial::all().count() as u64 + 2) as usize)
         else {
@@ -104,7 +105,7 @@ impl ScenarioBuilder {
             ("sync", self.pick("0|0|0|1ms")),
             ("check_quorum", self.pick("true|false")),
         ];
-        let control = trial.control(&params);
+        let control = trial.control_yaml(&params);
         if control.contains("disk: false") {
             self.exemptions.push((Cause::LogLost, LOG_LOST));
         }
@@ -112,7 +113,7 @@ impl ScenarioBuilder {
         nodes.parse().expect("it is a number")
     }
 
-    /*>>add_policies*/ fn policies(&mut self) {
+    fn add_policies(&mut self) {
         let binding = if self.is_late_binding { "late" } else { "early" };
         line!(
             self.policies,
@@ -128,12 +129,12 @@ impl ScenarioBuilder {
         }
     }
 
-    /*>>add_workload*/ fn workload(&mut self) {
+    fn add_workload(&mut self) {
         let extra_keys =
             self.pick("|cpu: 2,|io: {every: 100ms, length: 50ms},|deadline: 2s,|cpu: 0.5,");
         line!(
             self.workload,
-            "  - {{class: plain, {extra_keys} arrivals: {{poisson: {{rate: 3}}}}, service: {{exponential: {{mean: 400ms}}}}, end: {ARRIVALS}s}}"
+            "  - {{class: plain, {extra_keys} arrivals: {{poisson: {{rate: 3}}}}, service: {{exponential: {{mean: 400ms}}}}, end: {ARRIVALS_END_SECS}s}}"
         );
         let (rate, end) = if self.maybe_enable("20,000 tasks a second", 40) {
             (20_000, 2_300)
@@ -172,7 +173,7 @@ impl ScenarioBuilder {
 
     /// Adds containers that fill whole workers for a while, but finally leave enough capacity for
     /// every task.
-    /*>>add_containers*/ fn containers(&mut self) {
+    fn add_containers(&mut self) {
         // A read goes only to the holders of its shard, so the last container must not fill one.
         let cpus = if self.features.contains(&"shards") { "1" } else { "1|2" };
         let cpu = self.pick(cpus);
@@ -193,7 +194,7 @@ impl ScenarioBuilder {
         }
         line!(
             self.workload,
-            "  - {{class: web, arrivals: {{poisson: {{rate: 8}}}}, service: {{exponential: {{mean: 300ms}}}}, end: {ARRIVALS}s}}"
+            "  - {{class: web, arrivals: {{poisson: {{rate: 8}}}}, service: {{exponential: {{mean: 300ms}}}}, end: {ARRIVALS_END_SECS}s}}"
         );
         let metric =
             self.pick("target: 40|metric: backlog, target: 1|metric: concurrency, target: 0.5");
@@ -210,7 +211,7 @@ impl ScenarioBuilder {
         }
     }
 
-    /*>>add_shards*/ fn shards(&mut self) {
+    fn add_shards(&mut self) {
         let replicas = self.pick("1|2");
         let partitioner = self.pick("rendezvous|jump|ring|ranges|modulo");
         let data = format!(
@@ -220,7 +221,7 @@ impl ScenarioBuilder {
         line!(self.script, "  - {{at: 2200ms, add_node: {{cpu: 2}}}}");
     }
 
-    /*>>add_gangs*/ fn gangs(&mut self) {
+    fn add_gangs(&mut self) {
         let gangs = self.pick("backfill|strict|skip|one_by_one");
         if gangs == "one_by_one" {
             self.exemptions.push((Cause::GangDeadlock, GANG_DEADLOCK));
@@ -247,11 +248,11 @@ impl ScenarioBuilder {
         }
     }
 
-    /*>>add_faults*/ fn faults(&mut self, control_nodes: u64) {
+    fn add_faults(&mut self, control_nodes: u64) {
         if self.maybe_enable("a failure detector", 2) || self.features.contains(&"shards") {
             line!(self.policies, "  detect: {}", self.pick(DETECTORS));
             if self.maybe_enable("a worker lost for good", 2) {
-                line!(self.script, "  - {{at: {ARRIVALS}s, crash: w1}}");
+                line!(self.script, "  - {{at: {ARRIVALS_END_SECS}s, crash: w1}}");
                 line!(
                     self.workload,
                     "  - {{class: after, tasks: [{{arrival: 13s, work: 1s}}, {{arrival: 14s, work: 1s}}]}}"
@@ -271,8 +272,8 @@ impl ScenarioBuilder {
                 ("isolate", "heal"),
             ][self.rng.below(4) as usize];
             let first = self.rng.below(control_nodes);
-            for node in
-                (0..=control_nodes / 2).map(|offset| format!("n{}", (first + offset) % control_nodes + 1))
+            for node in (0..=control_nodes / 2)
+                .map(|offset| format!("n{}", (first + offset) % control_nodes + 1))
             {
                 let repair_target = if repair == "heal" { "all" } else { &node };
                 line!(
@@ -288,7 +289,7 @@ impl ScenarioBuilder {
         let mut rng = Rng::stream(seed, NAME);
         let [workload, script, policies, sections] = [const { String::new() }; 4];
         let is_late_binding = rng.below(2) == 0;
-        let faults_end = ARRIVALS + 2;
+        let faults_end = ARRIVALS_END_SECS + 2;
         let features = Vec::new();
         let exemptions = Vec::new();
         let mut builder = Self {
@@ -302,26 +303,26 @@ impl ScenarioBuilder {
             features,
             exemptions,
         };
-        let control_nodes = builder.control();
-        builder.policies();
-        builder.workload();
+        let control_nodes = builder.add_control_plane();
+        builder.add_policies();
+        builder.add_workload();
         if !is_late_binding && builder.maybe_enable("shards", 4) {
-            builder.shards();
+            builder.add_shards();
         }
         if builder.maybe_enable("containers", 2) {
-            builder.containers();
+            builder.add_containers();
         }
         if is_late_binding && builder.maybe_enable("gangs", 2) {
-            builder.gangs();
+            builder.add_gangs();
         }
-        builder.faults(control_nodes);
+        builder.add_faults(control_nodes);
         let network = builder.pick(NETWORKS);
         let Self { workload, script, policies, sections, faults_end, .. } = &builder;
         let script = if script.is_empty() { String::new() } else { format!("script:\n{script}") };
         let text = format!(
             "version: 1\nseed: {seed}\nuntil: {}s\nnodes: [{{count: 4, cpu: 2}}]\nnetwork: {{{network} bandwidth: 100}}\n\
              workload:\n{workload}policies:\n{policies}{sections}{script}",
-            faults_end + DRAIN
+            faults_end + DRAIN_SECS
         );
         match Scenario::parse(&text) {
             Ok(scenario) => (scenario, builder),
@@ -342,11 +343,11 @@ pub fn scenario(seed: u64) -> Scenario {
 fn run(seed: u64) -> Result<Vec<&'static str>, String> {
     let (scenario, ScenarioBuilder { faults_end, features, exemptions, .. }) =
         ScenarioBuilder::from_seed(seed);
-    let mut world = world(&scenario);
+    let mut world = build_world(&scenario);
     let mut stuck_for = 0;
     loop {
         let until = (world.now() + Duration::SECOND).max(Time(faults_end * 1_000_000));
-        if !world.run_some(until, STEPS_MAX - world.steps(), &mut ()) {
+        if !world.run_with_step_limit(until, STEPS_MAX - world.steps(), &mut ()) {
             return Err(format!("{STEPS_MAX} steps until {}", world.now()));
         }
         if let Some(violation) = world.violation() {
@@ -359,7 +360,7 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
                 .is_some_and(|batch| batch.jobs.iter().any(|job| job.turnaround.is_none()))
         };
         let Some(unfinished) = world.progress().unfinished else {
-            if !has_jobs() || world.tally().rejected > 0 || world.now() == world.until() {
+            if !has_jobs() || world.tally().rejected > 0 || world.now() == world.end_time() {
                 return Ok(features);
             }
             continue;
@@ -373,7 +374,7 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
             _ if unfinished.broken => {
                 return Err(format!("no progress at {}: {}", world.now(), unfinished.sentence));
             }
-            _ if world.now() == world.until() => return Err(unfinished.sentence),
+            _ if world.now() == world.end_time() => return Err(unfinished.sentence),
             _ => {}
         }
     }
@@ -381,5 +382,5 @@ fn run(seed: u64) -> Result<Vec<&'static str>, String> {
 
 /// Runs these seeds on all cores.
 pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
-    report(seeds, &COVERAGE_GOALS, run, on_seed_done)
+    run_and_report(seeds, &COVERAGE_GOALS, run, on_seed_done)
 }

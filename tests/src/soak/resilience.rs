@@ -4,7 +4,7 @@
 //! Afterwards every task has to end, and only once. Every request has to be answered or given up by
 //! its deadline.
 
-use super::{Report, Trial, each_seed, world};
+use super::{Report, Trial, build_world, run_seeds_in_parallel};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use switchyard::clock::{Duration, Time};
@@ -12,8 +12,8 @@ use switchyard::failure::Failure;
 use switchyard::ids::{RequestId, TaskId};
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
-use switchyard::trace::{Candidate, Event, EventKind, Incident, Sink};
-use switchyard::view::HealingFigures;
+use switchyard::trace::{DecisionCandidate, Event, EventKind, ResilienceEvent, Sink};
+use switchyard::view::HealingMetrics;
 
 /// The suite's name on the `soak` command line.
 pub const NAME: &str = "resilience";
@@ -26,8 +26,8 @@ const RETRIES: &str =
     "none|fixed|exponential|full_jitter|equal_jitter|decorrelated_jitter|{hedge: {attempts: 3}}";
 const BUDGETS: &str = "{finagle_budget: {reserve: 0.3}}|grpc_budget|{envoy_budget: {minimum: 1}}";
 const BREAKERS: &str = "{circuit_breaker: {size: 6, wait: 500ms, trials: 2}}|{consecutive_breaker: {failures: 3, wait: 500ms}}";
-/*>>CONCURRENCY_LIMITERS*/ const LIMITS: &str = "{bulkhead: {calls: 2, wait: 200ms}}|{aimd: {initial: 3, min: 1}}|gradient|{backpressure: {credits: 2, buffer: 3}}";
-/*>>RATE_LIMITERS*/ const RATES: &str = "{token_bucket: {rate: 12, burst: 4}}|{leaky_bucket: {rate: 12}}|{gcra: {interval: 80ms, tolerance: 300ms}}";
+const CONCURRENCY_LIMITERS: &str = "{bulkhead: {calls: 2, wait: 200ms}}|{aimd: {initial: 3, min: 1}}|gradient|{backpressure: {credits: 2, buffer: 3}}";
+const RATE_LIMITERS: &str = "{token_bucket: {rate: 12, burst: 4}}|{leaky_bucket: {rate: 12}}|{gcra: {interval: 80ms, tolerance: 300ms}}";
 const SHEDDERS: &str = "{queue_length: {limit: 6}}|{red: {weight: 0.5, min: 2, max: 8}}|codel|{priority_shedding: {limit: 8}}";
 const DETECTORS: &str = "{fixed_timeout: {heartbeat: 200ms, timeout: 1s}}|{phi_accrual: {heartbeat: 200ms, pause: 0}}\
     |{chen: {heartbeat: 200ms}}|{swim: {period: 300ms, suspicion: 2}}|{gossip: {period: 150ms, fail: 2s}}";
@@ -37,7 +37,7 @@ pub fn scenario(seed: u64) -> Scenario {
     let mut rng = Rng::stream(seed, NAME);
     let protocol = Trial::all().nth(rng.below(2 * Trial::all().count() as u64) as usize);
     let control = protocol
-        .map_or("none".to_owned(), |trial| trial.control(&[("nodes", "3"), ("disk", "true")]));
+        .map_or("none".to_owned(), |trial| trial.control_yaml(&[("nodes", "3"), ("disk", "true")]));
     let mut pick = |choices: &'static str| {
         let choices: Vec<_> = choices.split('|').collect();
         choices[rng.below(choices.len() as u64) as usize]
@@ -45,8 +45,8 @@ pub fn scenario(seed: u64) -> Scenario {
     let [retry, other_retry, detect, other_detect] =
         [RETRIES, RETRIES, DETECTORS, DETECTORS].map(&mut pick);
     let [guard, other_guard] =
-        [(); 2].map(|()| [BUDGETS, BREAKERS, LIMITS].map(&mut pick).join(", "));
-    let admit = [RATES, SHEDDERS].map(&mut pick).join(", ");
+        [(); 2].map(|()| [BUDGETS, BREAKERS, CONCURRENCY_LIMITERS].map(&mut pick).join(", "));
+    let admit = [RATE_LIMITERS, SHEDDERS].map(&mut pick).join(", ");
     let [propagate, cancel, fast] = ["true|false"; 3].map(&mut pick);
     let queue = pick("fcfs|lifo|srtf|{round_robin: {quantum: 30ms}}|processor_sharing");
     let network =
@@ -122,28 +122,30 @@ struct Auditor {
 }
 
 impl Sink for Auditor {
-    fn emit(&mut self, event: Event, _: &[Candidate]) {
-        if let Some(Incident::RequestFailed { reason, .. }) = event.kind.incident() {
+    fn emit(&mut self, event: Event, _: &[DecisionCandidate]) {
+        if let Some(ResilienceEvent::RequestFailed { reason, .. }) = event.kind.resilience_event() {
             let (_, name) = Failure::ALL[reason as usize];
-self.goals_reached.insert(name);
+            self.goals_reached.insert(name);
         }
-        let is_consistent = match (&event.kind, event.kind.incident()) {
+        let is_consistent = match (&event.kind, event.kind.resilience_event()) {
             (EventKind::TaskArrived { task, .. }, _) => self.tasks.insert(*task),
             (EventKind::TaskCompleted { task, .. } | EventKind::TaskRejected { task, .. }, _) => {
                 self.tasks.remove(task)
             }
             (EventKind::Broken { .. }, _) => false,
-            (_, Some(Incident::RequestStarted { request, .. })) => {
+            (_, Some(ResilienceEvent::RequestStarted { request, .. })) => {
                 self.requests.insert(request, event.at).is_none()
             }
-            (_, Some(Incident::RequestAnswered { task, .. })) if self.tasks.contains(&task) => {
+            (_, Some(ResilienceEvent::RequestAnswered { task, .. }))
+                if self.tasks.contains(&task) =>
+            {
                 false
             }
             (
                 _,
                 Some(
-                    Incident::RequestAnswered { request, .. }
-                    | Incident::RequestFailed { request, .. },
+                    ResilienceEvent::RequestAnswered { request, .. }
+                    | ResilienceEvent::RequestFailed { request, .. },
                 ),
             ) => self.requests.remove(&request).is_some_and(|began| event.at <= began + DEADLINE),
             _ => true,
@@ -155,25 +157,25 @@ self.goals_reached.insert(name);
 }
 
 fn run(seed: u64) -> Auditor {
-    let mut world = world(&scenario(seed));
+    let mut world = build_world(&scenario(seed));
     let mut auditor = Auditor::default();
     world.run(FAULTS_END, &mut auditor);
     loop {
         let view = world.metrics().resilience.expect("the scenario has it");
         let open = (&auditor.tasks, &auditor.requests, view.clients.unwrap_or_default().abandoned);
         let (tasks, requests, abandoned) = &open;
-if tasks.is_empty() && requests.is_empty() && abandoned.is_empty() {
+        if tasks.is_empty() && requests.is_empty() && abandoned.is_empty() {
             auditor.goals_reached.extend(
                 view.healing
                     .unwrap_or_default()
-                    .named()
+                    .named_counts()
                     .iter()
                     .filter(|(_, count)| *count > 0)
                     .map(|(name, _)| *name),
             );
             return auditor;
         }
-        if world.now() == world.until() {
+        if world.now() == world.end_time() {
             return Auditor {
                 error: Some(format!("open tasks, requests and attempts without a reply: {open:?}")),
                 ..auditor
@@ -183,14 +185,15 @@ if tasks.is_empty() && requests.is_empty() && abandoned.is_empty() {
     }
 }
 
-/// Runs `seeds` on all cores. The coverage goals are every reason for which a request fails, and every healing action.
+/// Runs `seeds` on all cores. The coverage goals are every reason for which a request fails, and
+/// every healing action.
 pub fn run_all(seeds: Range<u64>, on_seed_done: impl Fn() + Sync) -> Report {
     let goals = Failure::ALL
         .map(|(_, name)| (name, 0))
         .into_iter()
-        .chain(HealingFigures::default().named());
+        .chain(HealingMetrics::default().named_counts());
     let mut report = Report { failures: Vec::new(), coverage: goals.collect() };
-    for (seed, auditor) in each_seed(seeds, run, on_seed_done) {
+    for (seed, auditor) in run_seeds_in_parallel(seeds, run, on_seed_done) {
         let auditor = auditor
             .unwrap_or_else(|| Auditor { error: Some("a panic".to_owned()), ..Auditor::default() });
         auditor

@@ -3,7 +3,7 @@
 use super::Trial;
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::ControlPolicy;
-use switchyard::lab::storm::{AGAINST_SAFETY, Storm};
+use switchyard::lab::storm::{FaultStorm, LOG_SAFETY_FAULTS};
 use switchyard::rng::Rng;
 use switchyard::scenario::Scenario;
 
@@ -12,7 +12,7 @@ const TURNS: usize = 40;
 pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
     let mut rng = Rng::stream(seed, "storm");
     let mut one_of = |choices: &[&'static str]| choices[rng.below(choices.len() as u64) as usize];
-    let control = trial.control(&[
+    let control = trial.control_yaml(&[
         ("nodes", one_of(&["3", "3", "4", "5", "5"])),
         ("pre_vote", "false"),
         ("leader_stickiness", "false"),
@@ -26,10 +26,15 @@ pub(super) fn scenario(trial: Trial, seed: u64) -> Scenario {
         "{{version: 1, seed: {seed}, until: 1s, nodes: [], control: {control}, network: {{latency: {{fixed: 5ms}}}}}}"
     );
     let scenario = Scenario::parse(&text).expect("the scenario reads");
-    let storm = Storm::new(rng, scenario.names().control, Time::ZERO, Duration::from_millis(5));
-    let (mut script, end) = storm.generate(&AGAINST_SAFETY, Storm::write, TURNS);
+    let storm = FaultStorm::new(
+        rng,
+        scenario.condition_names().control,
+        Time::ZERO,
+        Duration::from_millis(5),
+    );
+    let (mut script, end) = storm.generate(&LOG_SAFETY_FAULTS, FaultStorm::write, TURNS);
     let abilities =
         scenario.control.as_ref().and_then(ControlPolicy::abilities).expect("it is replicated");
-    script.retain(|step| step.input.is_supported(abilities).is_ok());
+    script.retain(|step| step.input.check_supported(abilities).is_ok());
     Scenario { until: Some(end + Duration::from_millis(400)), script, ..scenario }
 }

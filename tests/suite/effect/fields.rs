@@ -19,10 +19,10 @@ pub struct Field {
     /// all items.
     pub path: String,
     /// The depths of the keys that exclude their siblings, such as a policy's.
-    /*>>exclusive_key_depths*/ pub choices: Vec<usize>,
+    pub exclusive_key_depths: Vec<usize>,
     pub values: Vec<Value>,
     /// The name of the field's type, if that type is expanded elsewhere.
-    /*>>shared_type*/ pub shared: Option<String>,
+    pub shared_type: Option<String>,
 }
 
 impl Field {
@@ -43,7 +43,7 @@ impl Field {
     /// counted, because setting it replaces its parent's value.
     pub fn depth(&self) -> usize {
         let depth = self.keys().count();
-        if self.choices.contains(&(depth - 1)) { depth - 1 } else { depth }
+        if self.exclusive_key_depths.contains(&(depth - 1)) { depth - 1 } else { depth }
     }
 
     /// Returns whether `scenario` has neither this field nor an alternative to it.
@@ -54,11 +54,15 @@ impl Field {
     }
 
     fn child(&self, key: &str, is_choice: bool) -> Self {
-        let choices =
-            self.choices.iter().copied().chain(is_choice.then(|| self.keys().count())).collect();
+        let choices = self
+            .exclusive_key_depths
+            .iter()
+            .copied()
+            .chain(is_choice.then(|| self.keys().count()))
+            .collect();
         Self {
             path: self.keys().chain([key]).collect::<Vec<_>>().join("."),
-            choices,
+            exclusive_key_depths: choices,
             ..Self::default()
         }
     }
@@ -84,7 +88,7 @@ pub fn all() -> Vec<Field> {
     let mut by_path = BTreeMap::new();
     while let Some((mut field, schema)) = walk.queue.pop_front() {
         let queued_before = walk.queue.len();
-        walk.describe(&mut field, schema, false);
+        walk.visit_schema(&mut field, schema, false);
         if !field.values.is_empty() || walk.queue.len() == queued_before {
             by_path.entry(field.path.clone()).or_insert(field);
         }
@@ -94,32 +98,33 @@ pub fn all() -> Vec<Field> {
 
 impl<'a> Walk<'a> {
     /// Adds sample values that `schema` allows to `field`, and queues its nested fields.
-    /*>>visit_schema*/ fn describe(&mut self, field: &mut Field, schema: &'a Value, is_choice: bool) {
+    fn visit_schema(&mut self, field: &mut Field, schema: &'a Value, is_choice: bool) {
         if let Some(name) =
             schema["$ref"].as_str().and_then(|target| target.strip_prefix("#/$defs/"))
         {
             let target = &self.root["$defs"][name];
             match name {
                 "Duration" | "Time" => field.values.extend(SECONDS.map(Value::from)),
-                _ if !has_parts(target)
+                _ if !has_properties(target)
                     || ALWAYS_EXPANDED.contains(&name)
                     || self.expanded.insert(name) =>
                 {
-                    self.describe(field, target, false)
+                    self.visit_schema(field, target, false)
                 }
-                _ => field.shared = Some(name.to_owned()),
+                _ => field.shared_type = Some(name.to_owned()),
             }
         }
         for (keyword, is_choice) in [("anyOf", false), ("oneOf", true)] {
             for alternative in schema[keyword].as_array().into_iter().flatten() {
                 // A policy's bare name is already covered by its form with parameters. A stack of
                 // policies is tested with a single policy.
-                let is_bare_key = is_choice && alternative["enum"].is_array() && has_parts(schema);
+                let is_bare_key =
+                    is_choice && alternative["enum"].is_array() && has_properties(schema);
                 let is_stack = alternative["items"]["$ref"]
                     .as_str()
                     .is_some_and(|name| name.ends_with("_policy"));
                 if !is_bare_key && !is_stack {
-                    self.describe(field, alternative, is_choice);
+                    self.visit_schema(field, alternative, is_choice);
                 }
             }
         }
@@ -129,19 +134,21 @@ impl<'a> Walk<'a> {
         if schema["items"].is_object() {
             let mut item = field.child("0", false);
             let queued_before = self.queue.len();
-            self.describe(&mut item, &schema["items"], false);
+            self.visit_schema(&mut item, &schema["items"], false);
             field.values.extend(item.values.iter().map(|value| json!([value])));
-            field.shared =
-                item.shared.filter(|_| self.queue.len() == queued_before).map(|name| name + "[]");
+            field.shared_type = item
+                .shared_type
+                .filter(|_| self.queue.len() == queued_before)
+                .map(|name| name + "[]");
         }
         field.values.extend(plain_values(schema));
     }
 }
 
-/*>>has_properties*/ fn has_parts(schema: &Value) -> bool {
+fn has_properties(schema: &Value) -> bool {
     let alternatives =
         ["anyOf", "oneOf"].into_iter().filter_map(|keyword| schema[keyword].as_array());
-    schema["properties"].is_object() || alternatives.flatten().any(has_parts)
+    schema["properties"].is_object() || alternatives.flatten().any(has_properties)
 }
 
 fn plain_values(schema: &Value) -> Vec<Value> {

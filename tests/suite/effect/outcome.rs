@@ -8,7 +8,7 @@ use std::hash::{DefaultHasher, Hash, Hasher};
 use std::mem::discriminant;
 use switchyard::clock::Time;
 use switchyard::scenario::RunConfig;
-use switchyard::trace::{Candidate, Event, EventKind, Sink};
+use switchyard::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard::world::World;
 
 /// The step limit of a run. A field value that needs more steps counts as refused.
@@ -18,7 +18,7 @@ const STEPS_MAX: u64 = 200_000;
 struct Behaviour(DefaultHasher);
 
 impl Sink for Behaviour {
-    fn emit(&mut self, event: Event, _: &[Candidate]) {
+    fn emit(&mut self, event: Event, _: &[DecisionCandidate]) {
         match event.kind {
             EventKind::PolicyChanged { .. } => {}
             EventKind::TaskStarted { task, node, .. } => (event.at, task, node).hash(&mut self.0),
@@ -29,10 +29,10 @@ impl Sink for Behaviour {
 
 /// Runs `config` and returns a hash of the times and kinds of its events, its metrics, and the
 /// nodes of its containers.
-/*>>behaviour_hash*/ pub fn outcome(config: &RunConfig) -> Result<u64, String> {
+pub fn behaviour_hash(config: &RunConfig) -> Result<u64, String> {
     let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
     let mut behaviour = Behaviour::default();
-    if !world.run_some(Time::NEVER, STEPS_MAX, &mut behaviour) {
+    if !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut behaviour) {
         return Err("the run is too long".to_owned());
     }
     world.check_scripts().map_err(|halt| halt.to_string())?;

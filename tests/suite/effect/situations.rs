@@ -55,7 +55,9 @@ impl Catalog {
         let paths = self.situations.iter().flat_map(|situation| &situation.paths);
         let paths = paths.chain(&self.everywhere).chain(&self.exempt).chain(self.values.keys());
         let is_known = |path: &String| {
-            fields.iter().any(|field| field.is_within(path) || field.shared.as_ref() == Some(path))
+            fields
+                .iter()
+                .any(|field| field.is_within(path) || field.shared_type.as_ref() == Some(path))
         };
         assert_eq!(paths.filter(|path| !is_known(path)).collect::<Vec<_>>(), [""; 0]);
     }
@@ -65,7 +67,7 @@ impl Catalog {
     }
 
     pub fn values(&self, field: &Field) -> Vec<Value> {
-        let listed = [Some(&field.path), field.shared.as_ref()]
+        let listed = [Some(&field.path), field.shared_type.as_ref()]
             .into_iter()
             .flatten()
             .find_map(|key| self.values.get(key));
@@ -83,7 +85,9 @@ impl Catalog {
         matching
     }
 
-    /// Returns the contexts in which to try `field`: all of them if it is listed in `everywhere`, and otherwise the first of its most specific situation, or else `early`. A section such as `batch` is a context itself.
+    /// Returns the contexts in which to try `field`: all of them if it is listed in `everywhere`,
+    /// and otherwise the first of its most specific situation, or else `early`. A section such as
+    /// `batch` is a context itself.
     pub fn contexts(&self, field: &Field) -> Vec<&str> {
         if self.everywhere.iter().any(|path| field.is_within(path)) {
             return self.contexts.keys().map(String::as_str).collect();
@@ -111,7 +115,11 @@ impl Catalog {
             for (path, value) in
                 [&self.contexts[context]].into_iter().chain(situation_changes).flatten()
             {
-                set(&mut scenario, &Field { path: path.clone(), ..Field::default() }, Some(value));
+                set_field(
+                    &mut scenario,
+                    &Field { path: path.clone(), ..Field::default() },
+                    Some(value),
+                );
             }
             scenario
         })
@@ -120,7 +128,7 @@ impl Catalog {
 
 /// Sets `field` to `value`, or only creates the maps that lead to it if `value` is `None`. Returns
 /// `false` if a list on the path lacks the indexed item.
-/*>>set_field*/ pub fn set(scenario: &mut Value, field: &Field, value: Option<&Value>) -> bool {
+pub fn set_field(scenario: &mut Value, field: &Field, value: Option<&Value>) -> bool {
     let keys = field.keys().collect::<Vec<_>>();
     let mut current = scenario;
     for (depth, key) in
@@ -135,7 +143,7 @@ impl Catalog {
             *current = json!({});
         }
         let map = current.as_object_mut().expect("it was made one");
-        if field.choices.contains(&depth) {
+        if field.exclusive_key_depths.contains(&depth) {
             map.retain(|other, _| other == key || other == "at");
         }
         if depth + 1 == keys.len() && value == Some(&Value::Null) {

@@ -9,7 +9,7 @@ use std::path::{Path, PathBuf};
 use switchyard::clock::Time;
 use switchyard::scenario::Scenario;
 use switchyard_picture::player::Player;
-use switchyard_picture::still::{Kind, Request, draw};
+use switchyard_picture::still::{FigureKind, FigureOptions, draw};
 use switchyard_picture::text::Lang;
 
 /// The SVG elements that a figure may contain.
@@ -32,10 +32,10 @@ pub fn figures(texts: &BTreeMap<&str, String>) -> Result<Vec<String>, String> {
     scenario.nodes[1].name = Some(text_or("node", "w9"));
     scenario.nodes[1].region = texts.get("region").cloned();
     let mut player = Player::new(scenario)?;
-    let kinds = Kind::ALL.into_iter().zip([Lang::En, Lang::Zh].into_iter().cycle());
+    let kinds = FigureKind::ALL.into_iter().zip([Lang::En, Lang::Zh].into_iter().cycle());
     let svgs = kinds.map(|(kind, lang)| {
         let link = texts.get("title").map(|title| format!("https://example.org/{title}"));
-        let request = Request { kind, lang, link, frames: 2, ..Request::default() };
+        let request = FigureOptions { kind, lang, link, frames: 2, ..FigureOptions::default() };
         draw(&mut player, Time(400_000), &request)
     });
     Ok(svgs.collect())

@@ -30,14 +30,14 @@ const HOSTILE: [&str; 16] = [
 ];
 
 /// Generates one of the dangerous strings, an arbitrary string, or the two concatenated.
-/*>>hostile_string*/ pub fn hostile() -> impl Strategy<Value = String> {
+pub fn hostile_string() -> impl Strategy<Value = String> {
     let dangerous = || select(HOSTILE.map(str::to_owned).to_vec());
     prop_oneof![3 => dangerous(), 1 => any::<String>(), 1 => (dangerous(), any::<String>()).prop_map(|(prefix, suffix)| prefix + &suffix)]
 }
 
 /// Generates one of the `valid` strings with one to four mutations.
 pub fn mutated_text(valid: Vec<String>) -> impl Strategy<Value = String> {
-    let change = (0..6_u8, any::<Index>(), any::<Index>(), hostile());
+    let change = (0..6_u8, any::<Index>(), any::<Index>(), hostile_string());
     (select(valid), vec(change, 1..5)).prop_map(|(valid, changes)| {
         let mut chars: Vec<char> = valid.chars().collect();
         for (kind, from, to, piece) in changes {
@@ -80,7 +80,7 @@ fn unexpected_value() -> impl Strategy<Value = Value> {
         json!("1e9s"),
         json!("long ".repeat(1_000)),
     ];
-    prop_oneof![2 => select(edge_cases.to_vec()), 1 => hostile().prop_map(Value::String)]
+    prop_oneof![2 => select(edge_cases.to_vec()), 1 => hostile_string().prop_map(Value::String)]
 }
 
 /// Generates one of the `valid` JSON documents with one to three values replaced, removed or added.
@@ -88,24 +88,27 @@ pub fn mutated_json(valid: Vec<Value>) -> impl Strategy<Value = Value> {
     (select(valid), vec((0..4_u8, any::<Index>(), unexpected_value()), 1..4)).prop_map(
         |(mut content, changes)| {
             for (kind, position, replacement) in changes {
-                let mut position = position.index(count(&content));
-                change(&mut content, &mut position, kind, &replacement);
+                let mut position = position.index(count_values(&content));
+                mutate_at(&mut content, &mut position, kind, &replacement);
             }
             content
         },
     )
 }
 
-/*>>count_values*/ fn count(value: &Value) -> usize {
+fn count_values(value: &Value) -> usize {
     1 + match value {
-        Value::Array(items) => items.iter().map(count).sum(),
-        Value::Object(fields) => fields.values().map(count).sum::<usize>(),
+        Value::Array(items) => items.iter().map(count_values).sum(),
+        Value::Object(fields) => fields.values().map(count_values).sum::<usize>(),
         _ => 0,
     }
 }
 
-/// Mutates the nested value at pre-order index `position`, which counts down and becomes `usize::MAX` once it is reached. `kind` 0 removes the value, 1 adds an item to a non-empty array or an object, and any other case replaces it. Returns whether the caller must remove `value` from its parent.
-/*>>mutate_at*/ fn change(value: &mut Value, position: &mut usize, kind: u8, replacement: &Value) -> bool {
+/// Mutates the nested value at pre-order index `position`, which counts down and becomes
+/// `usize::MAX` once it is reached. `kind` 0 removes the value, 1 adds an item to a non-empty array
+/// or an object, and any other case replaces it. Returns whether the caller must remove `value`
+/// from its parent.
+fn mutate_at(value: &mut Value, position: &mut usize, kind: u8, replacement: &Value) -> bool {
     if *position == 0 {
         *position = usize::MAX;
         match (kind, &mut *value) {
@@ -128,7 +131,7 @@ pub fn mutated_json(valid: Vec<Value>) -> impl Strategy<Value = Value> {
                 if *position == usize::MAX {
                     break;
                 }
-                if change(&mut items[index], position, kind, replacement) {
+                if mutate_at(&mut items[index], position, kind, replacement) {
                     items.remove(index);
                     break;
                 }
@@ -140,7 +143,7 @@ pub fn mutated_json(valid: Vec<Value>) -> impl Strategy<Value = Value> {
                 if *position == usize::MAX {
                     break;
                 }
-                if change(&mut fields[&key], position, kind, replacement) {
+                if mutate_at(&mut fields[&key], position, kind, replacement) {
                     fields.remove(&key);
                     break;
                 }
@@ -152,13 +155,13 @@ pub fn mutated_json(valid: Vec<Value>) -> impl Strategy<Value = Value> {
 }
 
 /// Encodes `content` as a link that passes all checks of the link format.
-/*>>encode_link*/ pub fn pack(format: &str, content: &str) -> String {
+pub fn encode_link(format: &str, content: &str) -> String {
     let text = URL_SAFE_NO_PAD.encode(compress_to_vec_zlib(content.as_bytes(), 1));
     format!("{format}.{}.{text}", text.len())
 }
 
 /// Decodes the JSON content of a valid link.
-/*>>decode_link_content*/ pub fn unpack(link: &str) -> Value {
+pub fn decode_link_content(link: &str) -> Value {
     let text = link.rsplit('.').next().expect("a link has parts");
     let packed = URL_SAFE_NO_PAD.decode(text).expect("it is a good link");
     let json = decompress_to_vec_zlib(&packed).expect("it is a good link");

@@ -3,14 +3,14 @@
 //! on the machine and its load.
 //!
 //! Each policy family has a module `growth` with two tests. `decides` calls [`counted`] for each
-//! policy at each of the [`sizes`]; the other calls [`assert_cost_scales`], which runs `decides`
-//! under Valgrind. `cargo test -p switchyard-policies growth -- --nocapture` prints a row for every
-//! policy.
+//! policy at each of the [`queue_lengths`]; the other calls [`assert_cost_scales`], which runs
+//! `decides` under Valgrind. `cargo test -p switchyard-policies growth -- --nocapture` prints a row
+//! for every policy.
 
 use std::process::Command;
 
 /// The environment variable that is set for the test that runs under Valgrind.
-/*>>UNDER_VALGRIND_ENV*/ const COUNTING: &str = "SWITCHYARD_GROWTH";
+const UNDER_VALGRIND_ENV: &str = "SWITCHYARD_GROWTH";
 
 const SIZES: [u32; 3] = [1_000, 10_000, 100_000];
 
@@ -19,7 +19,7 @@ const SIZES: [u32; 3] = [1_000, 10_000, 100_000];
 const MAX_GROWTH_FACTOR: f64 = 2.5;
 
 /// A policy whose decisions are counted.
-/*>>MeasuredPolicy*/ pub struct Row {
+pub struct MeasuredPolicy {
     /// The policy, in the syntax of a scenario file.
     pub policy: String,
     /// Number of waiting tasks that the policy examines by definition. Up to this queue length, its
@@ -27,13 +27,14 @@ const MAX_GROWTH_FACTOR: f64 = 2.5;
     pub window: u32,
 }
 
-/// Returns the queue lengths to test, in ascending order. Outside Valgrind, that is a single short queue.
-/*>>queue_lengths*/ pub fn sizes() -> &'static [u32] {
-    if std::env::var_os(COUNTING).is_some() { counted_sizes() } else { &[100] }
+/// Returns the queue lengths to test, in ascending order. Outside Valgrind, that is a single short
+/// queue.
+pub fn queue_lengths() -> &'static [u32] {
+    if std::env::var_os(UNDER_VALGRIND_ENV).is_some() { counted_sizes() } else { &[100] }
 }
 
 fn counted_sizes() -> &'static [u32] {
-    &SIZES[..crate::scope::cases(2, 3)]
+    &SIZES[..crate::scope::quick_or_full(2, 3)]
 }
 
 /// Calls `decide` `iterations` times. Valgrind counts only the instructions inside this function.
@@ -46,7 +47,7 @@ pub fn counted(iterations: u64, decide: &mut dyn FnMut()) {
 
 /// Runs the `decides` test of the caller's module under Valgrind, and asserts that no policy's cost
 /// grows too fast. That test must measure the `rows` in order, with `iterations` decisions each.
-pub fn assert_cost_scales(family: &str, rows: &[Row], iterations: u64) {
+pub fn assert_cost_scales(family: &str, rows: &[MeasuredPolicy], iterations: u64) {
     if !crate::scope::has_program("valgrind") {
         return;
     }
@@ -64,7 +65,7 @@ pub fn assert_cost_scales(family: &str, rows: &[Row], iterations: u64) {
         .arg(format!("--callgrind-out-file={}", folder.join("part").display()))
         .arg(std::env::current_exe().expect("it runs"))
         .args(["--test-threads=1", "--exact", &format!("{module}::decides")])
-        .env(COUNTING, "1")
+        .env(UNDER_VALGRIND_ENV, "1")
         .output()
         .expect("valgrind starts");
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stdout));

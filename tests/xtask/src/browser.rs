@@ -15,7 +15,7 @@ use std::{
 use anyhow::{Context, Result, bail, ensure};
 use serde_json::{Map, Value, json};
 
-use crate::step::{on_path, output_of, run, step};
+use crate::step::{find_on_path, output_of, run, step};
 
 const BROWSERS: [&str; 4] =
     ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
@@ -37,11 +37,11 @@ impl Browser {
     /// first, then PATH.
     pub fn find() -> Option<Self> {
         let from_env = |variable| std::env::var_os(variable).map(PathBuf::from);
-        let from_path = || BROWSERS.iter().find_map(|name| on_path(name));
+        let from_path = || BROWSERS.iter().find_map(|name| find_on_path(name));
         let mac = || Some(PathBuf::from(BROWSER_MAC)).filter(|path| path.is_file());
         Some(Self {
             chrome: from_env("CHROME").or_else(from_path).or_else(mac)?,
-            driver: from_env("CHROMEDRIVER").or_else(|| on_path("chromedriver"))?,
+            driver: from_env("CHROMEDRIVER").or_else(|| find_on_path("chromedriver"))?,
         })
     }
 
@@ -60,14 +60,14 @@ impl Browser {
         let driver = driver?;
         println!("browser: {}, driver: {}", first_words(&chrome), first_words(&driver));
         ensure!(
-            major(&chrome) == major(&driver),
+            major_version(&chrome) == major_version(&driver),
             "the browser and its driver differ in version: install two that match, or name them with CHROME and CHROMEDRIVER"
         );
         Ok(browser)
     }
 
     /// Configures a cargo `command` to run its wasm tests in this browser.
-    /*>>configure_wasm_tests*/ pub fn host_wasm(&self, root: &Path, command: &mut Command) -> Result<()> {
+    pub fn configure_wasm_tests(&self, root: &Path, command: &mut Command) -> Result<()> {
         let capabilities = root.join("target/webdriver.json");
         fs::create_dir_all(root.join("target"))?;
         fs::write(&capabilities, serde_json::to_vec(&self.capabilities())?)?;
@@ -143,7 +143,7 @@ impl Drop for Driver {
 
 fn install() -> Result<()> {
     let system = fs::read_to_string("/etc/os-release").unwrap_or_default();
-    let (Some(packages), Some(_)) = (apt_packages(&system), on_path("apt-get")) else {
+    let (Some(packages), Some(_)) = (apt_packages(&system), find_on_path("apt-get")) else {
         bail!(install_instructions())
     };
     // Install only as root, as in a container. On a personal machine, the user decides what is
@@ -161,7 +161,8 @@ fn install() -> Result<()> {
     })
 }
 
-/// Returns the apt packages of the browser and the driver, given the contents of `/etc/os-release`, or `None` if the system is not based on Debian or Ubuntu.
+/// Returns the apt packages of the browser and the driver, given the contents of `/etc/os-release`,
+/// or `None` if the system is not based on Debian or Ubuntu.
 fn apt_packages(os_release: &str) -> Option<&'static [&'static str]> {
     let value =
         |key: &str| os_release.lines().find_map(|line| line.strip_prefix(key)?.strip_prefix('='));
@@ -195,7 +196,7 @@ fn first_words(version: &str) -> String {
 }
 
 /// Returns the major version, such as 156 for `Chromium 156.0.1 built on Debian`.
-/*>>major_version*/ fn major(version: &str) -> Option<u32> {
+fn major_version(version: &str) -> Option<u32> {
     let number =
         version.split_whitespace().find(|word| word.starts_with(|c: char| c.is_ascii_digit()))?;
     number.split('.').next()?.parse().ok()
@@ -226,9 +227,9 @@ mod tests {
 
     #[test]
     fn version_and_port_are_parsed_from_program_output() {
-        assert_eq!(major("Chromium 156.0.7000.1 built on Debian GNU/Linux"), Some(156));
-        assert_eq!(major("ChromeDriver 156.0.7000.1 (abc-refs/heads/156@{#1})"), Some(156));
-        assert_eq!(major("nothing"), None);
+        assert_eq!(major_version("Chromium 156.0.7000.1 built on Debian GNU/Linux"), Some(156));
+        assert_eq!(major_version("ChromeDriver 156.0.7000.1 (abc-refs/heads/156@{#1})"), Some(156));
+        assert_eq!(major_version("nothing"), None);
         assert_eq!(port_in("ChromeDriver was started successfully on port 41017."), Some(41017));
         assert_eq!(port_in("Starting ChromeDriver 156.0"), None);
     }

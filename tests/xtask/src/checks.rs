@@ -13,7 +13,7 @@ use anyhow::{Context, Result, bail};
 use crate::{
     report::Report,
     scope,
-    step::{run, run_watched, step},
+    step::{run, run_with_line_handlers, step},
     stopwatch::Stopwatch,
 };
 
@@ -22,24 +22,24 @@ pub struct Checks<'a> {
     /// The workspace's root folder.
     pub root: &'a Path,
     /// Whether `--all` was given, so that tests try more cases and a missing program is a failure.
-    /*>>is_full_run*/ pub is_all: bool,
+    pub is_full_run: bool,
     report: Report,
 }
 
 impl<'a> Checks<'a> {
     /// Runs `checks` and prints the report. Returns whether all passed.
     pub fn run(root: &'a Path, is_all: bool, checks: impl FnOnce(&mut Self) -> Result<()>) -> bool {
-        let mut this = Self { root, is_all, report: Report::begin() };
+        let mut this = Self { root, is_full_run: is_all, report: Report::begin() };
         if let Err(error) = checks(&mut this) {
             this.report.fail("the run", &error);
         }
         println!("\n{}", this.report);
-        this.report.is_green()
+        this.report.all_passed()
     }
 
     /// Returns the manifests of the packages that compare this project with other implementations.
     /// Each is in a folder `peers`, outside the workspace.
-    /*>>peer_manifests*/ pub fn peers(&self) -> Result<Vec<String>> {
+    pub fn peer_manifests(&self) -> Result<Vec<String>> {
         let mut folders = vec![PathBuf::from("tests")];
         for entry in fs::read_dir(self.root.join("core")).context("cannot list core")? {
             folders.push(Path::new("core").join(entry?.file_name()));
@@ -55,7 +55,7 @@ impl<'a> Checks<'a> {
     pub fn cargo(&self, arguments: &[&[&str]]) -> Command {
         let mut command = Command::new("cargo");
         command.current_dir(self.root).args(arguments.concat());
-        command.envs(self.is_all.then_some((scope::ALL, "1")));
+        command.envs(self.is_full_run.then_some((scope::FULL_RUN_ENV, "1")));
         command
     }
 
@@ -64,31 +64,37 @@ impl<'a> Checks<'a> {
         self.step(description, || run(&mut command)).is_some()
     }
 
-    /// Runs a test `command` as a step and records its results. `threads` is the number of tests that the command runs at once, which is needed only to infer their durations.
-    /*>>run_tests*/ pub fn tests(&mut self, description: &str, mut command: Command, threads: usize) {
-        let failed_before = self.report.failed();
+    /// Runs a test `command` as a step and records its results. `threads` is the number of tests
+    /// that the command runs at once, which is needed only to infer their durations.
+    pub fn run_tests(&mut self, description: &str, mut command: Command, threads: usize) {
+        let failed_before = self.report.failure_count();
         let report = &mut self.report;
         let mut stopwatch = Stopwatch::new(threads);
         let mut skipped = Vec::new();
         let outcome = step(description, || {
-            let on_error =
-                |line: &str| skipped.extend(line.strip_prefix(scope::SKIPPED).map(str::to_owned));
-            run_watched(&mut command, |line| report.read(line, &mut stopwatch), on_error)
+            let on_error = |line: &str| {
+                skipped.extend(line.strip_prefix(scope::SKIPPED_PREFIX).map(str::to_owned))
+            };
+            run_with_line_handlers(
+                &mut command,
+                |line| report.process_line(line, &mut stopwatch),
+                on_error,
+            )
         });
-        self.report.skip_passed(skipped);
+        self.report.recount_as_skipped(skipped);
         match outcome {
             Ok(()) => {}
-            Err(error) if self.report.failed() == failed_before => {
+            Err(error) if self.report.failure_count() == failed_before => {
                 self.report.fail(description, &error)
             }
-            Err(error) => self.report.name_failure(description, &error),
+            Err(error) => self.report.record_failed_step(description, &error),
         }
     }
 
     /// Reports that a check needs a missing `program`: as a failure with `--all`, and otherwise as
     /// skipped.
-    /*>>report_missing_program*/ pub fn missing(&mut self, description: &str, program: &str) {
-        if self.is_all {
+    pub fn report_missing_program(&mut self, description: &str, program: &str) {
+        if self.is_full_run {
             self.step::<()>(description, || bail!("{program} is missing"));
         } else {
             self.report.skip(format!("{description}: {program} is missing"));
@@ -109,13 +115,14 @@ mod tests {
     /// Runs a shell `script` that imitates a test runner. Returns whether it passed and the last
     /// `lines` lines of the report.
     fn report_tail(script: &str, lines: usize) -> (bool, Vec<String>) {
-        let mut checks = Checks { root: Path::new("."), is_all: false, report: Report::begin() };
+        let mut checks =
+            Checks { root: Path::new("."), is_full_run: false, report: Report::begin() };
         let mut command = Command::new("sh");
         command.args(["-c", script]);
-        checks.tests("tests", command, 1);
+        checks.run_tests("tests", command, 1);
         let text = checks.report.to_string();
         let all: Vec<_> = text.lines().map(str::to_owned).collect();
-        (checks.report.is_green(), all[all.len() - lines..].to_vec())
+        (checks.report.all_passed(), all[all.len() - lines..].to_vec())
     }
 
     #[test]

@@ -14,18 +14,19 @@ use anyhow::{Context, Result, ensure};
 use clap::{Args, ValueEnum};
 
 use crate::{
-    files::files,
+    files::list_files,
     licences,
     programs::{self, Profile},
-    site::{self, SHOTS},
-    step::{on_path, output_of, run, step},
+    site::{self, SCREENSHOTS_FOLDER},
+    step::{find_on_path, output_of, run, step},
     tools,
     workspace::Workspace,
 };
 
 const VERSION: &str = env!("CARGO_PKG_VERSION");
-/// A Python script that writes the SHA-256 of each file to `SHA256SUMS`, in the format of `sha256sum`, which Windows and macOS lack.
-/*>>CHECKSUMS_SCRIPT*/ const CHECKSUMS: &str = "import hashlib, pathlib, sys
+/// A Python script that writes the SHA-256 of each file to `SHA256SUMS`, in the format of
+/// `sha256sum`, which Windows and macOS lack.
+const CHECKSUMS_SCRIPT: &str = "import hashlib, pathlib, sys
 lines = [f'{hashlib.sha256(path.read_bytes()).hexdigest()}  {path.name}\\n' for path in map(pathlib.Path, sys.argv[1:])]
 pathlib.Path('SHA256SUMS').write_bytes(''.join(lines).encode())";
 
@@ -71,7 +72,7 @@ struct Release<'a> {
 ///
 /// # Errors
 /// Returns an error if a tool is missing or fails, or the site has another version.
-/*>>build_release*/ pub fn dist(root: &Path, options: &Options) -> Result<()> {
+pub fn build_release(root: &Path, options: &Options) -> Result<()> {
     let wanted = |part| options.only.is_empty() || options.only.contains(&part);
     let profile = if options.debug { Profile::Dev } else { Profile::Release };
     let release = Release {
@@ -81,9 +82,9 @@ struct Release<'a> {
         out: root.join("target/dist"),
     };
     // Check for missing tools before the long builds.
-    ensure!(on_path("python3").is_some(), "python3 is missing: it writes the archives");
+    ensure!(find_on_path("python3").is_some(), "python3 is missing: it writes the archives");
     ensure!(
-        on_path("npm").is_some() || !wanted(Part::Npm),
+        find_on_path("npm").is_some() || !wanted(Part::Npm),
         "npm is missing: install it, or see --only"
     );
     for folder in [&release.stage, &release.out] {
@@ -94,7 +95,7 @@ struct Release<'a> {
         fs::create_dir_all(folder)?;
     }
     if wanted(Part::Crates) {
-        step("packaging the crates", || release.crates())?;
+        step("packaging the crates", || release.package_crates())?;
     }
     if [Part::Site, Part::Npm, Part::Program].into_iter().any(wanted) {
         let site = release.stage_site(options.site.as_deref())?;
@@ -105,14 +106,14 @@ struct Release<'a> {
             step("packing the npm package", || release.npm_package(&site))?;
         }
         if wanted(Part::Program) {
-            let target = options.target.clone().map_or_else(host, Ok)?;
+            let target = options.target.clone().map_or_else(host_triple, Ok)?;
             step("compiling the command line into a wheel", || release.wheel(&site, &target))?;
             step("packing the command line", || release.program_archive(&site, &target))?;
         }
     }
-    let artifacts = files(&release.out)?;
+    let artifacts = list_files(&release.out)?;
     run(Command::new("python3")
-        .args(["-c", CHECKSUMS])
+        .args(["-c", CHECKSUMS_SCRIPT])
         .args(&artifacts)
         .current_dir(&release.out))?;
     println!("\n{} files and SHA256SUMS are in {}", artifacts.len(), release.out.display());
@@ -122,7 +123,7 @@ struct Release<'a> {
 impl Release<'_> {
     /// Packages the published crates. They depend on each other, so one cargo call packages them
     /// all.
-    /*>>package_crates*/ fn crates(&self) -> Result<()> {
+    fn package_crates(&self) -> Result<()> {
         let has_links = self.root.join("core/LICENSE-MIT").is_symlink();
         ensure!(has_links, "the crates need a checkout with symbolic links: see --only");
         let workspace = Workspace::read(self.root)?;
@@ -132,7 +133,7 @@ impl Release<'_> {
         run(command.args(workspace.published().flat_map(|name| ["--package", name])))?;
         for file in workspace.published().map(|name| format!("{name}-{VERSION}.crate")) {
             fs::copy(
-                programs::target(self.root).join("package").join(&file),
+                programs::target_dir(self.root).join("package").join(&file),
                 self.out.join(&file),
             )?;
         }
@@ -142,7 +143,7 @@ impl Release<'_> {
     /// Copies the site to the staging folder, without the tests' screenshots.
     fn stage_site(&self, prebuilt: Option<&Path>) -> Result<PathBuf> {
         let built = prebuilt.map_or_else(
-            || site::build(self.root, self.profile).map(|()| site::dist(self.root)),
+            || site::build(self.root, self.profile).map(|()| site::dist_dir(self.root)),
             |path| Ok(path.into()),
         )?;
         let manifest = fs::read_to_string(built.join("module/package.json"))
@@ -153,15 +154,15 @@ impl Release<'_> {
             "the site is of version {version}, not {VERSION}: see web/module/package.json"
         );
         let site = self.stage.join(format!("switchyard-site-{VERSION}"));
-        site::publish(&built, &site)?;
-        if site.join(SHOTS).exists() {
-            fs::remove_dir_all(site.join(SHOTS))?;
+        site::copy_changed_files(&built, &site)?;
+        if site.join(SCREENSHOTS_FOLDER).exists() {
+            fs::remove_dir_all(site.join(SCREENSHOTS_FOLDER))?;
         }
         Ok(site)
     }
 
     fn npm_package(&self, site: &Path) -> Result<()> {
-        let mut command = Command::new(on_path("npm").context("npm is missing")?);
+        let mut command = Command::new(find_on_path("npm").context("npm is missing")?);
         run(command
             .args(["pack", "--loglevel=error", "--pack-destination"])
             .arg(&self.out)
@@ -171,7 +172,7 @@ impl Release<'_> {
     fn wheel(&self, site: &Path, target: &str) -> Result<()> {
         let maturin = tools::maturin()?.context("maturin is missing, and pip cannot fetch it")?;
         let project = self.stage.join("wheel");
-        site::publish(site, &project.join("data/data/share/switchyard/site"))?;
+        site::copy_changed_files(site, &project.join("data/data/share/switchyard/site"))?;
         self.add_program_licences(&project, target)?;
         fs::write(project.join("pyproject.toml"), include_str!("dist/pyproject.toml"))?;
         let mut command = Command::new(maturin);
@@ -183,7 +184,7 @@ impl Release<'_> {
         // Link the C library statically, so that the program does not depend on its version. macOS
         // does not allow that.
         let linking = (!target.contains("apple")).then_some("-Ctarget-feature=+crt-static");
-        command.env("CARGO_ENCODED_RUSTFLAGS", programs::published_flags(self.root, linking)?);
+        command.env("CARGO_ENCODED_RUSTFLAGS", programs::release_rustflags(self.root, linking)?);
         run(command.env("CARGO_PROFILE_RELEASE_STRIP", "symbols"))
     }
 
@@ -195,9 +196,9 @@ impl Release<'_> {
             ("switchyard", "tar.gz")
         };
         let profile = if self.profile == Profile::Release { "release" } else { "debug" };
-        let compiled = programs::target(self.root).join(target).join(profile).join(program);
+        let compiled = programs::target_dir(self.root).join(target).join(profile).join(program);
         let folder = self.stage.join(format!("switchyard-{VERSION}-{target}"));
-        site::publish(site, &folder.join("site"))?;
+        site::copy_changed_files(site, &folder.join("site"))?;
         fs::copy(&compiled, folder.join(program))
             .with_context(|| format!("cannot copy {}", compiled.display()))?;
         self.add_program_licences(&folder, target)?;
@@ -227,7 +228,7 @@ impl Release<'_> {
     }
 }
 
-/*>>host_triple*/ pub(crate) fn host() -> Result<String> {
+pub(crate) fn host_triple() -> Result<String> {
     Ok(output_of("rustc", &["--print", "host-tuple"])
         .context("rustc does not run")?
         .trim()

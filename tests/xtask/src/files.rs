@@ -9,7 +9,7 @@ use std::{
 use anyhow::{Context, Result};
 
 /// Returns every file below `folder`, sorted by path.
-/*>>list_files*/ pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
+pub fn list_files(folder: &Path) -> Result<Vec<PathBuf>> {
     let mut found = Vec::new();
     let mut folders = vec![folder.to_owned()];
     while let Some(folder) = folders.pop() {
@@ -25,7 +25,7 @@ use anyhow::{Context, Result};
 }
 
 /// Returns a hexadecimal hash of `contents`, for use in file names.
-/*>>content_hash*/ pub fn hash(contents: &[&[u8]]) -> String {
+pub fn content_hash(contents: &[&[u8]]) -> String {
     let mut hasher = DefaultHasher::new();
     contents.iter().for_each(|content| hasher.write(content));
     format!("{:016x}", hasher.finish())

@@ -12,11 +12,11 @@ use std::{
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use crate::{files::files, programs::Program, tools::WASM, workspace::cargo_output};
+use crate::{files::list_files, programs::Program, tools::WASM_TARGET, workspace::cargo_output};
 
 const PROJECT_LICENCES: [&str; 2] = ["LICENSE-MIT", "LICENSE-APACHE"];
 /// The name of the file with the licences of the dependencies.
-/*>>THIRD_PARTY_FILE*/ pub const THIRD_PARTY: &str = "LICENSE-THIRD-PARTY.txt";
+pub const THIRD_PARTY_FILE: &str = "LICENSE-THIRD-PARTY.txt";
 /// Name prefixes of licence files and of folders that contain them.
 const LICENCE_PREFIXES: [&str; 6] =
     ["LICENSE", "LICENCE", "COPYING", "COPYRIGHT", "NOTICE", "UNLICENSE"];
@@ -40,7 +40,7 @@ pub fn write(root: &Path, folder: &Path, selection: &[&str], target: &str) -> Re
         fs::copy(root.join(name), folder.join(name))
             .with_context(|| format!("cannot copy {name}"))?;
     }
-    Ok(fs::write(folder.join(THIRD_PARTY), text(root, selection, target)?)?)
+    Ok(fs::write(folder.join(THIRD_PARTY_FILE), third_party_notices(root, selection, target)?)?)
 }
 
 /// Writes the licences of wasm programs into `folder`.
@@ -50,11 +50,11 @@ pub fn write(root: &Path, folder: &Path, selection: &[&str], target: &str) -> Re
 pub fn write_for_wasm(root: &Path, folder: &Path, programs: &[Program]) -> Result<()> {
     let selection: Vec<_> =
         programs.iter().flat_map(|program| ["--package", program.package()]).collect();
-    write(root, folder, &selection, WASM)
+    write(root, folder, &selection, WASM_TARGET)
 }
 
 /// Returns the third-party notices for the packages that the cargo arguments in `selection` choose.
-/*>>third_party_notices*/ fn text(root: &Path, selection: &[&str], target: &str) -> Result<String> {
+fn third_party_notices(root: &Path, selection: &[&str], target: &str) -> Result<String> {
     let tree = [
         "tree",
         "--locked",
@@ -130,7 +130,7 @@ fn licence_files(folder: &Path) -> Result<Vec<PathBuf>> {
             .map(|component| component.to_string_lossy().to_uppercase());
         names.any(|name| LICENCE_PREFIXES.iter().any(|prefix| name.starts_with(prefix)))
     };
-    Ok(files(folder)?.into_iter().filter(is_licence).collect())
+    Ok(list_files(folder)?.into_iter().filter(is_licence).collect())
 }
 
 #[cfg(test)]
@@ -139,10 +139,10 @@ mod tests {
 
     #[test]
     fn notices_list_only_linked_third_party_crates() -> Result<()> {
-        let text = text(
+        let text = third_party_notices(
             Path::new(env!("CARGO_MANIFEST_DIR")),
             &["--package", "xtask"],
-            &crate::dist::host()?,
+            &crate::dist::host_triple()?,
         )?;
         let lines =
             |name: &str| text.lines().filter(|line| line.starts_with(&format!("{name} v"))).count();
@@ -158,7 +158,11 @@ mod tests {
     #[test]
     fn a_c_library_within_a_crate_brings_its_own_notice() -> Result<()> {
         let selection = ["--package", "switchyard", "--features", "cli"];
-        let text = text(Path::new(env!("CARGO_MANIFEST_DIR")), &selection, &crate::dist::host()?)?;
+        let text = third_party_notices(
+            Path::new(env!("CARGO_MANIFEST_DIR")),
+            &selection,
+            &crate::dist::host_triple()?,
+        )?;
         assert!(
             text.contains("Microsoft Corporation, Daan Leijen"),
             "mimalloc's MIT licence asks for it"

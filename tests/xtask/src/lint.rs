@@ -7,22 +7,24 @@ use anyhow::Result;
 use crate::{
     checks::Checks,
     doc_comments,
-    programs::{Program, target},
-    tools::{self, WASM},
+    programs::{Program, target_dir},
+    tools::{self, WASM_TARGET},
     workspace::Workspace,
 };
 
 const DENY_WARNINGS: [&str; 3] = ["--", "-D", "warnings"];
+/// The selection of all crates, including the soak program, which no test compiles.
+const WORKSPACE: [&str; 3] = ["--workspace", "--features", "switchyard-tests/soak"];
 /// The folders with Python: the example nodes, the preload of `switchyard test`, and the nodes of
 /// its tests.
-/*>>PYTHON_FOLDERS*/ const PYTHON: [&str; 4] = [
+const PYTHON_FOLDERS: [&str; 4] = [
     "core/benches/real",
     "static/manual/nodes/python",
     "core/src/cli/test/preload",
     "core/tests/nodes",
 ];
 /// The TypeScript projects, each with the description of its check.
-/*>>TYPESCRIPT_PROJECTS*/ const PROJECTS: [(&str, &str); 3] = [
+const TYPESCRIPT_PROJECTS: [(&str, &str); 3] = [
     ("static/header", "the types of the site's scripts"),
     ("static/teach", "the types of the teacher's tools"),
     ("static/manual/nodes/javascript", "the types of the nodes in JavaScript"),
@@ -36,26 +38,36 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
         checks.step("the openings of doc comments", || doc_comments::check(&folders));
         if let Some(name) = name {
             let workspace = Workspace::read(root)?;
-            let package = workspace.named(name)?;
-            rust(checks, name, &["-p", &package.name], &package.selection());
+            let package = workspace.find_package(name)?;
+            lint_rust(checks, name, &["-p", &package.name], &package.cargo_arguments());
             return Ok(());
         }
-        javascript(checks);
-        python(checks);
-        rust(checks, "the workspace", &["--all"], &["--workspace"]);
+        lint_javascript(checks);
+        lint_python(checks);
+        lint_rust(checks, "the workspace", &["--all"], &WORKSPACE);
         // `--all-targets` omits a test target that only runs when it is named, and overrides
         // `--test`, so lint it separately.
-        let lints = checks.cargo(&[&["clippy", "--workspace", "--test", "e2e"], &DENY_WARNINGS]);
+        let lints = checks.cargo(&[&["clippy", "--test", "e2e"], &WORKSPACE, &DENY_WARNINGS]);
         checks.check("clippy, end-to-end tests", lints);
-        wasm(checks)?;
-        for manifest in checks.peers()?.iter().filter(|_| all) {
-            rust(checks, manifest, &["--manifest-path", manifest], &["--manifest-path", manifest]);
+        lint_wasm(checks)?;
+        for manifest in checks.peer_manifests()?.iter().filter(|_| all) {
+            lint_rust(
+                checks,
+                manifest,
+                &["--manifest-path", manifest],
+                &["--manifest-path", manifest],
+            );
         }
         Ok(())
     })
 }
 
-/*>>lint_rust*/ fn rust(checks: &mut Checks, description: &str, fmt_arguments: &[&str], clippy_arguments: &[&str]) {
+fn lint_rust(
+    checks: &mut Checks,
+    description: &str,
+    fmt_arguments: &[&str],
+    clippy_arguments: &[&str],
+) {
     checks.check(
         &format!("formatting, {description}"),
         checks.cargo(&[&["fmt", "--check"], fmt_arguments]),
@@ -68,16 +80,16 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
 
 /// Runs Clippy for wasm on the programs that are nearly empty in a native build, or on all with
 /// `--all`. The others differ between the two targets only in a few lines.
-/*>>lint_wasm*/ fn wasm(checks: &mut Checks) -> Result<()> {
+fn lint_wasm(checks: &mut Checks) -> Result<()> {
     tools::add_wasm_target(checks.root)?;
-    let programs = if checks.is_all {
+    let programs = if checks.is_full_run {
         &Program::ALL[..]
     } else {
         &[Program::Interpreter, Program::Codecs, Program::Unpacker]
     };
     let mut selection: Vec<_> =
         programs.iter().flat_map(|program| ["-p", program.package()]).collect();
-    if checks.is_all {
+    if checks.is_full_run {
         selection.extend([
             "-p",
             "switchyard-tests",
@@ -90,16 +102,18 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
     }
     checks.check(
         "clippy, in wasm",
-        checks.cargo(&[&["clippy", "--target", WASM], &selection, &DENY_WARNINGS]),
+        checks.cargo(&[&["clippy", "--target", WASM_TARGET], &selection, &DENY_WARNINGS]),
     );
     Ok(())
 }
 
-/*>>lint_javascript*/ fn javascript(checks: &mut Checks) {
+fn lint_javascript(checks: &mut Checks) {
     let Some(modules) = checks.step("the checkers of JavaScript", tools::node_modules) else {
         return;
     };
-    let Some(modules) = modules else { return checks.missing("checking the JavaScript", "npm") };
+    let Some(modules) = modules else {
+        return checks.report_missing_program("checking the JavaScript", "npm");
+    };
     let root = checks.root;
     let node = |script: &str| {
         let mut command = Command::new("node");
@@ -117,18 +131,20 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
         "web",
     ]);
     checks.check("linting the JavaScript", lints);
-    for (project, description) in PROJECTS {
+    for (project, description) in TYPESCRIPT_PROJECTS {
         let mut types = node(tools::TYPESCRIPT);
         types.args(["--project", project, "--typeRoots"]).arg(modules.join("@types"));
         checks.check(description, types);
     }
 }
 
-/*>>lint_python*/ fn python(checks: &mut Checks) {
+fn lint_python(checks: &mut Checks) {
     let Some(checkers) = checks.step("the checkers of Python", tools::python_checkers) else {
         return;
     };
-    let Some(checkers) = checkers else { return checks.missing("checking the Python", "pip") };
+    let Some(checkers) = checkers else {
+        return checks.report_missing_program("checking the Python", "pip");
+    };
     let lints = ["ruff", "check", "--config", "static/manual/nodes/python/ruff.toml"];
     let types = ["mypy", "--strict", "--python-version", "3.10"];
     for (description, arguments) in
@@ -140,8 +156,8 @@ pub fn lint(root: &Path, name: Option<&str>, all: bool) -> bool {
             .env("PYTHONPATH", &checkers)
             .arg("-m")
             .args(arguments)
-            .args(PYTHON);
-        command.arg("--cache-dir").arg(target(checks.root).join(arguments[0]));
+            .args(PYTHON_FOLDERS);
+        command.arg("--cache-dir").arg(target_dir(checks.root).join(arguments[0]));
         checks.check(description, command);
     }
 }

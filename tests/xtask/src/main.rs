@@ -149,24 +149,26 @@ fn run_task(task: Task) -> Result<ExitCode> {
         Task::Build { debug: true } => site::build(root, Profile::Dev)?,
         Task::Build { debug: false } => {
             site::build(root, Profile::Release)?;
-            site::report(root)?;
+            site::report_sizes(root)?;
         }
         Task::Module { debug } => {
             site::build_module(root, if debug { Profile::Dev } else { Profile::Release })?
         }
-        Task::Dist(options) => dist::dist(root, &options)?,
+        Task::Dist(options) => dist::build_release(root, &options)?,
         Task::Interpreter => {
             site::add_interpreter(root, Path::new(&std::env::var("TRUNK_STAGING_DIR")?))?
         }
         Task::Bench { only } => bench(root, only)?,
         Task::Soak { seeds, first, protocol, mistakes } => {
-            let mut command = test::soak(root, &[]);
+            let mut command = test::soak_command(root, &[]);
             command.args(mistakes.then_some("mistakes"));
             run(command.args([first.to_string(), seeds.to_string()]).args(protocol))?;
         }
-        Task::Api { checkout } => print!("{}", api::program(checkout.as_deref().unwrap_or(root))?),
+        Task::Api { checkout } => {
+            print!("{}", api::generate_program(checkout.as_deref().unwrap_or(root))?)
+        }
         Task::Lint { name, all } => return Ok(exit_code(lint(root, name.as_deref(), all))),
-        Task::Test { name: Some(name), .. } => return Ok(exit_code(test::one_crate(root, &name))),
+        Task::Test { name: Some(name), .. } => return Ok(exit_code(test::test_crate(root, &name))),
         Task::Test { name: None, all, only, native_only } => {
             let parts = if native_only {
                 &[test::Part::Native]
@@ -210,13 +212,13 @@ fn bench(root: &Path, only: Option<Part>) -> Result<()> {
     if wanted(Part::Core) {
         tools::add_wasm_target(root)?;
         let mut command = Command::new("cargo");
-        command.args(arguments).args(["--target", tools::WASM]).current_dir(root);
-        browser.host_wasm(root, &mut command)?;
+        command.args(arguments).args(["--target", tools::WASM_TARGET]).current_dir(root);
+        browser.configure_wasm_tests(root, &mut command)?;
         run(&mut command)?;
     }
     if wanted(Part::Paint) {
         site::build(root, Profile::Release)?;
-        let mut command = Command::new(programs::tool(root, "paint")?);
+        let mut command = Command::new(programs::build_tool(root, "paint")?);
         command
             .current_dir(root)
             .env("CHROME", &browser.chrome)

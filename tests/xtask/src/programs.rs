@@ -1,7 +1,9 @@
 //! The calls of cargo that compile the site: its programs to wasm, and natively the tools that
 //! write it.
 //!
-//! Cargo recompiles a crate for each set of features, and that set depends on the packages that a call names. So all development builds for one platform name the same packages, and select what to build with `--bin` or `--lib`.
+//! Cargo recompiles a crate for each set of features, and that set depends on the packages that a
+//! call names. So all development builds for one platform name the same packages, and select what
+//! to build with `--bin` or `--lib`.
 
 use std::{
     fs,
@@ -14,7 +16,7 @@ use clap::ValueEnum;
 
 use crate::{
     step::{run, step},
-    tools::{WASM, cargo_home},
+    tools::{WASM_TARGET, cargo_home},
 };
 
 /// The optimisation level of a build.
@@ -71,13 +73,16 @@ impl Program {
     }
 
     /// Returns the path of the `.wasm` file that the linker produces.
-    /*>>wasm_path*/ pub fn linked(self, root: &Path, profile: Profile) -> PathBuf {
+    pub fn wasm_path(self, root: &Path, profile: Profile) -> PathBuf {
         let name = if self.is_binary() {
             self.package().to_owned()
         } else {
             self.package().replace('-', "_")
         };
-        target(root).join(WASM).join(self.cargo_profile(profile)).join(format!("{name}.wasm"))
+        target_dir(root)
+            .join(WASM_TARGET)
+            .join(self.cargo_profile(profile))
+            .join(format!("{name}.wasm"))
     }
 
     fn is_binary(self) -> bool {
@@ -86,9 +91,9 @@ impl Program {
 
     fn cargo_profile(self, profile: Profile) -> &'static str {
         match profile {
-            Profile::Dev => DEV,
-            Profile::Release if self == Self::Module => FAST,
-            Profile::Release => SMALL,
+            Profile::Dev => DEV_PROFILE,
+            Profile::Release if self == Self::Module => SPEED_PROFILE,
+            Profile::Release => SIZE_PROFILE,
         }
     }
 }
@@ -98,9 +103,9 @@ impl Program {
 pub const INTERPRETER_SUFFIX: &str = "_script.wasm";
 
 /// The cargo profile of development builds, defined in `Cargo.toml`.
-/*>>DEV_PROFILE*/ const DEV: &str = "wasm-dev";
-/*>>SIZE_PROFILE*/ const SMALL: &str = "wasm-release";
-/*>>SPEED_PROFILE*/ const FAST: &str = "wasm-fast";
+const DEV_PROFILE: &str = "wasm-dev";
+const SIZE_PROFILE: &str = "wasm-release";
+const SPEED_PROFILE: &str = "wasm-fast";
 
 /// The separator of flags in `CARGO_ENCODED_RUSTFLAGS`, which allows paths with spaces.
 const SEPARATOR: &str = "\u{1f}";
@@ -110,7 +115,9 @@ const SEPARATOR: &str = "\u{1f}";
 /// # Errors
 /// Returns an error if a program does not compile.
 pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()> {
-    for (name, description) in [(DEV, "quickly"), (SMALL, "for size"), (FAST, "for speed")] {
+    for (name, description) in
+        [(DEV_PROFILE, "quickly"), (SIZE_PROFILE, "for size"), (SPEED_PROFILE, "for speed")]
+    {
         let programs: Vec<_> =
             programs.iter().filter(|program| program.cargo_profile(profile) == name).collect();
         if programs.is_empty() {
@@ -118,18 +125,18 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
         }
         let mut command = Command::new("cargo");
         command.current_dir(root).args(["build", "--quiet"]);
-        if name == DEV {
-            command.args(dev_wasm());
+        if name == DEV_PROFILE {
+            command.args(dev_wasm_arguments());
             let binaries = programs.iter().filter(|program| program.is_binary());
             command.args(binaries.flat_map(|program| ["--bin", program.package()]));
             command.args(programs.iter().any(|program| !program.is_binary()).then_some("--lib"));
         } else {
-            command.args(["--target", WASM, "--profile", name]);
+            command.args(["--target", WASM_TARGET, "--profile", name]);
             command.args(programs.iter().flat_map(|program| ["--package", program.package()]));
             // Because `--target` is given, cargo applies the flags only to the wasm code.
             command.env(
                 "CARGO_ENCODED_RUSTFLAGS",
-                published_flags(root, (name == FAST).then_some("--cfg=fast_wasm"))?,
+                release_rustflags(root, (name == SPEED_PROFILE).then_some("--cfg=fast_wasm"))?,
             );
         }
         step(&format!("compiling to wasm, {description}: some minutes the first time"), || {
@@ -140,10 +147,10 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
 }
 
 /// Returns the cargo arguments of the wasm build that `serve` and `test` share.
-/*>>dev_wasm_arguments*/ pub fn dev_wasm() -> Vec<&'static str> {
+pub fn dev_wasm_arguments() -> Vec<&'static str> {
     let packages = Program::ALL.map(Program::package).into_iter().chain(["switchyard-tests"]);
     // The only default feature is that of the end-to-end tests.
-    let choices = ["--target", WASM, "--profile", DEV, "--no-default-features"];
+    let choices = ["--target", WASM_TARGET, "--profile", DEV_PROFILE, "--no-default-features"];
     choices.into_iter().chain(packages.flat_map(|package| ["--package", package])).collect()
 }
 
@@ -151,15 +158,15 @@ pub fn compile(root: &Path, profile: Profile, programs: &[Program]) -> Result<()
 ///
 /// # Errors
 /// Returns an error if the program does not compile.
-/*>>build_tool*/ pub fn tool(root: &Path, name: &str) -> Result<PathBuf> {
+pub fn build_tool(root: &Path, name: &str) -> Result<PathBuf> {
     let arguments = ["build", "--quiet", "--workspace", "--example", "dev-features", "--bin", name];
     let description = format!("compiling {name}: some minutes the first time");
     step(&description, || run(Command::new("cargo").current_dir(root).args(arguments)))?;
-    Ok(target(root).join("debug").join(format!("{name}{}", std::env::consts::EXE_SUFFIX)))
+    Ok(target_dir(root).join("debug").join(format!("{name}{}", std::env::consts::EXE_SUFFIX)))
 }
 
 /// Returns cargo's target directory.
-/*>>target_dir*/ pub fn target(root: &Path) -> PathBuf {
+pub fn target_dir(root: &Path) -> PathBuf {
     std::env::var_os("CARGO_TARGET_DIR").map_or_else(|| root.join("target"), PathBuf::from)
 }
 
@@ -179,7 +186,7 @@ pub fn path_remappings(root: &Path) -> Result<Vec<(String, &'static str)>> {
 
 /// Returns `CARGO_ENCODED_RUSTFLAGS` for a published build: the flags that are already set, those
 /// that remap local paths, and `extra`.
-/*>>release_rustflags*/ pub fn published_flags(root: &Path, extra: Option<&str>) -> Result<String> {
+pub fn release_rustflags(root: &Path, extra: Option<&str>) -> Result<String> {
     let existing = std::env::var("CARGO_ENCODED_RUSTFLAGS").or_else(|_| {
         let spaced = std::env::var("RUSTFLAGS").unwrap_or_default();
         Ok::<_, anyhow::Error>(spaced.split_whitespace().collect::<Vec<_>>().join(SEPARATOR))

@@ -48,10 +48,10 @@ impl Report {
     }
 
     /// Processes a line of a test runner's standard output.
-    /*>>process_line*/ pub fn read(&mut self, line: &str, stopwatch: &mut Stopwatch) {
+    pub fn process_line(&mut self, line: &str, stopwatch: &mut Stopwatch) {
         self.counts += Summary::from_line(line).unwrap_or_default();
         self.deferred += usize::from(line.ends_with(DEFERRED));
-        self.times.extend(stopwatch.read(line, Instant::now()));
+        self.times.extend(stopwatch.process_line(line, Instant::now()));
     }
 
     /// Notes a check that did not run.
@@ -62,7 +62,7 @@ impl Report {
 
     /// Recounts as skipped the tests that printed one or more skip messages and that their runner
     /// counted as passed.
-    /*>>recount_as_skipped*/ pub fn skip_passed(&mut self, lines: Vec<String>) {
+    pub fn recount_as_skipped(&mut self, lines: Vec<String>) {
         let tests = lines.iter().map(|line| title(line)).collect::<BTreeSet<_>>().len();
         self.counts.passed = self.counts.passed.saturating_sub(tests);
         self.counts.skipped += tests;
@@ -73,22 +73,22 @@ impl Report {
     /// as one failure.
     pub fn fail(&mut self, description: &str, error: &anyhow::Error) {
         self.counts.failed += 1;
-        self.name_failure(description, error);
+        self.record_failed_step(description, error);
     }
 
     /// Notes a step whose failed tests are counted already.
-    /*>>record_failed_step*/ pub fn name_failure(&mut self, description: &str, error: &anyhow::Error) {
+    pub fn record_failed_step(&mut self, description: &str, error: &anyhow::Error) {
         println!("{error:#}");
         self.failures.push(title(description).to_owned());
     }
 
     /// Returns the number of failures so far.
-    /*>>failure_count*/ pub fn failed(&self) -> usize {
+    pub fn failure_count(&self) -> usize {
         self.counts.failed
     }
 
     /// Returns whether no step failed.
-    /*>>all_passed*/ pub fn is_green(&self) -> bool {
+    pub fn all_passed(&self) -> bool {
         self.failures.is_empty()
     }
 }
@@ -101,7 +101,7 @@ impl fmt::Display for Report {
                 f,
                 "{:>12}  {:>12}  {}",
                 format_duration(step.start - self.start),
-                format_duration(step.took),
+                format_duration(step.duration),
                 step.title
             )?;
         }
@@ -125,7 +125,7 @@ impl fmt::Display for Report {
         }
         self.skipped.iter().try_for_each(|line| writeln!(f, "skipped: {line}"))?;
         self.failures.iter().try_for_each(|title| writeln!(f, "failed: {title}"))?;
-        if self.counts.passed == 0 && self.is_green() {
+        if self.counts.passed == 0 && self.all_passed() {
             return write!(f, "no step failed");
         }
         Summary { skipped: self.counts.skipped.saturating_sub(self.deferred), ..self.counts }.fmt(f)
@@ -142,7 +142,7 @@ mod tests {
         let mut stopwatch = Stopwatch::new(2);
         let lines = ["running 2 tests", "test a ... ignored, with --all", "test b ... ok"];
         for line in lines.into_iter().chain(["test result: ok. 1 passed; 0 failed; 1 ignored"]) {
-            report.read(line, &mut stopwatch);
+            report.process_line(line, &mut stopwatch);
         }
         let text = report.to_string();
         assert!(text.ends_with("--all`: 1 end-to-end tests\n1 passed, 0 failed"), "{text}");

@@ -15,7 +15,7 @@ use serde_json::json;
 use crate::{
     programs::Profile,
     server::{BUILD_STATUS_FILE, Server},
-    site::{self, Site, dist, publish},
+    site::{self, Site, copy_changed_files, dist_dir},
     sources,
 };
 
@@ -24,20 +24,21 @@ const SCRIPT: &str = include_str!("serve/coming.js");
 /// The interval at which the sources are checked for changes.
 const POLL_INTERVAL: Duration = Duration::from_millis(500);
 
-/// Serves the site locally until the process is ended. With `watch`, each change of the sources rebuilds the wasm programs and their pages, and the lessons and the manual are not built.
+/// Serves the site locally until the process is ended. With `watch`, each change of the sources
+/// rebuilds the wasm programs and their pages, and the lessons and the manual are not built.
 ///
 /// # Errors
 /// Returns an error if the port is taken or the playground cannot be built.
 pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
-    let dist = dist(root);
+    let dist = dist_dir(root);
     // Start the server first, so that a busy port is reported before a long build.
     let server = Server::start(&dist, port)?;
     let address = server.address();
-    let source_hash = sources::source_hash(root, sources::SITE)?;
-    let built_from = fs::read_to_string(sources::stamp(root)).unwrap_or_default();
+    let source_hash = sources::source_hash(root, sources::SITE_SOURCES)?;
+    let built_from = fs::read_to_string(sources::stamp_path(root)).unwrap_or_default();
     if !watch && built_from == source_hash && dist.join("index.html").is_file() {
         println!("\nSwitchyard is at {address} (Ctrl-C stops it)");
-        show(&address, open);
+        open_browser_if(&address, open);
         park();
     }
     let status = BuildStatus { file: dist.join(BUILD_STATUS_FILE), watch };
@@ -49,7 +50,7 @@ pub fn serve(root: &Path, port: u16, open: bool, watch: bool) -> Result<()> {
     write_playground(root, Site::write_page)?;
     status.write(1, true)?;
     println!("\nThe playground is at {address}play/ (Ctrl-C stops it)");
-    show(&format!("{address}play/"), open);
+    open_browser_if(&format!("{address}play/"), open);
     if watch {
         println!(
             "It is made anew when something in core, web or static changes. Without --debug, the whole site is made."
@@ -80,7 +81,7 @@ fn park() -> ! {
     }
 }
 
-/*>>open_browser_if*/ fn show(address: &str, open: bool) {
+fn open_browser_if(address: &str, open: bool) {
     if open {
         switchyard_serve::open_browser(address);
     }
@@ -94,7 +95,7 @@ fn write_playground(root: &Path, write: fn(&Site) -> Result<()>) -> Result<()> {
     let script = "<script type=\"module\" src=\"../coming.js\"></script></head>";
     fs::write(&page, fs::read_to_string(&page)?.replace("</head>", script))?;
     fs::write(folder.join("coming.js"), SCRIPT)?;
-    publish(&folder, &dist(root))
+    copy_changed_files(&folder, &dist_dir(root))
 }
 
 /// Builds all programs, and rebuilds them after each change of the sources.
@@ -104,8 +105,9 @@ fn watch_and_rebuild(root: &Path, status: &BuildStatus) -> ! {
     loop {
         thread::sleep(POLL_INTERVAL);
         // A file may be deleted during a scan. The next scan then picks up the change.
-        let Some(hash) =
-            sources::source_hash(root, sources::SITE).ok().filter(|hash| *hash != last_hash)
+        let Some(hash) = sources::source_hash(root, sources::SITE_SOURCES)
+            .ok()
+            .filter(|hash| *hash != last_hash)
         else {
             continue;
         };

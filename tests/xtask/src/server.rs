@@ -5,7 +5,7 @@ mod relay;
 use std::{fs, path::Path};
 
 use anyhow::Result;
-use switchyard_serve::{Reply, Target, site_file, uncached_site_file};
+use switchyard_serve::{Reply, RequestTarget, site_file, uncached_site_file};
 pub use switchyard_serve::{SITE_HEADERS, listen};
 
 use relay::Relay;
@@ -46,7 +46,7 @@ impl Server {
     /// # Errors
     /// Returns an error if the port is taken.
     pub fn with_clean_urls(folder: &Path, port: u16) -> Result<Self> {
-        Self::with_handler(folder, 0, file_by_short_address)?.behind_relay(port)
+        Self::with_handler(folder, 0, file_by_clean_url)?.behind_relay(port)
     }
 
     /// Returns the URL of the site.
@@ -60,7 +60,7 @@ impl Server {
     fn with_handler(
         folder: &Path,
         port: u16,
-        handler: fn(&Path, &Target) -> Reply,
+        handler: fn(&Path, &RequestTarget) -> Reply,
     ) -> Result<Self> {
         let folder = folder.to_owned();
         let http =
@@ -73,33 +73,33 @@ impl Server {
     }
 }
 
-fn file_or_placeholder(folder: &Path, target: &Target) -> Reply {
+fn file_or_placeholder(folder: &Path, target: &RequestTarget) -> Reply {
     let reply = uncached_site_file(folder, target);
     let is_page = Path::new(target.path).extension().is_none_or(|extension| extension == "html");
     let has_more_pages = || {
         fs::read_to_string(folder.join(BUILD_STATUS_FILE))
             .is_ok_and(|status| status.contains("\"more\":true"))
     };
-    if reply.is_missing() && is_page && has_more_pages() {
+    if reply.is_not_found() && is_page && has_more_pages() {
         Reply::text("coming.html", PLACEHOLDER_PAGE).with_status(503)
     } else {
         reply
     }
 }
 
-/*>>file_by_clean_url*/ fn file_by_short_address(folder: &Path, target: &Target) -> Reply {
+fn file_by_clean_url(folder: &Path, target: &RequestTarget) -> Reply {
     let page = format!("{}.html", target.path);
-    match shortened(target.url) {
+    match clean_url(target.url) {
         Some(short) => Reply::redirect(&short).with_status(308),
         None if folder.join(&page).is_file() => {
-            site_file(folder, &Target { path: &page, ..*target })
+            site_file(folder, &RequestTarget { path: &page, ..*target })
         }
         None => site_file(folder, target),
     }
 }
 
 /// Returns `url` without `index.html` or `.html`, or `None` if its path ends in neither.
-/*>>clean_url*/ fn shortened(url: &str) -> Option<String> {
+fn clean_url(url: &str) -> Option<String> {
     let (path, rest) = url.split_at(url.find('?').unwrap_or(url.len()));
     let short = path.strip_suffix("index.html").or_else(|| path.strip_suffix(".html"))?;
     Some(format!("{short}{rest}"))
@@ -133,8 +133,8 @@ mod tests {
 
     #[test]
     fn clean_url_strips_html_suffixes() {
-        assert_eq!(shortened("/play/index.html?x=1").as_deref(), Some("/play/?x=1"));
-        assert_eq!(shortened("/learn/en/queues.html").as_deref(), Some("/learn/en/queues"));
-        assert_eq!(shortened("/play/"), None);
+        assert_eq!(clean_url("/play/index.html?x=1").as_deref(), Some("/play/?x=1"));
+        assert_eq!(clean_url("/learn/en/queues.html").as_deref(), Some("/learn/en/queues"));
+        assert_eq!(clean_url("/play/"), None);
     }
 }

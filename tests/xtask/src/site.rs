@@ -11,21 +11,21 @@ use std::{
 use anyhow::{Context, Result};
 
 use crate::{
-    files::files,
-    programs::{INTERPRETER_SUFFIX, Profile, Program, compile, tool},
+    files::list_files,
+    programs::{INTERPRETER_SUFFIX, Profile, Program, build_tool, compile},
     sources,
     step::{run, step},
     tools,
 };
 
 /// Returns the folder of the built site.
-/*>>dist_dir*/ pub fn dist(root: &Path) -> PathBuf {
+pub fn dist_dir(root: &Path) -> PathBuf {
     root.join("dist")
 }
 
 /// The folder of `dist/` in which tests leave pictures of the page. It is no part of the site, and
 /// a build removes it.
-/*>>SCREENSHOTS_FOLDER*/ pub const SHOTS: &str = "shots";
+pub const SCREENSHOTS_FOLDER: &str = "shots";
 
 /// Returns the maximum gzipped size in bytes of the page at `path`, including its styles and
 /// blocking scripts.
@@ -71,7 +71,8 @@ impl Site {
     /// # Errors
     /// Returns an error if the program does not compile.
     pub fn write_page(&self) -> Result<()> {
-        let bundler = self.while_compiling_wasm(&[Program::Page], || tool(&self.root, BUNDLER))?;
+        let bundler =
+            self.while_compiling_wasm(&[Program::Page], || build_tool(&self.root, BUNDLER))?;
         self.bundle(&bundler, "page")
     }
 
@@ -80,7 +81,8 @@ impl Site {
     /// # Errors
     /// Returns an error if a program does not compile.
     pub fn write_programs(&self) -> Result<()> {
-        let bundler = self.while_compiling_wasm(&Program::ALL, || tool(&self.root, BUNDLER))?;
+        let bundler =
+            self.while_compiling_wasm(&Program::ALL, || build_tool(&self.root, BUNDLER))?;
         self.bundle(&bundler, "programs")
     }
 
@@ -90,8 +92,8 @@ impl Site {
     /// Returns an error if a program does not compile or a checked claim in the books is false.
     pub fn write_all(&self) -> Result<()> {
         let bundler = self.while_compiling_wasm(&Program::ALL, || {
-            let bundler = tool(&self.root, BUNDLER)?;
-            let mut books = Command::new(tool(&self.root, GENERATOR)?);
+            let bundler = build_tool(&self.root, BUNDLER)?;
+            let mut books = Command::new(build_tool(&self.root, GENERATOR)?);
             books.current_dir(&self.root).args(["build", "--out"]).arg(&self.folder);
             step("writing the books: about a minute", || run(&mut books)).map(|()| bundler)
         })?;
@@ -126,12 +128,12 @@ impl Site {
 /// # Errors
 /// Returns an error if a part of the site cannot be built.
 pub fn build(root: &Path, profile: Profile) -> Result<()> {
-    let source_hash = sources::source_hash(root, sources::SITE)?;
+    let source_hash = sources::source_hash(root, sources::SITE_SOURCES)?;
     let site = Site::begin(root, &root.join("target/build"), profile)?;
     site.write_all()?;
-    publish(&site.folder, &dist(root))?;
-    remove_others(&site.folder, &dist(root))?;
-    Ok(fs::write(sources::stamp(root), source_hash)?)
+    copy_changed_files(&site.folder, &dist_dir(root))?;
+    remove_stale_files(&site.folder, &dist_dir(root))?;
+    Ok(fs::write(sources::stamp_path(root), source_hash)?)
 }
 
 /// Copies new and changed files, each atomically, so that a browser never gets a partial file.
@@ -139,8 +141,8 @@ pub fn build(root: &Path, profile: Profile) -> Result<()> {
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.
-/*>>copy_changed_files*/ pub fn publish(from: &Path, to: &Path) -> Result<()> {
-    let mut files = files(from)?;
+pub fn copy_changed_files(from: &Path, to: &Path) -> Result<()> {
+    let mut files = list_files(from)?;
     files.sort_by_key(|file| file.extension().is_some_and(|extension| extension == "html"));
     for file in files {
         let destination = to.join(file.strip_prefix(from)?);
@@ -158,13 +160,13 @@ pub fn build(root: &Path, profile: Profile) -> Result<()> {
 }
 
 /// Removes the files and folders in `folder` that `reference` lacks.
-/*>>remove_stale_files*/ fn remove_others(reference: &Path, folder: &Path) -> Result<()> {
+fn remove_stale_files(reference: &Path, folder: &Path) -> Result<()> {
     for entry in fs::read_dir(folder)? {
         let entry = entry?;
         let path = entry.path();
         let counterpart = reference.join(entry.file_name());
         match (entry.file_type()?.is_dir(), counterpart.exists()) {
-            (true, true) => remove_others(&counterpart, &path)?,
+            (true, true) => remove_stale_files(&counterpart, &path)?,
             (true, false) => fs::remove_dir_all(path)?,
             (false, true) => {}
             (false, false) => fs::remove_file(path)?,
@@ -175,7 +177,7 @@ pub fn build(root: &Path, profile: Profile) -> Result<()> {
 
 /// Removes the source hash of `dist/`, whose contents are about to change.
 fn remove_stamp(root: &Path) -> Result<()> {
-    let stamp = sources::stamp(root);
+    let stamp = sources::stamp_path(root);
     if stamp.exists() { Ok(fs::remove_file(stamp)?) } else { Ok(()) }
 }
 
@@ -186,9 +188,10 @@ fn remove_stamp(root: &Path) -> Result<()> {
 pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
     tools::add_wasm_target(root)?;
     remove_stamp(root)?;
-    let site = Site { root: root.to_owned(), folder: dist(root), profile };
-    let bundler = site
-        .while_compiling_wasm(&[Program::Module, Program::Interpreter], || tool(root, BUNDLER))?;
+    let site = Site { root: root.to_owned(), folder: dist_dir(root), profile };
+    let bundler = site.while_compiling_wasm(&[Program::Module, Program::Interpreter], || {
+        build_tool(root, BUNDLER)
+    })?;
     site.bundle(&bundler, "module")?;
     println!("\nThe module is in {}", site.folder.join("module").display());
     Ok(())
@@ -201,7 +204,7 @@ pub fn build_module(root: &Path, profile: Profile) -> Result<()> {
 pub fn add_interpreter(root: &Path, folder: &Path) -> Result<()> {
     compile(root, Profile::Release, &[Program::Interpreter])?;
     let name = format!("{}{INTERPRETER_SUFFIX}", Program::Engine.package());
-    Ok(fs::copy(Program::Interpreter.linked(root, Profile::Release), folder.join(name))
+    Ok(fs::copy(Program::Interpreter.wasm_path(root, Profile::Release), folder.join(name))
         .map(drop)?)
 }
 
@@ -209,8 +212,8 @@ pub fn add_interpreter(root: &Path, folder: &Path) -> Result<()> {
 ///
 /// # Errors
 /// Returns an error if a size exceeds its budget.
-/*>>report_sizes*/ pub fn report(root: &Path) -> Result<()> {
-    run(Command::new(tool(root, BUNDLER)?).args(["sizes", "release"]).arg(dist(root)))
+pub fn report_sizes(root: &Path) -> Result<()> {
+    run(Command::new(build_tool(root, BUNDLER)?).args(["sizes", "release"]).arg(dist_dir(root)))
 }
 
 #[cfg(test)]
@@ -232,13 +235,13 @@ mod tests {
             fs::create_dir_all(root.join(name).parent().context("it is in a folder")?)?;
             fs::write(root.join(name), name)?;
         }
-        publish(&new, &old)?;
+        copy_changed_files(&new, &old)?;
         assert!(
             old.join("play/a.js").is_file(),
             "the old page had its files for as long as it was there"
         );
-        remove_others(&new, &old)?;
-        assert_eq!(files(&old)?, [old.join("b.js"), old.join("play/index.html")]);
+        remove_stale_files(&new, &old)?;
+        assert_eq!(list_files(&old)?, [old.join("b.js"), old.join("play/index.html")]);
         assert_eq!(fs::read_to_string(old.join("play/index.html"))?, "new/play/index.html");
         Ok(fs::remove_dir_all(root)?)
     }

@@ -7,10 +7,10 @@ use std::{
 
 use anyhow::Result;
 
-use crate::files::hash;
+use crate::files::content_hash;
 
 /// The site's source paths. They include whole folders, so that a new crate in one is watched too.
-/*>>SITE_SOURCES*/ pub const SITE: &[&str] = &[
+pub const SITE_SOURCES: &[&str] = &[
     "Cargo.lock",
     "Cargo.toml",
     "LICENSE-APACHE",
@@ -22,7 +22,7 @@ use crate::files::hash;
 ];
 
 /// The folders of a crate that go into no program.
-/*>>IGNORED_FOLDERS*/ const UNBUILT: [&str; 4] = ["benches", "peers", "target", "tests"];
+const IGNORED_FOLDERS: [&str; 4] = ["benches", "peers", "target", "tests"];
 
 /// Returns a hash of the names and contents of the files at or below `paths`.
 ///
@@ -37,7 +37,7 @@ pub fn source_hash(root: &Path, paths: &[&str]) -> Result<String> {
             contents.push(fs::read(file)?);
         }
     }
-    Ok(hash(&contents.iter().map(Vec::as_slice).collect::<Vec<_>>()))
+    Ok(content_hash(&contents.iter().map(Vec::as_slice).collect::<Vec<_>>()))
 }
 
 /// Returns the source files at or below `path`, sorted. Symbolic links are skipped, since those of
@@ -50,7 +50,7 @@ fn files(path: PathBuf) -> Result<Vec<PathBuf>> {
     let is_crate = path.join("Cargo.toml").is_file();
     for entry in fs::read_dir(path)? {
         let entry = entry?;
-        let is_unbuilt = is_crate && UNBUILT.iter().any(|name| entry.file_name() == *name);
+        let is_unbuilt = is_crate && IGNORED_FOLDERS.iter().any(|name| entry.file_name() == *name);
         if !is_unbuilt && !entry.file_type()?.is_symlink() {
             found.extend(files(entry.path())?);
         }
@@ -60,7 +60,7 @@ fn files(path: PathBuf) -> Result<Vec<PathBuf>> {
 }
 
 /// Returns the path of the file that stores the source hash of the finished site in `dist/`.
-/*>>stamp_path*/ pub fn stamp(root: &Path) -> PathBuf {
+pub fn stamp_path(root: &Path) -> PathBuf {
     root.join("target/site-made-of")
 }
 

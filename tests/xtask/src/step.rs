@@ -21,7 +21,7 @@ pub struct StepTiming {
     /// The time at which the step began.
     pub start: Instant,
     /// The step's wall-clock duration.
-    /*>>duration*/ pub took: Duration,
+    pub duration: Duration,
 }
 
 /// The timings of finished steps. The list is global because steps run on several threads and deep
@@ -47,7 +47,7 @@ pub fn step<T>(description: &str, work: impl FnOnce() -> Result<T>) -> Result<T>
     TIMINGS.lock().expect("no holder panics").push(StepTiming {
         title: title(description).to_owned(),
         start,
-        took,
+        duration: took,
     });
     outcome
 }
@@ -69,7 +69,7 @@ pub fn run(command: &mut Command) -> Result<()> {
 
 /// Runs a program to its end, echoing each line of its standard output and error and passing it to
 /// `on_output` or `on_error`.
-/*>>run_with_line_handlers*/ pub fn run_watched(
+pub fn run_with_line_handlers(
     command: &mut Command,
     mut on_output: impl FnMut(&str),
     mut on_error: impl FnMut(&str) + Send,
@@ -112,7 +112,7 @@ pub fn output_of(program: impl AsRef<OsStr>, arguments: &[&str]) -> Option<Strin
 }
 
 /// Returns the first program called `name` on PATH.
-/*>>find_on_path*/ pub fn on_path(name: &str) -> Option<PathBuf> {
+pub fn find_on_path(name: &str) -> Option<PathBuf> {
     let extensions: &[&str] = if cfg!(windows) { &[".exe", ".cmd"] } else { &[""] };
     std::env::split_paths(&std::env::var_os("PATH")?)
         .flat_map(|folder| {

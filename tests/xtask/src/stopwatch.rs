@@ -10,7 +10,7 @@ use std::{
 };
 
 /// Returns the number of tests that libtest runs at once.
-/*>>test_threads*/ pub fn threads() -> usize {
+pub fn test_threads() -> usize {
     let configured = std::env::var("RUST_TEST_THREADS").ok().and_then(|count| count.parse().ok());
     configured.unwrap_or_else(|| thread::available_parallelism().map_or(1, usize::from))
 }
@@ -32,7 +32,7 @@ impl Stopwatch {
 
     /// Processes a line that was printed at `now`. Returns the durations of a program's tests at
     /// its closing line, and nothing otherwise.
-    /*>>process_line*/ pub fn read(&mut self, line: &str, now: Instant) -> Vec<(Duration, String)> {
+    pub fn process_line(&mut self, line: &str, now: Instant) -> Vec<(Duration, String)> {
         if line.starts_with("running ") {
             self.start = now;
             self.ends = Vec::new();
@@ -54,7 +54,10 @@ impl Stopwatch {
             started.sort();
         }
         let start = |number: usize| {
-            number.checked_sub(self.threads).map_or(self.start, |freed| { let (_, end) = self.ends[freed]; end })
+            number.checked_sub(self.threads).map_or(self.start, |freed| {
+                let (_, end) = self.ends[freed];
+                end
+            })
         };
         started
             .into_iter()
@@ -83,7 +86,7 @@ mod tests {
         let zero = Instant::now();
         let times = lines
             .iter()
-            .flat_map(|(at, line)| stopwatch.read(line, zero + Duration::from_secs(*at)));
+            .flat_map(|(at, line)| stopwatch.process_line(line, zero + Duration::from_secs(*at)));
         let times: Vec<_> =
             times.map(|(time, name)| format!("{name} {}", time.as_secs())).collect();
         assert_eq!(times, ["a 9", "b 1", "c 0", "d 4"]);

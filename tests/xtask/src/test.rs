@@ -9,9 +9,9 @@ use clap::ValueEnum;
 use crate::{
     browser::Browser,
     checks::Checks,
-    programs::{Profile, Program, compile, dev_wasm, target, tool},
+    programs::{Profile, Program, build_tool, compile, dev_wasm_arguments, target_dir},
     site,
-    step::on_path,
+    step::find_on_path,
     stopwatch, tools,
     workspace::Workspace,
 };
@@ -51,15 +51,15 @@ pub enum Part {
 pub const DEFAULT_PARTS: [Part; 3] = [Part::Native, Part::Wasm, Part::Site];
 
 /// Runs the tests of one crate natively. Returns whether all passed.
-/*>>test_crate*/ pub fn one_crate(root: &Path, name: &str) -> bool {
+pub fn test_crate(root: &Path, name: &str) -> bool {
     Checks::run(root, false, |checks| {
         let mut tests = checks.cargo(&[&["test", "--no-fail-fast"]]);
-        tests.args(Workspace::read(root)?.named(name)?.selection()).args([
+        tests.args(Workspace::read(root)?.find_package(name)?.cargo_arguments()).args([
             "--",
             "--skip",
             INSTRUCTION_COUNT_TESTS,
         ]);
-        checks.tests("tests", tests, stopwatch::threads());
+        checks.run_tests("tests", tests, stopwatch::test_threads());
         Ok(())
     })
 }
@@ -90,14 +90,14 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
                 })
             });
             if has(Part::Native) && compiles {
-                checks.tests(
+                checks.run_tests(
                     "native tests",
                     checks.cargo(&[&["test", "--no-fail-fast", "--workspace"]]),
-                    stopwatch::threads(),
+                    stopwatch::test_threads(),
                 );
             }
             if let Some(browser) = browser.as_ref().filter(|_| has(Part::Wasm)) {
-                in_chrome(checks, browser);
+                test_in_chrome(checks, browser);
             }
             site.and_then(|site| {
                 checks.step("waiting for the site", || {
@@ -111,9 +111,9 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
         for part in parts {
             match part {
                 Part::Native | Part::Wasm | Part::Site => {}
-                Part::Firefox => in_firefox(checks),
-                Part::Peers => peers(checks)?,
-                Part::Instructions => instructions(checks),
+                Part::Firefox => test_in_firefox(checks),
+                Part::Peers => test_peers(checks)?,
+                Part::Instructions => check_instruction_count(checks),
                 Part::Soak => long_soak(checks),
             }
         }
@@ -123,7 +123,7 @@ pub fn test(root: &Path, parts: &[Part], all: bool) -> bool {
 
 /// Builds the command that runs the soak test program, with extra cargo `options`. The caller
 /// appends the program's arguments.
-/*>>soak_command*/ pub fn soak(root: &Path, options: &[&str]) -> Command {
+pub fn soak_command(root: &Path, options: &[&str]) -> Command {
     let mut command = Command::new("cargo");
     command.current_dir(root).args([
         "run",
@@ -143,20 +143,20 @@ fn compile_native(checks: &mut Checks) -> bool {
     checks.check("compiling the native tests: 5 to 15 minutes the first time", tests)
 }
 
-/*>>test_in_chrome*/ fn in_chrome(checks: &mut Checks, browser: &Browser) {
+fn test_in_chrome(checks: &mut Checks, browser: &Browser) {
     let root = checks.root;
-    let all = checks.is_all;
+    let all = checks.is_full_run;
     let tests = checks.step("the runner of tests in wasm", || {
         let mut tests = if all { all_wasm_tests_command(root)? } else { hosts_test_command(root)? };
-        browser.host_wasm(root, &mut tests).map(|()| tests)
+        browser.configure_wasm_tests(root, &mut tests).map(|()| tests)
     });
-    tests.into_iter().for_each(|tests| checks.tests("tests in wasm", tests, 1));
+    tests.into_iter().for_each(|tests| checks.run_tests("tests in wasm", tests, 1));
 }
 
-/*>>test_in_firefox*/ fn in_firefox(checks: &mut Checks) {
+fn test_in_firefox(checks: &mut Checks) {
     const DESCRIPTION: &str = "tests in wasm, in Firefox";
-    let Some(driver) = on_path("geckodriver") else {
-        return checks.missing(DESCRIPTION, "geckodriver");
+    let Some(driver) = find_on_path("geckodriver") else {
+        return checks.report_missing_program(DESCRIPTION, "geckodriver");
     };
     let root = checks.root;
     let Some(mut tests) = checks.step("the runner of tests in wasm", || hosts_test_command(root))
@@ -167,14 +167,14 @@ fn compile_native(checks: &mut Checks) -> bool {
         .env("GECKODRIVER", driver)
         .env_remove("CHROMEDRIVER")
         .env("WASM_BINDGEN_TEST_TIMEOUT", "1800");
-    checks.tests(DESCRIPTION, tests, 1);
+    checks.run_tests(DESCRIPTION, tests, 1);
 }
 
 /// Builds the command for the `hosts` tests in wasm. They use the core as a library, and so share
 /// its compilation with the site.
 fn hosts_test_command(root: &Path) -> Result<Command> {
     let mut tests = wasm_test_command(root)?;
-    tests.args(dev_wasm()).args(["--test", "hosts"]);
+    tests.args(dev_wasm_arguments()).args(["--test", "hosts"]);
     Ok(tests)
 }
 
@@ -183,8 +183,8 @@ fn hosts_test_command(root: &Path) -> Result<Command> {
 fn all_wasm_tests_command(root: &Path) -> Result<Command> {
     let mut tests = wasm_test_command(root)?;
     tests
-        .args(["--target", tools::WASM, "--no-default-features", "--tests"])
-        .env(crate::scope::ALL, "1");
+        .args(["--target", tools::WASM_TARGET, "--no-default-features", "--tests"])
+        .env(crate::scope::FULL_RUN_ENV, "1");
     tests.args(Workspace::read(root)?.tested_in_wasm().flat_map(|name| ["-p", name]));
     Ok(tests)
 }
@@ -192,42 +192,43 @@ fn all_wasm_tests_command(root: &Path) -> Result<Command> {
 fn wasm_test_command(root: &Path) -> Result<Command> {
     let mut tests = Command::new("cargo");
     tests.current_dir(root).args(["test", "--no-fail-fast"]);
-    tests.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", tool(root, "switchyard-runner")?);
+    tests.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", build_tool(root, "switchyard-runner")?);
     Ok(tests)
 }
 
 fn end_to_end(checks: &mut Checks, browser: &Browser) {
     let root = checks.root;
     let mut tests = checks.cargo(&[&["test", "--workspace", "--test", "e2e"]]);
-    if checks.is_all {
-        checks.step("the site's budgets", || site::report(root));
+    if checks.is_full_run {
+        checks.step("the site's budgets", || site::report_sizes(root));
         tests.args(["--", "--include-ignored"]);
     }
     tests.env("CHROME", &browser.chrome).env("CHROMEDRIVER", &browser.driver);
-    checks.tests("end-to-end tests", tests, stopwatch::threads());
+    checks.run_tests("end-to-end tests", tests, stopwatch::test_threads());
 }
 
-/*>>test_peers*/ fn peers(checks: &mut Checks) -> Result<()> {
-    for manifest in checks.peers()? {
+fn test_peers(checks: &mut Checks) -> Result<()> {
+    for manifest in checks.peer_manifests()? {
         let tests = checks.cargo(&[&["test", "--no-fail-fast", "--manifest-path", &manifest]]);
-        checks.tests(&format!("tests, {manifest}"), tests, stopwatch::threads());
+        checks.run_tests(&format!("tests, {manifest}"), tests, stopwatch::test_threads());
     }
     Ok(())
 }
 
-/*>>check_instruction_count*/ fn instructions(checks: &mut Checks) {
+fn check_instruction_count(checks: &mut Checks) {
     let release = checks.cargo(&[&["build", "--release", "-p", "switchyard", "--features", "cli"]]);
     if checks.check("compiling the command line", release) {
         let mut count = Command::new(checks.root.join("core/benches/instructions.sh"));
-        count.arg(target(checks.root).join("release/switchyard"));
+        count.arg(target_dir(checks.root).join("release/switchyard"));
         checks.check("instructions for a task", count);
     }
 }
 
 fn long_soak(checks: &mut Checks) {
     for (seeds, name) in SOAKS {
-        // Use the same features as the instruction count, so that the core is compiled once for both.
-        let mut command = soak(checks.root, &["--features", "switchyard/cli"]);
+        // Use the same features as the instruction count, so that the core is compiled once for
+        // both.
+        let mut command = soak_command(checks.root, &["--features", "switchyard/cli"]);
         command.args(["0", seeds]).args(name);
         checks
             .check(&format!("soak, {seeds} seeds of {}", name.unwrap_or("each protocol")), command);

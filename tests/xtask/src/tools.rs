@@ -15,12 +15,12 @@ use std::{
 use anyhow::{Context, Result, bail};
 
 use crate::{
-    files::hash,
-    step::{on_path, output_of, run, step},
+    files::content_hash,
+    step::{find_on_path, output_of, run, step},
 };
 
 /// The npm manifests that pin the JavaScript tools, as `(file name, contents)`.
-/*>>NPM_MANIFESTS*/ const NPM: [(&str, &str); 2] = [
+const NPM_MANIFESTS: [(&str, &str); 2] = [
     ("package.json", include_str!("../../package.json")),
     ("package-lock.json", include_str!("../../package-lock.json")),
 ];
@@ -35,7 +35,7 @@ const PYTHON_MARKDOWN: &str = "3.11.4";
 /// The PyPI package that builds the wheel.
 const MATURIN: &str = "maturin==1.17.2";
 /// The Rust target triple for browsers.
-/*>>WASM_TARGET*/ pub const WASM: &str = "wasm32-unknown-unknown";
+pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// Makes sure that rustc compiles to wasm.
 ///
@@ -44,16 +44,16 @@ const MATURIN: &str = "maturin==1.17.2";
 pub fn add_wasm_target(root: &Path) -> Result<()> {
     let sysroot = output_of("rustc", &["--print", "sysroot"])
         .context("rustc does not run: install Rust with rustup")?;
-    if Path::new(sysroot.trim()).join("lib/rustlib").join(WASM).is_dir() {
+    if Path::new(sysroot.trim()).join("lib/rustlib").join(WASM_TARGET).is_dir() {
         return Ok(());
     }
-    if on_path("rustup").is_none() {
+    if find_on_path("rustup").is_none() {
         bail!(
-            "the {WASM} target is missing and there is no rustup to add it: install it the way Rust was installed"
+            "the {WASM_TARGET} target is missing and there is no rustup to add it: install it the way Rust was installed"
         );
     }
-    step(&format!("adding the {WASM} target: about 20 seconds, once"), || {
-        run(Command::new("rustup").args(["target", "add", WASM]).current_dir(root))
+    step(&format!("adding the {WASM_TARGET} target: about 20 seconds, once"), || {
+        run(Command::new("rustup").args(["target", "add", WASM_TARGET]).current_dir(root))
     })
 }
 
@@ -63,14 +63,14 @@ pub fn add_wasm_target(root: &Path) -> Result<()> {
 /// # Errors
 /// Returns an error if there is no home folder to install it in.
 pub fn wasm_opt() -> Result<Option<PathBuf>> {
-    if let Some(found) = on_path("wasm-opt") {
+    if let Some(found) = find_on_path("wasm-opt") {
         return Ok(Some(found));
     }
     if let Some(found) = conda_package("binaryen", NATIVE_BINARYEN, "wasm-opt")? {
         return Ok(Some(found));
     }
     let program = if cfg!(windows) { ".bin/wasm-opt.cmd" } else { ".bin/wasm-opt" };
-    let found = node_file(program)?;
+    let found = node_module_path(program)?;
     if found.is_none() {
         println!("There is no wasm-opt: the site works, and its wasm is larger than it could be.");
     }
@@ -86,16 +86,18 @@ pub fn node_modules() -> Result<Option<PathBuf>> {
     // Tests call this function concurrently.
     static INSTALLING: Mutex<()> = Mutex::new(());
     let _guard = INSTALLING.lock();
-    let Some(npm) = on_path("npm") else { return Ok(None) };
-    let home =
-        tools_home()?.join(format!("npm-{}", hash(&NPM.map(|(_, content)| content.as_bytes()))));
+    let Some(npm) = find_on_path("npm") else { return Ok(None) };
+    let home = tools_home()?.join(format!(
+        "npm-{}",
+        content_hash(&NPM_MANIFESTS.map(|(_, content)| content.as_bytes()))
+    ));
     let modules = home.join("node_modules");
     // npm writes this file last.
     if modules.join(".package-lock.json").is_file() {
         return Ok(Some(modules));
     }
     fs::create_dir_all(&home)?;
-    NPM.iter().try_for_each(|(name, content)| fs::write(home.join(name), content))?;
+    NPM_MANIFESTS.iter().try_for_each(|(name, content)| fs::write(home.join(name), content))?;
     let flags = ["ci", "--ignore-scripts", "--no-audit", "--no-fund", "--loglevel=error"];
     Ok(fetch("the tools of tests/package.json", Command::new(npm).args(flags).current_dir(home))
         .then_some(modules))
@@ -105,7 +107,7 @@ pub fn node_modules() -> Result<Option<PathBuf>> {
 ///
 /// # Errors
 /// Returns an error if [`node_modules`] fails.
-/*>>node_module_path*/ pub fn node_file(path: &str) -> Result<Option<PathBuf>> {
+pub fn node_module_path(path: &str) -> Result<Option<PathBuf>> {
     Ok(node_modules()?.map(|modules| modules.join(path)))
 }
 
@@ -139,7 +141,7 @@ pub fn maturin() -> Result<Option<PathBuf>> {
 fn pip_packages(packages: &[&str], module: &str) -> Result<Option<PathBuf>> {
     let name = format!("python-{}", packages.join("-").replace("==", "-"));
     let home = tools_home()?.join(&name);
-    if on_path("python3").is_none() {
+    if find_on_path("python3").is_none() {
         return Ok(None);
     }
     let flags = [
@@ -161,7 +163,7 @@ fn pip_packages(packages: &[&str], module: &str) -> Result<Option<PathBuf>> {
 fn conda_package(package: &str, version: &str, program: &str) -> Result<Option<PathBuf>> {
     let home = tools_home()?.join(format!("conda-{package}-{version}"));
     let file = home.join("bin").join(program);
-    if let Some(micromamba) = on_path("micromamba").filter(|_| !file.is_file()) {
+    if let Some(micromamba) = find_on_path("micromamba").filter(|_| !file.is_file()) {
         let flags = [
             "create",
             "--quiet",

@@ -61,7 +61,7 @@ impl Workspace {
     ///
     /// # Errors
     /// Returns an error if there is no such package. The error lists the existing ones.
-    /*>>find_package*/ pub fn named(&self, name: &str) -> Result<&Package> {
+    pub fn find_package(&self, name: &str) -> Result<&Package> {
         let found =
             self.0.iter().find(|package| package.name == name || package.short_name() == name);
         found.with_context(|| {
@@ -87,7 +87,7 @@ impl Workspace {
 impl Package {
     /// Returns the cargo arguments that select only this package, with the features that its tests
     /// need.
-    /*>>cargo_arguments*/ pub fn selection(&self) -> Vec<&str> {
+    pub fn cargo_arguments(&self) -> Vec<&str> {
         let features =
             self.features.iter().filter(|feature| ["cli", "history"].contains(&feature.as_str()));
         let features = features.flat_map(|feature| ["--features", feature]);
@@ -130,14 +130,16 @@ mod tests {
             ("switchyard-web", "switchyard-web"),
             ("xtask", "xtask"),
         ] {
-            assert_eq!(workspace.named(query)?.name, name);
+            assert_eq!(workspace.find_package(query)?.name, name);
         }
         assert_eq!(
-            workspace.named("switchyard")?.selection(),
+            workspace.find_package("switchyard")?.cargo_arguments(),
             ["-p", "switchyard", "--features", "cli", "--features", "history"]
         );
         assert!(
-            workspace.named("histroy").is_err_and(|error| error.to_string().contains(" history"))
+            workspace
+                .find_package("histroy")
+                .is_err_and(|error| error.to_string().contains(" history"))
         );
         assert!(workspace.tested_in_wasm().any(|name| name == "switchyard-tests"));
         Ok(())

@@ -16,18 +16,18 @@ pub fn document() -> Option<Document> {
 }
 
 /// Returns the root `<html>` element, which carries the language and the theme.
-/*>>root_element*/ pub fn root() -> Option<Element> {
+pub fn root_element() -> Option<Element> {
     document()?.document_element()
 }
 
 /// Returns the first element that matches `selector`.
-/*>>query_element*/ pub fn element(selector: &str) -> Option<Element> {
+pub fn query_element(selector: &str) -> Option<Element> {
     document()?.query_selector(selector).ok()?
 }
 
 /// Moves the focus to the first element that a selector matches.
 pub fn focus_first(selector: &str) {
-    if let Some(element) = element(selector) {
+    if let Some(element) = query_element(selector) {
         // SVG elements have the same `focus` method, so the unchecked cast works for them too. If
         // the element cannot be focused, the focus does not move.
         let _ = element.unchecked_into::<HtmlElement>().focus();

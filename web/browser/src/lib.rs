@@ -13,9 +13,11 @@ mod site;
 pub mod workbook;
 mod worker;
 
-pub use document::{ResizeWatcher, document, element, error_message, focus_first, root, window};
-pub use save::{copy, download};
-pub use site::{encode_clip, hand_over, search};
-pub use storage::{load, remove, store, try_store};
-pub use theme::{is_dark, matches_media, prefers_reduced_motion};
-pub use worker::{Worker, cores};
+pub use document::{
+    ResizeWatcher, document, error_message, focus_first, query_element, root_element, window,
+};
+pub use save::{copy_to_clipboard, download};
+pub use site::{encode_clip, open_files_in_app, search_site};
+pub use storage::{load_stored, remove_stored, store, try_store};
+pub use theme::{matches_media, prefers_dark, prefers_reduced_motion};
+pub use worker::{Worker, core_count};

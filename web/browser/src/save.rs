@@ -22,7 +22,7 @@ pub fn download(blob: &Blob, name: &str) -> Result<(), JsValue> {
 /// Copies `text` to the clipboard, and resolves to whether that succeeded. The write starts
 /// immediately, while the click still counts as a user gesture. A page without HTTPS has no
 /// clipboard.
-/*>>copy_to_clipboard*/ pub fn copy(text: &str) -> impl Future<Output = bool> + use<> {
+pub fn copy_to_clipboard(text: &str) -> impl Future<Output = bool> + use<> {
     let clipboard = window()
         .map(|window| window.navigator().clipboard())
         .filter(|clipboard| !clipboard.is_undefined());

@@ -6,29 +6,29 @@ use js_sys::{Array, Function, Promise, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
 /// Searches the site. The promise resolves to an array of `{href, kind, title}`, best match first.
-/*>>search_site*/ pub fn search(query: &str) -> Option<Promise> {
-    call("find", &query.into(), &JsValue::UNDEFINED)
+pub fn search_site(query: &str) -> Option<Promise> {
+    call_site_script("find", &query.into(), &JsValue::UNDEFINED)
 }
 
 /// Navigates to the application in `folder`, which opens `files`. The promise is rejected if
 /// browser storage is unavailable.
-/*>>open_files_in_app*/ pub fn hand_over(files: &Array, folder: &str) -> Option<Promise> {
-    call("handOver", files, &folder.into())
+pub fn open_files_in_app(files: &Array, folder: &str) -> Option<Promise> {
+    call_site_script("handOver", files, &folder.into())
 }
 
 /// Starts encoding SVG frames as `webm` or `gif`. The promise resolves to the function described in
 /// `static/clip/clip.js`.
 pub fn encode_clip(frames: &Array, format: &str) -> Option<Promise> {
-    call("clip", frames, &format.into())
+    call_site_script("clip", frames, &format.into())
 }
 
 /// Reports that `url` failed to load. The site then checks for a new deployment, and offers a
 /// reload if there is one.
 pub(crate) fn report_missing(url: &str) {
-    let _ = call("missing", &url.into(), &JsValue::UNDEFINED);
+    let _ = call_site_script("missing", &url.into(), &JsValue::UNDEFINED);
 }
 
-/*>>call_site_script*/ pub(crate) fn call(name: &str, first: &JsValue, second: &JsValue) -> Option<Promise> {
+pub(crate) fn call_site_script(name: &str, first: &JsValue, second: &JsValue) -> Option<Promise> {
     let site = Reflect::get(&window()?.into(), &"switchyardSite".into()).ok()?;
     let function: Function = Reflect::get(&site, &name.into()).ok()?.dyn_into().ok()?;
     Some(function.call2(&site, first, second).ok()?.unchecked_into())

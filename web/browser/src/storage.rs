@@ -4,7 +4,7 @@ use crate::window;
 use web_sys::Storage;
 
 /// Returns the value stored under `key`.
-/*>>load_stored*/ pub fn load(key: &str) -> Option<String> {
+pub fn load_stored(key: &str) -> Option<String> {
     storage()?.get_item(&format!("switchyard.{key}")).ok()?
 }
 
@@ -19,7 +19,7 @@ pub fn try_store(key: &str, value: &str) -> bool {
 }
 
 /// Removes the value stored under `key`.
-/*>>remove_stored*/ pub fn remove(key: &str) {
+pub fn remove_stored(key: &str) {
     if let Some(storage) = storage() {
         let _ = storage.remove_item(&format!("switchyard.{key}"));
     }

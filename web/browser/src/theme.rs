@@ -3,7 +3,7 @@
 use crate::window;
 
 /// Returns whether the system prefers a dark colour scheme.
-/*>>prefers_dark*/ pub fn is_dark() -> bool {
+pub fn prefers_dark() -> bool {
     matches_media("(prefers-color-scheme: dark)")
 }
 

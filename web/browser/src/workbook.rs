@@ -29,7 +29,7 @@ pub fn is_zip(head: &[u8]) -> bool {
 /// Returns an error if the workbook is damaged, or the file is recognised as another program's
 /// format.
 pub async fn read_sheet(file: &File, prefers_history: bool) -> Result<Option<Sheet>, String> {
-    let Some(promise) = site::call("readSheet", file, &prefers_history.into()) else {
+    let Some(promise) = site::call_site_script("readSheet", file, &prefers_history.into()) else {
         return Ok(None);
     };
     let sheet = JsFuture::from(promise).await.map_err(|error| error_message(&error))?;

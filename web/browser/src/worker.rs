@@ -3,7 +3,7 @@
 //! detect a worker that fails to load.
 
 use crate::site::report_missing;
-use crate::{element, error_message, window};
+use crate::{error_message, query_element, window};
 use gloo_events::EventListener;
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -11,7 +11,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{MessageEvent, WorkerOptions};
 
 /// Returns the number of workers that can run in parallel, which is at least 1.
-/*>>core_count*/ pub fn cores() -> usize {
+pub fn core_count() -> usize {
     window().map_or(0, |window| window.navigator().hardware_concurrency() as usize).max(1)
 }
 
@@ -37,7 +37,7 @@ impl Worker {
         on_message: impl Fn(JsValue) + 'static,
         on_error: impl Fn(String) + 'static,
     ) -> Result<Self, String> {
-        let url = element("meta[name='switchyard-worker']")
+        let url = query_element("meta[name='switchyard-worker']")
             .and_then(|meta| meta.get_attribute("content"));
         let url = url.unwrap_or_default();
         let options = WorkerOptions::new();

@@ -6,7 +6,7 @@ use std::{fs, path::Path};
 use anyhow::{Context, Result};
 use wasm_bindgen_cli_support::Bindgen;
 use xtask::{
-    files::hash,
+    files::content_hash,
     programs::{INTERPRETER_SUFFIX, Profile, Program},
 };
 
@@ -29,7 +29,7 @@ pub struct BoundProgram {
 impl BoundProgram {
     /// Returns a hash of the program's files and of its start script `start`.
     pub fn hash(&self, start: &str) -> String {
-        hash(&[
+        content_hash(&[
             self.script.as_bytes(),
             &self.wasm,
             self.interpreter.as_deref().unwrap_or_default(),
@@ -59,13 +59,13 @@ impl BoundProgram {
 ///
 /// # Errors
 /// Returns an error if the program has not been compiled or wasm-bindgen rejects it.
-/*>>generate_bindings*/ pub fn bind(root: &Path, profile: Profile, program: Program) -> Result<BoundProgram> {
+pub fn generate_bindings(root: &Path, profile: Profile, program: Program) -> Result<BoundProgram> {
     let name = match program {
         Program::Module => "switchyard",
         Program::Codecs => "codecs",
         _ => program.package(),
     };
-    let linked = program.linked(root, profile);
+    let linked = program.wasm_path(root, profile);
     // Keep the name section for `wasm-opt`, which orders functions by name.
     let has_names = wasm_opt(profile).is_some();
     // Earlier output in this folder is reused if it is up to date.
@@ -101,7 +101,7 @@ impl BoundProgram {
         wasm: read(&file("_bg.wasm"))?,
         // The interpreter has no imports, so it needs no glue code.
         interpreter: has_interpreter
-            .then(|| read(&Program::Interpreter.linked(root, profile)))
+            .then(|| read(&Program::Interpreter.wasm_path(root, profile)))
             .transpose()?,
     })
 }

@@ -5,7 +5,7 @@ use std::{fs, path::Path};
 
 use anyhow::{Context, Result};
 
-use xtask::files::hash;
+use xtask::files::content_hash;
 
 use crate::{bind::BoundProgram, minify::minify_css, playground::WrittenProgram};
 
@@ -19,7 +19,7 @@ pub const PAGE_PREFIX: &str = "page-";
 const STYLES: [&str; 4] =
     ["styles/tokens.css", "header/header.css", "styles/pages.css", "lab/lab.css"];
 /// The script that starts the page's program.
-/*>>START_SCRIPT*/ const START: &str = "import init from './NAME.js';
+const START_SCRIPT: &str = "import init from './NAME.js';
 await init({ module_or_path: new URL('./NAME_bg.wasm', import.meta.url) });
 ";
 
@@ -35,13 +35,13 @@ pub fn write(root: &Path, site: &Path, page: &BoundProgram, engine: &WrittenProg
             .with_context(|| format!("cannot read {file}"))
     };
     let write_hashed = |stem: &str, extension: &str, content: &str| -> Result<String> {
-        let name = format!("{stem}-{}.{extension}", hash(&[content.as_bytes()]));
+        let name = format!("{stem}-{}.{extension}", content_hash(&[content.as_bytes()]));
         fs::write(folder.join(&name), content)?;
         Ok(name)
     };
-    let name = format!("{PAGE_PREFIX}{}", page.hash(START));
+    let name = format!("{PAGE_PREFIX}{}", page.hash(START_SCRIPT));
     page.write(&folder, &name)?;
-    fs::write(folder.join(format!("{name}_start.js")), START.replace("NAME", &name))?;
+    fs::write(folder.join(format!("{name}_start.js")), START_SCRIPT.replace("NAME", &name))?;
     let styles: String = STYLES.into_iter().map(read).collect::<Result<_>>()?;
     let html = read(ENTRY_PAGE)?
         .replace("[[styles]]", &write_hashed("lab", "css", &minify_css(&styles))?)

@@ -2,15 +2,15 @@
 //! `cargo xtask` builds those and then runs it.
 
 pub mod bind;
-pub mod nesting;
+pub mod css_nesting;
 pub mod minify;
 pub mod packed;
 pub mod page;
-pub mod pages;
+pub mod entry_pages;
 pub mod playground;
 pub mod lab;
 pub mod module;
 pub mod optimise;
-pub mod single;
+pub mod single_file;
 pub mod offline;
 pub mod sizes;

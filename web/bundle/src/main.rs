@@ -7,9 +7,11 @@ use std::{
 
 use anyhow::{Context, Result, ensure};
 use clap::{Parser, ValueEnum};
-use switchyard_bundle::{bind::bind, lab, module, offline, playground, single, sizes::Sizes};
+use switchyard_bundle::{
+    bind::generate_bindings, lab, module, offline, playground, single_file, sizes::Sizes,
+};
 use xtask::{
-    files::files,
+    files::list_files,
     licences,
     programs::{Profile, Program, path_remappings},
 };
@@ -48,7 +50,7 @@ fn main() -> Result<()> {
         Part::Site => {
             write_programs(root, &site, profile)?;
             licences::write_for_wasm(root, &site, &Program::ALL)?;
-            single::write(root, &site, profile)?;
+            single_file::write(root, &site, profile)?;
             offline::write(root, &site)?;
             if profile == Profile::Release { check_no_local_paths(root, &site) } else { Ok(()) }
         }
@@ -70,15 +72,15 @@ fn main() -> Result<()> {
 fn write_programs(root: &Path, site: &Path, profile: Profile) -> Result<()> {
     let engine = playground::write_engine(root, site, profile)?;
     playground::write_page(root, site, profile, &engine.name)?;
-    lab::write(root, site, &bind(root, profile, Program::Lab)?, &engine)?;
-    bind(root, profile, Program::Codecs)?.write(&site.join("codecs"), "codecs")?;
+    lab::write(root, site, &generate_bindings(root, profile, Program::Lab)?, &engine)?;
+    generate_bindings(root, profile, Program::Codecs)?.write(&site.join("codecs"), "codecs")?;
     module::write(root, site, profile)
 }
 
 /// Fails if a file of the site contains a path of the build machine.
 fn check_no_local_paths(root: &Path, site: &Path) -> Result<()> {
     let folders = path_remappings(root)?;
-    for file in files(site)? {
+    for file in list_files(site)? {
         let content = fs::read(&file).with_context(|| format!("cannot read {}", file.display()))?;
         let content = String::from_utf8_lossy(&content);
         for (folder, _) in &folders {

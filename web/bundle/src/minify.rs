@@ -1,6 +1,6 @@
 //! Minifies scripts and style sheets by removing comments and indentation.
 
-use crate::nesting::flatten;
+use crate::css_nesting::flatten;
 
 /// Removes indentation, empty lines and comment lines from `script`. No string literal in the
 /// site's scripts depends on these.

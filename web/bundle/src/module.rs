@@ -8,12 +8,12 @@ use std::{fs, path::Path};
 use anyhow::{Context, Result, ensure};
 
 use xtask::{
-    files::files,
+    files::list_files,
     licences,
     programs::{Profile, Program},
 };
 
-use crate::bind::bind;
+use crate::bind::generate_bindings;
 
 /// The module's folder, relative to the site's root.
 pub const FOLDER: &str = "module";
@@ -30,8 +30,8 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
         fs::remove_dir_all(&folder)?;
     }
     fs::create_dir_all(folder.join("examples"))?;
-    let mut bound = bind(root, profile, Program::Module)?;
-    bound.script = patch_wasm_url(&bound.script)? + INTERPRETER;
+    let mut bound = generate_bindings(root, profile, Program::Module)?;
+    bound.script = patch_wasm_url(&bound.script)? + INTERPRETER_LOCATOR;
     bound.write(&folder, name)?;
     fs::write(
         folder.join(format!("{name}.d.ts")),
@@ -43,7 +43,7 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
             .with_context(|| format!("cannot copy {file}"))?;
     }
     licences::write_for_wasm(root, &folder, &[Program::Module, Program::Interpreter])?;
-    for file in files(&source.join("examples"))? {
+    for file in list_files(&source.join("examples"))? {
         fs::copy(
             &file,
             folder.join("examples").join(file.file_name().context("a file has a name")?),
@@ -53,7 +53,7 @@ pub fn write(root: &Path, site: &Path, profile: Profile) -> Result<()> {
 }
 
 /// JavaScript that locates the interpreter of scripted policies, in a form that bundlers recognise.
-/*>>INTERPRETER_LOCATOR*/ const INTERPRETER: &str = "export const interpreter = { source: () => unmoved(new URL('switchyard_script.wasm', import.meta.url)).href };\n";
+const INTERPRETER_LOCATOR: &str = "export const interpreter = { source: () => unmoved(new URL('switchyard_script.wasm', import.meta.url)).href };\n";
 const INTERPRETER_TYPE: &str = "
 /** Returns the address or the bytes of `switchyard_script.wasm`, when the first script needs it. It may be replaced. */
 export const interpreter: { source: () => string | Uint8Array };

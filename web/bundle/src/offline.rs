@@ -10,23 +10,23 @@ use base64::{Engine as _, engine::general_purpose::STANDARD};
 use sha2::{Digest as _, Sha256};
 
 use xtask::{
-    files::files,
+    files::list_files,
     programs::{INTERPRETER_SUFFIX, Program},
-    site::SHOTS,
+    site::SCREENSHOTS_FOLDER,
 };
 
 use crate::{
+    entry_pages::{EMBED_SCRIPT_FILE, HEADERS_FILE},
     lab,
     minify::minify_script,
     packed,
-    pages::{HEADERS_FILE, PLAIN_SCRIPT},
-    single::TEMPLATE,
+    single_file::SINGLE_FILE_TEMPLATE,
     sizes,
 };
 
 const SOURCES: &str = "static/offline";
 /// The files that are copied unchanged, relative to `SOURCES`.
-/*>>COPIED_FILES*/ const COPIED: [&str; 5] =
+const COPIED_FILES: [&str; 5] =
     ["icon-192.png", "icon-512.png", "../logo.svg", "maskable-512.png", "manifest.webmanifest"];
 /// The scripts, below `static/`. Every page that gets the offline tags fetches the first two.
 const SCRIPTS: [&str; 5] = [
@@ -36,10 +36,10 @@ const SCRIPTS: [&str; 5] = [
     "header/search.js",
     "header/handover.js",
 ];
-/*>>SERVICE_WORKER_FILE*/ const WORKER: &str = "sw.js";
+const SERVICE_WORKER_FILE: &str = "sw.js";
 /// A copy of the service worker's file lists, used to build SCORM packages. Some hosts, including
 /// `cargo xtask serve`, have no service worker.
-/*>>CACHE_LISTS_FILE*/ const LISTS: &str = "files.txt";
+const CACHE_LISTS_FILE: &str = "files.txt";
 /// The pages that start the playground's wasm program.
 const ENTRY_PAGES: [&str; 2] = ["play/index.html", "embed/index.html"];
 /// The file name prefix of the wasm programs.
@@ -47,21 +47,22 @@ const PROGRAM_PREFIX: &str = "switchyard-";
 /// The folders of the documentation books.
 const BOOKS: [&str; 4] = ["learn/", "reference/", "manual/", "embed/guide/"];
 /// The start of an inline icon's tag.
-/*>>INLINE_ICON_PREFIX*/ const ICON: &str = "<link rel=\"icon\" href=\"data:";
+const INLINE_ICON_PREFIX: &str = "<link rel=\"icon\" href=\"data:";
 /// The names of the per-language content folders.
 const LANGUAGES: [&str; 2] = ["en", "zh"];
 /// The folders that few visits need. They are cached when the network is idle.
 const IDLE_CACHED: [&str; 4] = ["embed/stills/", "manual/nodes/", "clip/", "scorm/"];
-/// Prefixes of paths that are not cached: files that no page loads, and encoders that few users need. [`sizes::MODULE_FILES`] are cached all the same.
+/// Prefixes of paths that are not cached: files that no page loads, and encoders that few users
+/// need. [`sizes::MODULE_FILES`] are cached all the same.
 const UNCACHED: [&str; 9] = [
     "LICENSE-",
     "module/",
     "codecs/",
     "learn/scenarios/",
-    SHOTS,
-    WORKER,
-    LISTS,
-    PLAIN_SCRIPT,
+    SCREENSHOTS_FOLDER,
+    SERVICE_WORKER_FILE,
+    CACHE_LISTS_FILE,
+    EMBED_SCRIPT_FILE,
     HEADERS_FILE,
 ];
 
@@ -83,7 +84,7 @@ fn is_uncached(name: &str) -> bool {
 /// # Errors
 /// Returns an error if a page's `<head>` or Content Security Policy has an unexpected form.
 pub fn write(root: &Path, dist: &Path) -> Result<()> {
-    for name in COPIED {
+    for name in COPIED_FILES {
         let to = dist.join(name.trim_start_matches("../"));
         fs::copy(root.join(SOURCES).join(name), to)
             .with_context(|| format!("cannot copy {name}"))?;
@@ -95,7 +96,7 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
             minify_script(&fs::read_to_string(root.join("static").join(script))?),
         )?;
     }
-    for file in files(dist)?
+    for file in list_files(dist)?
         .iter()
         .filter(|file| file.extension().is_some_and(|extension| extension == "html"))
     {
@@ -115,16 +116,16 @@ pub fn write(root: &Path, dist: &Path) -> Result<()> {
 /// Returns an error if the site has no playground page.
 pub fn write_worker(root: &Path, dist: &Path) -> Result<()> {
     let mut listed = Vec::new();
-    for file in files(dist)? {
+    for file in list_files(dist)? {
         let name = file.strip_prefix(dist)?.to_string_lossy().replace('\\', "/");
         if !is_uncached(&name) {
             listed.push((name, fs::read(&file)?));
         }
     }
-    let worker = fs::read_to_string(root.join(SOURCES).join(WORKER))?;
+    let worker = fs::read_to_string(root.join(SOURCES).join(SERVICE_WORKER_FILE))?;
     let lists = cache_lists(&listed)?;
-    fs::write(dist.join(LISTS), &lists)?;
-    Ok(fs::write(dist.join(WORKER), lists + &worker)?)
+    fs::write(dist.join(CACHE_LISTS_FILE), &lists)?;
+    Ok(fs::write(dist.join(SERVICE_WORKER_FILE), lists + &worker)?)
 }
 
 /// Adds the tags that load the manifest and the offline scripts to `page`. Embedded figures and
@@ -162,7 +163,7 @@ fn make_installable(name: &str, page: &str) -> Result<String> {
     // Replace an inline icon by the shared one, which is fetched only once.
     Ok(
         match page
-            .split_once(ICON)
+            .split_once(INLINE_ICON_PREFIX)
             .and_then(|(before, rest)| Some((before, rest.split_once('"')?.1)))
         {
             Some((before, after)) => {
@@ -176,7 +177,8 @@ fn make_installable(name: &str, page: &str) -> Result<String> {
 /// Returns the JavaScript that precedes the service worker: the version, and the files with their
 /// digests by cache group.
 fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
-    let (_, playground) = files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;
+    let (_, playground) =
+        files.iter().find(|(name, _)| name == ENTRY_PAGES[0]).context("there is a playground")?;
     let playground = String::from_utf8_lossy(playground);
     // Find the top-level files that only the playground references.
     let others: Vec<_> = files
@@ -192,7 +194,7 @@ fn cache_lists(files: &[(String, Vec<u8>)]) -> Result<String> {
         _ if ENTRY_PAGES.contains(&name) => "doors",
         _ if name.ends_with(INTERPRETER_SUFFIX) => "script",
         _ if name.starts_with(Program::Engine.package()) => "engine",
-        TEMPLATE => "single",
+        SINGLE_FILE_TEMPLATE => "single",
         _ if IDLE_CACHED.iter().any(|folder| name.starts_with(folder)) => "rare",
         lab::ENTRY_PAGE => "labDoor",
         _ if sizes::MODULE_FILES.contains(&name) => "module",

@@ -11,7 +11,7 @@ use std::{
 
 use anyhow::{Context, Result};
 use xtask::{
-    files::{files, hash},
+    files::{content_hash, list_files},
     programs::Profile,
     step::{output_of, run, step},
     tools,
@@ -61,7 +61,7 @@ pub fn optimise(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> {
     let cache_dir = root.join("target/wasm-opt");
     let result = cache_dir.join(format!(
         "{}.wasm",
-        hash(&[&content, version.as_bytes(), PASSES.concat().as_bytes()])
+        content_hash(&[&content, version.as_bytes(), PASSES.concat().as_bytes()])
     ));
     if !result.is_file() {
         fs::create_dir_all(&cache_dir)?;
@@ -90,7 +90,8 @@ pub fn optimise(root: &Path, profile: Profile, file: &Path) -> Result<Vec<u8>> {
 /// Removes all but the `CACHED_MAX` most recently used results.
 fn prune_cache(cache_dir: &Path) -> Result<()> {
     let with_mtime = |file: PathBuf| Ok((fs::metadata(&file)?.modified()?, file));
-    let mut files = files(cache_dir)?.into_iter().map(with_mtime).collect::<Result<Vec<_>>>()?;
+    let mut files =
+        list_files(cache_dir)?.into_iter().map(with_mtime).collect::<Result<Vec<_>>>()?;
     files.sort();
     files.iter().rev().skip(CACHED_MAX).try_for_each(|(_, file)| Ok(fs::remove_file(file)?))
 }

@@ -6,14 +6,14 @@ use std::{fs, path::Path};
 
 use anyhow::Result;
 use xtask::{
-    files::hash,
+    files::content_hash,
     programs::{Profile, Program},
 };
 
 use crate::optimise::optimise;
 
 /// The suffix of a compressed copy's file name.
-/*>>LZMA_SUFFIX*/ pub const EXTENSION: &str = ".lzma2";
+pub const LZMA_SUFFIX: &str = ".lzma2";
 /// The prefix of the decoder's file name.
 pub const UNPACKER_PREFIX: &str = "unpack-";
 
@@ -26,8 +26,8 @@ pub fn write_unpacker(root: &Path, site: &Path, profile: Profile) -> Result<Opti
     if profile == Profile::Dev {
         return Ok(None);
     }
-    let decoder = optimise(root, profile, &Program::Unpacker.linked(root, profile))?;
-    let name = format!("{UNPACKER_PREFIX}{}.wasm", hash(&[&decoder]));
+    let decoder = optimise(root, profile, &Program::Unpacker.wasm_path(root, profile))?;
+    let name = format!("{UNPACKER_PREFIX}{}.wasm", content_hash(&[&decoder]));
     fs::write(site.join(&name), decoder)?;
     Ok(Some(name))
 }
@@ -38,12 +38,12 @@ pub fn write_unpacker(root: &Path, site: &Path, profile: Profile) -> Result<Opti
 /// Returns an error if the file cannot be written.
 pub fn write(site: &Path, name: &str, program: &[u8]) -> Result<()> {
     Ok(fs::write(
-        site.join(format!("{name}_bg.wasm{EXTENSION}")),
+        site.join(format!("{name}_bg.wasm{LZMA_SUFFIX}")),
         switchyard_unpack::pack(program)?,
     )?)
 }
 
 /// Returns whether `name` is a file that this module writes.
 pub fn is_packing_output(name: &str) -> bool {
-    name.ends_with(EXTENSION) || name.starts_with(UNPACKER_PREFIX)
+    name.ends_with(LZMA_SUFFIX) || name.starts_with(UNPACKER_PREFIX)
 }

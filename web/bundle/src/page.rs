@@ -7,7 +7,7 @@ use std::{fs, path::Path};
 
 use anyhow::{Context, Result, bail, ensure};
 
-use xtask::files::hash;
+use xtask::files::content_hash;
 
 use crate::minify::{minify_css, minify_script, strip_comments};
 use crate::playground::WrittenProgram;
@@ -15,7 +15,7 @@ use crate::playground::WrittenProgram;
 /// The folder with the page and its assets.
 const SOURCES: &str = "static";
 /// The attribute that marks an element for the bundler.
-/*>>TRUNK_ATTRIBUTE*/ const MARK: &str = "data-trunk";
+const TRUNK_ATTRIBUTE: &str = "data-trunk";
 /// The placeholder that Trunk's server replaces with a CSP nonce. It is removed here: a static
 /// site's nonce would be the same for every visitor and protect nothing, and the page has no inline
 /// scripts.
@@ -23,9 +23,9 @@ const NONCE: &str = " 'nonce-{{NONCE}}'";
 /// The folder of the scripts that load the program. Trunk copies it; here they become one file.
 const LOADER: &str = "loader";
 /// The line of the loader into which the name of the wasm decompressor is inserted.
-/*>>UNPACKER_PLACEHOLDER*/ const NO_UNPACKER: &str = "const UNPACKER = \"\";";
+const UNPACKER_PLACEHOLDER: &str = "const UNPACKER = \"\";";
 /// The URL of the web worker's script in the source page.
-/*>>WORKER_URL*/ const WORKER: &str = "\"./switchyard-engine_loader.js\"";
+const WORKER_URL: &str = "\"./switchyard-engine_loader.js\"";
 
 /// Writes the page's assets into `site` and returns its HTML. `worker` is the prefix of the
 /// engine's file names.
@@ -46,14 +46,14 @@ pub fn write(
     };
     let write_hashed = |file: &str, content: String| -> Result<String> {
         let (stem, extension) = base_name(file).rsplit_once('.').context("a file has an ending")?;
-        let name = format!("{stem}-{}.{extension}", hash(&[content.as_bytes()]));
+        let name = format!("{stem}-{}.{extension}", content_hash(&[content.as_bytes()]));
         fs::write(site.join(&name), content)?;
         Ok(name)
     };
     let copy_hashed = |file: &str| write_hashed(file, read(file)?);
     let start = write_hashed(
         "start.js",
-        loader(root, &["unpack.js", "download.js", "waiting.js", "start.js"], unpacker)?,
+        bundle_loader(root, &["unpack.js", "download.js", "waiting.js", "start.js"], unpacker)?,
     )?;
     let mut styles = String::new();
     let page = replace_marked(&read("index.html")?, |tag| {
@@ -87,7 +87,7 @@ pub fn write(
             ),
         })
     })?;
-    for expected in [NONCE, WORKER, "</head>"] {
+    for expected in [NONCE, WORKER_URL, "</head>"] {
         ensure!(
             page.matches(expected).count() == 1,
             "static/index.html has no {expected}, or more than one"
@@ -101,7 +101,7 @@ pub fn write(
     );
     let page = minify_script(&strip_comments(&page, "<!--", "-->"))
         .replace(NONCE, "")
-        .replace(WORKER, &format!("\"./{worker}_loader.js\""));
+        .replace(WORKER_URL, &format!("\"./{worker}_loader.js\""));
     Ok(page
         .replacen("<script", &preloads, 1)
         .replace("</head>", &format!("<link rel=\"stylesheet\" href=\"./{styles}\"/></head>")))
@@ -112,7 +112,7 @@ pub fn write(
 ///
 /// # Errors
 /// Returns an error if a module is missing.
-/*>>bundle_loader*/ pub fn loader(root: &Path, modules: &[&str], unpacker: Option<&str>) -> Result<String> {
+pub fn bundle_loader(root: &Path, modules: &[&str], unpacker: Option<&str>) -> Result<String> {
     let mut script = String::new();
     for name in modules {
         let module = fs::read_to_string(root.join(SOURCES).join(LOADER).join(name))
@@ -124,9 +124,11 @@ pub fn write(
             script.extend([line.trim_start_matches("export "), "\n"]);
         }
     }
-    ensure!(script.contains(NO_UNPACKER), "the loader has no {NO_UNPACKER}");
-    Ok(script
-        .replace(NO_UNPACKER, &format!("const UNPACKER = \"{}\";", unpacker.unwrap_or_default())))
+    ensure!(script.contains(UNPACKER_PLACEHOLDER), "the loader has no {UNPACKER_PLACEHOLDER}");
+    Ok(script.replace(
+        UNPACKER_PLACEHOLDER,
+        &format!("const UNPACKER = \"{}\";", unpacker.unwrap_or_default()),
+    ))
 }
 
 fn base_name(path: &str) -> &str {
@@ -137,7 +139,7 @@ fn base_name(path: &str) -> &str {
 fn replace_marked(page: &str, mut replace: impl FnMut(&str) -> Result<String>) -> Result<String> {
     let mut out = String::new();
     let mut rest = page;
-    while let Some(mark) = rest.find(MARK) {
+    while let Some(mark) = rest.find(TRUNK_ATTRIBUTE) {
         let start = rest[..mark].rfind('<').context("an element begins before its attributes")?;
         let end = mark + rest[mark..].find('>').context("an element has an end")? + 1;
         out += &rest[..start];
@@ -196,7 +198,7 @@ mod tests {
         {
             assert!(page.contains(expected), "{expected}");
         }
-        assert!(!page.contains(MARK));
+        assert!(!page.contains(TRUNK_ATTRIBUTE));
         assert!(!page.contains("nonce"));
         assert!(!page.contains("{{"));
         assert!(page.find("start-") < page.find("<script"));

@@ -6,7 +6,7 @@ use std::{fs, path::Path};
 use anyhow::Result;
 use xtask::programs::{Profile, Program};
 
-use crate::{bind::bind, minify::minify_script, packed, page, pages};
+use crate::{bind::generate_bindings, entry_pages, minify::minify_script, packed, page};
 
 /// The script that follows the loader's `download.js` in a web worker. It calls `reportError`,
 /// because a rejected promise would not reach the page.
@@ -29,11 +29,11 @@ pub struct WrittenProgram {
 /// # Errors
 /// Returns an error if the engine has not been compiled.
 pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<WrittenProgram> {
-    let mut engine = bind(root, profile, Program::Engine)?;
+    let mut engine = generate_bindings(root, profile, Program::Engine)?;
     engine.script = minify_script(&engine.script);
     let unpacker = packed::write_unpacker(root, site, profile)?;
-    let loader =
-        page::loader(root, &["unpack.js", "download.js"], unpacker.as_deref())? + START_ENGINE;
+    let loader = page::bundle_loader(root, &["unpack.js", "download.js"], unpacker.as_deref())?
+        + START_ENGINE;
     let name = format!("{}-{}", Program::Engine.package(), engine.hash(&loader));
     engine.write(site, &name)?;
     if unpacker.is_some() {
@@ -52,7 +52,7 @@ pub fn write_engine(root: &Path, site: &Path, profile: Profile) -> Result<Writte
 /// # Errors
 /// Returns an error if the playground has not been compiled.
 pub fn write_page(root: &Path, site: &Path, profile: Profile, engine: &str) -> Result<()> {
-    let mut program = bind(root, profile, Program::Page)?;
+    let mut program = generate_bindings(root, profile, Program::Page)?;
     program.script = minify_script(&program.script);
     let name = format!("{}-{}", Program::Page.package(), program.hash(""));
     program.write(site, &name)?;
@@ -61,5 +61,5 @@ pub fn write_page(root: &Path, site: &Path, profile: Profile, engine: &str) -> R
         packed::write(site, &name, &program.wasm)?;
     }
     let written = WrittenProgram { name, bytes: program.wasm.len() };
-    pages::write(site, &page::write(root, site, &written, engine, unpacker.as_deref())?)
+    entry_pages::write(site, &page::write(root, site, &written, engine, unpacker.as_deref())?)
 }

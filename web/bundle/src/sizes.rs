@@ -9,12 +9,12 @@ use anyhow::{Context, Result};
 
 pub use flate2::Compression;
 use xtask::{
-    files::files,
+    files::list_files,
     programs::{INTERPRETER_SUFFIX, Program},
-    site::{SHOTS, first_paint_budget},
+    site::{SCREENSHOTS_FOLDER, first_paint_budget},
 };
 
-use crate::{lab, packed, page::attribute, pages::PLAIN_SCRIPT, single};
+use crate::{entry_pages::EMBED_SCRIPT_FILE, lab, packed, page::attribute, single_file};
 
 /// The download budget of the playground in bytes: its LZMA2-compressed wasm, plus the gzipped
 /// decoder and script.
@@ -41,13 +41,13 @@ pub const MODULE_FILES: [&str; 2] = ["module/switchyard.js", "module/switchyard_
 /// its largest page represents its budget.
 const PAGES_LISTED: usize = 12;
 /// The extensions of already compressed files, which are listed at their raw size.
-/*>>COMPRESSED_EXTENSIONS*/ const PACKED: [&str; 7] = ["lzma2", "png", "jpg", "webp", "woff2", "gz", "br"];
+const COMPRESSED_EXTENSIONS: [&str; 7] = ["lzma2", "png", "jpg", "webp", "woff2", "gz", "br"];
 
 /// The measured files, in the order of their names.
 pub struct Sizes {
     rows: Vec<Row>,
     /// The download size needed for the first paint of each page.
-    /*>>first_paints*/ paints: Vec<Row>,
+    first_paints: Vec<Row>,
 }
 
 #[derive(Clone)]
@@ -63,8 +63,8 @@ impl Sizes {
     pub fn measure(folder: &Path) -> Result<Self> {
         let mut rows = Vec::new();
         let mut pages = Vec::new();
-        for file in files(folder)? {
-            if file.starts_with(folder.join(SHOTS)) {
+        for file in list_files(folder)? {
+            if file.starts_with(folder.join(SCREENSHOTS_FOLDER)) {
                 continue;
             }
             let content =
@@ -72,9 +72,9 @@ impl Sizes {
             if file.extension().is_some_and(|extension| extension == "html") {
                 pages.push((rows.len(), blocking_files(&String::from_utf8_lossy(&content))));
             }
-            let packed = file
-                .extension()
-                .is_some_and(|extension| PACKED.iter().any(|packed| extension == *packed));
+            let packed = file.extension().is_some_and(|extension| {
+                COMPRESSED_EXTENSIONS.iter().any(|packed| extension == *packed)
+            });
             rows.push(Row {
                 name: file.strip_prefix(folder)?.to_string_lossy().replace('\\', "/"),
                 raw: content.len(),
@@ -86,17 +86,17 @@ impl Sizes {
             let page: &Row = &rows[page];
             let folder = page.name.rsplit_once('/').map_or("", |(folder, _)| folder);
             let blocking: Vec<_> = blocking.iter().map(|path| resolve_path(folder, path)).collect();
-            let name = format!("{PAINT}{}", page.name);
+            let name = format!("{FIRST_PAINT_PREFIX}{}", page.name);
             sum(&rows, name, |row| row.name == page.name || blocking.contains(&row.name))
         });
         let paints = paints.collect();
-        Ok(Self { rows, paints })
+        Ok(Self { rows, first_paints: paints })
     }
 
     /// Formats a table with a row per file, a total, and a row per budget. A folder with many pages
     /// gets one row for their sum and one for its largest page.
     pub fn table(&self) -> String {
-        let names = self.rows.iter().chain(&self.paints).map(|row| row.name.len());
+        let names = self.rows.iter().chain(&self.first_paints).map(|row| row.name.len());
         let width = names.max().unwrap_or(0).max(24);
         let mut table =
             format!("{:width$}  {:>9}  {:>9}  {:>9}", "size in kB", "raw", "gzip", "brotli");
@@ -119,14 +119,15 @@ impl Sizes {
         let mut budgets = self.budgets();
         let largest_first_paint = |folder: &str| {
             let gzip = self
-                .paints
+                .first_paints
                 .iter()
                 .filter(|row| self.collapsed_folder(page_of(row)) == Some(folder))
                 .map(|row| row.gzip);
             gzip.max().unwrap_or_default()
         };
         budgets.retain(|(row, _)| {
-            self.collapsed_folder(page_of(row)).is_none_or(|folder| row.gzip == largest_first_paint(folder))
+            self.collapsed_folder(page_of(row))
+                .is_none_or(|folder| row.gzip == largest_first_paint(folder))
         });
         for (row, budget) in budgets {
             let [raw, gzip, brotli, budget] =
@@ -176,7 +177,8 @@ impl Sizes {
                 .iter()
                 .any(|row| row.name.starts_with(stem) && packed::is_packing_output(&row.name));
             let is_sent = |name: &str| {
-                !name.ends_with(INTERPRETER_SUFFIX) && !has(format!("{name}{}", packed::EXTENSION))
+                !name.ends_with(INTERPRETER_SUFFIX)
+                    && !has(format!("{name}{}", packed::LZMA_SUFFIX))
             };
             sum(&self.rows, name.to_owned(), |row| {
                 row.name.starts_with(stem) && is_sent(&row.name)
@@ -186,13 +188,16 @@ impl Sizes {
         let module = sum(&self.rows, "module wasm and js".to_owned(), |row| {
             MODULE_FILES.contains(&&*row.name)
         });
-        let paints = self.paints.iter().map(|row| (row.clone(), first_paint_budget(page_of(row))));
-        let element = sum(&self.rows, "embed script".to_owned(), |row| row.name == PLAIN_SCRIPT);
+        let paints =
+            self.first_paints.iter().map(|row| (row.clone(), first_paint_budget(page_of(row))));
+        let element =
+            sum(&self.rows, "embed script".to_owned(), |row| row.name == EMBED_SCRIPT_FILE);
         let is_interpreter =
             |row: &Row| row.name.ends_with(INTERPRETER_SUFFIX) && !row.name.contains('/');
         let interpreter = sum(&self.rows, "interpreter of scripts".to_owned(), is_interpreter);
-        let single =
-            sum(&self.rows, "figure in one file".to_owned(), |row| row.name == single::TEMPLATE);
+        let single = sum(&self.rows, "figure in one file".to_owned(), |row| {
+            row.name == single_file::SINGLE_FILE_TEMPLATE
+        });
         [
             (program("playground", Program::Page.package()), PLAYGROUND_MAX),
             (program("laboratory", &[lab::FOLDER, lab::PAGE_PREFIX].concat()), LAB_PAGE_MAX),
@@ -209,11 +214,11 @@ impl Sizes {
 }
 
 /// The name prefix of a first-paint row.
-/*>>FIRST_PAINT_PREFIX*/ const PAINT: &str = "first paint of ";
+const FIRST_PAINT_PREFIX: &str = "first paint of ";
 
 /// Returns the path of the page that `row` describes.
 fn page_of(row: &Row) -> &str {
-    row.name.strip_prefix(PAINT).unwrap_or(&row.name)
+    row.name.strip_prefix(FIRST_PAINT_PREFIX).unwrap_or(&row.name)
 }
 
 fn sum(rows: &[Row], name: String, includes: impl Fn(&Row) -> bool) -> Row {
@@ -296,7 +301,7 @@ mod tests {
         ];
         let paint =
             sum(&rows, "first paint of index.html".to_owned(), |row| row.name == "index.html");
-        let mut sizes = Sizes { rows, paints: vec![paint] };
+        let mut sizes = Sizes { rows, first_paints: vec![paint] };
         let table = sizes.table();
         let lines: Vec<_> = table
             .lines()
@@ -315,7 +320,7 @@ mod tests {
         assert!(lines.len() == 16, "{table}");
         assert!(sizes.budget_violations().is_empty());
         sizes.rows.push(row("switchyard-web-0a1b_more.js", 1, PLAYGROUND_MAX - 259_999, 1));
-        sizes.paints[0].gzip = 60_001;
+        sizes.first_paints[0].gzip = 60_001;
         assert_eq!(sizes.budget_violations().len(), 2, "{:?}", sizes.budget_violations());
         assert!(
             sizes.budget_violations()[0]
@@ -334,9 +339,9 @@ mod tests {
         rows.push(row("book/index.html", 300, 200, 100));
         let paints = rows.iter().filter(|row| row.name.ends_with("html"));
         let paints = paints
-            .map(|page| Row { name: format!("{PAINT}{}", page.name), ..page.clone() })
+            .map(|page| Row { name: format!("{FIRST_PAINT_PREFIX}{}", page.name), ..page.clone() })
             .collect();
-        let mut sizes = Sizes { rows, paints };
+        let mut sizes = Sizes { rows, first_paints: paints };
         let table = sizes.table();
         let lines: Vec<_> =
             table.lines().skip(1).map(|line| line.split("  ").next().unwrap_or_default()).collect();
@@ -347,7 +352,7 @@ mod tests {
             lines[lines.len() - 2..],
             ["first paint of book/en/p19.html", "first paint of book/index.html"]
         );
-        sizes.paints[3].gzip = 60_001;
+        sizes.first_paints[3].gzip = 60_001;
         assert_eq!(sizes.budget_violations().len(), 1, "each page has its budget all the same");
     }
 

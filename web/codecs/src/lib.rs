@@ -17,7 +17,7 @@ use wasm_bindgen::prelude::{JsError, wasm_bindgen};
 /// Returns the maximum input size of [`class_text`], in bytes.
 #[wasm_bindgen(js_name = archiveMax)]
 pub fn archive_max() -> usize {
-    switchyard_office::ARCHIVE_MAX
+    switchyard_office::ARCHIVE_BYTES_MAX
 }
 
 /// Extracts the text from an export of a learning management system: a table in any encoding, a

@@ -1,10 +1,10 @@
 //! The runs and sweeps of a database. Tasks, events and the values of single trials are not read.
 
 use crate::sqlite::Value::{self, Integer, Null, Real, Text};
-use crate::sqlite::{Damaged, Reader};
+use crate::sqlite::{CorruptFile, Reader};
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
-use switchyard::export::database::{APPLICATION, Design, MIGRATIONS, Table};
+use switchyard::export::database::{APPLICATION_ID, MIGRATIONS, SweepDesign, Table};
 use switchyard::race::Estimate;
 use switchyard::scenario::from_text;
 
@@ -18,30 +18,30 @@ pub enum ReadFailure {
     Empty,
     /// The database belongs to another application.
     Foreign,
-    /// The file has the given format version, which is above [`Contents::VERSION`].
+    /// The file has the given format version, which is above [`ImportedConfig::VERSION`].
     Newer(i32),
     /// The file is truncated, or has malformed pages or rows.
     Damaged,
 }
 
-impl From<Damaged> for ReadFailure {
-    fn from(Damaged: Damaged) -> Self {
+impl From<CorruptFile> for ReadFailure {
+    fn from(CorruptFile: CorruptFile) -> Self {
         Self::Damaged
     }
 }
 
 /// The runs and sweeps stored in a database.
-/*>>DatabaseContents*/ pub struct Contents {
+pub struct DatabaseContents {
     /// The latest runs, by their numbers.
-    pub runs: BTreeMap<i64, Run>,
+    pub runs: BTreeMap<i64, StoredRun>,
     /// The latest sweeps, by their numbers.
     pub sweeps: BTreeMap<i64, Sweep>,
     /// Number of older runs and sweeps that are omitted.
-    /*>>omitted_count*/ pub unlisted: usize,
+    pub omitted_count: usize,
 }
 
 /// A row of the table `runs`, with the run's scenario and expectations.
-/*>>StoredRun*/ pub struct Run {
+pub struct StoredRun {
     /// The scenario's title; may be empty.
     pub title: String,
     /// The file, key or link that was run.
@@ -55,7 +55,7 @@ impl From<Damaged> for ReadFailure {
     /// The version of Switchyard that produced the run.
     pub version: String,
     /// The run's completion state.
-    pub state: State,
+    pub state: RunState,
     /// The simulated time that the run reached.
     pub reached: Time,
     /// Number of events up to `reached`.
@@ -64,14 +64,14 @@ impl From<Damaged> for ReadFailure {
     pub fingerprint: String,
     /// The metric of each of the scenario's expectations, and whether it was met. Empty unless the
     /// run finished.
-    /*>>expectations*/ pub claims: Vec<(String, bool)>,
+    pub expectations: Vec<(String, bool)>,
     /// The scenario as YAML, with the overrides applied.
     pub scenario: String,
 }
 
 /// The completion state of a stored run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>RunState*/ pub enum State {
+pub enum RunState {
     /// The run reached the end of its scenario.
     Finished,
     /// The run was stopped early on request.
@@ -83,7 +83,7 @@ impl From<Damaged> for ReadFailure {
 /// A sweep with its result.
 pub struct Sweep {
     /// The sweep's plan: its settings, metrics and seeds.
-    pub design: Design,
+    pub design: SweepDesign,
     /// Number of stored trials.
     pub trials: usize,
     /// Number of trials in which an expectation of the scenario was not met.
@@ -101,11 +101,11 @@ pub struct Comparison {
     /// The metric's key.
     pub metric: String,
     /// One row per setting, in the design's order.
-    pub rows: Vec<Row>,
+    pub rows: Vec<EstimateRow>,
 }
 
 /// A row of the table `estimates`: the result of one setting on one metric.
-/*>>EstimateRow*/ pub struct Row {
+pub struct EstimateRow {
     /// The setting's name.
     pub setting: String,
     /// Number of seeds for which the metric has a value under this setting.
@@ -117,10 +117,10 @@ pub struct Comparison {
     /// The difference between this setting and the baseline.
     pub difference: Option<Estimate>,
     /// Whether this setting is clearly better than each of the others.
-    /*>>is_winner*/ pub wins: bool,
+    pub is_winner: bool,
 }
 
-impl Contents {
+impl DatabaseContents {
     /// The latest version of the format that is read.
     pub const VERSION: i32 = MIGRATIONS.len() as i32;
 
@@ -130,36 +130,40 @@ impl Contents {
     /// See [`ReadFailure`].
     pub fn read(file: &[u8], log: &[u8]) -> Result<Self, ReadFailure> {
         let reader = Reader::new(file, log)?;
-        match reader.identity()? {
+        match reader.application_id_and_version()? {
             (0, 0) if reader.is_empty()? => return Err(ReadFailure::Empty),
-            (APPLICATION, version) if version > Self::VERSION => {
+            (APPLICATION_ID, version) if version > Self::VERSION => {
                 return Err(ReadFailure::Newer(version));
             }
-            (APPLICATION, 1..) => {}
+            (APPLICATION_ID, 1..) => {}
             // A database restored from sqlite3's `.dump` has the tables, but not the header fields.
             (0, 0)
-                if Table::all().all(|table| matches!(reader.root(table.name()), Ok(Some(_)))) => {}
+                if Table::all()
+                    .all(|table| matches!(reader.root_page(table.name()), Ok(Some(_)))) => {}
             _ => return Err(ReadFailure::Foreign),
         }
         let mut unlisted = 0;
         Ok(Self {
-            runs: runs(&reader, &mut unlisted)?,
-            sweeps: sweeps(&reader, &mut unlisted)?,
-            unlisted,
+            runs: read_runs(&reader, &mut unlisted)?,
+            sweeps: read_sweeps(&reader, &mut unlisted)?,
+            omitted_count: unlisted,
         })
     }
 }
 
-/*>>read_runs*/ fn runs(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Run>, Damaged> {
+fn read_runs(
+    reader: &Reader,
+    unlisted: &mut usize,
+) -> Result<BTreeMap<i64, StoredRun>, CorruptFile> {
     // Columns are numbered as in `core/session/src/export/database/1.sql`.
-    let mut runs = latest(reader, "runs", unlisted, |row| {
+    let mut runs = latest_rows(reader, "runs", unlisted, |row| {
         let text = |column: usize| text(row, column).map(str::to_owned);
         let state = match &*text(8)? {
-            "finished" => State::Finished,
-            "stopped" => State::Stopped,
-            _ => State::Unfinished,
+            "finished" => RunState::Finished,
+            "stopped" => RunState::Stopped,
+            _ => RunState::Unfinished,
         };
-        Ok(Run {
+        Ok(StoredRun {
             title: text(1)?,
             source: text(2)?,
             overrides: text(3)?,
@@ -170,7 +174,7 @@ impl Contents {
             reached: Time(count(row, 9)?),
             events: count(row, 10)?,
             fingerprint: text(11)?,
-            claims: Vec::new(),
+            expectations: Vec::new(),
             scenario: String::new(),
         })
     })?;
@@ -183,13 +187,13 @@ impl Contents {
     })?;
     // Column 1 is the metric, and column 5 is whether the expectation was met.
     for_each_row_of(reader, "claims", &mut runs, |run, row| {
-        run.claims.push((text(row, 1)?.to_owned(), count(row, 5)? > 0));
+        run.expectations.push((text(row, 1)?.to_owned(), count(row, 5)? > 0));
         Ok(())
     })?;
     Ok(runs)
 }
 
-/*>>read_sweeps*/ fn sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>, Damaged> {
+fn read_sweeps(reader: &Reader, unlisted: &mut usize) -> Result<BTreeMap<i64, Sweep>, CorruptFile> {
     /// A sweep whose estimates are still in table order: by metric, then by setting.
     #[derive(Default)]
     struct StoredSweep {
@@ -197,7 +201,7 @@ impl Contents {
         scenario: String,
         trials: usize,
         unmet: usize,
-        estimates: BTreeMap<String, BTreeMap<String, Row>>,
+        estimates: BTreeMap<String, BTreeMap<String, EstimateRow>>,
         shortfalls: BTreeMap<String, f64>,
     }
     let design = |row: &[Value]| {
@@ -207,7 +211,7 @@ impl Contents {
             ..StoredSweep::default()
         })
     };
-    let mut sweeps = latest(reader, "sweeps", unlisted, design)?;
+    let mut sweeps = latest_rows(reader, "sweeps", unlisted, design)?;
     // Column 5 lists the unmet expectations, and is NULL if there are none.
     for_each_row_of(reader, "trial_rows", &mut sweeps, |sweep, row| {
         sweep.trials += 1;
@@ -219,13 +223,13 @@ impl Contents {
         let setting = text(row, 2)?.to_owned();
         let baseline = text(row, 7)?.to_owned();
         let (estimate, difference) = (estimate(row, 4)?, estimate(row, 8)?);
-        let parsed = Row {
+        let parsed = EstimateRow {
             setting,
             seeds: count(row, 3)?,
             estimate,
             baseline,
             difference,
-            wins: count(row, 11)? > 0,
+            is_winner: count(row, 11)? > 0,
         };
         sweep
             .estimates
@@ -234,10 +238,10 @@ impl Contents {
             .insert(parsed.setting.clone(), parsed);
         Ok(())
     })?;
-    if reader.root("shortfalls")?.is_some() {
+    if reader.root_page("shortfalls")?.is_some() {
         // The columns are the sweep, the setting and the fraction of work left undone.
         for_each_row_of(reader, "shortfalls", &mut sweeps, |sweep, row| {
-            sweep.shortfalls.insert(text(row, 1)?.to_owned(), number(row, 2)?.ok_or(Damaged)?);
+            sweep.shortfalls.insert(text(row, 1)?.to_owned(), number(row, 2)?.ok_or(CorruptFile)?);
             Ok(())
         })?;
     }
@@ -245,8 +249,8 @@ impl Contents {
         number,
         StoredSweep { design, scenario, trials, unmet: unmet_trials, mut estimates, shortfalls },
     )| {
-        let design: Design = from_text(&design).map_err(|_| Damaged)?;
-        design.check().map_err(|_| Damaged)?;
+        let design: SweepDesign = from_text(&design).map_err(|_| CorruptFile)?;
+        design.check().map_err(|_| CorruptFile)?;
         let comparison = |metric: &String| {
             let mut rows = estimates.remove(metric)?;
             let rows =
@@ -272,14 +276,14 @@ impl Contents {
 
 /// Reads the last `LISTED_MAX` rows of `table`, keyed by rowid, and adds the number of omitted rows
 /// to `unlisted`.
-/*>>latest_rows*/ fn latest<T>(
+fn latest_rows<T>(
     reader: &Reader,
     table: &str,
     unlisted: &mut usize,
-    read: impl Fn(&[Value]) -> Result<T, Damaged>,
-) -> Result<BTreeMap<i64, T>, Damaged> {
+    read: impl Fn(&[Value]) -> Result<T, CorruptFile>,
+) -> Result<BTreeMap<i64, T>, CorruptFile> {
     let mut rows = BTreeMap::new();
-    reader.rows(table, &mut |rowid, row| {
+    reader.for_each_row(table, &mut |rowid, row| {
         rows.insert(rowid, read(row)?);
         if rows.len() > LISTED_MAX {
             rows.pop_first();
@@ -295,37 +299,37 @@ fn for_each_row_of<T>(
     reader: &Reader,
     table: &str,
     owners: &mut BTreeMap<i64, T>,
-    visit: impl Fn(&mut T, &[Value]) -> Result<(), Damaged>,
-) -> Result<(), Damaged> {
-    reader.rows(table, &mut |_, row| match row {
+    visit: impl Fn(&mut T, &[Value]) -> Result<(), CorruptFile>,
+) -> Result<(), CorruptFile> {
+    reader.for_each_row(table, &mut |_, row| match row {
         [Integer(number), ..] => owners.get_mut(number).map_or(Ok(()), |owner| visit(owner, row)),
-        _ => Err(Damaged),
+        _ => Err(CorruptFile),
     })
 }
 
-fn text<'a>(row: &[Value<'a>], column: usize) -> Result<&'a str, Damaged> {
-    if let Some(Text(text)) = row.get(column) { Ok(text) } else { Err(Damaged) }
+fn text<'a>(row: &[Value<'a>], column: usize) -> Result<&'a str, CorruptFile> {
+    if let Some(Text(text)) = row.get(column) { Ok(text) } else { Err(CorruptFile) }
 }
 
-fn count(row: &[Value], column: usize) -> Result<u64, Damaged> {
+fn count(row: &[Value], column: usize) -> Result<u64, CorruptFile> {
     if let Some(Integer(count @ 0..)) = row.get(column) {
         Ok(count.cast_unsigned())
     } else {
-        Err(Damaged)
+        Err(CorruptFile)
     }
 }
 
-fn number(row: &[Value], column: usize) -> Result<Option<f64>, Damaged> {
+fn number(row: &[Value], column: usize) -> Result<Option<f64>, CorruptFile> {
     match row.get(column) {
         Some(Null) => Ok(None),
         Some(Integer(number)) => Ok(Some(*number as f64)),
         Some(Real(number)) => Ok(Some(*number).filter(|number| number.is_finite())),
-        _ => Err(Damaged),
+        _ => Err(CorruptFile),
     }
 }
 
 /// Reads a mean and the bounds of its confidence interval from three columns, starting at `column`.
-fn estimate(row: &[Value], column: usize) -> Result<Option<Estimate>, Damaged> {
+fn estimate(row: &[Value], column: usize) -> Result<Option<Estimate>, CorruptFile> {
     if let Some(&Real(mean @ f64::INFINITY)) = row.get(column) {
         return Ok(Some(Estimate { mean, interval: None }));
     }

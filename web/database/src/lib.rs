@@ -1,9 +1,9 @@
 //! Reads and writes the databases of `switchyard run --store` and `switchyard sweep` as raw bytes,
 //! for browsers, which have no SQLite.
 //!
-//! [`Contents::read`] lists the runs and sweeps of a file, and [`save`] makes a file of one run.
-//! The tables and their rows are those of [`switchyard::export::database`]; [`sqlite`] is the file
-//! format below them.
+//! [`ImportedConfig::read`] lists the runs and sweeps of a file, and [`save`] makes a file of one
+//! run. The tables and their rows are those of [`switchyard::export::database`]; [`sqlite`] is the
+//! file format below them.
 
 // Import the library's subset without `solve` and `lab` under the full library's name.
 extern crate switchyard_playground as switchyard;
@@ -13,6 +13,8 @@ mod contents;
 mod replay;
 mod save;
 
-pub use contents::{Comparison, Contents, ReadFailure, Row, Run, State, Sweep};
+pub use contents::{
+    Comparison, DatabaseContents, EstimateRow, ReadFailure, RunState, StoredRun, Sweep,
+};
 pub use replay::ReplayOutcome;
-pub use save::{SaveFailure, save};
+pub use save::{SaveFailure, save_run};

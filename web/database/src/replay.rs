@@ -1,9 +1,9 @@
 //! Replay check: whether this version reproduces a stored run's fingerprint.
 
-use crate::contents::{Run, State};
+use crate::contents::{RunState, StoredRun};
 use switchyard::clock::Time;
 use switchyard::scenario::RunConfig;
-use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
+use switchyard::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
 /// The longest run to replay, in events. The page waits for the result, about as long as when it
@@ -20,26 +20,27 @@ pub enum ReplayOutcome {
     /// The fingerprint matches the stored one.
     Same,
     /// The replay produced the given, different fingerprint.
-    /*>>Different*/ Other(Fingerprint),
+    Different(Fingerprint),
     /// The run is too long to replay, or fails to start.
-    /*>>Skipped*/ Untried,
+    Skipped,
 }
 
-impl Run {
+impl StoredRun {
     /// Simulates `config` for as many events as the stored run has, and compares the fingerprints.
     pub fn replay(&self, config: &RunConfig) -> ReplayOutcome {
         let world = (self.events <= EVENTS_MAX).then(|| World::from_config(config).ok()).flatten();
-        let Some(mut world) = world else { return ReplayOutcome::Untried };
+        let Some(mut world) = world else { return ReplayOutcome::Skipped };
         // Request one extra event from a finished run, to check that none follows.
-        let remaining = self.events + u64::from(self.state == State::Finished);
+        let remaining = self.events + u64::from(self.state == RunState::Finished);
         let mut prefix = PrefixFingerprint { remaining, fingerprint: Fingerprint::default() };
         let has_ended = (0..STEPS_MAX / STEPS_PER_BATCH).any(|_| {
-            world.run_some(Time::NEVER, STEPS_PER_BATCH, &mut prefix) || prefix.remaining == 0
+            world.run_with_step_limit(Time::NEVER, STEPS_PER_BATCH, &mut prefix)
+                || prefix.remaining == 0
         });
         match prefix.fingerprint {
-            _ if !has_ended => ReplayOutcome::Untried,
+            _ if !has_ended => ReplayOutcome::Skipped,
             fingerprint if fingerprint.to_string() == self.fingerprint => ReplayOutcome::Same,
-            fingerprint => ReplayOutcome::Other(fingerprint),
+            fingerprint => ReplayOutcome::Different(fingerprint),
         }
     }
 }
@@ -51,7 +52,7 @@ struct PrefixFingerprint {
 }
 
 impl Sink for PrefixFingerprint {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         if self.remaining > 0 {
             self.remaining -= 1;
             self.fingerprint.emit(event, candidates);

@@ -3,17 +3,17 @@
 use crate::sqlite::{Value, Writer};
 use switchyard::clock::Time;
 use switchyard::export::database::{
-    APPLICATION, Batch, Cell, End, MIGRATIONS, Origin, Recorder, Table,
+    APPLICATION_ID, Batch, Cell, MIGRATIONS, Recorder, RunInputs, RunResults, Table,
 };
-use switchyard::export::document::{Document, MadeBy};
+use switchyard::export::document::{Document, ReportProvenance};
 use switchyard::export::{Report, summary};
 use switchyard::scenario::{Problem, RunConfig};
 use switchyard::trace::Fingerprint;
 use switchyard::world::World;
 
-/// Number of steps between two calls of `Recorder::gather`, which must collect names before the
-/// world discards them.
-/*>>STEPS_PER_BATCH*/ const STEPS: u64 = 1_000;
+/// Number of steps between two calls of `Recorder::add_pending_rows`, which must collect names
+/// before the world discards them.
+const STEPS_PER_BATCH: u64 = 1_000;
 /// The memory limit for the rows, in bytes, enough for about 400,000 tasks.
 const BYTES_MAX: usize = 140_000_000;
 
@@ -31,7 +31,7 @@ pub enum SaveFailure {
 ///
 /// # Errors
 /// See [`SaveFailure`].
-/*>>save_run*/ pub fn save(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveFailure> {
+pub fn save_run(source: &str, config: &RunConfig, at: Time) -> Result<Vec<u8>, SaveFailure> {
     let scenario = &config.scenario;
     let mut world = World::from_config(config).map_err(SaveFailure::Scenario)?;
     // Find out first whether the run ends by `at`. If so, its metrics must cover its actual length
@@ -42,43 +42,43 @@ pub enum SaveFailure {
     let is_early = !probe.is_over();
     drop(probe);
 
-    let origin = Origin { source, overrides: &[], scenario, all_events: false };
+    let origin = RunInputs { source, overrides: &[], scenario, all_events: false };
     let mut fingerprint = Fingerprint::default();
     let mut recorder = Recorder::new(&origin);
     let mut is_done = false;
     while !is_done {
-        is_done = world.run_some(
+        is_done = world.run_with_step_limit(
             if is_early { at } else { Time::NEVER },
-            STEPS,
-            &mut fingerprint.before(&mut recorder),
+            STEPS_PER_BATCH,
+            &mut fingerprint.wrap_sink(&mut recorder),
         );
-        recorder.gather(&world);
-        if recorder.batch.bytes() > BYTES_MAX {
+        recorder.add_pending_rows(&world);
+        if recorder.batch.size_bytes() > BYTES_MAX {
             return Err(SaveFailure::TooLong);
         }
     }
     let view = world.view();
     let report = Report::new(scenario, &view, &world, fingerprint);
-    let provenance = MadeBy::new(source, Vec::new(), Some(scenario));
+    let provenance = ReportProvenance::new(source, Vec::new(), Some(scenario));
     let progress = world.progress();
     let text = format!(
         "{}{}\n",
-        summary::with_progress(scenario, &view, &report, &progress),
-        provenance.line(source)
+        summary::text_with_progress(scenario, &view, &report, &progress),
+        provenance.footer_line(source)
     );
-    let notes = world.notes_after(config.notes());
+    let notes = world.append_skipped_step_notes(config.notes());
     let json = Document::new(&report, &view, &provenance, is_early)
         .with_progress(&progress)
         .with_notes(&notes)
-        .text();
-    let end = End { report: &report, text, json, is_early };
+        .to_json();
+    let end = RunResults { report: &report, text, json, is_early };
     let reached = recorder.finish(&world, fingerprint, &end);
-    file(&[&origin.batch_with(&config.additions, &reached), &recorder.batch])
+    build_database(&[&origin.batch_with(&config.additions, &reached), &recorder.batch])
         .ok_or(SaveFailure::TooLong)
 }
 
 /// Builds a database with the full schema and with `batches` as the rows of run 1.
-/*>>build_database*/ fn file(batches: &[&Batch]) -> Option<Vec<u8>> {
+fn build_database(batches: &[&Batch]) -> Option<Vec<u8>> {
     // Only one migration is supported, because a second would alter tables and there is no SQL
     // engine here.
     let [schema] = MIGRATIONS;
@@ -91,22 +91,22 @@ pub enum SaveFailure {
         let table = Table::all().find(|table| table.name() == name);
         let mut rows = table.map(|table| rows(batches, table)).unwrap_or_default();
         match name {
-            _ if sql.starts_with("CREATE VIEW") => writer.view(name, sql),
+            _ if sql.starts_with("CREATE VIEW") => writer.add_view(name, sql),
             "runs" => {
                 // The `run` column is this table's rowid, so it is stored as NULL.
                 rows.first_mut()?[0] = Value::Null;
-                writer.table(name, sql, &[], &rows);
+                writer.add_table(name, sql, &[], &rows);
             }
             // The unique columns are `run` and `format` here, and `key` in `sweeps`.
-"documents" => writer.table(name, sql, &[&[0, 1]], &rows),
-            "sweeps" => writer.table(name, sql, &[&[1]], &rows),
+            "documents" => writer.add_table(name, sql, &[&[0, 1]], &rows),
+            "sweeps" => writer.add_table(name, sql, &[&[1]], &rows),
             _ => {
                 let (key, _) = sql.split_once("PRIMARY KEY")?.1.split_once(')')?;
-                writer.table_without_rowid(name, sql, key.split(',').count(), rows);
+                writer.add_table_without_rowid(name, sql, key.split(',').count(), rows);
             }
         }
     }
-    writer.finish((APPLICATION, MIGRATIONS.len() as i32))
+    writer.finish((APPLICATION_ID, MIGRATIONS.len() as i32))
 }
 
 fn rows<'a>(batches: &[&'a Batch], table: Table) -> Vec<Vec<Value<'a>>> {
@@ -121,7 +121,10 @@ fn rows<'a>(batches: &[&'a Batch], table: Table) -> Vec<Vec<Value<'a>>> {
         let mut cells = batch.cells(table).map(value);
         while cells.len() > 0 {
             rows.push(
-                [Value::Integer(1)].into_iter().chain(cells.by_ref().take(table.width())).collect(),
+                [Value::Integer(1)]
+                    .into_iter()
+                    .chain(cells.by_ref().take(table.column_count()))
+                    .collect(),
             );
         }
     }

@@ -13,23 +13,23 @@ mod write;
 
 pub use read::{Reader, is_database};
 pub use record::Value;
-pub use wal::is_log;
+pub use wal::is_wal;
 pub use write::Writer;
 
 /// The error for a file that violates the format, for example by being truncated or having
 /// inconsistent pages.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>CorruptFile*/ pub struct Damaged;
+pub struct CorruptFile;
 
 const MAGIC: &[u8; 16] = b"SQLite format 3\0";
 /// The length of the file's header, which is the start of page 1.
-/*>>FILE_HEADER_LEN*/ const HEADER: usize = 100;
+const FILE_HEADER_LEN: usize = 100;
 
 /// The offset of the page size in the file header. The following constants locate the other header
 /// fields.
 const PAGE_SIZE_OFFSET: usize = 16;
 const RESERVED_OFFSET: usize = 20;
-/*>>CHANGE_COUNTER_OFFSET*/ const CHANGES_OFFSET: usize = 24;
+const CHANGE_COUNTER_OFFSET: usize = 24;
 const PAGE_COUNT_OFFSET: usize = 28;
 const TEXT_ENCODING_OFFSET: usize = 56;
 const USER_VERSION_OFFSET: usize = 60;
@@ -38,7 +38,7 @@ const VALID_FOR_OFFSET: usize = 92;
 
 /// The kind of a b-tree, which determines its key.
 #[derive(Clone, Copy, PartialEq, Eq)]
-/*>>TreeKind*/ enum Tree {
+enum TreeKind {
     /// A tree keyed by rowid, in which only leaves hold records.
     Table,
     /// A tree keyed by the record itself, as in an index or a `WITHOUT ROWID` table. Every cell
@@ -46,9 +46,9 @@ const VALID_FOR_OFFSET: usize = 92;
     Index,
 }
 
-impl Tree {
+impl TreeKind {
     /// Returns the page type, which is the first byte of a b-tree page's header.
-    /*>>page_type*/ fn flag(self, is_leaf: bool) -> u8 {
+    fn page_type(self, is_leaf: bool) -> u8 {
         const INTERIOR_INDEX: u8 = 2;
         const INTERIOR_TABLE: u8 = 5;
         const LEAF_BIT: u8 = 8;
@@ -70,15 +70,15 @@ impl Tree {
 }
 
 /// Returns the length of a b-tree page's header.
-/*>>page_header_len*/ fn page_header(is_leaf: bool) -> usize {
+fn page_header_len(is_leaf: bool) -> usize {
     if is_leaf { 8 } else { 12 }
 }
 
-fn u16_at(bytes: &[u8], offset: usize) -> Result<usize, Damaged> {
-    Ok(u16::from_be_bytes(*bytes.get(offset..).and_then(<[u8]>::first_chunk).ok_or(Damaged)?)
+fn u16_at(bytes: &[u8], offset: usize) -> Result<usize, CorruptFile> {
+    Ok(u16::from_be_bytes(*bytes.get(offset..).and_then(<[u8]>::first_chunk).ok_or(CorruptFile)?)
         .into())
 }
 
-fn u32_at(bytes: &[u8], offset: usize) -> Result<u32, Damaged> {
-    Ok(u32::from_be_bytes(*bytes.get(offset..).and_then(<[u8]>::first_chunk).ok_or(Damaged)?))
+fn u32_at(bytes: &[u8], offset: usize) -> Result<u32, CorruptFile> {
+    Ok(u32::from_be_bytes(*bytes.get(offset..).and_then(<[u8]>::first_chunk).ok_or(CorruptFile)?))
 }

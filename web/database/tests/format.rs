@@ -10,15 +10,15 @@ use rusqlite::types::ValueRef;
 use std::fs;
 use std::path::PathBuf;
 use switchyard::rng::Rng;
-use switchyard_database::sqlite::{Damaged, Reader, Value, Writer};
+use switchyard_database::sqlite::{CorruptFile, Reader, Value, Writer};
 
 const PLAIN: &str = "CREATE TABLE plain (number INTEGER, text TEXT UNIQUE, real REAL)";
 const KEYED: &str = "CREATE TABLE keyed (number INTEGER, text TEXT, real REAL, PRIMARY KEY (number, text)) WITHOUT ROWID";
 
 /// A test's database file, in a temporary folder of its own.
-/*>>TempDatabase*/ struct Scratch(PathBuf);
+struct TempDatabase(PathBuf);
 
-impl Scratch {
+impl TempDatabase {
     fn new(name: &str) -> Self {
         let folder =
             std::env::temp_dir().join(format!("switchyard-format-{name}-{}", std::process::id()));
@@ -37,7 +37,7 @@ impl Scratch {
     }
 }
 
-impl Drop for Scratch {
+impl Drop for TempDatabase {
     fn drop(&mut self) {
         let _ = fs::remove_dir_all(self.0.parent().unwrap());
     }
@@ -47,7 +47,7 @@ impl Drop for Scratch {
 fn samples(lengths: impl Iterator<Item = usize>) -> Vec<(i64, String)> {
     let mut rng = Rng::stream(1, "samples");
     let sample = |(index, length)| {
-        (rng.bits().cast_signed() >> rng.below(64), format!("{index}é{}", "x".repeat(length)))
+        (rng.next_u64().cast_signed() >> rng.below(64), format!("{index}é{}", "x".repeat(length)))
     };
     lengths.enumerate().map(sample).collect()
 }
@@ -62,16 +62,16 @@ fn rows(samples: &[(i64, String)]) -> Vec<Vec<Value<'_>>> {
         .collect()
 }
 
-/*>>write_database*/ fn written(samples: &[(i64, String)]) -> Vec<u8> {
+fn write_database(samples: &[(i64, String)]) -> Vec<u8> {
     let mut writer = Writer::default();
-    writer.table("plain", PLAIN, &[&[1]], &rows(samples));
-    writer.table_without_rowid("keyed", KEYED, 2, rows(samples));
+    writer.add_table("plain", PLAIN, &[&[1]], &rows(samples));
+    writer.add_table_without_rowid("keyed", KEYED, 2, rows(samples));
     writer.finish((7, 3)).unwrap()
 }
 
-fn read_with_reader(file: &[u8], log: &[u8], table: &str) -> Result<Vec<String>, Damaged> {
+fn read_with_reader(file: &[u8], log: &[u8], table: &str) -> Result<Vec<String>, CorruptFile> {
     let mut rows = Vec::new();
-    Reader::new(file, log)?.rows(table, &mut |_, row| {
+    Reader::new(file, log)?.for_each_row(table, &mut |_, row| {
         rows.push(format!("{row:?}"));
         Ok(())
     })?;
@@ -110,8 +110,8 @@ fn sqlite_reads_and_changes_trees_of_every_shape() {
         samples((0..3_000).map(|i| i % 9)),
     ];
     for (index, mut samples) in shapes.chain(edges).enumerate() {
-        let scratch = Scratch::new("shapes");
-        fs::write(&scratch.0, written(&samples)).unwrap();
+        let scratch = TempDatabase::new("shapes");
+        fs::write(&scratch.0, write_database(&samples)).unwrap();
         let db = scratch.open();
         let context = format!("shape {index}");
         assert_integrity(&db, &context);
@@ -134,10 +134,12 @@ fn sqlite_reads_and_changes_trees_of_every_shape() {
 #[test]
 fn a_schema_of_any_length_has_its_root_on_the_first_page() {
     for length in (3_900..4_100).step_by(10).chain([20_000]) {
-        let scratch = Scratch::new("schema");
+        let scratch = TempDatabase::new("schema");
         let mut writer = Writer::default();
-        writer
-            .view("long", &format!("CREATE VIEW long AS SELECT length('{}')", "x".repeat(length)));
+        writer.add_view(
+            "long",
+            &format!("CREATE VIEW long AS SELECT length('{}')", "x".repeat(length)),
+        );
         fs::write(&scratch.0, writer.finish((7, 3)).unwrap()).unwrap();
         let found = query_sqlite(
             &scratch.open(),
@@ -151,7 +153,7 @@ fn a_schema_of_any_length_has_its_root_on_the_first_page() {
 #[test]
 fn reader_reads_sqlite_files_of_every_page_size() {
     for size in [512, 4_096, 65_536] {
-        let scratch = Scratch::new("sizes");
+        let scratch = TempDatabase::new("sizes");
         let db = scratch.open();
         db.execute_batch(&format!("PRAGMA page_size = {size}; BEGIN; {PLAIN}; {KEYED}")).unwrap();
         for (number, text) in samples((0..600).chain([4_061, 17_000, 70_000, 140_000])) {
@@ -178,7 +180,7 @@ fn reader_reads_sqlite_files_of_every_page_size() {
 
 #[test]
 fn wal_is_read_up_to_its_last_complete_commit() {
-    let scratch = Scratch::new("log");
+    let scratch = TempDatabase::new("log");
     let db = scratch.open();
     db.execute_batch(&format!("{PLAIN}; PRAGMA journal_mode = WAL")).unwrap();
     let add = || {
@@ -203,13 +205,15 @@ fn wal_is_read_up_to_its_last_complete_commit() {
 
 #[test]
 fn a_damaged_file_gives_rows_or_an_error() {
-    let file = written(&samples((0..24).map(|i| i * 200)));
+    let file = write_database(&samples((0..24).map(|i| i * 200)));
     let read = |file: &[u8]| {
         let reader = Reader::new(file, &[])?;
-        ["plain", "keyed"].into_iter().try_for_each(|table| reader.rows(table, &mut |_, _| Ok(())))
+        ["plain", "keyed"]
+            .into_iter()
+            .try_for_each(|table| reader.for_each_row(table, &mut |_, _| Ok(())))
     };
     assert_eq!(read(&file), Ok(()));
-    assert!((0..file.len()).step_by(97).all(|length| read(&file[..length]) == Err(Damaged)));
+    assert!((0..file.len()).step_by(97).all(|length| read(&file[..length]) == Err(CorruptFile)));
     let mut rng = Rng::stream(1, "damage");
     let mut refused = 0;
     for _ in 0..3_000 {
@@ -217,10 +221,10 @@ fn a_damaged_file_gives_rows_or_an_error() {
         for _ in 0..6 {
             // Headers and pointers are at the start of a page, and the cells of interior pages at
             // its end.
-            let page = rng.bits() as usize % (file.len() / 4_096);
+            let page = rng.next_u64() as usize % (file.len() / 4_096);
             let offset = page * 4_096
-                + (4_096 - 24 + rng.bits() as usize % if page == 0 { 140 } else { 48 }) % 4_096;
-            file[offset] = (rng.bits() as u8) >> rng.below(8);
+                + (4_096 - 24 + rng.next_u64() as usize % if page == 0 { 140 } else { 48 }) % 4_096;
+            file[offset] = (rng.next_u64() as u8) >> rng.below(8);
         }
         refused += usize::from(read(&file).is_err());
     }
@@ -229,9 +233,9 @@ fn a_damaged_file_gives_rows_or_an_error() {
 
 #[test]
 fn a_page_that_is_its_own_child_is_refused() {
-    let mut file = written(&samples(std::iter::repeat_n(960, 20)));
+    let mut file = write_database(&samples(std::iter::repeat_n(960, 20)));
     // Page type 5 is an interior table page, whose rightmost child is at byte 8.
     let root = file.chunks(4_096).position(|page| page[0] == 5).unwrap();
     file[root * 4_096 + 8..][..4].copy_from_slice(&(root as u32 + 1).to_be_bytes());
-    assert_eq!(read_with_reader(&file, &[], "plain"), Err(Damaged));
+    assert_eq!(read_with_reader(&file, &[], "plain"), Err(CorruptFile));
 }

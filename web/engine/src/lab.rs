@@ -3,7 +3,7 @@
 mod handler;
 mod search;
 
-use crate::scope;
+use crate::worker_scope;
 use handler::Handler;
 use js_sys::{Array, Date};
 use switchyard_lab::protocol::Reply;
@@ -18,7 +18,7 @@ pub fn serve() {
     // Cache the handler of the last source, so that a long history is parsed and checked once but
     // can be drawn many times.
     let mut cached: Option<(JsValue, Result<Handler, String>)> = None;
-    scope::listen(move |message| {
+    worker_scope::listen(move |message| {
         let message: Array = message.unchecked_into();
         let request = message.get(0).as_string().unwrap_or_default();
         let source = message.get(1);
@@ -44,5 +44,5 @@ pub fn serve() {
 }
 
 fn post(reply: &Reply) {
-    scope::post(&serde_json::to_string(reply).expect("a reply has no map").into());
+    worker_scope::post(&serde_json::to_string(reply).expect("a reply has no map").into());
 }

@@ -2,13 +2,13 @@
 //! contains the whole core, so the pages only need the code for what they display, and a user of
 //! both downloads it once.
 
-mod scope;
+mod worker_scope;
 mod playground;
 mod lab;
 
 fn main() {
     switchyard_interpreter::install(switchyard_interpreter::source_beside_worker);
-    if scope::name() == switchyard_picture::worker::NAME {
+    if worker_scope::name() == switchyard_picture::worker::PLAYGROUND_WORKER_NAME {
         playground::serve()
     } else {
         lab::serve()

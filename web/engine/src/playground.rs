@@ -2,18 +2,18 @@
 
 mod cluster;
 
-use crate::scope::{listen, post};
+use crate::worker_scope::{listen, post};
 use js_sys::{Array, Uint8Array};
 use switchyard::clock::Time;
 use switchyard::race::{self, Curves, Setting};
 use switchyard::scenario::{RunConfig, from_text};
 use switchyard_picture::library;
-use switchyard_picture::worker::{Job, Request, WorkerMessage, file};
+use switchyard_picture::worker::{WorkerJob, WorkerMessage, WorkerRequest, file};
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 
 /// Number of simulation steps between two checks of the wall clock.
-/*>>STEPS_PER_BATCH*/ const STEPS: u64 = 20_000;
+const STEPS_PER_BATCH: u64 = 20_000;
 /// The interval between progress reports, in milliseconds.
 const PROGRESS_INTERVAL_MS: f64 = 80.0;
 
@@ -43,11 +43,11 @@ fn reply(outcome: Result<WorkerMessage, String>) {
 /// Answers a message that consists of a JSON request followed by any attached files.
 async fn answer(message: Array) {
     let written = match serde_json::from_str(&message.get(0).as_string().unwrap_or_default()) {
-        Ok(Request::Cluster(question)) => {
+        Ok(WorkerRequest::Cluster(question)) => {
             cluster::reply(question, message.iter().skip(1).map(JsCast::unchecked_into).collect())
                 .await
         }
-        Ok(Request::Open(name, columns)) => {
+        Ok(WorkerRequest::Open(name, columns)) => {
             let bytes = message.get(1).unchecked_into::<Uint8Array>().to_vec();
             Ok(file::encode(library::open(&name, &bytes, columns.as_ref())))
         }
@@ -56,17 +56,17 @@ async fn answer(message: Array) {
     reply(written.map(WorkerMessage::Written));
 }
 
-fn run_job(job: Job) -> Result<WorkerMessage, String> {
+fn run_job(job: WorkerJob) -> Result<WorkerMessage, String> {
     match job {
-        Job::Sweep { scenario, additions, settings, rhos, seeds } => {
+        WorkerJob::Sweep { scenario, additions, settings, rhos, seeds } => {
             sweep(&RunConfig::new(*scenario, additions), &settings, rhos, seeds)
                 .map(WorkerMessage::Done)
         }
-        Job::Trial(scenario, additions, plan, trial) => {
+        WorkerJob::Trial(scenario, additions, plan, trial) => {
             Ok(WorkerMessage::Tried(trial, plan.run(RunConfig::new(*scenario, additions), trial)))
         }
-        Job::Write(request) => request.render().map(WorkerMessage::Written),
-        Job::Frames { order: request, moments: times } => {
+        WorkerJob::Write(request) => request.render().map(WorkerMessage::Written),
+        WorkerJob::Frames { request, times_us: times } => {
             request
                 .frames(times.into_iter().map(Time))?
                 .for_each(|frame| reply(Ok(WorkerMessage::Written(frame))));
@@ -85,7 +85,7 @@ fn sweep(
     let sweep = race::Sweep::from_config(config, settings, rhos, seeds);
     let mut sweep = sweep.map_err(|error| error.to_string())?;
     let mut last_report_ms = js_sys::Date::now();
-    while !sweep.advance(STEPS).map_err(|error| error.to_string())? {
+    while !sweep.advance(STEPS_PER_BATCH).map_err(|error| error.to_string())? {
         if js_sys::Date::now() - last_report_ms > PROGRESS_INTERVAL_MS {
             last_report_ms = js_sys::Date::now();
             post_message(&WorkerMessage::Progress(sweep.progress(), sweep.curves()));

@@ -8,7 +8,7 @@
 use js_sys::{Array, Function, Object, Promise, Reflect, Uint8Array};
 use std::cell::{Cell, RefCell};
 use switchyard_base::interpreter::remote::{self, Answer, Message};
-use switchyard_base::interpreter::{self, Fault, Reply, Request};
+use switchyard_base::interpreter::{self, Reply, Request, ScriptError};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 
@@ -17,10 +17,10 @@ thread_local! {
     /// Whether a script was encountered during the dry run of [`preload_if_needed`], or `None`
     /// outside it.
     static SAW_SCRIPT: Cell<Option<bool>> = const { Cell::new(None) };
-    static LOADED: RefCell<Option<Loaded>> = const { RefCell::new(None) };
+    static LOADED: RefCell<Option<Instance>> = const { RefCell::new(None) };
 }
 
-/*>>JsResult*/ type Js<T = JsValue> = Result<T, JsValue>;
+type JsResult<T = JsValue> = Result<T, JsValue>;
 
 /// Enables scripted policies in this program. `source` is called on demand and returns the
 /// interpreter's URL or bytes.
@@ -80,15 +80,15 @@ pub async fn preload_if_needed(read: impl FnOnce()) {
 }
 
 fn serve(request: Request<'_>) -> Reply {
-    let failed = |message: &str| Reply::Failed(Fault::new(0, message));
+    let failed = |message: &str| Reply::Failed(ScriptError::new(0, message));
     let is_dry_run = SAW_SCRIPT.replace(SAW_SCRIPT.get().and(Some(true))).is_some();
-    let load = || if is_dry_run { None } else { Loaded::new(&read().ok()?).ok() };
+    let load = || if is_dry_run { None } else { Instance::new(&read_blocking().ok()?).ok() };
     let Some(loaded) = LOADED.take().or_else(load) else {
         return failed("the interpreter of scripts could not be loaded");
     };
     // After a trap the interpreter's memory is in an unknown state, so drop it. The next request
     // reloads it.
-    let Some(reply) = remote::ask(request, |message| loaded.send(message)) else {
+    let Some(reply) = remote::send_request(request, |message| loaded.send(message)) else {
         return failed("the script exhausted the interpreter");
     };
     LOADED.set(Some(loaded));
@@ -96,16 +96,16 @@ fn serve(request: Request<'_>) -> Reply {
 }
 
 /// The exports of the instantiated interpreter.
-/*>>Instance*/ struct Loaded {
+struct Instance {
     memory: JsValue,
-    /*>>buffer_key*/ buffer: JsValue,
+    buffer_key: JsValue,
     reserve: Function,
     serve: Function,
     reply: Function,
 }
 
-impl Loaded {
-    fn new(bytes: &JsValue) -> Js<Self> {
+impl Instance {
+    fn new(bytes: &JsValue) -> JsResult<Self> {
         let wasm = get(&js_sys::global(), "WebAssembly")?;
         let module = construct(&wasm, "Module", &[bytes])?;
         let exports = get(&construct(&wasm, "Instance", &[&module, &Object::new()])?, "exports")?;
@@ -115,7 +115,7 @@ impl Loaded {
         let reply = function("reply")?;
         Ok(Self {
             memory: get(&exports, "memory")?,
-            buffer: "buffer".into(),
+            buffer_key: "buffer".into(),
             reserve,
             serve,
             reply,
@@ -129,7 +129,7 @@ impl Loaded {
         };
         // Look up the buffer each time, because growing the memory replaces it.
         let bytes = |address, length| {
-            let buffer = Reflect::get(&self.memory, &self.buffer).ok()?;
+            let buffer = Reflect::get(&self.memory, &self.buffer_key).ok()?;
             Some(Uint8Array::new_with_byte_offset_and_length(&buffer, address, length))
         };
         let request = postcard::to_allocvec(message).ok()?;
@@ -140,14 +140,14 @@ impl Loaded {
     }
 }
 
-async fn fetch() -> Js<Loaded> {
+async fn fetch() -> JsResult<Instance> {
     let wait = |promise: JsValue| JsFuture::from(promise.unchecked_into::<Promise>());
     let response = wait(call(&js_sys::global(), "fetch", &[&SOURCE.get()()])?).await?;
-    Loaded::new(&wait(call(&response, "arrayBuffer", &[])?).await?)
+    Instance::new(&wait(call(&response, "arrayBuffer", &[])?).await?)
 }
 
 /// Returns the interpreter's bytes, fetching them synchronously if necessary.
-/*>>read_blocking*/ fn read() -> Js {
+fn read_blocking() -> JsResult {
     let source = SOURCE.get()();
     if source.as_string().is_none() {
         return Ok(source);
@@ -161,11 +161,11 @@ async fn fetch() -> Js<Loaded> {
     Ok(Uint8Array::from(&text.chars().map(|c| c as u8).collect::<Vec<_>>()[..]).into())
 }
 
-fn get(object: &JsValue, name: &str) -> Js {
+fn get(object: &JsValue, name: &str) -> JsResult {
     Reflect::get(object, &name.into())
 }
 
-fn call(object: &JsValue, name: &str, arguments: &[&JsValue]) -> Js {
+fn call(object: &JsValue, name: &str, arguments: &[&JsValue]) -> JsResult {
     Reflect::apply(
         get(object, name)?.unchecked_ref::<Function>(),
         object,
@@ -173,7 +173,7 @@ fn call(object: &JsValue, name: &str, arguments: &[&JsValue]) -> Js {
     )
 }
 
-fn construct(scope: &JsValue, name: &str, arguments: &[&JsValue]) -> Js {
+fn construct(scope: &JsValue, name: &str, arguments: &[&JsValue]) -> JsResult {
     Reflect::construct(
         get(scope, name)?.unchecked_ref::<Function>(),
         &arguments.iter().collect::<Array>(),

@@ -3,7 +3,7 @@
 //!
 //! `embed`, `theme` and `language` are read by `static/lab/boot.js`, before the first paint.
 
-use switchyard_diagram::{Language, View, escaped};
+use switchyard_diagram::{Language, View, escape_xml};
 
 /// The display options in the URL's query string.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -26,7 +26,7 @@ pub fn view_key(view: View) -> &'static str {
 
 impl Query {
     /// Parses a query string, with or without its `?`. Unknown parameters and views are ignored.
-    /*>>parse*/ pub fn read(query: &str) -> Self {
+    pub fn parse(query: &str) -> Self {
         let value = |name: &str| {
             let mut pairs = form_urlencoded::parse(query.trim_start_matches('?').as_bytes());
             pairs
@@ -43,7 +43,7 @@ impl Query {
         }
     }
 
-    /*>>query_string*/ fn pairs(&self) -> String {
+    fn query_string(&self) -> String {
         let values = [
             ("view", self.view.map(view_key)),
             ("consistency", self.consistency.as_deref()),
@@ -54,19 +54,19 @@ impl Query {
     }
 
     /// Returns the URL that opens the input `link` with these options in the laboratory at `page`.
-    /*>>to_url*/ pub fn address(&self, page: &str, link: &str) -> String {
+    pub fn to_url(&self, page: &str, link: &str) -> String {
         let part = |prefix: char, text: &str| {
             if text.is_empty() { String::new() } else { format!("{prefix}{text}") }
         };
-        format!("{page}{}{}", part('?', &self.pairs()), part('#', link))
+        format!("{page}{}{}", part('?', &self.query_string()), part('#', link))
     }
 
     /// Returns HTML that embeds the input `link` in another page: as a figure if the embed script
     /// runs, and as an iframe otherwise.
-    /*>>embed_snippet*/ pub fn snippet(&self, page: &str, link: &str, title: &str, language: Language) -> String {
+    pub fn embed_snippet(&self, page: &str, link: &str, title: &str, language: Language) -> String {
         let site = page.rsplit_once("lab/").map_or(page, |(site, _)| site);
         let language_code = language.code();
-        let pairs = self.pairs();
+        let pairs = self.query_string();
         let frame = format!(
             "{page}?embed&language={language_code}{}{pairs}#{link}",
             if pairs.is_empty() { "" } else { "&" }
@@ -74,10 +74,10 @@ impl Query {
         let model = self
             .consistency
             .as_deref()
-            .map(|key| format!(" data-consistency=\"{}\"", escaped(key)));
+            .map(|key| format!(" data-consistency=\"{}\"", escape_xml(key)));
         let view = view_key(self.view.unwrap_or(View::Operations));
         let model = model.unwrap_or_default();
-        let [site, link, title, frame] = [site, link, title, &frame].map(escaped);
+        let [site, link, title, frame] = [site, link, title, &frame].map(escape_xml);
         format!(
             "<div data-switchyard=\"{link}\" data-views=\"{view}\"{model} data-language=\"{language_code}\" data-autoplay=\"true\">\n\
              <details><summary>{title}</summary><iframe src=\"{frame}\" title=\"{title}\" width=\"100%\" height=\"640\" loading=\"lazy\"></iframe></details>\n\
@@ -97,15 +97,15 @@ mod tests {
             consistency: Some("causal".into()),
             key: Some("a&b #".into()),
         };
-        let address = query.address("lab/", "x1.a");
+        let address = query.to_url("lab/", "x1.a");
         assert_eq!(address, "lab/?view=messages&consistency=causal&key=a%26b+%23#x1.a");
-        assert_eq!(Query::read(&address["lab/".len()..address.len() - "#x1.a".len()]), query);
-        assert_eq!(Query::read("?embed&view=stage&key=").address("lab/", ""), "lab/");
+        assert_eq!(Query::parse(&address["lab/".len()..address.len() - "#x1.a".len()]), query);
+        assert_eq!(Query::parse("?embed&view=stage&key=").to_url("lab/", ""), "lab/");
     }
 
     #[test]
     fn a_title_stays_text_in_the_snippet() {
-        let snippet = Query::default().snippet(
+        let snippet = Query::default().embed_snippet(
             "https://example.org/lab/lab/",
             "lock",
             "\"><b>\n\n",

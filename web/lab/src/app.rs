@@ -6,15 +6,15 @@
 mod location;
 mod files;
 mod figure;
-mod frame;
+mod layout;
 
 use crate::address::Query;
 use crate::browser::{self, ResizeWatcher};
-use crate::connection::{Connection, Source};
+use crate::connection::{Source, WorkerConnection};
 use crate::controls::worker_lost_message;
 use crate::host;
 use crate::protocol::{Catalogue, DrawOptions, RenderedSource, Reply, Request, SourceInfo};
-use files::{dropped_file, open};
+use files::{dropped_file, open_file};
 use gloo_events::{EventListener, EventListenerOptions};
 use location::settings_from_address;
 use std::rc::Rc;
@@ -25,8 +25,9 @@ use yew::{Component, Context, Html, NodeRef};
 
 /// The origin of the laboratory's input.
 #[derive(Clone, Debug, PartialEq)]
-/*>>InputOrigin*/ pub enum Origin {
-    /// The page's URL, or the return from a search result to its scenario. Neither adds an entry to the browser's history.
+pub enum InputOrigin {
+    /// The page's URL, or the return from a search result to its scenario. Neither adds an entry to
+    /// the browser's history.
     Address,
     /// The list of built-ins. Errors in reading or saving a file are also given this origin.
     Chooser,
@@ -42,7 +43,7 @@ use yew::{Component, Context, Html, NodeRef};
 #[derive(Clone, PartialEq)]
 struct ViewSettings {
     source: Source,
-    origin: Origin,
+    origin: InputOrigin,
     query: Query,
     window: Option<(i64, i64)>,
 }
@@ -68,13 +69,13 @@ struct SearchTarget {
 
 /// A message to the [`Lab`] component.
 pub enum Message {
-    Open(Source, Origin),
+    Open(Source, InputOrigin),
     OpenFile(File),
     Unreadable(String),
     Navigated,
-    /*>>SetQuery*/ Choose(Query),
-    /*>>SetTimeWindow*/ Window(Option<(i64, i64)>),
-    /*>>SetCondition*/ Condition((String, bool)),
+    SetQuery(Query),
+    SetTimeWindow(Option<(i64, i64)>),
+    SetCondition((String, bool)),
     Resized,
     ToggleLanguage,
     ToggleEditor,
@@ -95,8 +96,8 @@ pub struct Lab {
     pending: Option<(ViewSettings, DrawOptions)>,
     displayed: Option<Displayed>,
     search_target: Option<SearchTarget>,
-    error: Option<(Origin, String)>,
-    connection: Option<Connection>,
+    error: Option<(InputOrigin, String)>,
+    connection: Option<WorkerConnection>,
     /// The element that determines the picture's width.
     picture_ref: NodeRef,
     width: u32,
@@ -145,27 +146,31 @@ impl Component for Lab {
 
     fn update(&mut self, cx: &Context<Self>, message: Message) -> bool {
         match message {
-            Message::Open(source, Origin::Search) if source == self.requested.source => {
+            Message::Open(source, InputOrigin::Search) if source == self.requested.source => {
                 self.focus = Some("#headline")
             }
             Message::Open(source, origin) => {
                 // An edited history is checked against the same model.
-                let consistency =
-                    self.requested.query.consistency.clone().filter(|_| origin == Origin::Editor);
+                let consistency = self
+                    .requested
+                    .query
+                    .consistency
+                    .clone()
+                    .filter(|_| origin == InputOrigin::Editor);
                 let query = Query { consistency, ..Query::default() };
                 self.request_view(cx, ViewSettings { source, origin, query, window: None });
             }
             Message::OpenFile(file) => {
-                cx.link().send_future_batch(open(file, self.language, self.embedded))
+                cx.link().send_future_batch(open_file(file, self.language, self.embedded))
             }
-            Message::Unreadable(error) => self.error = Some((Origin::Chooser, error)),
+            Message::Unreadable(error) => self.error = Some((InputOrigin::Chooser, error)),
             Message::Navigated => self.request_view(cx, settings_from_address()),
-            Message::Choose(query) => self
+            Message::SetQuery(query) => self
                 .request_view(cx, ViewSettings { query, window: None, ..self.requested.clone() }),
-            Message::Window(window) => {
+            Message::SetTimeWindow(window) => {
                 self.request_view(cx, ViewSettings { window, ..self.requested.clone() })
             }
-            Message::Condition((condition, typed)) => {
+            Message::SetCondition((condition, typed)) => {
                 if let Some(target) = &mut self.search_target {
                     target.condition = condition;
                     target.typed = typed;
@@ -186,7 +191,7 @@ impl Component for Lab {
             Message::Replied(reply) => self.on_reply(cx, reply),
             Message::FromHost(event) => {
                 if self.embedded {
-                    host::answer(
+                    host::answer_command(
                         &event,
                         self.displayed
                             .as_ref()
@@ -236,9 +241,9 @@ impl Lab {
         DrawOptions { consistency, view, key, window, width, language, theme: Theme::Page }
     }
 
-    fn connection(&mut self, cx: &Context<Self>) -> &Connection {
+    fn connection(&mut self, cx: &Context<Self>) -> &WorkerConnection {
         self.connection
-            .get_or_insert_with(|| Connection::open(cx.link().callback(Message::Replied)))
+            .get_or_insert_with(|| WorkerConnection::open(cx.link().callback(Message::Replied)))
     }
 
     fn send_request(&mut self, cx: &Context<Self>) {
@@ -301,7 +306,7 @@ impl Lab {
             .displayed
             .as_ref()
             .is_none_or(|displayed| displayed.view_settings.source != view_settings.source);
-        if is_new && view_settings.origin == Origin::Search {
+        if is_new && view_settings.origin == InputOrigin::Search {
             self.focus = Some("#headline");
         } else if is_new
             && self
@@ -310,7 +315,7 @@ impl Lab {
                 .is_none_or(|target| target.source != view_settings.source)
         {
             let condition = rendered
-                .about
+                .info
                 .conditions
                 .first()
                 .map(|condition| condition.en.clone())
@@ -318,7 +323,7 @@ impl Lab {
             let generation = self.search_target.as_ref().map_or(0, |target| target.generation + 1);
             self.search_target = Some(SearchTarget {
                 source: view_settings.source.clone(),
-                about: rendered.about.clone(),
+                about: rendered.info.clone(),
                 condition,
                 typed: false,
                 generation,
@@ -327,7 +332,7 @@ impl Lab {
         if self.embedded && self.displayed.is_none() {
             host::report_ready(rendered.caption.as_ref());
         }
-        let adds_history_entry = is_new && view_settings.origin != Origin::Address;
+        let adds_history_entry = is_new && view_settings.origin != InputOrigin::Address;
         let drawing = rendered.drawing.take().map(Rc::new);
         self.displayed = Some(Displayed { view_settings, rendered, drawing });
         if let Some(document) = browser::document() {
@@ -338,10 +343,10 @@ impl Lab {
         }
     }
 
-    fn show_error(&mut self, origin: Origin, error: String) {
+    fn show_error(&mut self, origin: InputOrigin, error: String) {
         let error = match &origin {
-            Origin::File { name, note: Some(note) } => format!("{name}: {error} ({note})"),
-            Origin::File { name, note: None } => format!("{name}: {error}"),
+            InputOrigin::File { name, note: Some(note) } => format!("{name}: {error} ({note})"),
+            InputOrigin::File { name, note: None } => format!("{name}: {error}"),
             _ => error,
         };
         match &self.displayed {
@@ -355,11 +360,11 @@ impl Lab {
     fn title(&self) -> &str {
         match &self.displayed {
             Some(Displayed {
-                view_settings: ViewSettings { origin: Origin::File { name, .. }, .. },
+                view_settings: ViewSettings { origin: InputOrigin::File { name, .. }, .. },
                 ..
             }) => name,
-            Some(displayed) if !displayed.rendered.about.title.en.is_empty() => {
-                displayed.rendered.about.title.get(self.language)
+            Some(displayed) if !displayed.rendered.info.title.en.is_empty() => {
+                displayed.rendered.info.title.get(self.language)
             }
             Some(_) if self.language == Language::Zh => "未命名",
             Some(_) => "Untitled",

@@ -1,10 +1,12 @@
 //! The browser's interfaces: those of [`switchyard_browser`], and those that only the laboratory
 //! needs.
 
-pub use switchyard_browser::{ResizeWatcher, copy, document, element, error_message, focus_first};
+pub use switchyard_browser::{
+    ResizeWatcher, copy_to_clipboard, document, error_message, focus_first, query_element,
+};
 
 use js_sys::{Array, JsString};
-use switchyard_browser::{download, root, store};
+use switchyard_browser::{download, root_element, store};
 use switchyard_diagram::Language;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, Element, HtmlElement, ScrollIntoViewOptions, ScrollLogicalPosition, Window};
@@ -22,21 +24,21 @@ pub fn scroll_into_view(element: &Element) {
 }
 
 /// Focuses and clicks the button that matches `selector`.
-/*>>click_button*/ pub fn press(selector: &str) {
+pub fn click_button(selector: &str) {
     focus_first(selector);
-    if let Some(element) = element(selector) {
+    if let Some(element) = query_element(selector) {
         element.unchecked_ref::<HtmlElement>().click();
     }
 }
 
 /// Returns an attribute of `<html>`, where `boot.js` records the user's preferences.
 fn preference(name: &str) -> Option<String> {
-    root()?.get_attribute(name)
+    root_element()?.get_attribute(name)
 }
 
 /// Sets an attribute of `<html>`, and stores the value under `key` for all pages of the site.
 fn set_preference(attribute: &str, key: &str, value: &str) {
-    if let Some(root) = root() {
+    if let Some(root) = root_element() {
         let _ = root.set_attribute(attribute, value);
     }
     store(key, value);
@@ -59,7 +61,7 @@ pub fn set_language(language: Language) {
 
 /// Returns whether the dark theme is active.
 pub fn is_dark() -> bool {
-    preference("data-theme").map_or_else(switchyard_browser::is_dark, |theme| theme == "dark")
+    preference("data-theme").map_or_else(switchyard_browser::prefers_dark, |theme| theme == "dark")
 }
 
 /// Switches between the light and the dark theme, for all pages of the site.
@@ -81,6 +83,6 @@ pub fn fragment() -> JsString {
 }
 
 /// Downloads `text` as a file called `name`.
-/*>>download_text*/ pub fn save(text: &JsString, name: &str) -> Result<(), JsValue> {
+pub fn download_text(text: &JsString, name: &str) -> Result<(), JsValue> {
     download(&Blob::new_with_str_sequence(&Array::of1(text))?, name)
 }

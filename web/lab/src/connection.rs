@@ -11,9 +11,9 @@ use yew::Callback;
 pub type Source = JsString;
 
 /// A web worker that answers requests in order. Holds `None` if the browser refused to start it.
-/*>>WorkerConnection*/ pub struct Connection(Option<Worker>);
+pub struct WorkerConnection(Option<Worker>);
 
-impl Connection {
+impl WorkerConnection {
     /// Starts a worker. A failure to start is reported as [`Reply::Lost`], like any later failure.
     pub fn open(callback: Callback<Reply>) -> Self {
         let on_reply = callback.clone();

@@ -100,7 +100,7 @@ pub fn icon_button(
 }
 
 /// Renders a tick, a cross, or a question mark for an unknown verdict.
-/*>>verdict_icon*/ pub fn verdict_sign(holds: Option<bool>) -> Html {
+pub fn verdict_icon(holds: Option<bool>) -> Html {
     let (class, path) = match holds {
         Some(true) => ("sign good", "M4.5 8.4l2.4 2.4 4.6-5.2"),
         Some(false) => ("sign bad", "M5.2 5.2l5.6 5.6M10.8 5.2l-5.6 5.6"),

@@ -30,7 +30,8 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
     let reset = draft.setter();
     use_effect_with(text.clone(), move |text| reset.set(text.clone()));
     let lines = draft.split('\n').count();
-    let error_line = error.as_deref().and_then(line_of).filter(|line| (1..=lines).contains(line));
+    let error_line =
+        error.as_deref().and_then(error_line_number).filter(|line| (1..=lines).contains(line));
     let field = node.clone();
     // Move the caret to the start, because setting a field's value puts it at the end.
     use_effect_with((), move |()| {
@@ -93,7 +94,7 @@ pub fn Editor(Props { text, error, language, run }: &Props) -> Html {
 }
 
 /// Extracts the line number from an error message.
-/*>>error_line_number*/ fn line_of(error: &str) -> Option<usize> {
+fn error_line_number(error: &str) -> Option<usize> {
     error
         .split("line ")
         .skip(1)
@@ -108,6 +109,6 @@ mod tests {
     fn an_error_names_its_line() {
         let errors =
             ["line 4, column 2: store.nodes", "the deadline is wrong (line 12)", "no line at all"];
-        assert_eq!(errors.map(line_of), [Some(4), Some(12), None]);
+        assert_eq!(errors.map(error_line_number), [Some(4), Some(12), None]);
     }
 }

@@ -1,10 +1,10 @@
 //! The model checker: a web worker of its own visits every interleaving of a small system.
 
-use crate::connection::{Connection, Source};
+use crate::connection::{Source, WorkerConnection};
 use crate::controls::{
-    NumberField, error_alert, format_count, number_value, verdict_sign, worker_lost_message,
+    NumberField, error_alert, format_count, number_value, verdict_icon, worker_lost_message,
 };
-use crate::protocol::{Exploration, Outcome, Reply, Request};
+use crate::protocol::{Exploration, PropertyOutcome, Reply, Request};
 use switchyard_diagram::Language;
 use switchyard_text::translate;
 use yew::{Callback, Component, Context, Html, NodeRef, Properties, SubmitEvent, html};
@@ -47,7 +47,7 @@ enum State {
     #[default]
     Idle,
     Running {
-        _connection: Connection,
+        _connection: WorkerConnection,
         exploration: Exploration,
     },
     Cancelled(u64),
@@ -124,7 +124,7 @@ impl Explore {
     fn start(&self, cx: &Context<Self>) -> State {
         let depth = number_value(&self.depth).map(|depth| depth.min(DEPTH_MAX) as u32);
         let states = number_value(&self.states).unwrap_or(STATES_DEFAULT).min(STATES_MAX);
-        let connection = Connection::open(cx.link().callback(Message::Replied));
+        let connection = WorkerConnection::open(cx.link().callback(Message::Replied));
         connection.send(&Request::Explore { depth, states }, &cx.props().source);
         State::Running { _connection: connection, exploration: Exploration::default() }
     }
@@ -164,7 +164,7 @@ fn exploration_result(props: &Props, exploration: &Exploration) -> Html {
     }
 }
 
-fn property(props: &Props, outcome: &Outcome) -> Html {
+fn property(props: &Props, outcome: &PropertyOutcome) -> Html {
     let language = props.language;
     let steps = outcome.steps;
     let expected = match outcome.expect.as_str() {
@@ -189,7 +189,7 @@ fn property(props: &Props, outcome: &Outcome) -> Html {
     };
     html! {
         <li>
-            { verdict_sign(outcome.holds) }
+            { verdict_icon(outcome.holds) }
             <div>
                 { outcome.name.get(language) }<small>{ verdict }</small>
                 if let Some(text) = outcome.text.clone() {

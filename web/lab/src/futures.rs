@@ -1,7 +1,7 @@
 //! Sampled futures: estimates the probability of a condition by continuing the run from earlier
 //! times with other seeds.
 
-use crate::connection::{Connection, Source};
+use crate::connection::{Source, WorkerConnection};
 use crate::controls::{error_alert, worker_lost_message};
 use crate::picture::Picture;
 use crate::protocol::{DrawOptions, Reply, Request};
@@ -35,7 +35,7 @@ pub enum Message {
 #[derive(Default)]
 pub struct Futures {
     /// The worker, which caches the samples and redraws them for another width or language.
-    connection: Option<Connection>,
+    connection: Option<WorkerConnection>,
     curve: Option<Result<Rc<Drawing>, String>>,
 }
 
@@ -76,7 +76,7 @@ impl Component for Futures {
             Message::Pressed if self.connection.is_some() => *self = Self::default(),
             Message::Pressed => {
                 *self = Self {
-                    connection: Some(Connection::open(cx.link().callback(Message::Replied))),
+                    connection: Some(WorkerConnection::open(cx.link().callback(Message::Replied))),
                     curve: None,
                 };
                 self.send_request(cx.props());

@@ -23,13 +23,13 @@ pub fn report_failure(message: &str) {
 /// Sends the host page the height that the iframe needs, including its border.
 pub fn report_height() {
     // The border takes 1 px at the top and 1 px at the bottom.
-    let height =
-        browser::element("#lab").map(|page| page.get_bounding_client_rect().height().ceil() + 2.0);
+    let height = browser::query_element("#lab")
+        .map(|page| page.get_bounding_client_rect().height().ceil() + 2.0);
     post(json!({ "event": "height", "height": height }));
 }
 
 /// Replies to `event` if it is a command from the host page.
-/*>>answer_command*/ pub fn answer(event: &MessageEvent, caption: Option<&Caption>) -> Option<()> {
+pub fn answer_command(event: &MessageEvent, caption: Option<&Caption>) -> Option<()> {
     let parent = browser::window().parent().ok()??;
     let field = |name: &str| Reflect::get(&event.data(), &name.into()).ok();
     if !Object::is(&event.source()?.into(), &parent) || field("switchyard")?.as_f64() != Some(1.0) {

@@ -3,7 +3,7 @@
 
 mod ranges;
 
-use crate::connection::{Connection, Source};
+use crate::connection::{Source, WorkerConnection};
 use crate::controls::{
     NumberField, Select, error_alert, format_count, number_value, worker_lost_message,
 };
@@ -64,7 +64,7 @@ enum State {
     #[default]
     Idle,
     Running {
-        connections: Vec<Connection>,
+        connections: Vec<WorkerConnection>,
         ranges: SeedRanges,
         condition: String,
         started_ms: f64,
@@ -76,13 +76,13 @@ enum State {
     Failed(String),
 }
 
-/*>>max_threads*/ fn cores() -> usize {
-    switchyard_browser::cores().min(THREADS_MAX)
+fn max_threads() -> usize {
+    switchyard_browser::core_count().min(THREADS_MAX)
 }
 
 /// Returns the default number of threads, which leaves one core for the page.
 fn default_threads() -> usize {
-    (cores() - 1).max(1)
+    (max_threads() - 1).max(1)
 }
 
 impl Component for Hunt {
@@ -121,7 +121,7 @@ impl Component for Hunt {
                     { conditions(cx.props(), running) }
                     <div class="fields">
                         <NumberField node={&self.seeds} id="seeds" label={translate!(language, "Seeds", "种子数")} placeholder={format_count(SEEDS_DEFAULT)} max={SEEDS_MAX} />
-                        <NumberField node={&self.threads} id="threads" label={translate!(language, "Threads", "线程数")} placeholder={default_threads().to_string()} max={cores() as u64} />
+                        <NumberField node={&self.threads} id="threads" label={translate!(language, "Threads", "线程数")} placeholder={default_threads().to_string()} max={max_threads() as u64} />
                         <button class={(!running).then_some("main")} id="hunt" data-testid="hunt">
                             { if running { translate!(language, "Cancel", "取消") } else { translate!(language, "Hunt", "搜寻") } }
                         </button>
@@ -138,9 +138,9 @@ impl Component for Hunt {
 impl Hunt {
     fn start(&mut self, cx: &Context<Self>) {
         let threads = number_value(&self.threads)
-            .map_or_else(default_threads, |threads| (threads as usize).clamp(1, cores()));
+            .map_or_else(default_threads, |threads| (threads as usize).clamp(1, max_threads()));
         let connect = |thread| {
-            Connection::open(cx.link().callback(move |reply| Message::Replied(thread, reply)))
+            WorkerConnection::open(cx.link().callback(move |reply| Message::Replied(thread, reply)))
         };
         self.state = State::Running {
             connections: (0..threads).map(connect).collect(),
@@ -158,7 +158,7 @@ impl Hunt {
         match reply {
             Reply::Ready(_) => {}
             Reply::Hunted(counterexample) => ranges.finish(thread, counterexample),
-            Reply::Tried(tried) => return ranges.advance(thread, tried),
+            Reply::Tried(tried) => return ranges.record_progress(thread, tried),
             Reply::Refused(error) => return self.state = State::Failed(error),
             Reply::Lost(reason) => {
                 return self.state =
@@ -170,7 +170,7 @@ impl Hunt {
             connections[thread]
                 .send(&Request::Hunt { condition: condition.clone(), seeds }, &cx.props().source);
         } else if ranges.is_over() {
-            if let Some(counterexample) = ranges.best() {
+            if let Some(counterexample) = ranges.best_counterexample() {
                 cx.props().show.emit(counterexample.text.clone());
             }
             self.end();
@@ -188,7 +188,7 @@ impl Hunt {
         let State::Finished { ranges, seconds } = &self.state else { return Html::default() };
         let language = props.language;
         let tried = format_count(ranges.tried());
-        let message = match (ranges.is_over(), ranges.best()) {
+        let message = match (ranges.is_over(), ranges.best_counterexample()) {
             (true, Some(counterexample)) => {
                 return counterexample_result(props, counterexample, *seconds);
             }
@@ -232,10 +232,10 @@ fn conditions(props: &Props, running: bool) -> Html {
 
 fn progress(ranges: &SeedRanges, language: Language) -> Html {
     let tried = format_count(ranges.tried());
-    let total = format_count(ranges.end());
+    let total = format_count(ranges.seed_count());
     html! {
         <label class="progress" data-testid="hunt-progress">
-            <progress max={ranges.end().to_string()} value={ranges.tried().to_string()} />
+            <progress max={ranges.seed_count().to_string()} value={ranges.tried().to_string()} />
             { translate!(language, "{tried} of {total} seeds", "已尝试 {tried} 个种子，共 {total} 个") }
         </label>
     }
@@ -254,7 +254,7 @@ fn counterexample_result(props: &Props, counterexample: &Counterexample, seconds
                 <div><dt>{ translate!(language, "steps after shrinking", "步数（收缩前后）") }</dt><dd>{ format!("{steps_before} → {steps}") }</dd></div>
             </dl>
             <ol class="storyboard">{ for counterexample.storyboard.iter().map(|step| html! { <li>{ step.get(language) }</li> }) }</ol>
-            if let Some(link) = &counterexample.playground {
+            if let Some(link) = &counterexample.playground_link {
                 <a class="button main" data-testid="found" href={format!("../play/#{link}")}>{ translate!(language, "Open in the playground", "在演练场中打开") }</a>
             } else {
                 <button data-testid="found" onclick={props.show.reform(move |_| text.clone())}>{ translate!(language, "Show this run", "显示这次运行") }</button>

@@ -8,7 +8,7 @@
 //! | [`protocol`], `connection` | requests and replies; the connection to a web worker |
 //! | `address` | the URL, and the snippet for other pages |
 //! | `app` | the state of the page, and its frame |
-//! | `picture`, `window`, `pager` | a drawing with its stops; zoom and pan; paging |
+//! | `picture`, `time_window`, `pager` | a drawing with its stops; zoom and pan; paging |
 //! | `editor`, `share` | the text editor; links, downloads and the embedding snippet |
 //! | `hunt`, `explore`, `futures` | the three searches |
 //! | `host` | messages to and from the page around an embedded figure |
@@ -19,7 +19,7 @@ mod connection;
 mod address;
 mod app;
 mod picture;
-mod window;
+mod time_window;
 mod pager;
 mod editor;
 mod share;
@@ -32,7 +32,7 @@ mod browser;
 
 /// Starts the application, replacing the static placeholder that was shown while it loaded.
 pub fn start() {
-    if let Some(root) = browser::element("#lab") {
+    if let Some(root) = browser::query_element("#lab") {
         yew::Renderer::<app::Lab>::with_root(root).render();
     }
 }

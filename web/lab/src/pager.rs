@@ -30,29 +30,29 @@ impl<'p> Pager<'p> {
     /// Returns the last page that starts before the window, so that paging skips nothing.
     fn previous(self) -> Option<Window> {
         let (window_start, _) = self.window;
-self.pages.iter().rev().find(|(start, _)| *start < window_start).copied()
+        self.pages.iter().rev().find(|(start, _)| *start < window_start).copied()
     }
 
     fn next(self) -> Option<Window> {
         let (_, window_end) = self.window;
-self.pages.iter().find(|(_, end)| *end > window_end).copied()
+        self.pages.iter().find(|(_, end)| *end > window_end).copied()
     }
 
     /// Returns the 1-based numbers of the first and the last page that the window overlaps.
-    /*>>page_numbers*/ fn numbers(self) -> (usize, usize) {
+    fn page_numbers(self) -> (usize, usize) {
         let (window_start, window_end) = self.window;
-let first = self.pages.partition_point(|(start, _)| *start <= window_start).max(1);
+        let first = self.pages.partition_point(|(start, _)| *start <= window_start).max(1);
         (first, self.pages.partition_point(|(start, _)| *start < window_end).max(first))
     }
 
     fn is_on_a_page(self) -> bool {
-        let (first, _) = self.numbers();
-self.pages[first - 1] == self.window
+        let (first, _) = self.page_numbers();
+        self.pages[first - 1] == self.window
     }
 
     /// Describes the current position for a screen reader.
     fn describe(self, language: Language) -> String {
-        let (first, last) = self.numbers();
+        let (first, last) = self.page_numbers();
         let total = format_count(self.pages.len() as u64);
         if self.is_on_a_page() {
             translate!(language, "Page {first} of {total}", "第 {first} 页，共 {total} 页")
@@ -74,7 +74,7 @@ self.pages[first - 1] == self.window
     /// Renders the page number field and the two buttons. The buttons come last, one Shift+Tab from
     /// the picture.
     pub fn view(self, language: Language, show: &Callback<Window>) -> Html {
-        let (first, last) = self.numbers();
+        let (first, last) = self.page_numbers();
         let total = format_count(self.pages.len() as u64);
         let value = if self.is_on_a_page() { first.to_string() } else { String::new() };
         let placeholder =

@@ -7,7 +7,7 @@
 use serde::{Deserialize, Serialize};
 use std::ops::Range;
 use switchyard_diagram::{Caption, Drawing, Language, Text, Theme, View};
-pub use switchyard_diagram::{Exploration, Outcome};
+pub use switchyard_diagram::{Exploration, Outcome, PropertyOutcome};
 
 /// A request from the page to a worker.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -65,11 +65,11 @@ pub enum Reply {
     /// The worker has started and accepts requests.
     Ready(Catalogue),
     /// A source with its caption and picture.
-    /*>>Rendered*/ Shown(Box<RenderedSource>),
+    Shown(Box<RenderedSource>),
     /// An SVG file.
     Figure(String),
     /// The number of seeds of the current range tried so far.
-    /*>>SeedsTried*/ Tried(u64),
+    Tried(u64),
     /// The result of searching a range of seeds.
     Hunted(Option<Counterexample>),
     /// The progress of an exploration, with its properties still empty.
@@ -82,7 +82,7 @@ pub enum Reply {
     Refused(String),
     /// The browser's error message for a worker that failed to load or has crashed. The page
     /// creates this reply itself.
-    /*>>WorkerLost*/ Lost(String),
+    Lost(String),
 }
 
 /// The built-in examples and consistency models that the user can choose from.
@@ -117,7 +117,8 @@ pub struct SourceInfo {
     /// The URL fragment that opens the source, or `None` if it is too long.
     pub link: Option<String>,
     /// The URL fragment that opens the source in the playground, if it is a scheduler scenario.
-    /*>>playground_link*/ pub playground: Option<String>,
+    #[serde(rename = "playground")]
+    pub playground_link: Option<String>,
     /// The suggested conditions for a seed search. Empty if the source cannot be searched.
     pub conditions: Vec<Text>,
     /// Whether all interleavings of the source can be explored.
@@ -128,10 +129,11 @@ pub struct SourceInfo {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct RenderedSource {
     /// The source's metadata.
-    /*>>info*/ pub about: SourceInfo,
+    #[serde(rename = "about")]
+    pub info: SourceInfo,
     /// The verdict and its explanation, or `None` for a scheduler scenario.
     #[serde(rename = "story")]
-pub caption: Option<Caption>,
+    pub caption: Option<Caption>,
     /// The picture, or `None` if there is nothing to draw.
     pub drawing: Option<Drawing>,
     /// Consecutive time windows that cover the whole view. Empty if the drawing already shows all
@@ -160,7 +162,8 @@ pub struct Counterexample {
     /// The text of the scenario that reproduces the run.
     pub text: String,
     /// The run's URL fragment in the playground, if it is displayed there.
-    /*>>playground_link*/ pub playground: Option<String>,
+    #[serde(rename = "playground")]
+    pub playground_link: Option<String>,
     /// A step-by-step description of the run.
     pub storyboard: Vec<Text>,
 }

@@ -32,7 +32,7 @@ pub fn Share(Props { address, snippet, save_figure, save_text, language }: &Prop
             let text = text.clone();
             let copied = copied.clone();
             wasm_bindgen_futures::spawn_local(async move {
-                let succeeded = browser::copy(&text).await;
+                let succeeded = browser::copy_to_clipboard(&text).await;
                 copied.set(Some((text, succeeded)));
             });
         }

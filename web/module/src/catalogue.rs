@@ -1,7 +1,7 @@
 //! The catalogue of scenarios and policies, read from the core's tables.
 
 use crate::convert::to_js;
-use crate::error::{Thrown, record_call};
+use crate::error::{JsException, record_call};
 use serde::Serialize;
 use switchyard::admit::Admit;
 use switchyard::balance::Balance;
@@ -91,14 +91,14 @@ struct ParamEntry {
 
 /// Registers this module's output types for `types.d.ts`.
 #[cfg(test)]
-/*>>declare_types*/ pub fn declare(out: &mut crate::typescript::Declarations) {
+pub fn declare_types(out: &mut crate::typescript::Declarations) {
     out.declare_output::<BuiltinScenario>();
     out.declare_output::<Families>();
 }
 
 /// Returns the built-in scenarios, in the order in which the playground lists them.
 #[wasm_bindgen(unchecked_return_type = "BuiltinScenario[]")]
-pub fn scenarios() -> Result<JsValue, Thrown> {
+pub fn scenarios() -> Result<JsValue, JsException> {
     record_call("scenarios".to_owned())?;
     let entry = |(key, _): &(&'static str, &str)| {
         let scenario = builtin::scenario(key).unwrap_or_default();
@@ -109,7 +109,7 @@ pub fn scenarios() -> Result<JsValue, Thrown> {
 
 /// Returns every policy with its parameters and its source in the literature.
 #[wasm_bindgen(unchecked_return_type = "Families")]
-pub fn policies() -> Result<JsValue, Thrown> {
+pub fn policies() -> Result<JsValue, JsException> {
     record_call("policies".to_owned())?;
     to_js(&Families {
         queue: entries::<Queue>(),

@@ -4,7 +4,7 @@
 //! 64-bit integers are converted to JavaScript numbers, which are exact below 2^53. A run's
 //! counters stay far below that, and a larger seed is rejected.
 
-use crate::error::{Thrown, remember_seed};
+use crate::error::{JsException, remember_seed};
 use js_sys::JSON;
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
@@ -12,7 +12,7 @@ use serde_test::Configure as _;
 use std::collections::BTreeMap;
 use switchyard::builtin;
 use switchyard::clock::Time;
-use switchyard::hint::{hint, short};
+use switchyard::hint::{spelling_hint, truncate_for_message};
 use switchyard::link;
 use switchyard::link::RunLink;
 use switchyard::scenario::{Input, RunConfig, ScenarioError, from_text};
@@ -40,7 +40,8 @@ pub struct Options {
 #[cfg_attr(test, derive(schemars::JsonSchema))]
 #[serde(default, deny_unknown_fields, rename_all = "camelCase")]
 pub struct Limits {
-    /// The limit on events, 10 million by default. A run stops shortly after it reaches this number, or after eight times as many steps, since some steps emit no event.
+    /// The limit on events, 10 million by default. A run stops shortly after it reaches this
+    /// number, or after eight times as many steps, since some steps emit no event.
     pub max_events: Option<u64>,
 }
 
@@ -80,10 +81,10 @@ impl Limits {
 ///
 /// # Errors
 /// Returns an error if JavaScript cannot represent a number exactly.
-pub fn to_js(data: &impl Serialize) -> Result<JsValue, Thrown> {
+pub fn to_js(data: &impl Serialize) -> Result<JsValue, JsException> {
     let serializer = serde_wasm_bindgen::Serializer::json_compatible();
     let converted = data.compact().serialize(&serializer);
-    converted.map_err(|error| Thrown::argument(&error.to_string()))
+    converted.map_err(|error| JsException::invalid_argument(&error.to_string()))
 }
 
 /// Parses an options object, or returns the defaults for `undefined` and `null`. Uses the core's
@@ -91,35 +92,35 @@ pub fn to_js(data: &impl Serialize) -> Result<JsValue, Thrown> {
 ///
 /// # Errors
 /// Returns an error if a field is unknown or has the wrong type.
-/*>>parse_options*/ pub fn options<T: DeserializeOwned + Default>(argument: &JsValue) -> Result<T, Thrown> {
+pub fn parse_options<T: DeserializeOwned + Default>(argument: &JsValue) -> Result<T, JsException> {
     if argument.is_undefined() || argument.is_null() {
         return Ok(T::default());
     }
-    let (text, is_text) = text(argument, "options")?;
-    from_text(&text).map_err(|error| locate_if_text(error, is_text).into())
+    let (text, is_text) = argument_text(argument, "options")?;
+    from_text(&text).map_err(|error| keep_position_if_text(error, is_text).into())
 }
 
 /// Parses a time from a number of seconds, or from a string such as `12.5s` or `250ms`.
 ///
 /// # Errors
 /// Returns an error if `argument` has neither form.
-/*>>parse_time*/ pub fn time(argument: &JsValue) -> Result<Time, Thrown> {
+pub fn parse_time(argument: &JsValue) -> Result<Time, JsException> {
     let parsed = match (argument.as_f64(), argument.as_string()) {
         (Some(f64::INFINITY), _) => return Ok(Time::NEVER),
         (Some(seconds), _) => seconds.to_string().parse::<Time>(),
         (None, Some(text)) => text.parse(),
         (None, None) => {
-            return Err(Thrown::argument(
+            return Err(JsException::invalid_argument(
                 "a time was expected: a number of seconds, or a text such as 250ms",
             ));
         }
     };
-    parsed.map_err(|error| Thrown::argument(&error.to_string()))
+    parsed.map_err(|error| JsException::invalid_argument(&error.to_string()))
 }
 
 /// Returns a string unchanged or an object as JSON, and whether `argument` was a string. The core
 /// parses both and locates errors in them.
-/*>>argument_text*/ fn text(argument: &JsValue, expected: &str) -> Result<(String, bool), Thrown> {
+fn argument_text(argument: &JsValue, expected: &str) -> Result<(String, bool), JsException> {
     if let Some(text) = argument.as_string() {
         return Ok((text, true));
     }
@@ -129,13 +130,13 @@ pub fn to_js(data: &impl Serialize) -> Result<JsValue, Thrown> {
         .flatten()
         .and_then(|json| json.as_string());
     let json = json.ok_or_else(|| {
-        Thrown::argument(&format!("{expected} was expected: a text or an object"))
+        JsException::invalid_argument(&format!("{expected} was expected: a text or an object"))
     })?;
     Ok((json, false))
 }
 
 /// Clears the error's line and column if the input was an object, which has no lines.
-/*>>keep_position_if_text*/ fn locate_if_text(error: ScenarioError, is_text: bool) -> ScenarioError {
+fn keep_position_if_text(error: ScenarioError, is_text: bool) -> ScenarioError {
     if is_text { error } else { ScenarioError { line: 0, column: 0, ..error } }
 }
 
@@ -143,9 +144,9 @@ pub fn to_js(data: &impl Serialize) -> Result<JsValue, Thrown> {
 ///
 /// # Errors
 /// Returns an error if `argument` is not a valid input.
-/*>>parse_input*/ pub fn input(argument: &JsValue) -> Result<Input, Thrown> {
-    let (text, is_text) = text(argument, "an input such as \"crash: w1\"")?;
-    from_text(&text).map_err(|error| locate_if_text(error, is_text).into())
+pub fn parse_input(argument: &JsValue) -> Result<Input, JsException> {
+    let (text, is_text) = argument_text(argument, "an input such as \"crash: w1\"")?;
+    from_text(&text).map_err(|error| keep_position_if_text(error, is_text).into())
 }
 
 /// Parses a scenario from a built-in's name, YAML or JSON text, an object, or a link, and applies
@@ -153,8 +154,8 @@ pub fn to_js(data: &impl Serialize) -> Result<JsValue, Thrown> {
 ///
 /// # Errors
 /// Returns an error for the first problem in the scenario.
-/*>>parse_scenario*/ pub fn scenario(argument: &JsValue, options: &Options) -> Result<RunConfig, Thrown> {
-    let (text, is_text) = text(argument, "a scenario")?;
+pub fn parse_scenario(argument: &JsValue, options: &Options) -> Result<RunConfig, JsException> {
+    let (text, is_text) = argument_text(argument, "a scenario")?;
     let mut overrides: Vec<_> =
         options.set.iter().map(|(path, value)| (path.clone(), yaml(value))).collect();
     overrides.extend(options.until.map(|until| ("until".to_owned(), until.to_string())));
@@ -163,17 +164,18 @@ pub fn to_js(data: &impl Serialize) -> Result<JsValue, Thrown> {
         overrides.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
     let config = if is_text && link::is_link(&text) {
         let config = RunLink::decode(&text)?.to_config();
-        if overrides.is_empty() { config } else { config.changed(&overrides)? }
+        if overrides.is_empty() { config } else { config.into_overridden(&overrides)? }
     } else {
         let text = if is_text { builtin_text(&text)?.unwrap_or(&text) } else { &text };
-        RunConfig::parse_with(text, &overrides).map_err(|error| locate_if_text(error, is_text))?
+        RunConfig::parse_with(text, &overrides)
+            .map_err(|error| keep_position_if_text(error, is_text))?
     };
-    note_seed(config.scenario.seed)?;
+    check_and_record_seed(config.scenario.seed)?;
     Ok(config)
 }
 
 /// Records `seed` for panic reports, or rejects it if JavaScript cannot represent it exactly.
-/*>>check_and_record_seed*/ fn note_seed(seed: u64) -> Result<(), Thrown> {
+fn check_and_record_seed(seed: u64) -> Result<(), JsException> {
     if seed > SEED_MAX {
         let message =
             format!("{seed} is more than JavaScript counts exactly: expected at most {SEED_MAX}");
@@ -187,27 +189,31 @@ pub fn to_js(data: &impl Serialize) -> Result<JsValue, Thrown> {
     Ok(())
 }
 
-/// Creates a session at its start, or at a link's position if `options` overrides nothing. If such a link's run differs in this version, also returns a message about where it diverges.
+/// Creates a session at its start, or at a link's position if `options` overrides nothing. If such
+/// a link's run differs in this version, also returns a message about where it diverges.
 ///
 /// # Errors
-/// Returns an error in the same cases as [`scenario`].
-/*>>open_session*/ pub fn session(argument: &JsValue, options: &Options) -> Result<(Session, Option<String>), Thrown> {
+/// Returns an error in the same cases as [`parse_scenario`].
+pub fn open_session(
+    argument: &JsValue,
+    options: &Options,
+) -> Result<(Session, Option<String>), JsException> {
     let has_no_overrides =
         options.set.is_empty() && options.until.is_none() && options.seed.is_none();
     match argument.as_string().filter(|text| has_no_overrides && link::is_link(text)) {
         Some(text) => {
             let shared = RunLink::decode(&text)?;
-            note_seed(shared.link.scenario.seed)?;
+            check_and_record_seed(shared.link.scenario.seed)?;
             let (session, divergence) = shared.open()?;
             Ok((session, divergence.map(|divergence| divergence.to_string())))
         }
-        None => Ok((Session::from_config(scenario(argument, options)?)?, None)),
+        None => Ok((Session::from_config(parse_scenario(argument, options)?)?, None)),
     }
 }
 
 /// Returns the text of the built-in scenario named `text`, or `None` if `text` does not look like a
 /// name. An unknown name is an error.
-fn builtin_text(text: &str) -> Result<Option<&'static str>, Thrown> {
+fn builtin_text(text: &str) -> Result<Option<&'static str>, JsException> {
     let looks_like_name =
         !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-');
     let found = builtin::SCENARIOS.iter().find(|(key, _)| *key == text).map(|(_, text)| *text);
@@ -215,7 +221,11 @@ fn builtin_text(text: &str) -> Result<Option<&'static str>, Thrown> {
         return Ok(found);
     }
     let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
-    let message = format!("there is no built-in scenario {:?}{}", short(text), hint(text, &keys));
+    let message = format!(
+        "there is no built-in scenario {:?}{}",
+        truncate_for_message(text),
+        spelling_hint(text, &keys)
+    );
     Err(ScenarioError::without_position(message).into())
 }
 

@@ -7,7 +7,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::VecDeque;
 use switchyard::link::LinkError;
 use switchyard::scenario::{Problem, ScenarioError};
-use switchyard::session::Rejected;
+use switchyard::session::ActionRejected;
 use wasm_bindgen::JsValue;
 
 /// Number of recent calls to include in a panic report.
@@ -28,15 +28,15 @@ extern "C" {
 }
 
 /// A JavaScript error to throw to the caller.
-/*>>JsException*/ pub struct Thrown(Error);
+pub struct JsException(Error);
 
-impl From<Thrown> for JsValue {
-    fn from(thrown: Thrown) -> Self {
+impl From<JsException> for JsValue {
+    fn from(thrown: JsException) -> Self {
         thrown.0.into()
     }
 }
 
-impl Thrown {
+impl JsException {
     /// Creates an error whose `name` identifies its kind.
     fn new(name: &str, message: &str) -> Self {
         let error = Error::new(message);
@@ -45,7 +45,7 @@ impl Thrown {
     }
 
     /// Creates a `TypeError` for an invalid argument.
-    /*>>invalid_argument*/ pub fn argument(message: &str) -> Self {
+    pub fn invalid_argument(message: &str) -> Self {
         Self::new("TypeError", message)
     }
 
@@ -57,7 +57,7 @@ impl Thrown {
     }
 }
 
-impl From<ScenarioError> for Thrown {
+impl From<ScenarioError> for JsException {
     fn from(error: ScenarioError) -> Self {
         Self::new("ScenarioError", &error.to_string())
             .with("path", error.path)
@@ -67,20 +67,20 @@ impl From<ScenarioError> for Thrown {
     }
 }
 
-impl From<Problem> for Thrown {
+impl From<Problem> for JsException {
     fn from(Problem { path, message }: Problem) -> Self {
         ScenarioError { line: 0, column: 0, path, message }.into()
     }
 }
 
-impl From<LinkError> for Thrown {
+impl From<LinkError> for JsException {
     fn from(error: LinkError) -> Self {
         Self::new("LinkError", &error.to_string())
     }
 }
 
-impl From<Rejected> for Thrown {
-    fn from(Rejected(reason): Rejected) -> Self {
+impl From<ActionRejected> for JsException {
+    fn from(ActionRejected(reason): ActionRejected) -> Self {
         Self::new("RejectedError", &reason)
     }
 }
@@ -90,9 +90,9 @@ impl From<Rejected> for Thrown {
 ///
 /// # Errors
 /// Returns an error if the module has panicked before.
-pub fn record_call(call: String) -> Result<(), Thrown> {
+pub fn record_call(call: String) -> Result<(), JsException> {
     if POISONED.get() {
-        return Err(Thrown::new(
+        return Err(JsException::new(
             "BrokenError",
             "the simulation broke before: load the module anew",
         ));
@@ -131,7 +131,7 @@ fn throw_panics() {
             calls.join(", ")
         );
         let calls: js_sys::Array = calls.into_iter().map(JsValue::from).collect();
-        let error = Thrown::new("BrokenError", &message)
+        let error = JsException::new("BrokenError", &message)
             .with("seed", SEED.get() as f64)
             .with("calls", calls);
         wasm_bindgen::throw_val(error.into());

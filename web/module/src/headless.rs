@@ -1,7 +1,7 @@
 //! Headless runs, which keep no history, and exercises.
 
-use crate::convert::{self, Limits, Options, options, to_js};
-use crate::error::{Thrown, record_call};
+use crate::convert::{self, Limits, Options, parse_options, to_js};
+use crate::error::{JsException, record_call};
 use js_sys::JSON;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
@@ -45,22 +45,22 @@ struct RunOptions {
 
 /// Registers this module's output types for `types.d.ts`.
 #[cfg(test)]
-/*>>declare_types*/ pub fn declare(out: &mut crate::typescript::Declarations) {
+pub fn declare_types(out: &mut crate::typescript::Declarations) {
     out.declare_output::<Outcome>();
 }
 
 /// Returns the `Outcome` for the current state of `world` as a JavaScript object.
-/*>>outcome_to_js*/ pub fn report(
+pub fn outcome_to_js(
     config: &RunConfig,
     view: &View,
     world: &World,
     fingerprint: Fingerprint,
-) -> Result<JsValue, Thrown> {
+) -> Result<JsValue, JsException> {
     world.check_scripts()?;
     let report = Report::new(&config.scenario, view, world, fingerprint);
     let progress = world.progress();
-    let notes = world.notes_after(config.notes());
-    to_js(&Outcome { over: view.over, met: report.is_met(), report, progress, notes })
+    let notes = world.append_skipped_step_notes(config.notes());
+    to_js(&Outcome { over: view.over, met: report.meets_expectations(), report, progress, notes })
 }
 
 /// Runs a scenario to its end without keeping its history. This is several times as fast as a
@@ -81,16 +81,16 @@ pub fn run(
         param_description = "what of it is replaced, and how far to go at most"
     )]
     given: JsValue,
-) -> Result<JsValue, Thrown> {
+) -> Result<JsValue, JsException> {
     record_call("run".to_owned())?;
-    let RunOptions { seed, until, set, max_events } = options(&given)?;
-    let config = convert::scenario(&scenario, &Options { seed, until, set })?;
+    let RunOptions { seed, until, set, max_events } = parse_options(&given)?;
+    let config = convert::parse_scenario(&scenario, &Options { seed, until, set })?;
     let mut world = World::from_config(&config)?;
     let mut fingerprint = Fingerprint::default();
     Limits { max_events }.run_within(0, |steps| {
-        (world.run_some(Time::NEVER, steps, &mut fingerprint), world.next_seq().0)
+        (world.run_with_step_limit(Time::NEVER, steps, &mut fingerprint), world.next_seq().0)
     });
-    report(&config, &world.view(), &world, fingerprint)
+    outcome_to_js(&config, &world.view(), &world, fingerprint)
 }
 
 /// Parses and validates a scenario.
@@ -110,9 +110,9 @@ pub fn scenario(
         param_description = "what of it is replaced"
     )]
     given: JsValue,
-) -> Result<JsValue, Thrown> {
+) -> Result<JsValue, JsException> {
     record_call("scenario".to_owned())?;
-    to_js(&convert::scenario(&source, &options(&given)?)?)
+    to_js(&convert::parse_scenario(&source, &parse_options(&given)?)?)
 }
 
 /// Solves textbook exercises, and returns one answer per case, in order. A case that cannot be
@@ -124,20 +124,22 @@ pub fn solve(
         param_description = "its kind and its cases"
     )]
     exercise: JsValue,
-) -> Result<JsValue, Thrown> {
+) -> Result<JsValue, JsException> {
     record_call("solve".to_owned())?;
     let text = JSON::stringify(&exercise).ok().and_then(|text| text.as_string());
-    let text = text.ok_or_else(|| Thrown::argument("an exercise was expected: { kind, cases }"))?;
+    let text = text.ok_or_else(|| {
+        JsException::invalid_argument("an exercise was expected: { kind, cases }")
+    })?;
     let answers = switchyard_solve::solve(&text);
     // The answers are already JSON, and the first line belongs to this exercise.
     JSON::parse(answers.text.lines().next().unwrap_or("[]"))
-        .map_err(|_| Thrown::argument("the answers are no JSON"))
+        .map_err(|_| JsException::invalid_argument("the answers are no JSON"))
 }
 
 /// Triggers a panic, to test a page's error handling. Throws a `BrokenError`, as do later calls to
 /// the simulation.
 #[wasm_bindgen(js_name = breakOnPurpose)]
-pub fn break_on_purpose() -> Result<(), Thrown> {
+pub fn break_on_purpose() -> Result<(), JsException> {
     record_call("breakOnPurpose".to_owned())?;
     panic!("this was on purpose");
 }

@@ -1,8 +1,8 @@
 //! The JavaScript `Session` class: an interactive run of a scenario.
 
-use crate::convert::{self, Limits, Options, input, options, time, to_js};
-use crate::error::{Thrown, record_call};
-use crate::headless::report;
+use crate::convert::{self, Limits, Options, parse_input, parse_options, parse_time, to_js};
+use crate::error::{JsException, record_call};
+use crate::headless::outcome_to_js;
 use js_sys::Array;
 use serde::Serialize;
 use switchyard::causality;
@@ -43,7 +43,7 @@ struct Branch {
 
 /// Registers this module's output types for `types.d.ts`.
 #[cfg(test)]
-/*>>declare_types*/ pub fn declare(out: &mut crate::typescript::Declarations) {
+pub fn declare_types(out: &mut crate::typescript::Declarations) {
     out.declare_output::<Branch>();
 }
 
@@ -65,10 +65,10 @@ impl Session {
             param_description = "what of it is replaced"
         )]
         given: JsValue,
-    ) -> Result<Self, Thrown> {
+    ) -> Result<Self, JsException> {
         record_call("new Session".to_owned())?;
-        let overrides: Options = options(&given)?;
-        let (inner, departure) = convert::session(&scenario, &overrides)?;
+        let overrides: Options = parse_options(&given)?;
+        let (inner, departure) = convert::open_session(&scenario, &overrides)?;
         Ok(Self { inner, departure })
     }
 
@@ -87,7 +87,7 @@ impl Session {
     /// The time up to which this branch has been simulated, which is never before `now`.
     #[wasm_bindgen(getter, js_name = knownUntil)]
     pub fn known_until(&self) -> f64 {
-        seconds(self.inner.known_until())
+        seconds(self.inner.simulated_until())
     }
 
     /// Whether the run has no further events.
@@ -105,7 +105,7 @@ impl Session {
     /// The number of events so far, which is also the sequence number of the next one.
     #[wasm_bindgen(getter)]
     pub fn events(&self) -> f64 {
-        self.next() as f64
+        self.event_count() as f64
     }
 
     /// The hash of all events so far: 16 hexadecimal digits, equal on every host for equal runs.
@@ -126,22 +126,22 @@ impl Session {
     ///
     /// Returns the events that happened, or an empty array if none are left.
     #[wasm_bindgen(unchecked_return_type = "TraceEvent[]")]
-    pub fn step(&mut self) -> Result<Array, Thrown> {
+    pub fn step(&mut self) -> Result<Array, JsException> {
         record_call("step".to_owned())?;
-        let before = self.next();
+        let before = self.event_count();
         self.inner.step();
-        self.events_between(before, self.next())
+        self.events_between(before, self.event_count())
     }
 
     /// Rewinds to just before the last event and any that happened in the same step.
     ///
     /// Returns the events that were undone, or an empty array at the start.
     #[wasm_bindgen(js_name = stepBack, unchecked_return_type = "TraceEvent[]")]
-    pub fn step_back(&mut self) -> Result<Array, Thrown> {
+    pub fn step_back(&mut self) -> Result<Array, JsException> {
         record_call("stepBack".to_owned())?;
-        let before = self.next();
+        let before = self.event_count();
         self.inner.step_back();
-        self.events_between(self.next(), before)
+        self.events_between(self.event_count(), before)
     }
 
     /// Seeks forward or back to the time `to`. Afterwards every event due at or before that time
@@ -157,9 +157,9 @@ impl Session {
             param_description = "how far to go at most"
         )]
         limits: JsValue,
-    ) -> Result<bool, Thrown> {
-        let to = time(&to)?;
-        let limits = options::<Limits>(&limits)?;
+    ) -> Result<bool, JsException> {
+        let to = parse_time(&to)?;
+        let limits = parse_options::<Limits>(&limits)?;
         record_call(format!("seek {to}"))?;
         Ok(self.advance_within(to, limits))
     }
@@ -176,8 +176,8 @@ impl Session {
             param_description = "how far to go at most"
         )]
         limits: JsValue,
-    ) -> Result<JsValue, Thrown> {
-        let limits = options::<Limits>(&limits)?;
+    ) -> Result<JsValue, JsException> {
+        let limits = parse_options::<Limits>(&limits)?;
         record_call("run".to_owned())?;
         self.advance_within(Time::NEVER, limits);
         self.report()
@@ -195,17 +195,17 @@ impl Session {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "string | Input", param_description = "what to do")]
         what: JsValue,
-    ) -> Result<Array, Thrown> {
-        let input = input(&what)?;
+    ) -> Result<Array, JsException> {
+        let input = parse_input(&what)?;
         record_call(format!("act {input:?} at {}", self.inner.now()))?;
-        let first = self.inner.act(input)?;
-        self.events_between(first.0, self.next())
+        let first = self.inner.apply_input(input)?;
+        self.events_between(first.0, self.event_count())
     }
 
     /// Returns the current state: the leader, the running and waiting tasks, the messages in
     /// flight, and the metrics.
     #[wasm_bindgen(unchecked_return_type = "View")]
-    pub fn view(&self) -> Result<JsValue, Thrown> {
+    pub fn view(&self) -> Result<JsValue, JsException> {
         record_call("view".to_owned())?;
         to_js(&self.inner.view())
     }
@@ -220,27 +220,27 @@ impl Session {
             param_description = "the number of the first event wanted"
         )]
         since: Option<f64>,
-    ) -> Result<Array, Thrown> {
+    ) -> Result<Array, JsException> {
         record_call("trace".to_owned())?;
         // Negative numbers and NaN become 0.
-        self.events_between(since.unwrap_or_default() as u64, self.next())
+        self.events_between(since.unwrap_or_default() as u64, self.event_count())
     }
 
     /// Returns the bars of this branch's Gantt chart, ordered by start time, including those
     /// already simulated beyond `now`.
     #[wasm_bindgen(unchecked_return_type = "Span[]")]
-    pub fn spans(&self) -> Result<JsValue, Thrown> {
+    pub fn spans(&self) -> Result<JsValue, JsException> {
         record_call("spans".to_owned())?;
         to_js(&self.inner.spans())
     }
 
     /// Returns the metrics and expectations as of now.
     #[wasm_bindgen(unchecked_return_type = "Outcome")]
-    pub fn report(&self) -> Result<JsValue, Thrown> {
+    pub fn report(&self) -> Result<JsValue, JsException> {
         record_call("report".to_owned())?;
         let view = self.inner.view();
         let fingerprint = self.inner.fingerprint();
-        report(&self.inner.to_config(), &view, self.inner.world(), fingerprint)
+        outcome_to_js(&self.inner.to_config(), &view, self.inner.world(), fingerprint)
     }
 
     /// Returns the details of a task, or `undefined` if it does not exist or ended long ago.
@@ -248,7 +248,7 @@ impl Session {
     pub fn task(
         &self,
         #[wasm_bindgen(unchecked_param_type = "TaskId", param_description = "which")] id: u32,
-    ) -> Result<JsValue, Thrown> {
+    ) -> Result<JsValue, JsException> {
         record_call(format!("task {id}"))?;
         self.inner.task(TaskId(id)).map_or(Ok(JsValue::UNDEFINED), |task| to_js(&task))
     }
@@ -260,7 +260,7 @@ impl Session {
         &self,
         #[wasm_bindgen(unchecked_param_type = "Seq", param_description = "the event's number")]
         event: f64,
-    ) -> Result<JsValue, Thrown> {
+    ) -> Result<JsValue, JsException> {
         record_call(format!("why {event}"))?;
         causality::chain(&self.inner, Seq(event as u64))
             .map_or(Ok(JsValue::UNDEFINED), |chain| to_js(&chain))
@@ -273,7 +273,7 @@ impl Session {
         &self,
         #[wasm_bindgen(unchecked_param_type = "Seq", param_description = "the event's number")]
         event: f64,
-    ) -> Result<JsValue, Thrown> {
+    ) -> Result<JsValue, JsException> {
         record_call(format!("funnel {event}"))?;
         self.inner.funnel(Seq(event as u64)).map_or(Ok(JsValue::UNDEFINED), |funnel| to_js(&funnel))
     }
@@ -281,27 +281,27 @@ impl Session {
     /// Returns the scenario with this branch's manual inputs added to its script, so that a new
     /// session reproduces the run.
     #[wasm_bindgen(unchecked_return_type = "Scenario")]
-    pub fn scenario(&self) -> Result<JsValue, Thrown> {
+    pub fn scenario(&self) -> Result<JsValue, JsException> {
         record_call("scenario".to_owned())?;
         to_js(&self.inner.to_config())
     }
 
     /// Returns the result of `scenario()` as human-readable YAML.
-    pub fn yaml(&self) -> Result<String, Thrown> {
+    pub fn yaml(&self) -> Result<String, JsException> {
         record_call("yaml".to_owned())?;
         Ok(self.inner.to_config().to_yaml())
     }
 
     /// Returns this branch's manual inputs, in order.
     #[wasm_bindgen(unchecked_return_type = "Step[]")]
-    pub fn inputs(&self) -> Result<JsValue, Thrown> {
+    pub fn inputs(&self) -> Result<JsValue, JsException> {
         record_call("inputs".to_owned())?;
         to_js(&self.inner.inputs())
     }
 
     /// Returns a link to the current time with all branches, as the part after `#` in the
     /// playground's URL.
-    pub fn link(&self) -> Result<String, Thrown> {
+    pub fn link(&self) -> Result<String, JsException> {
         record_call("link".to_owned())?;
         Ok(RunLink::from_session(&self.inner).encode())
     }
@@ -314,7 +314,7 @@ impl Session {
 
     /// Returns all branches, oldest first. There are at most 16.
     #[wasm_bindgen(unchecked_return_type = "Branch[]")]
-    pub fn branches(&self) -> Result<JsValue, Thrown> {
+    pub fn branches(&self) -> Result<JsValue, JsException> {
         record_call("branches".to_owned())?;
         let branch = |branch: session::BranchView| Branch {
             id: branch.id.0,
@@ -327,7 +327,7 @@ impl Session {
     }
 
     /// Creates a branch at the current time, switches to it, and returns its number.
-    pub fn fork(&mut self) -> Result<u32, Thrown> {
+    pub fn fork(&mut self) -> Result<u32, JsException> {
         record_call("fork".to_owned())?;
         Ok(self.inner.fork().0)
     }
@@ -338,25 +338,25 @@ impl Session {
     pub fn switch_to(
         &mut self,
         #[wasm_bindgen(param_description = "its number")] branch: u32,
-    ) -> Result<bool, Thrown> {
+    ) -> Result<bool, JsException> {
         record_call(format!("switchTo {branch}"))?;
-        self.inner.switch(BranchId(branch));
+        self.inner.switch_branch(BranchId(branch));
         Ok(self.branch() == branch)
     }
 }
 
 impl Session {
-    /*>>event_count*/ fn next(&self) -> u64 {
+    fn event_count(&self) -> u64 {
         self.inner.world().next_seq().0
     }
 
     fn advance_within(&mut self, to: Time, limits: Limits) -> bool {
-        let before = self.next();
-        limits.run_within(before, |steps| (self.inner.advance(to, steps), self.next()))
+        let before = self.event_count();
+        limits.run_within(before, |steps| (self.inner.advance(to, steps), self.event_count()))
     }
 
     /// Returns the retained events with sequence numbers in `since..until`.
-    fn events_between(&self, since: u64, until: u64) -> Result<Array, Thrown> {
+    fn events_between(&self, since: u64, until: u64) -> Result<Array, JsException> {
         let trace = self.inner.trace();
         let events = Array::new();
         for event in trace.since(Seq(since)).take_while(|event| event.seq.0 < until) {

@@ -1,10 +1,10 @@
 //! A teacher's tools: homework sheets, and the completion codes of a class. The guide's pages are
 //! built on them.
 
-use crate::convert::{options, to_js};
-use crate::error::{Thrown, record_call};
+use crate::convert::{parse_options, to_js};
+use crate::error::{JsException, record_call};
 use serde::{Deserialize, Serialize};
-use switchyard::class::{Class, ClassEntry};
+use switchyard::class::{ClassEntry, GradedClass};
 use switchyard::exercise::Assignment;
 use switchyard::homework::{Homework, HomeworkOptions};
 use switchyard::markup::{Lang, Markup};
@@ -56,7 +56,7 @@ struct ClassReport<'a> {
 
 /// Registers this module's input and output types for `types.d.ts`.
 #[cfg(test)]
-/*>>declare_types*/ pub fn declare(out: &mut crate::typescript::Declarations) {
+pub fn declare_types(out: &mut crate::typescript::Declarations) {
     out.declare_input::<HomeworkOptions>();
     out.declare_input::<ClassOptions>();
     out.declare_output::<HomeworkPages>();
@@ -74,10 +74,10 @@ pub fn homework(
         param_description = "the table of jobs, the policies, the students"
     )]
     given: JsValue,
-) -> Result<JsValue, Thrown> {
+) -> Result<JsValue, JsException> {
     record_call("homework".to_owned())?;
-    let homework = Homework::new(&options::<HomeworkOptions>(&given)?)
-        .map_err(|error| Thrown::argument(&error))?;
+    let homework = Homework::new(&parse_options::<HomeworkOptions>(&given)?)
+        .map_err(|error| JsException::invalid_argument(&error))?;
     to_js(&HomeworkPages {
         sheets: homework.sheets(),
         answers: homework.answers(),
@@ -95,15 +95,16 @@ pub fn grade_class(
         param_description = "the text, and the teacher's own exercises"
     )]
     given: JsValue,
-) -> Result<JsValue, Thrown> {
+) -> Result<JsValue, JsException> {
     record_call("gradeClass".to_owned())?;
-    let ClassOptions { text, exercises, lang } = options(&given)?;
+    let ClassOptions { text, exercises, lang } = parse_options(&given)?;
     let read = |(text, number): (&String, usize)| {
         let prefix = lang.pick(format!("exercise {number}: "), format!("第 {number} 个练习："));
-        Assignment::parse(text).map_err(|error| Thrown::argument(&(prefix + &error)))
+        Assignment::parse(text).map_err(|error| JsException::invalid_argument(&(prefix + &error)))
     };
     let assignments = exercises.iter().zip(1..).map(read).collect::<Result<Vec<_>, _>>()?;
-    let class = Class::new(&text, &assignments, lang).map_err(|error| Thrown::argument(&error))?;
+    let class = GradedClass::new(&text, &assignments, lang)
+        .map_err(|error| JsException::invalid_argument(&error))?;
     let summary = class.summary();
     let table = class.table();
     to_js(&ClassReport {

@@ -11,12 +11,12 @@ use schemars::generate::{SchemaGenerator, SchemaSettings};
 use serde_json::{Map, Value};
 use std::collections::BTreeMap;
 use switchyard::causality::Chain;
-use switchyard::consensus::LOG_SHOWN;
+use switchyard::consensus::VIEW_LOG_TERMS_MAX;
 use switchyard::export::ndjson::Line;
 use switchyard::scenario::{Input, RunConfig, Step};
-use switchyard::trace::CANDIDATES;
+use switchyard::trace::RECORDED_CANDIDATES_MAX;
 use switchyard::view::{
-    FunnelView, LATENCY_BUCKETS, SERIES_BUCKETS, SHOWN, Span, TaskDetail, View,
+    FunnelView, LATENCY_BUCKETS, MAX_ITEMS_SHOWN, SERIES_BUCKETS, Span, TaskDetail, View,
 };
 
 /// Handwritten declarations that cannot be derived from the core's types.
@@ -27,13 +27,13 @@ const OUTPUT_NAMES: [(&str, &str); 3] =
     [("Time", "Seconds"), ("Duration", "Seconds"), ("Bounds", "ClaimBounds")];
 
 /// Types that are written by hand, in [`HEAD`].
-/*>>HANDWRITTEN_TYPES*/ const BY_HAND: [&str; 3] = ["Seconds", "Time", "Duration"];
+const HANDWRITTEN_TYPES: [&str; 3] = ["Seconds", "Time", "Duration"];
 
 /// Constants whose doc links are replaced by their values.
-/*>>INLINED_CONSTANTS*/ const VALUES: [(&str, usize); 5] = [
-    ("SHOWN", SHOWN),
-    ("LOG_SHOWN", LOG_SHOWN),
-    ("CANDIDATES", CANDIDATES),
+const INLINED_CONSTANTS: [(&str, usize); 5] = [
+    ("SHOWN", MAX_ITEMS_SHOWN),
+    ("LOG_SHOWN", VIEW_LOG_TERMS_MAX),
+    ("CANDIDATES", RECORDED_CANDIDATES_MAX),
     ("SERIES_BUCKETS", SERIES_BUCKETS),
     ("LATENCY_BUCKETS", LATENCY_BUCKETS),
 ];
@@ -68,7 +68,7 @@ impl Declarations {
             let title = type_name(&name, true);
             let declared = declaration(&name, &schema, true);
             let existing = by_name.insert(title.clone(), declared.clone());
-            let by_hand = BY_HAND.contains(&&*title);
+            let by_hand = HANDWRITTEN_TYPES.contains(&&*title);
             assert!(
                 by_hand || existing.is_none_or(|existing| existing == declared),
                 "{title} is another thing out than in"
@@ -80,7 +80,7 @@ impl Declarations {
                 "two types have the name of {name}: rename one"
             );
         }
-        by_name.retain(|name, _| !BY_HAND.contains(&&**name));
+        by_name.retain(|name, _| !HANDWRITTEN_TYPES.contains(&&**name));
         let kinds: Vec<_> = switchyard_solve::kinds().map(|kind| format!("{kind:?}")).collect();
         let head = HEAD.replace("KINDS", &kinds.join(" | "));
         by_name.into_values().fold(head, |text, declared| format!("{text}\n{declared}"))
@@ -155,7 +155,7 @@ fn strip_doc_links(text: &str) -> String {
     for part in parts {
         let (path, rest) = part.split_once("`]").expect("a link ends");
         let name = path.rsplit("::").next().unwrap_or(path);
-        plain += &match VALUES.iter().find(|(constant, _)| *constant == name) {
+        plain += &match INLINED_CONSTANTS.iter().find(|(constant, _)| *constant == name) {
             Some((_, value)) => format!("{value}{rest}"),
             None => format!("`{name}`{rest}"),
         };
@@ -322,10 +322,10 @@ fn typescript_declarations_are_up_to_date() {
     declarations.declare_output::<TaskDetail>();
     declarations.declare_output::<FunnelView>();
     declarations.declare_output::<Chain>();
-    crate::session::declare(&mut declarations);
-    crate::headless::declare(&mut declarations);
-    crate::catalogue::declare(&mut declarations);
-    crate::teaching::declare(&mut declarations);
+    crate::session::declare_types(&mut declarations);
+    crate::headless::declare_types(&mut declarations);
+    crate::catalogue::declare_types(&mut declarations);
+    crate::teaching::declare_types(&mut declarations);
     let generated = declarations.text();
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/types.d.ts");
     if std::env::var_os("BLESS").is_some() {

@@ -42,7 +42,7 @@ fn main() -> Result<(), Box<dyn Error>> {
             for size in sizes.split(',') {
                 let (width, height) = size.split_once('x').ok_or("a size is WIDTHxHEIGHT")?;
                 let canvas = Canvas::new(&frame, lang, [width.parse()?, height.parse()?]);
-                let mut svg = SvgBuilder::with_palette(colour_scheme.paint());
+                let mut svg = SvgBuilder::with_palette(colour_scheme.palette());
                 let mut height = canvas.area.height;
                 svg.transformed(16.0, 16.0, 1.0, |svg| {
                     height = height.max((picture.draw)(svg, &canvas))

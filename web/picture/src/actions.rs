@@ -17,7 +17,7 @@ macro_rules! verbs {
 
         /// All actions, one for each [`Verb`].
         pub const ACTIONS: &[Action] =
-            &[$(Action { verb: Verb::$verb, key: $key, label: Text::$label, keys: &$keys, group: Group::$group },)*];
+            &[$(Action { verb: Verb::$verb, key: $key, label: Text::$label, shortcuts: &$keys, group: ActionGroup::$group },)*];
     };
 }
 
@@ -31,9 +31,9 @@ verbs! {
     JumpForward "jump-forward" JumpForward Time ["Shift+ArrowRight"];
     JumpBefore "jump-before" JumpBefore Time [","];
     JumpAfter "jump-after" JumpAfter Time ["."];
-    Stops "stops" StopsAction Time ["b"];
-    CueOn "cue-on" CueOn Time ["PageDown"];
-    CueBack "cue-back" CueBack Time ["PageUp"];
+    Breakpoints "stops" BreakpointsAction Time ["b"];
+    NextCue "cue-on" NextCue Time ["PageDown"];
+    PreviousCue "cue-back" PreviousCue Time ["PageUp"];
     Undo "undo" Undo Time ["Ctrl+z"];
     Redo "redo" Redo Time ["Ctrl+Shift+z", "Ctrl+y"];
     Fork "fork" BranchHere Time ["o"];
@@ -43,7 +43,7 @@ verbs! {
     Faster "faster" Faster Time ["+", "="];
     Crash "crash" Crash Node ["c"];
     Restart "restart" Restart Node ["r"];
-    Freeze "freeze" Freeze Node ["f"];
+    Freeze "freeze" PauseNode Node ["f"];
     Resume "resume" Resume Node ["g"];
     Slow "slow" SlowDown Node ["s"];
     FullSpeed "full-speed" FullSpeed Node [];
@@ -56,19 +56,19 @@ verbs! {
     ServicesDown "services-down" ServicesDown Page [];
     ServicesUp "services-up" ServicesUp Page [];
     Isolate "isolate" Isolate Node ["i"];
-    Impair "impair" Impair Node [];
-    TimeOut "time-out" TimeOut Node ["t"];
+    Impair "impair" DegradeNetwork Node [];
+    TimeOut "time-out" ForceElectionTimeout Node ["t"];
     Transfer "transfer" TransferTo Node [];
     Snapshot "snapshot" TakeSnapshot Node [];
     FastClock "fast-clock" FastClock Node [];
-    RightClock "right-clock" RightClock Node [];
+    CorrectClock "right-clock" CorrectClock Node [];
     FillDisk "fill-disk" FillDisk Node [];
     FreeDisk "free-disk" FreeDisk Node [];
-    LieDisk "lie-disk" LieDisk Node [];
-    HonestDisk "honest-disk" HonestDisk Node [];
+    MakeDiskLie "lie-disk" MakeDiskLie Node [];
+    MakeDiskHonest "honest-disk" MakeDiskHonest Node [];
     CorruptDisk "corrupt-disk" CorruptDisk Node [];
     CorruptResults "corrupt-results" CorruptResults Node [];
-    AddLearner "add-learner" LetLearn Node [];
+    AddLearner "add-learner" MakeLearner Node [];
     Promote "promote" Promote Node [];
     RemoveMember "remove-member" RemoveMember Node [];
     PromoteJointly "promote-jointly" PromoteJointly Node [];
@@ -77,7 +77,7 @@ verbs! {
     ReadIndex "read-index" ReadIndex Node [];
     ReadLease "read-lease" ReadByLease Node [];
     AddControl "add-control" AddControl Page [];
-    Halves "halves" Halves Page [];
+    PartitionInHalf "halves" PartitionInHalf Page [];
     SplitVote "split-vote" SplitVote Page [];
     AlignTimers "align-timers" AlignTimers Page [];
     SpreadTimers "spread-timers" SpreadTimers Page [];
@@ -86,7 +86,7 @@ verbs! {
     AddWorker "add-worker" AddWorker Page ["a"];
     Race "race" RaceAction Page ["v"];
     Protocols "protocols" ProtocolsAction Page [];
-    RaceTruth "race-truth" RaceTruth Page [];
+    RaceAgainstExactLengths "race-truth" RaceAgainstExactLengths Page [];
     New "new" BuildTitle Page [];
     Build "build" BuildAction Page [];
     Jobs "jobs" JobsTitle Page ["y"];
@@ -94,7 +94,7 @@ verbs! {
     Cluster "cluster" ClusterTitle Page [];
     SwitchStage "switch-stage" SwitchStage Page [];
     Present "present" PresentAction Page ["z"];
-    Room "room" PresentRoom Page [];
+    PresentToggleTheme "room" PresentToggleTheme Page [];
     Blank "blank" PresentBlank Page [];
     Edit "edit" EditAction Page ["e"];
     Open "open" OpenAction Page [];
@@ -113,7 +113,7 @@ verbs! {
 
 /// The group under which an action is listed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>ActionGroup*/ pub enum Group {
+pub enum ActionGroup {
     /// Actions that move through simulated time.
     Time,
     /// Actions on the selection: a worker, a control node or a service.
@@ -132,23 +132,23 @@ pub struct Action {
     pub label: Text,
     /// The keyboard shortcuts. Each is a `KeyboardEvent.key` value, prefixed with `Shift+` or
     /// `Ctrl+` where the modifier matters.
-    /*>>shortcuts*/ pub keys: &'static [&'static str],
+    pub shortcuts: &'static [&'static str],
     /// The group under which the action is listed.
-    pub group: Group,
+    pub group: ActionGroup,
 }
 
 /// Returns the action whose string identifier is `key`.
-/*>>find_action*/ pub fn action(key: &str) -> Option<&'static Action> {
+pub fn find_action(key: &str) -> Option<&'static Action> {
     ACTIONS.iter().find(|action| action.key == key)
 }
 
-/// Formats a shortcut from [`Action::keys`] for the help sheet and tooltips.
-/*>>shortcut_label*/ pub fn key_label(key: &str) -> String {
+/// Formats a shortcut from [`Action::shortcuts`] for the help sheet and tooltips.
+pub fn shortcut_label(key: &str) -> String {
     if let Some(key) = key.strip_prefix("Ctrl+") {
-        return format!("Ctrl {}", key_label(key).to_ascii_uppercase());
+        return format!("Ctrl {}", shortcut_label(key).to_ascii_uppercase());
     }
     if let Some(key) = key.strip_prefix("Shift+") {
-        return format!("⇧ {}", key_label(key));
+        return format!("⇧ {}", shortcut_label(key));
     }
     let name = match key {
         "ArrowLeft" => "←",
@@ -168,7 +168,7 @@ mod tests {
 
     #[test]
     fn keyboard_shortcuts_are_unique() {
-        let mut keys: Vec<_> = ACTIONS.iter().flat_map(|action| action.keys).collect();
+        let mut keys: Vec<_> = ACTIONS.iter().flat_map(|action| action.shortcuts).collect();
         let total = keys.len();
         keys.sort_unstable();
         keys.dedup();
@@ -178,7 +178,7 @@ mod tests {
     #[test]
     fn every_action_is_found_by_its_key() {
         for expected in ACTIONS {
-            assert_eq!(action(expected.key).map(|found| found.label), Some(expected.label));
+            assert_eq!(find_action(expected.key).map(|found| found.label), Some(expected.label));
         }
     }
 }

@@ -11,19 +11,19 @@ mod fault;
 mod system;
 mod tiers;
 mod edit;
-mod shape;
+mod distribution_form;
 mod columns;
 mod load;
 mod curve;
 
-pub use columns::{Column, Slot, Wire, columns};
-pub use curve::draw_curve;
+pub use columns::{Column, Slot, Wire, layout_columns};
+pub use curve::draw_capacity_curve;
+pub use distribution_form::DistributionForm;
 pub use edit::Edit;
 pub use fault::{Fault, FaultKind};
-pub use goal::{Goal, STATISTICS, format_latency, format_load};
-pub use load::{Outcome, TierLoad, explain_load, headline};
-pub use shape::Shape;
-pub use system::{CONTROLS_MAX, System, Tier, Variable};
+pub use goal::{LatencyGoal, STATISTICS, format_latency, format_load};
+pub use load::{RunOutcome, TierLoad, explain_load, headline};
+pub use system::{CapacityVariable, Tier, TieredSystem, UI_CONTROLS_MAX};
 
 use crate::text::Text;
 use switchyard::scenario::RunConfig;

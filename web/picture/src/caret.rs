@@ -3,7 +3,7 @@
 
 /// A construct that encloses the scan position: a key with its column, or a bracket.
 #[derive(Clone, Copy)]
-/*>>Scope*/ enum Open<'a> {
+enum Scope<'a> {
     Key(&'a str, usize),
     Bracket,
 }
@@ -37,11 +37,11 @@ pub fn field_at(text: &str, caret: usize) -> String {
             b':' if before_blank => {
                 let start = scalar_start.take().unwrap_or(offset);
                 while depth == 0
-                    && matches!(open.last(), Some(Open::Key(_, column)) if *column >= start - line_start)
+                    && matches!(open.last(), Some(Scope::Key(_, column)) if *column >= start - line_start)
                 {
                     open.pop();
                 }
-                open.push(Open::Key(
+                open.push(Scope::Key(
                     text[start..offset].trim_matches(['"', '\'', ' ']),
                     start - line_start,
                 ));
@@ -54,11 +54,11 @@ pub fn field_at(text: &str, caret: usize) -> String {
                     break;
                 }
                 if depth > 0 && !matches!(byte, b'{' | b'[') {
-                    while matches!(open.pop(), Some(Open::Key(..))) {}
+                    while matches!(open.pop(), Some(Scope::Key(..))) {}
                     depth -= 1;
                 }
                 if !matches!(byte, b'}' | b']') {
-                    open.push(Open::Bracket);
+                    open.push(Scope::Bracket);
                     depth += 1;
                 }
                 scalar_start = None;
@@ -72,8 +72,9 @@ pub fn field_at(text: &str, caret: usize) -> String {
             _ => {}
         }
     }
-    let keys =
-        open.iter().filter_map(|open| if let Open::Key(key, _) = open { Some(*key) } else { None });
+    let keys = open
+        .iter()
+        .filter_map(|open| if let Scope::Key(key, _) = open { Some(*key) } else { None });
     keys.collect::<Vec<_>>().join(".")
 }
 

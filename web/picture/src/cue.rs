@@ -5,10 +5,10 @@
 //! is placed at the time from which its answer is uncertain, so a crash triggered by the user
 //! raises the same question as a scripted one.
 
-use crate::timeline::{MarkKind, mark_of};
+use crate::timeline::{MarkKind, timeline_mark_kind};
 use std::rc::Rc;
 use switchyard::clock::{Duration, Time};
-use switchyard::consensus::{Milestone, Role};
+use switchyard::consensus::{DecisionKind, Role};
 use switchyard::ids::{NodeId, ReplicaId, Seq};
 use switchyard::scenario::Scenario;
 use switchyard::trace::{Event, EventKind, Site, Trace};
@@ -29,18 +29,18 @@ pub struct Cue {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum CueTopic {
     /// The question of which node leads after this event.
-    /*>>LeaderQuestion*/ Leader(Seq),
+    LeaderQuestion(Seq),
     /// The question of whether the node that becomes a candidate in this event wins the election.
-    /*>>ElectionQuestion*/ Vote(Seq),
+    ElectionQuestion(Seq),
     /// The question of what happens to the tasks on the worker that crashes or pauses in this
     /// event.
-    /*>>LostTasksQuestion*/ Tasks(Seq),
+    LostTasksQuestion(Seq),
     /// The question of whether the protocol's invariants hold.
-    /*>>InvariantsQuestion*/ Invariants,
+    InvariantsQuestion,
     /// The question of whether this stop condition becomes true.
-    /*>>StopQuestion*/ Stop(Rc<str>),
+    StopQuestion(Rc<str>),
     /// The question of which waiting task runs next. The event is the answer.
-    /*>>NextTaskQuestion*/ Next(Seq),
+    NextTaskQuestion(Seq),
     /// An outcome: the stop condition became true at this event.
     StopHit(Rc<str>, Seq),
     /// An outcome, described by this event.
@@ -50,16 +50,17 @@ pub enum CueTopic {
 /// The cues of one branch of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Cues {
-    /// The revision of the branch from which the cues were derived; see [`switchyard::session::Session::revision`].
-    /*>>revision*/ edition: u64,
-    /*>>next_seq*/ next: Seq,
+    /// The revision of the branch from which the cues were derived; see
+    /// [`switchyard::session::Session::revision`].
+    revision: u64,
+    next_seq: Seq,
     /// The cues, always sorted by time.
     cues: Vec<Cue>,
     leader: Option<ReplicaId>,
     /// Whether it is currently undecided which node leads.
     is_leader_unknown: bool,
     /// Workers that crashed with tasks or were paused, and have not yet restarted or resumed.
-    /*>>failed_workers*/ lost: Vec<NodeId>,
+    failed_workers: Vec<NodeId>,
     /// Whether every choice between waiting tasks gets a question.
     asks_each_choice: bool,
 }
@@ -69,7 +70,7 @@ const EXERCISE_TASKS_MAX: usize = 24;
 
 /// Returns whether `scenario` is a textbook scheduling exercise, with only a few explicitly listed
 /// tasks.
-/*>>is_textbook_exercise*/ pub(crate) fn is_exercise(scenario: &Scenario) -> bool {
+pub(crate) fn is_textbook_exercise(scenario: &Scenario) -> bool {
     let tasks = scenario.workload.iter().map(|source| source.tasks.len());
     let all_listed = scenario.workload.iter().all(|source| !source.tasks.is_empty());
     all_listed && (2..=EXERCISE_TASKS_MAX).contains(&tasks.sum())
@@ -78,27 +79,31 @@ const EXERCISE_TASKS_MAX: usize = 24;
 impl Cues {
     /// Creates an empty list of cues for `scenario`.
     pub fn new(scenario: &Scenario) -> Self {
-        Self { edition: u64::MAX, asks_each_choice: is_exercise(scenario), ..Self::default() }
+        Self {
+            revision: u64::MAX,
+            asks_each_choice: is_textbook_exercise(scenario),
+            ..Self::default()
+        }
     }
 
     /// Processes the new events of `trace`. Starts over if `revision` has changed.
     pub fn update(&mut self, revision: u64, trace: &Trace) {
-        if revision != self.edition {
+        if revision != self.revision {
             *self = Self {
-                edition: revision,
+                revision,
                 is_leader_unknown: true,
                 asks_each_choice: self.asks_each_choice,
                 ..Self::default()
             };
         }
-        for event in trace.since(self.next) {
+        for event in trace.since(self.next_seq) {
             self.on_event(event);
-            self.next = Seq(event.seq.0 + 1);
+            self.next_seq = Seq(event.seq.0 + 1);
         }
     }
 
     /// Returns the last cue at or before `now`.
-    /*>>latest_at*/ pub fn last(&self, now: Time) -> Option<&Cue> {
+    pub fn latest_at(&self, now: Time) -> Option<&Cue> {
         self.until(now).last()
     }
 
@@ -121,7 +126,7 @@ impl Cues {
     pub fn add_stop(&mut self, condition: &str, at: Time, seq: Seq) {
         let outcome = CueTopic::StopHit(condition.into(), seq);
         if !self.until(at).iter().any(|cue| cue.topic == outcome) {
-            self.add_question(CueTopic::Stop(condition.into()), at);
+            self.add_question(CueTopic::StopQuestion(condition.into()), at);
             self.insert(at, outcome);
         }
     }
@@ -143,14 +148,14 @@ impl Cues {
         let topic = match (&event.kind, site) {
             (EventKind::Consensus { .. } | EventKind::Protocol { .. }, Site::Control(id)) => {
                 match event.kind.milestone() {
-                    Some(Milestone::Became(Role::Leader, _)) => {
+                    Some(DecisionKind::Became(Role::Leader, _)) => {
                         self.leader = Some(id);
                         self.is_leader_unknown = false;
                         CueTopic::Event(seq)
                     }
-                    Some(Milestone::Became(Role::Candidate, _)) if !self.is_leader_unknown => {
+                    Some(DecisionKind::Became(Role::Candidate, _)) if !self.is_leader_unknown => {
                         self.is_leader_unknown = true;
-                        CueTopic::Vote(seq)
+                        CueTopic::ElectionQuestion(seq)
                     }
                     _ => return,
                 }
@@ -161,33 +166,33 @@ impl Cues {
                 }
                 self.leader = None;
                 self.is_leader_unknown = true;
-                CueTopic::Leader(seq)
+                CueTopic::LeaderQuestion(seq)
             }
             (EventKind::NetworkCut { .. }, _) if self.leader.is_some() => {
                 self.is_leader_unknown = true;
-                CueTopic::Leader(seq)
+                CueTopic::LeaderQuestion(seq)
             }
             (EventKind::NodeCrashed { node, lost: 1.. } | EventKind::NodePaused { node }, _) => {
-                self.lost.push(*node);
-                CueTopic::Tasks(seq)
+                self.failed_workers.push(*node);
+                CueTopic::LostTasksQuestion(seq)
             }
             (EventKind::NodeRestarted { node } | EventKind::NodeResumed { node }, _) => {
-                return self.lost.retain(|lost| lost != node);
+                return self.failed_workers.retain(|lost| lost != node);
             }
             // Detecting a failed node is worth a cue only if tasks are affected.
-            (EventKind::NodeDown { node, .. }, _) if !self.lost.contains(node) => return,
+            (EventKind::NodeDown { node, .. }, _) if !self.failed_workers.contains(node) => return,
             (EventKind::Broken { .. }, _) => {
-                self.add_question(CueTopic::Invariants, at);
+                self.add_question(CueTopic::InvariantsQuestion, at);
                 CueTopic::Event(seq)
             }
             (EventKind::TaskStarted { why, .. }, _) if self.asks_each_choice && why.among > 1 => {
-                self.add_question(CueTopic::Next(seq), at);
+                self.add_question(CueTopic::NextTaskQuestion(seq), at);
                 CueTopic::Event(seq)
             }
             (EventKind::NetworkHealed, _) => CueTopic::Event(seq),
             (kind, _)
                 if matches!(
-                    mark_of(kind),
+                    timeline_mark_kind(kind),
                     Some(MarkKind::Crash | MarkKind::Down | MarkKind::Change)
                 ) =>
             {
@@ -199,7 +204,8 @@ impl Cues {
     }
 }
 
-/// Returns the time at which playback from `from` to the cue at `to` starts. Only the end of a long interval is played.
+/// Returns the time at which playback from `from` to the cue at `to` starts. Only the end of a long
+/// interval is played.
 pub fn playback_start(from: Time, to: Time, simulated_per_second: Duration) -> Time {
     const WATCHED_SECONDS_MAX: u64 = 8;
     const LEAD_IN_SECONDS: u64 = 3;

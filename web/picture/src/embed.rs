@@ -10,13 +10,13 @@ pub mod host_messages;
 pub mod snippet;
 pub mod offline;
 
+use crate::embed_layout::{EmbedLayout, FOOTER_HEIGHT};
 use crate::panel::Tab;
 use crate::player::Player;
 use crate::share::{self, ViewRequest};
 use crate::subject::Picture;
 use crate::text::Lang;
 use crate::theme::Theme;
-use crate::views::{EmbedLayout, FOOTER_HEIGHT};
 use switchyard::clock::{Duration, Time};
 use switchyard::exercise::Assignment;
 use switchyard::link::{self, RunLink};
@@ -35,7 +35,7 @@ const EXERCISE_SCREEN_HEIGHT: u32 = 600;
 #[derive(Clone, Debug, PartialEq)]
 pub struct EmbedOptions {
     /// The views and controls to show.
-    /*>>layout*/ pub embed: EmbedLayout,
+    pub layout: EmbedLayout,
     /// The scenario to run: a built-in key, scenario text, or the text of a share link. Empty
     /// selects the default scenario.
     pub scenario: String,
@@ -69,9 +69,10 @@ impl EmbedOptions {
             None => Ok(default),
             Some("" | "true" | "1" | "yes") => Ok(true),
             Some("false" | "0" | "no" | "none") => Ok(false),
-            Some(other) => {
-                Err(format!("{key} is {:?}: expected true or false", hint::short(other)))
-            }
+            Some(other) => Err(format!(
+                "{key} is {:?}: expected true or false",
+                hint::truncate_for_message(other)
+            )),
         };
         let one_of = |key: &str, allowed: &[&str]| match value(key)? {
             None => Ok(None),
@@ -79,7 +80,7 @@ impl EmbedOptions {
                 Some(index) => Ok(Some(index)),
                 None => Err(format!(
                     "{key} is {:?}: expected one of {}",
-                    hint::short(&text),
+                    hint::truncate_for_message(&text),
                     allowed.join(", ")
                 )),
             },
@@ -89,7 +90,7 @@ impl EmbedOptions {
             stage: false,
             controls: !shows_knob || flag("controls", true)?,
             knob: shows_knob,
-            ..EmbedLayout::STAGE
+            ..EmbedLayout::WHOLE_CLUSTER
         };
         for view in value("views")?
             .as_deref()
@@ -101,7 +102,10 @@ impl EmbedOptions {
             match tab {
                 Some(tab) if embed.panel.is_none() => embed.panel = Some(tab),
                 Some(_) => {
-                    return Err(format!("views has more than one panel: {}", hint::short(view)));
+                    return Err(format!(
+                        "views has more than one panel: {}",
+                        hint::truncate_for_message(view)
+                    ));
                 }
                 None if view == "stage" => embed.stage = true,
                 None if view == "subject" || view == "main" => {
@@ -113,7 +117,7 @@ impl EmbedOptions {
                     let tabs = Tab::ALL.map(Tab::key).join(", ");
                     return Err(format!(
                         "views names {:?}: expected subject, main, stage, {tabs}",
-                        hint::short(view)
+                        hint::truncate_for_message(view)
                     ));
                 }
             }
@@ -133,7 +137,7 @@ impl EmbedOptions {
         let lang = one_of("language", &["en", "zh", "zh-CN"])?
             .map(|index| [Lang::En, Lang::Zh, Lang::Zh][index]);
         Ok(Self {
-            embed,
+            layout: embed,
             scenario: value("scenario")?.unwrap_or_default(),
             exercise: value("exercise")?,
             student: value("student")?,
@@ -147,17 +151,17 @@ impl EmbedOptions {
     /// Returns the URL parameters for these options, omitting defaults. This is the inverse of
     /// [`EmbedOptions::read`].
     pub fn params(&self) -> Vec<(&'static str, String)> {
-        let stage = match self.embed {
+        let stage = match self.layout {
             EmbedLayout { main_only: true, .. } => "main",
             EmbedLayout { starts_with_picture: true, .. } => "subject",
             _ => "stage",
         };
         let views: Vec<_> = self
-            .embed
+            .layout
             .stage
             .then_some(stage)
             .into_iter()
-            .chain(self.embed.panel.map(Tab::key))
+            .chain(self.layout.panel.map(Tab::key))
             .collect();
         let views = views.join(",");
         let params = [
@@ -169,9 +173,9 @@ impl EmbedOptions {
             ("autoplay", self.autoplay.then(|| "true".to_owned())),
             (
                 "controls",
-                (!self.embed.controls)
+                (!self.layout.controls)
                     .then_some("false")
-                    .or((!self.embed.knob).then_some("transport"))
+                    .or((!self.layout.knob).then_some("transport"))
                     .map(str::to_owned),
             ),
             ("theme", self.theme.map(|theme| theme.key().to_owned())),
@@ -189,13 +193,13 @@ impl EmbedOptions {
         picture: Option<Picture>,
     ) -> u32 {
         match self.exercise {
-            None => self.embed.height(width, picture),
+            None => self.layout.height(width, picture),
             Some(_) if width < EXERCISE_SCREEN_MIN_WIDTH => {
-                self.embed.height(width, picture) + exercise_height.unwrap_or(420)
+                self.layout.height(width, picture) + exercise_height.unwrap_or(420)
             }
             Some(_) => {
                 EXERCISE_SCREEN_HEIGHT
-                    + EmbedLayout { stage: false, controls: false, ..self.embed }
+                    + EmbedLayout { stage: false, controls: false, ..self.layout }
                         .height(width, picture)
                     - FOOTER_HEIGHT
             }
@@ -213,7 +217,7 @@ impl EmbedOptions {
     /// Returns an error if the link, exercise or scenario is invalid.
     pub fn open(&self) -> Result<(Player, ViewRequest), String> {
         let (mut player, view_request) = if link::is_link(&self.scenario) {
-            let opened = share::read(&self.scenario)?;
+            let opened = share::open_link(&self.scenario)?;
             (opened.player, opened.view_request)
         } else {
             let assignment = self.exercise.as_deref().map(Assignment::parse).transpose()?;
@@ -223,15 +227,15 @@ impl EmbedOptions {
                 Some(assignment) => (assignment.config(), assignment.file().at),
                 None => (self.config()?, Time::ZERO),
             };
-            let mut run_link = RunLink::to(config);
+            let mut run_link = RunLink::from_config(config);
             run_link.link.at = self.at.unwrap_or(at);
             (Player::open(run_link)?, ViewRequest::default())
         };
         if self.exercise.is_some() {
-            player.pace_for_exercise();
+            player.speed_up_for_exercise();
         }
         player.set_playing(self.autoplay);
-        Ok((player, ViewRequest { embed: Some(self.embed), ..view_request }))
+        Ok((player, ViewRequest { embed: Some(self.layout), ..view_request }))
     }
 
     /// Returns whether the figure needs the script interpreter.
@@ -248,9 +252,12 @@ impl EmbedOptions {
         let key = if text.is_empty() { builtin::TITLES[0].0 } else { text };
         if key.bytes().all(|byte| byte.is_ascii_alphanumeric() || byte == b'-') {
             let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
-            let suggestion = hint::hint(key, &keys);
+            let suggestion = hint::spelling_hint(key, &keys);
             return builtin::scenario(key).map(RunConfig::from).ok_or_else(|| {
-                format!("there is no built-in scenario {:?}{suggestion}", hint::short(key))
+                format!(
+                    "there is no built-in scenario {:?}{suggestion}",
+                    hint::truncate_for_message(key)
+                )
             });
         }
         RunConfig::parse(text).map_err(|error| error.to_string())
@@ -260,7 +267,7 @@ impl EmbedOptions {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::still::Kind;
+    use crate::still::FigureKind;
 
     fn read(pairs: &[(&str, &str)]) -> Result<EmbedOptions, String> {
         EmbedOptions::read(|key| {
@@ -271,7 +278,7 @@ mod tests {
     #[test]
     fn url_parameters_select_the_run_and_its_views() {
         let defaults = read(&[]).unwrap();
-        assert_eq!(defaults.embed, EmbedLayout::STAGE);
+        assert_eq!(defaults.layout, EmbedLayout::WHOLE_CLUSTER);
         assert_eq!(
             defaults.open().unwrap().0.session().borrow().scenario().title,
             builtin::scenario("playground").unwrap().title
@@ -292,20 +299,25 @@ mod tests {
         let (player, view_request) = options.open().unwrap();
         assert_eq!(
             view_request.embed,
-            Some(EmbedLayout { panel: Some(Tab::Lanes), controls: false, ..EmbedLayout::STAGE })
+            Some(EmbedLayout {
+                panel: Some(Tab::Lanes),
+                controls: false,
+                ..EmbedLayout::WHOLE_CLUSTER
+            })
         );
         assert_eq!(player.session().borrow().now(), Time(2_500_000));
-        assert!(player.playing());
+        assert!(player.is_playing());
         let inline = read(&[("scenario", "version: 1\nnodes: [{count: 3}]\n")]).unwrap();
         assert_eq!(inline.open().unwrap().0.view().workers.len(), 3);
     }
 
     #[test]
     fn static_and_live_figures_have_the_same_kind() {
-        for kind in Kind::ALL {
+        for kind in FigureKind::ALL {
             let live_kind = EmbedLayout::from_figure_kind(kind).figure_kind();
             assert!(
-                live_kind == kind || (kind == Kind::Storyboard && live_kind == Kind::Stage),
+                live_kind == kind
+                    || (kind == FigureKind::Storyboard && live_kind == FigureKind::Stage),
                 "{kind:?}: {live_kind:?}"
             );
         }

@@ -5,7 +5,7 @@
 //! render again.
 
 use crate::cue::Cues;
-use crate::race::LaneState;
+use crate::race::LaneSnapshot;
 use crate::speed::Speed;
 use crate::text::{Lang, class_name};
 use crate::timeline::Timeline;
@@ -16,7 +16,7 @@ use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, TaskId};
 use switchyard::scenario::{Note, Step};
-use switchyard::session::{BranchId, BranchPoint, BranchView, Contrast, Deed, Session};
+use switchyard::session::{BranchId, BranchPoint, BranchView, Deed, Session, ViewDiff};
 use switchyard::subject::PictureKind;
 use switchyard::trace::Trace;
 use switchyard::view::{
@@ -28,20 +28,20 @@ use switchyard::view::{
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StageSide {
     /// The stage of the current branch of the run.
-    /*>>Current*/ Shown,
+    Current,
     /// The stage of the branch that the current one is compared with.
     Compared,
     /// The stage of one protocol in a protocol comparison, by index.
-    /*>>Protocol*/ Lane(u8),
+    Protocol(u8),
 }
 
 impl StageSide {
     /// Returns an HTML element ID, based on `name`, that is unique to this stage.
-    /*>>element_id*/ pub fn id(self, name: &str) -> String {
+    pub fn element_id(self, name: &str) -> String {
         match self {
-            Self::Shown => name.to_owned(),
+            Self::Current => name.to_owned(),
             Self::Compared => format!("{name}-there"),
-            Self::Lane(index) => format!("{name}-lane-{index}"),
+            Self::Protocol(index) => format!("{name}-lane-{index}"),
         }
     }
 }
@@ -55,7 +55,7 @@ pub struct FrameData {
     /// The kind of picture that suits the scenario's topic.
     pub picture_kind: PictureKind,
     /// The settings that have no effect under the current policies.
-    /*>>unused_setting_notes*/ pub notes: Rc<[Note]>,
+    pub unused_setting_notes: Rc<[Note]>,
     /// The state of the simulation at the frame's time.
     pub view: View,
     /// Whether playback is running.
@@ -66,13 +66,14 @@ pub struct FrameData {
     /// while little happens.
     pub chosen_speed: Speed,
     /// Whether the computer cannot keep up with `speed`.
-    /*>>cannot_keep_up*/ pub is_behind: bool,
+    pub cannot_keep_up: bool,
     /// The time up to which the current branch has been simulated.
-    /*>>simulated_until*/ pub known_until: Time,
+    pub simulated_until: Time,
     /// The time at the right end of the timeline.
     pub timeline_end: Time,
-    /// The revision of the current branch's history. It changes whenever the history is altered other than by appending.
-    /*>>revision*/ pub edition: u64,
+    /// The revision of the current branch's history. It changes whenever the history is altered
+    /// other than by appending.
+    pub revision: u64,
     /// The user actions that undo and redo would apply to, in that order.
     pub undo_redo: [Option<Deed>; 2],
     /// The conditions that pause the run, as the user wrote them.
@@ -80,7 +81,7 @@ pub struct FrameData {
     /// The compared branch at the same time.
     pub compared: Option<ComparedBranch>,
     /// The differences between the two compared branches. Empty if there is no comparison.
-    /*>>branch_differences*/ pub contrast: Rc<Contrast>,
+    pub branch_differences: Rc<ViewDiff>,
     /// The branch that is shown.
     pub branch: BranchId,
     /// All branches, in the order in which they were opened.
@@ -89,7 +90,7 @@ pub struct FrameData {
     pub timeline: Timeline,
     /// The state of each competitor in a policy race, at a time that all of them have reached.
     /// `None` if there is no race.
-    pub race_lanes: Option<Rc<[LaneState]>>,
+    pub race_lanes: Option<Rc<[LaneSnapshot]>>,
     /// One frame, at the same time, for each protocol that the scenario compares.
     pub protocol_frames: Vec<Frame>,
     /// The run's cues (points at which to pause), in presentation mode only.
@@ -111,11 +112,11 @@ impl FrameData {
             side,
             view,
             timeline,
-            notes: Rc::clone(&self.notes),
+            unused_setting_notes: Rc::clone(&self.unused_setting_notes),
             undo_redo: [None, None],
             stop_conditions: Vec::new(),
             compared: None,
-            contrast: Rc::clone(&self.contrast),
+            branch_differences: Rc::clone(&self.branch_differences),
             branches: Vec::new(),
             race_lanes: None,
             protocol_frames: Vec::new(),
@@ -134,7 +135,7 @@ pub struct ComparedBranch {
     pub frame: Frame,
     /// The first input in which the branches differ: that of the current branch, then that of the
     /// compared one.
-    /*>>differing_inputs*/ pub inputs: [Option<Step>; 2],
+    pub differing_inputs: [Option<Step>; 2],
     /// The point at which the branches diverge, if known.
     pub branch_point: Option<BranchPoint>,
 }
@@ -219,7 +220,7 @@ impl Frame {
         let mut matching =
             listed.filter(|(task_class, task)| *task_class == class && task.arrival == at);
         let (_, task) = matching.nth(earlier_count)?;
-task.name.clone()
+        task.name.clone()
     }
 
     /// Returns the name of a container.

@@ -11,6 +11,6 @@ pub mod space_time;
 pub mod geometry;
 pub mod tracks;
 pub mod partitions;
-pub mod map;
+pub mod heat_map;
 pub mod layers;
 pub mod protocols;

@@ -13,16 +13,16 @@
 //! | --- | --- |
 //! | [`numbers`], [`text`], [`ticks`] | number formats; strings in both languages; the ticks of axes |
 //! | [`theme`], [`actions`], [`library`], [`caret`] | colour themes; user commands and their shortcuts; loading scenarios; the YAML field at the caret |
-//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`causes`], [`race`] | quorum checks; playback speed; roles, event density and presentation cues, read incrementally from the trace; the causes of a violation; side-by-side runs under different policies |
+//! | [`quorum`], [`speed`], [`term_history`], [`timeline`], [`cue`], [`violation_causes`], [`race`] | quorum checks; playback speed; roles, event density and presentation cues, read incrementally from the trace; the causes of a violation; side-by-side runs under different policies |
 //! | [`frame`], [`scan`], [`player`] | an immutable snapshot of a run; searches in its trace; playback of the session, which produces frames |
 //! | [`wording`] | events and states as sentences |
 //! | [`script`] | user-written policies: highlighting and editing their source, sample scenarios, and built-in policies to compare with |
-//! | [`parts`], [`chart`] | labels and cards that drawings share; the line chart and the Gantt chart |
+//! | [`drawing`], [`chart`] | labels and cards that drawings share; the line chart and the Gantt chart |
 //! | [`layout`] | positions for the cluster diagram, ring of control nodes, worker cards and space-time diagram |
 //! | [`subject`] | a picture for each scenario topic, with its caption and its main adjustable setting |
 //! | [`builder`] | a scenario as tiers, with its edits, its load and the plot of a capacity search |
 //! | [`still`] | figures as SVG |
-//! | [`panel`], [`views`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
+//! | [`panel`], [`embed_layout`], [`share`], [`embed`] | the table of panels; the parts of a figure; links; embedding |
 //! | [`worker`] | the messages between the page and its background worker |
 
 // Import the subset of the library without `solve` and `lab` under the name of the full library.
@@ -40,21 +40,21 @@ pub mod speed;
 pub mod term_history;
 pub mod timeline;
 pub mod cue;
-pub mod causes;
+pub mod violation_causes;
 pub mod race;
 pub mod frame;
 pub mod scan;
 pub mod player;
 pub mod wording;
 pub mod script;
-pub mod parts;
+pub mod drawing;
 pub mod chart;
 pub mod layout;
 pub mod subject;
 pub mod builder;
 pub mod still;
 pub mod panel;
-pub mod views;
+pub mod embed_layout;
 pub mod share;
 pub mod embed;
 pub mod worker;

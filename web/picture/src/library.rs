@@ -1,8 +1,9 @@
 //! The sources of scenarios: built in, typed, or opened from a file.
 //!
-//! A scenario is parsed before the running simulation is touched. A failure is reported as an [`OpenError`] with its position.
+//! A scenario is parsed before the running simulation is touched. A failure is reported as an
+//! [`OpenError`] with its position.
 
-use crate::text::{GROUPS, Lang, Text, TranslateError as _, scenario_group};
+use crate::text::{Lang, SCENARIO_GROUPS, Text, TranslateError as _, scenario_group};
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use switchyard::builtin::{self, TITLES};
@@ -20,9 +21,11 @@ pub struct OpenError {
     /// The path of the offending field, such as `policies.queue`. May be empty.
     pub path: String,
     /// The 1-based line and column, if known.
-    /*>>position*/ pub place: Option<(u32, u32)>,
+    #[serde(rename = "place")]
+    pub position: Option<(u32, u32)>,
     /// Whether `path` is known to be a field of a scenario rather than of another format.
-    /*>>is_scenario_field*/ pub is_field: bool,
+    #[serde(rename = "is_field")]
+    pub is_scenario_field: bool,
 }
 
 impl From<String> for OpenError {
@@ -34,7 +37,7 @@ impl From<String> for OpenError {
 impl From<ScenarioError> for OpenError {
     fn from(error: ScenarioError) -> Self {
         let position = (error.line > 0).then_some((error.line, error.column));
-        Self { message: error.message, path: error.path, place: position, is_field: false }
+        Self { message: error.message, path: error.path, position, is_scenario_field: false }
     }
 }
 
@@ -49,7 +52,7 @@ pub fn builtin(index: usize) -> Option<Scenario> {
 }
 
 /// Returns the index of `scenario` among the built-in scenarios, if it is an unmodified one.
-/*>>builtin_index_of*/ pub fn index_of(scenario: &Scenario) -> Option<usize> {
+pub fn builtin_index_of(scenario: &Scenario) -> Option<usize> {
     let key = builtin::origin_of(scenario)?;
     TITLES.iter().position(|(candidate, _)| *candidate == key)
 }
@@ -58,7 +61,7 @@ pub fn builtin(index: usize) -> Option<Scenario> {
 pub fn next_builtin(index: usize) -> Option<usize> {
     let in_group =
         |group| builtins().enumerate().filter(move |(_, (key, _))| scenario_group(key) == group);
-    GROUPS
+    SCENARIO_GROUPS
         .into_iter()
         .flat_map(in_group)
         .map(|(index, _)| index)
@@ -67,16 +70,17 @@ pub fn next_builtin(index: usize) -> Option<usize> {
 }
 
 /// Returns the number of workers in `scenario`, or `None` if it does not fit in a `u16`.
-/*>>worker_count_of*/ pub fn workers_of(scenario: &Scenario) -> Option<u16> {
+pub fn worker_count_of(scenario: &Scenario) -> Option<u16> {
     u16::try_from(cost::worker_count(scenario)).ok()
 }
 
-/// Returns the number of workers if `scenario` is the default scenario, possibly scaled to another size.
+/// Returns the number of workers if `scenario` is the default scenario, possibly scaled to another
+/// size.
 pub fn default_worker_count(scenario: &Scenario) -> Option<u16> {
-    let workers = workers_of(scenario)?;
+    let workers = worker_count_of(scenario)?;
     let default = builtin(0)?;
     (default.title == scenario.title
-        && (default == *scenario || cost::scaled(&default, workers) == *scenario))
+        && (default == *scenario || cost::scale_to_workers(&default, workers) == *scenario))
         .then_some(workers)
 }
 
@@ -88,38 +92,50 @@ pub fn parse(text: &str) -> Result<RunConfig, OpenError> {
     Ok(RunConfig::parse(text)?)
 }
 
-pub use switchyard::import::Contents;
+pub use switchyard::import::ImportedConfig;
 
 /// The result of reading a file.
-pub type OpenResult = Result<Contents, OpenError>;
+pub type OpenResult = Result<ImportedConfig, OpenError>;
 
-/// Reads a file in any supported format, or as a table if `columns` is given. Only the web worker calls this, which keeps the importers out of the page's binary.
+/// Reads a file in any supported format, or as a table if `columns` is given. Only the web worker
+/// calls this, which keeps the importers out of the page's binary.
 ///
 /// # Errors
 /// Returns an error that describes the first problem in the file.
 pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult {
-    let is_table =
-        || import::Incoming::new(bytes).is_ok_and(|file| file.log(None, name) == Some(Format::Csv));
+    let is_table = || {
+        import::InputStream::new(bytes)
+            .is_ok_and(|file| file.log_format(None, name) == Some(Format::Csv))
+    };
     Ok(if columns.is_some() || is_table() {
-        import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()))?
+        import::open_table_with_columns(name, bytes, columns.unwrap_or(&ColumnMap::default()))?
     } else {
         import::open(name, bytes)?.into()
     })
 }
 
-/// Reads a file like [`open`], but only in the formats whose parsers the page already contains: a scenario, or a short table such as a pasted one. Returns `None` for other files.
-/*>>open_without_worker*/ pub fn open_light(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> Option<OpenResult> {
+/// Reads a file like [`open`], but only in the formats whose parsers the page already contains: a
+/// scenario, or a short table such as a pasted one. Returns `None` for other files.
+pub fn open_without_worker(
+    name: &str,
+    bytes: &[u8],
+    columns: Option<&ColumnMap>,
+) -> Option<OpenResult> {
     /// The maximum size of a table in bytes, small enough to parse within a few animation frames.
     const TABLE_MAX: usize = 100_000;
-    let text = import::text(bytes).ok()?;
+    let text = import::decode_file(bytes).ok()?;
     match columns.map_or_else(|| import::format_of(name, &text), |_| Some(Format::Csv))? {
         Format::Scenario => {
-            let parsed = parse(&text).map_err(|error| OpenError { is_field: true, ..error });
-            Some(parsed.map(|config| Contents { config, ignored: Vec::new() }))
+            let parsed =
+                parse(&text).map_err(|error| OpenError { is_scenario_field: true, ..error });
+            Some(parsed.map(|config| ImportedConfig { config, ignored: Vec::new() }))
         }
         Format::Csv if bytes.len() <= TABLE_MAX => {
-            let imported =
-                import::open_mapped(name, bytes, columns.unwrap_or(&ColumnMap::default()));
+            let imported = import::open_table_with_columns(
+                name,
+                bytes,
+                columns.unwrap_or(&ColumnMap::default()),
+            );
             Some(imported.map_err(OpenError::from))
         }
         _ => None,
@@ -127,11 +143,12 @@ pub fn open(name: &str, bytes: &[u8], columns: Option<&ColumnMap>) -> OpenResult
 }
 
 /// Returns the decoded text of a file if it contains a share link.
-/*>>share_link_in*/ pub fn link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
-    import::text(bytes).ok().filter(|text| link::is_link(text.trim()))
+pub fn share_link_in(bytes: &[u8]) -> Option<Cow<'_, str>> {
+    import::decode_file(bytes).ok().filter(|text| link::is_link(text.trim()))
 }
 
-/// Parses a link, an exercise or a scenario and discards the result, in order to detect whether it needs the script interpreter.
+/// Parses a link, an exercise or a scenario and discards the result, in order to detect whether it
+/// needs the script interpreter.
 pub fn probe_for_script(text: &str) {
     if link::is_link(text.trim()) {
         drop(link::RunLink::decode(text))
@@ -142,8 +159,10 @@ pub fn probe_for_script(text: &str) {
 
 /// Formats `error` with its position and path, in `lang`.
 pub fn describe_error(lang: Lang, error: &OpenError) -> String {
-    let position = match error.place {
-        Some((line, column)) => lang.fill(Text::AtPlace, &[&line.to_string(), &column.to_string()]),
+    let position = match error.position {
+        Some((line, column)) => {
+            lang.translate_with(Text::AtLineColumn, &[&line.to_string(), &column.to_string()])
+        }
         None => String::new(),
     };
     let parts = [position, error.path.clone(), lang.translate_error(&error.message)];
@@ -160,7 +179,7 @@ mod tests {
         for (index, (key, title)) in builtins().enumerate() {
             let scenario = builtin(index).unwrap();
             assert_eq!(scenario.title, title, "{key}");
-            assert_eq!(index_of(&scenario), Some(index), "{key}");
+            assert_eq!(builtin_index_of(&scenario), Some(index), "{key}");
             assert!(player::Player::new(scenario).is_ok(), "{key}");
         }
     }
@@ -178,10 +197,11 @@ mod tests {
         ];
         for (name, text, is_light) in files {
             let expected = is_light.then(|| open(name, text.as_bytes(), None));
-            assert_eq!(open_light(name, text.as_bytes(), None), expected, "{name}");
+            assert_eq!(open_without_worker(name, text.as_bytes(), None), expected, "{name}");
         }
-        let error = open_light("a.yaml", b"{version: 1, nodes: 3}", None).unwrap().unwrap_err();
-        assert!(error.is_field, "{error:?}");
+        let error =
+            open_without_worker("a.yaml", b"{version: 1, nodes: 3}", None).unwrap().unwrap_err();
+        assert!(error.is_scenario_field, "{error:?}");
         assert!(error.path == "nodes", "{error:?}");
     }
 }

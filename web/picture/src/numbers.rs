@@ -1,7 +1,7 @@
 //! Number formatting. Digits are produced by integer arithmetic, which keeps the code small and the
 //! last digit predictable.
 
-use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 
 /// Formats a time like a stopwatch: `0:12.413`, `1:02:03.400`.
 pub fn format_time(at: Time) -> String {
@@ -25,10 +25,10 @@ pub fn format_duration(span: Duration) -> String {
     match micros {
         0 => "0 s".to_owned(),
         1..1_000 => format!("{micros} µs"),
-        1_000..SECOND => format!("{} ms", three_digits(micros, 1_000)),
-        SECOND..60_000_000 => format!("{} s", three_digits(micros, SECOND)),
+        1_000..MICROS_PER_SECOND => format!("{} ms", three_digits(micros, 1_000)),
+        MICROS_PER_SECOND..60_000_000 => format!("{} s", three_digits(micros, MICROS_PER_SECOND)),
         60_000_000..3_600_000_000 => {
-            format!("{} min {} s", micros / 60_000_000, micros / SECOND % 60)
+            format!("{} min {} s", micros / 60_000_000, micros / MICROS_PER_SECOND % 60)
         }
         _ => format!("{} h {} min", micros / 3_600_000_000, micros / 60_000_000 % 60),
     }
@@ -89,7 +89,7 @@ pub fn format_trimmed(value: f64, digits: u32) -> String {
 /// Formats the number that a policy script returned as a score or queue key, with up to 3 decimal
 /// places, or 6 if its magnitude is below 1.
 pub fn format_script_score(score: i64) -> String {
-    match switchyard::script::number(score) {
+    match switchyard::script::score_to_number(score) {
         number if number.abs() < 1e12 => {
             format_trimmed(number, if number.abs() < 1.0 { 6 } else { 3 })
         }

@@ -5,7 +5,7 @@
 //! the `views` option of an embed are generated from the table.
 
 use crate::frame::Frame;
-use crate::still::Kind;
+use crate::still::FigureKind;
 use crate::text::Text;
 use switchyard::session::Session;
 
@@ -61,8 +61,8 @@ macro_rules! tabs {
             }
 
             /// Returns the kind of static figure for an embed that shows only this panel.
-            pub fn still(self) -> Kind {
-                match self { $(Self::$name => Kind::$still,)* }
+            pub fn still(self) -> FigureKind {
+                match self { $(Self::$name => FigureKind::$still,)* }
             }
         }
     };

@@ -18,28 +18,28 @@ mod seeking;
 
 use crate::cue::Cues;
 use crate::frame::{ComparedBranch, Frame, FrameData, StageSide};
-use crate::race::{LaneChoice, Lanes};
+use crate::race::{LaneChoice, LaneSessions};
 use crate::speed::{Speed, TimeRemainder};
 use crate::ticks;
 use crate::timeline::Timeline;
 use lookahead::Lookahead;
 use notes::NotesCache;
 use protocols::ProtocolLanes;
-use slow_motion::Easing;
+use slow_motion::SlowMotion;
 use std::cell::RefCell;
 use std::rc::Rc;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
-use switchyard::race::Refused;
+use switchyard::race::RaceError;
 use switchyard::scenario::{Input, RunConfig, Scenario};
-use switchyard::session::{Advanced, Rejected, Session, Watch, contrast};
+use switchyard::session::{ActionRejected, AdvanceOutcome, Session, Watch, diff_views};
 use switchyard::subject::PictureKind;
 use switchyard::view::View;
 
 /// The number of simulation steps between two checks of the time budget.
-/*>>BATCH_STEPS*/ const BATCH: u64 = 2_000;
+const BATCH_STEPS: u64 = 2_000;
 /// The maximum number of stop conditions.
-/*>>STOP_CONDITIONS_MAX*/ pub const STOPS_MAX: usize = 12;
+pub const STOP_CONDITIONS_MAX: usize = 12;
 /// The maximum real time that one frame accounts for, so that the run does not jump ahead after a
 /// stall.
 const FRAME_TIME_MAX: Duration = Duration::from_millis(100);
@@ -55,20 +55,20 @@ pub struct Player {
     speed: Speed,
     /// Whether the user has chosen the speed of this run.
     is_speed_chosen: bool,
-    /*>>slow_motion*/ easing: Easing,
+    slow_motion: SlowMotion,
     /// Whether the timeline grows as the run is simulated, rather than showing its full length from
     /// the start.
     timeline_grows: bool,
     carry: TimeRemainder,
-    /*>>cannot_keep_up*/ is_behind: bool,
+    cannot_keep_up: bool,
     timeline: Timeline,
     /// Whether playback has already been paused for a safety violation.
     stopped_at_violation: bool,
     /// The lanes of the current policy race, if any.
-    race_lanes: Option<Lanes>,
+    race_lanes: Option<LaneSessions>,
     protocols: Option<ProtocolLanes>,
     /// The conditions that pause the run.
-    /*>>stop_conditions*/ watch: Watch,
+    stop_conditions: Watch,
     /// The text of the stop condition that last paused the run, and the event that satisfied it.
     stop_hit: Option<(String, Seq)>,
     /// The event density and marks of the compared branch.
@@ -102,7 +102,7 @@ impl Player {
 
     /// Creates a player that is playing `session`.
     pub fn from_session(session: Session) -> Self {
-        let speed = speed_for(session.scenario());
+        let speed = initial_speed(session.scenario());
         let timeline = Timeline::new(session.revision());
         let picture_kind = PictureKind::from_scenario(session.scenario());
         let session = Rc::new(RefCell::new(session));
@@ -114,15 +114,15 @@ impl Player {
             playing: true,
             speed,
             is_speed_chosen: false,
-            easing: Easing::default(),
+            slow_motion: SlowMotion::default(),
             timeline_grows: false,
             carry: TimeRemainder::default(),
-            is_behind: false,
+            cannot_keep_up: false,
             timeline,
             stopped_at_violation: false,
             race_lanes: None,
             protocols: None,
-            watch: Watch::default(),
+            stop_conditions: Watch::default(),
             stop_hit: None,
             compared_timeline: Timeline::new(u64::MAX),
             cues: None,
@@ -142,7 +142,7 @@ impl Player {
     /// run is then unchanged.
     pub fn load(&mut self, scenario: impl Into<RunConfig>) -> Result<(), String> {
         let config = scenario.into();
-        let speed = speed_for(&config.scenario);
+        let speed = initial_speed(&config.scenario);
         self.session.borrow_mut().replace_config(config).map_err(|problem| problem.to_string())?;
         self.reset_after_load();
         self.speed = speed;
@@ -152,14 +152,14 @@ impl Player {
 
     /// Seeks to `at`, the start time of an exercise, and pauses.
     pub fn open_exercise_at(&mut self, at: Time) {
-        self.pace_for_exercise();
+        self.speed_up_for_exercise();
         self.seek(at);
         self.set_playing(false);
     }
 
     /// Raises the speed so that an exercise can be played to its end. A protocol-only run would
     /// otherwise play one message per second.
-    /*>>speed_up_for_exercise*/ pub(crate) fn pace_for_exercise(&mut self) {
+    pub(crate) fn speed_up_for_exercise(&mut self) {
         const PLAYBACK_MAX_US: u64 = 80_000_000;
         let length = self.session.borrow().until().since(Time::ZERO);
         self.speed = self.speed.max(Speed::for_playback_time(length, PLAYBACK_MAX_US));
@@ -176,10 +176,10 @@ impl Player {
     /// # Errors
     /// Returns an error if `choices` do not form a valid race. The current lanes are then
     /// unchanged.
-    pub fn begin_race(&mut self, choices: &[LaneChoice]) -> Result<(), Refused> {
-        let lanes = Lanes::new(&self.session.borrow().to_config(), choices)?;
+    pub fn begin_race(&mut self, choices: &[LaneChoice]) -> Result<(), RaceError> {
+        let lanes = LaneSessions::new(&self.session.borrow().to_config(), choices)?;
         self.race_lanes = Some(match &self.race_lanes {
-            Some(previous) => lanes.inherit_shown(previous),
+            Some(previous) => lanes.inherit_snapshots(previous),
             None => lanes,
         });
         Ok(())
@@ -191,12 +191,12 @@ impl Player {
     }
 
     /// Returns whether a seek is still in progress or any lane has not reached the main run's time.
-    /*>>is_catching_up*/ pub fn is_lagging(&self) -> bool {
+    pub fn is_catching_up(&self) -> bool {
         self.seek_target.is_some()
             || self.all_lanes().any(|lanes| !lanes.are_at(self.session.borrow().now()))
     }
 
-    fn all_lanes(&self) -> impl Iterator<Item = &Lanes> {
+    fn all_lanes(&self) -> impl Iterator<Item = &LaneSessions> {
         self.race_lanes.iter().chain(self.protocols.as_ref().map(|protocols| &protocols.lanes))
     }
 
@@ -218,40 +218,40 @@ impl Player {
     /// computation budget is spent. Playback pauses at the end of the run.
     pub fn advance(&mut self, elapsed: Duration, mut is_out_of_time: impl FnMut() -> bool) {
         let elapsed = elapsed.min(FRAME_TIME_MAX);
-        let (speed, limit) = self.pace();
-        self.easing.advance(elapsed, self.speed);
-        let simulated = speed.advance(elapsed, &mut self.carry);
+        let (speed, limit) = self.current_speed_and_end();
+        self.slow_motion.advance(elapsed, self.speed);
+        let simulated = speed.to_simulated(elapsed, &mut self.carry);
         // The run waits for its lanes, so that they are never shown at different times.
         if !self.catch_up(&mut is_out_of_time) {
-            self.is_behind = true;
+            self.cannot_keep_up = true;
             self.carry = TimeRemainder::default();
             return;
         }
         let mut session = self.session.borrow_mut();
         let to = (session.now() + simulated).min(limit).min(self.target_cue.unwrap_or(Time::NEVER));
-        self.is_behind = false;
+        self.cannot_keep_up = false;
         loop {
-            let advanced = if !self.watch.is_empty() {
-                session.advance_until(to, BATCH, &mut self.watch)
-            } else if session.advance(to, BATCH) {
-                Advanced::Arrived
+            let advanced = if !self.stop_conditions.is_empty() {
+                session.advance_until(to, BATCH_STEPS, &mut self.stop_conditions)
+            } else if session.advance(to, BATCH_STEPS) {
+                AdvanceOutcome::Arrived
             } else {
-                Advanced::Paused
+                AdvanceOutcome::Paused
             };
-            if let Advanced::Stopped(hit) = advanced {
+            if let AdvanceOutcome::Stopped(hit) = advanced {
                 let condition = self
-                    .watch
+                    .stop_conditions
                     .predicates()
                     .nth(hit.sentence)
                     .map(|condition| condition.text().to_owned());
                 self.stop_hit = condition.map(|condition| (condition, hit.event));
                 self.playing = false;
             }
-            if advanced != Advanced::Paused {
+            if advanced != AdvanceOutcome::Paused {
                 break;
             }
             if is_out_of_time() {
-                self.is_behind = true;
+                self.cannot_keep_up = true;
                 self.carry = TimeRemainder::default();
                 break;
             }
@@ -262,7 +262,7 @@ impl Player {
         if arrived {
             self.set_playing(false);
         }
-        self.is_behind |= !self.catch_up(&mut is_out_of_time);
+        self.cannot_keep_up |= !self.catch_up(&mut is_out_of_time);
         self.playing &= !self.is_over();
         if (has_violation || self.protocols.as_ref().is_some_and(ProtocolLanes::has_violation))
             && !self.stopped_at_violation
@@ -275,7 +275,7 @@ impl Player {
     /// Starts or pauses playback. A finished run stays paused.
     pub fn set_playing(&mut self, playing: bool) {
         self.playing = playing && !self.is_over();
-        self.is_behind = false;
+        self.cannot_keep_up = false;
         self.target_cue = None;
     }
 
@@ -284,11 +284,12 @@ impl Player {
     fn is_over(&self) -> bool {
         let session = self.session.borrow();
         session.is_over()
-            && (self.all_lanes().all(Lanes::are_over) || session.world().script_fault().is_some())
+            && (self.all_lanes().all(LaneSessions::are_over)
+                || session.world().script_fault().is_some())
     }
 
     /// Returns whether playback is running.
-    /*>>is_playing*/ pub fn playing(&self) -> bool {
+    pub fn is_playing(&self) -> bool {
         self.playing
     }
 
@@ -296,19 +297,26 @@ impl Player {
     pub fn set_speed(&mut self, speed: Speed) {
         self.speed = speed;
         self.is_speed_chosen = true;
-        self.easing.override_speed();
+        self.slow_motion.override_speed();
         self.carry = TimeRemainder::default();
-        self.is_behind = false;
+        self.cannot_keep_up = false;
     }
 
     /// Returns the chosen speed if it differs from the scenario's initial speed.
     pub fn speed_override(&self) -> Option<Speed> {
-        Some(self.speed).filter(|speed| *speed != speed_for(self.session.borrow().scenario()))
+        Some(self.speed).filter(|speed| *speed != initial_speed(self.session.borrow().scenario()))
     }
 
-    /// Sets the playback options. `slow_motion` slows down automatically around elections and fast-forwards while little happens, `timeline_grows` extends the timeline as the run proceeds instead of showing its full length, and `is_presenting` collects presentation cues.
-    /*>>set_playback_options*/ pub fn set_easing(&mut self, slow_motion: bool, timeline_grows: bool, is_presenting: bool) {
-        self.easing.enabled = slow_motion;
+    /// Sets the playback options. `slow_motion` slows down automatically around elections and
+    /// fast-forwards while little happens, `timeline_grows` extends the timeline as the run
+    /// proceeds instead of showing its full length, and `is_presenting` collects presentation cues.
+    pub fn set_playback_options(
+        &mut self,
+        slow_motion: bool,
+        timeline_grows: bool,
+        is_presenting: bool,
+    ) {
+        self.slow_motion.enabled = slow_motion;
         self.timeline_grows = timeline_grows;
         if is_presenting != self.cues.is_some() {
             self.cues = is_presenting.then(|| Cues::new(self.session.borrow().scenario()));
@@ -334,16 +342,16 @@ impl Player {
     ///
     /// # Errors
     /// Returns an error if the run, or a compared protocol, rejects the input.
-    /*>>apply_input*/ pub fn act(&mut self, input: Input) -> Result<Seq, Rejected> {
+    pub fn apply_input(&mut self, input: Input) -> Result<Seq, ActionRejected> {
         if self.protocols.is_some() {
-            self.check_in_lanes(&input)?;
+            self.check_protocols_support(&input)?;
         }
         // The input changes the future, so pending targets and fingerprints no longer apply.
         self.target_cue = None;
         self.seek_target = None;
         self.link_fingerprints = None;
-        self.easing.reset();
-        self.session.borrow_mut().act(input)
+        self.slow_motion.reset();
+        self.session.borrow_mut().apply_input(input)
     }
 
     /// Builds a view of the current state for the animation. This is cheaper than building a frame.
@@ -357,7 +365,7 @@ impl Player {
     }
 
     /// Returns the frame after all lanes have caught up, however long that takes.
-    /*>>frame_after_catch_up*/ pub fn settled_frame(&mut self) -> Frame {
+    pub fn frame_after_catch_up(&mut self) -> Frame {
         self.sync_protocols();
         self.catch_up(|| false);
         self.frame()
@@ -375,8 +383,8 @@ impl Player {
         }
         let view = session.view();
         match &self.protocols {
-            Some(protocols) => self.easing.observe_lanes(&protocols.lanes.shown()),
-            None => self.easing.observe(&view, &self.timeline),
+            Some(protocols) => self.slow_motion.observe_lanes(&protocols.lanes.snapshots()),
+            None => self.slow_motion.observe(&view, &self.timeline),
         }
         let compared_state = session.compared_branch().and_then(|branch| {
             let revision = session.revision_of(branch)?;
@@ -385,10 +393,10 @@ impl Player {
         });
         let contrast = Rc::new(
             compared_state.as_ref().map_or_else(Default::default, |(_, _, compared_view)| {
-                contrast(&view, compared_view)
+                diff_views(&view, compared_view)
             }),
         );
-        let known_until = session.known_until();
+        let known_until = session.simulated_until();
         let final_frame = self.lookahead.as_ref().and_then(Lookahead::frame);
         let is_comparable = self.lookahead.is_some() && session.inputs().is_empty();
         let baseline = self.baseline.as_ref().filter(|_| is_comparable).and_then(Lookahead::frame);
@@ -401,30 +409,30 @@ impl Player {
             until => until,
         };
         let data = FrameData {
-            side: StageSide::Shown,
+            side: StageSide::Current,
             run_id: self.run_id,
             picture_kind: self.picture_kind,
-            notes: self.notes.get(self.run_id, &session),
+            unused_setting_notes: self.notes.get(self.run_id, &session),
             playing: self.playing,
-            speed: self.pace().0,
+            speed: self.current_speed_and_end().0,
             chosen_speed: self.speed,
-            is_behind: self.is_behind,
-            known_until,
+            cannot_keep_up: self.cannot_keep_up,
+            simulated_until: known_until,
             timeline_end,
-            edition: session.revision(),
-            undo_redo: [session.undoable().cloned(), session.redoable().cloned()],
+            revision: session.revision(),
+            undo_redo: [session.next_undo_action().cloned(), session.next_redo_action().cloned()],
             stop_conditions: self
-                .watch
+                .stop_conditions
                 .predicates()
                 .map(|predicate| predicate.text().to_owned())
                 .collect(),
             compared: None,
-            contrast,
+            branch_differences: contrast,
             branch: session.branch(),
             branches: session.branches(),
             timeline: self.timeline.clone(),
             view,
-            race_lanes: self.race_lanes.as_ref().map(Lanes::shown),
+            race_lanes: self.race_lanes.as_ref().map(LaneSessions::snapshots),
             protocol_frames: Vec::new(),
             cues: self.cues.clone(),
             is_looking_ahead: self.is_looking_ahead(),
@@ -434,11 +442,11 @@ impl Player {
         };
         let compared = compared_state.map(|(branch, revision, view)| ComparedBranch {
             frame: Frame(Rc::new(FrameData {
-                edition: revision,
+                revision,
                 branch,
                 ..data.for_side(StageSide::Compared, view, self.compared_timeline.clone())
             })),
-            inputs: session.differing_inputs().cloned().unwrap_or_default(),
+            differing_inputs: session.differing_inputs().cloned().unwrap_or_default(),
             branch_point: session.branch_point().cloned(),
         });
         let protocol_frames =
@@ -449,11 +457,11 @@ impl Player {
 
 /// Returns the initial speed for `scenario`. Long runs start fast, and runs that only show a
 /// protocol's messages start slowly.
-/*>>initial_speed*/ fn speed_for(scenario: &Scenario) -> Speed {
+fn initial_speed(scenario: &Scenario) -> Speed {
     let is_protocol_demo = scenario.compare.is_some()
-        || scenario.control.as_ref().is_some_and(|it| it.mistake().is_some());
+        || scenario.control.as_ref().is_some_and(|it| it.injected_bug().is_some());
     if is_protocol_demo && scenario.workload.is_empty() {
-// One simulated second takes ten real seconds.
+        // One simulated second takes ten real seconds.
         return Speed::for_playback_time(Duration::SECOND, 10_000_000);
     }
     if scenario.workload.is_empty() && scenario.services.is_empty() && scenario.is_replicated() {

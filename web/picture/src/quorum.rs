@@ -5,7 +5,7 @@ use switchyard::trace::Site;
 use switchyard::view::{ControlView, Health, View};
 
 /// Returns whether `node` is participating, that is, neither down nor paused.
-/*>>is_participating*/ pub fn is_awake(node: &ControlView) -> bool {
+pub fn is_participating(node: &ControlView) -> bool {
     matches!(node.health, Health::Up | Health::Slow)
 }
 
@@ -17,19 +17,19 @@ pub fn reaches_majority(view: &View, node: &ControlView) -> bool {
     let reachable = || {
         view.control
             .iter()
-            .filter(|other| is_awake(other) && !is_cut(node, other) && !is_cut(other, node))
+            .filter(|other| is_participating(other) && !is_cut(node, other) && !is_cut(other, node))
     };
     let has_majority = |voters: ReplicaSet| {
         reachable().filter(|other| voters.contains(other.id)).count() > voters.len() / 2
     };
     let members = &node.replica.membership;
-    is_awake(node)
+    is_participating(node)
         && has_majority(members.voters)
         && (!members.is_joint() || has_majority(members.outgoing))
 }
 
 /// Returns whether the protocol chooses its leader by a lease, which does not need a majority.
-/*>>uses_lease_election*/ pub fn is_leased(view: &View) -> bool {
+pub fn uses_lease_election(view: &View) -> bool {
     view.protocol
         .and_then(|protocol| profile(protocol.key))
         .is_some_and(|profile| profile.promises.contains(&Invariant::OneLease))
@@ -37,5 +37,5 @@ pub fn reaches_majority(view: &View, node: &ControlView) -> bool {
 
 /// Returns whether any node could win an election.
 pub fn can_elect(view: &View) -> bool {
-    view.control.iter().any(|node| reaches_majority(view, node)) || is_leased(view)
+    view.control.iter().any(|node| reaches_majority(view, node)) || uses_lease_election(view)
 }

@@ -9,7 +9,7 @@ use std::cell::{Ref, RefCell};
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
-use switchyard::race::{self, Difference, Divergence, Refused, Setting};
+use switchyard::race::{self, Difference, DivergenceDetector, RaceError, Setting};
 use switchyard::scenario::{Note, Policies, RunConfig, Scenario};
 use switchyard::session::Session;
 use switchyard::view::View;
@@ -19,7 +19,7 @@ pub const LANES_MAX: usize = 6;
 /// The minimum number of lanes in a race.
 pub const LANES_MIN: usize = 2;
 /// The number of steps between two checks of the time budget.
-/*>>BATCH_STEPS*/ const BATCH: u64 = 2_000;
+const BATCH_STEPS: u64 = 2_000;
 /// The number of events that a lane retains. It exceeds what one batch produces, so the comparison
 /// misses none.
 const EVENTS_MAX: usize = 60_000;
@@ -41,7 +41,7 @@ impl LaneChoice {
     /// Returns the lanes that `scenario` declares, skipping invalid ones.
     pub fn declared_in(scenario: &Scenario) -> Vec<Self> {
         let lane = |text: &String| {
-            let setting = race::setting(text).ok()?;
+            let setting = race::parse_setting(text).ok()?;
             let sets: Vec<_> =
                 setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
             Some(Self::new(scenario.with(&sets).ok()?.policies, setting.sets))
@@ -79,15 +79,15 @@ pub fn lane_letter(index: usize) -> char {
 }
 
 /// Returns the scenario changes for each of `choices`.
-/*>>lane_settings*/ pub fn settings(choices: &[LaneChoice]) -> Vec<Setting> {
+pub fn lane_settings(choices: &[LaneChoice]) -> Vec<Setting> {
     choices.iter().enumerate().map(|(index, choice)| choice.setting(index)).collect()
 }
 
 /// The sessions of all lanes, which follow the player's time.
-/*>>LaneSessions*/ pub struct Lanes {
+pub struct LaneSessions {
     lanes: Vec<Lane>,
     /// The states of the lanes at the last time that all of them reached.
-    /*>>snapshots*/ shown: Rc<[LaneState]>,
+    snapshots: Rc<[LaneSnapshot]>,
 }
 
 struct Lane {
@@ -95,13 +95,13 @@ struct Lane {
     /// The next event to check for a difference.
     next: Seq,
     /// The comparison with the first lane. It is unused in the first lane itself.
-    divergence: Divergence,
+    divergence: DivergenceDetector,
     notes: Rc<[Note]>,
 }
 
 /// A snapshot of one lane.
 #[derive(Clone)]
-/*>>LaneSnapshot*/ pub struct LaneState {
+pub struct LaneSnapshot {
     /// The state of the lane's simulation.
     pub view: View,
     /// The first difference from the first lane, if one has been found.
@@ -111,33 +111,36 @@ struct Lane {
     pub(crate) session: Rc<RefCell<Session>>,
 }
 
-impl LaneState {
+impl LaneSnapshot {
     /// Borrows the lane's session, for its Gantt bars and names.
     pub fn session(&self) -> Ref<'_, Session> {
         self.session.borrow()
     }
 }
 
-impl Lanes {
+impl LaneSessions {
     /// Creates one lane for each of `choices`, at the start of the run of `config`.
     ///
     /// # Errors
     /// Returns an error if `choices` do not form a valid race for `config`.
-    pub fn new(config: &RunConfig, choices: &[LaneChoice]) -> Result<Self, Refused> {
-        Self::from_settings(config, &settings(choices))
+    pub fn new(config: &RunConfig, choices: &[LaneChoice]) -> Result<Self, RaceError> {
+        Self::from_settings(config, &lane_settings(choices))
     }
 
     /// Creates lanes that may differ in any setting.
-    pub(crate) fn from_settings(config: &RunConfig, settings: &[Setting]) -> Result<Self, Refused> {
+    pub(crate) fn from_settings(
+        config: &RunConfig,
+        settings: &[Setting],
+    ) -> Result<Self, RaceError> {
         let lane = |lane: race::LaneConfig| {
             let name = lane.setting.name;
             let notes = lane.config.notes().into();
             let session = Session::from_config_with_event_limit(lane.config, EVENTS_MAX)
-                .map_err(|problem| Refused { lane: name, problem })?;
+                .map_err(|problem| RaceError { lane: name, problem })?;
             Ok(Lane {
                 session: Rc::new(RefCell::new(session)),
                 next: Seq(0),
-                divergence: Divergence::default(),
+                divergence: DivergenceDetector::default(),
                 notes,
             })
         };
@@ -145,8 +148,8 @@ impl Lanes {
             .into_iter()
             .map(lane)
             .collect::<Result<_, _>>()?;
-        let mut lanes = Self { lanes, shown: Rc::new([]) };
-        lanes.update_shown();
+        let mut lanes = Self { lanes, snapshots: Rc::new([]) };
+        lanes.update_snapshots();
         Ok(lanes)
     }
 
@@ -155,7 +158,7 @@ impl Lanes {
     pub fn seek(&mut self, to: Time, is_out_of_time: &mut impl FnMut() -> bool) -> bool {
         for index in 0..self.lanes.len() {
             loop {
-                let arrived = self.lanes[index].session.borrow_mut().advance(to, BATCH);
+                let arrived = self.lanes[index].session.borrow_mut().advance(to, BATCH_STEPS);
                 self.compare(index);
                 if arrived {
                     break;
@@ -166,18 +169,18 @@ impl Lanes {
             }
         }
         for lane in &mut self.lanes {
-            lane.divergence.settle(to);
+            lane.divergence.compare_until(to);
         }
-        self.update_shown();
+        self.update_snapshots();
         true
     }
 
     /// Makes these lanes show the last states of `previous` until they have caught up, if the
     /// number of lanes is the same.
     #[must_use]
-    /*>>inherit_snapshots*/ pub fn inherit_shown(self, previous: &Self) -> Self {
+    pub fn inherit_snapshots(self, previous: &Self) -> Self {
         if previous.lanes.len() == self.lanes.len() {
-            Self { shown: previous.shown(), ..self }
+            Self { snapshots: previous.snapshots(), ..self }
         } else {
             self
         }
@@ -193,12 +196,12 @@ impl Lanes {
 
     /// Returns whether all lanes have finished.
     pub fn are_over(&self) -> bool {
-        self.shown.iter().all(|lane| lane.view.over)
+        self.snapshots.iter().all(|lane| lane.view.over)
     }
 
     /// Returns the states of the lanes at the last time that all of them reached.
-    /*>>snapshots*/ pub fn shown(&self) -> Rc<[LaneState]> {
-        Rc::clone(&self.shown)
+    pub fn snapshots(&self) -> Rc<[LaneSnapshot]> {
+        Rc::clone(&self.snapshots)
     }
 
     /// Feeds the new events of lane `index` to the divergence trackers. The first lane's events go
@@ -210,20 +213,22 @@ impl Lanes {
         for event in session.trace().since(from) {
             self.lanes[index].next = Seq(event.seq.0 + 1);
             match index {
-                0 => self.lanes[1..].iter_mut().for_each(|other| other.divergence.take(0, event)),
-                _ => self.lanes[index].divergence.take(1, event),
+                0 => self.lanes[1..]
+                    .iter_mut()
+                    .for_each(|other| other.divergence.record_event(0, event)),
+                _ => self.lanes[index].divergence.record_event(1, event),
             }
         }
     }
 
-    /*>>update_snapshots*/ fn update_shown(&mut self) {
-        let snapshot = |lane: &Lane| LaneState {
+    fn update_snapshots(&mut self) {
+        let snapshot = |lane: &Lane| LaneSnapshot {
             view: lane.session.borrow().view(),
-            first_difference: lane.divergence.found(),
+            first_difference: lane.divergence.first_difference(),
             notes: Rc::clone(&lane.notes),
             session: Rc::clone(&lane.session),
         };
-        self.shown = self.lanes.iter().map(snapshot).collect();
+        self.snapshots = self.lanes.iter().map(snapshot).collect();
     }
 }
 
@@ -235,7 +240,7 @@ mod tests {
     use switchyard::queue::QueuePolicy;
     use switchyard::scenario::Step;
 
-    /*>>convoy_lanes*/ fn convoy(queues: &[&str]) -> Lanes {
+    fn convoy_lanes(queues: &[&str]) -> LaneSessions {
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
         let base_choice = LaneChoice::from_scenario(&scenario);
         let choice = |key: &&str| {
@@ -244,16 +249,16 @@ mod tests {
                 Vec::new(),
             )
         };
-        Lanes::new(&scenario.clone().into(), &queues.iter().map(choice).collect::<Vec<_>>())
+        LaneSessions::new(&scenario.clone().into(), &queues.iter().map(choice).collect::<Vec<_>>())
             .unwrap()
     }
 
     #[test]
     fn lanes_seek_forward_and_back_together() {
-        let mut lanes = convoy(&["fcfs", "sjf"]);
+        let mut lanes = convoy_lanes(&["fcfs", "sjf"]);
         assert!(lanes.are_at(Time::ZERO));
-        let done = |lanes: &Lanes| {
-            lanes.shown().iter().map(|lane| lane.view.tally.completed).collect::<Vec<_>>()
+        let done = |lanes: &LaneSessions| {
+            lanes.snapshots().iter().map(|lane| lane.view.tally.completed).collect::<Vec<_>>()
         };
         for (at, expected) in [(10_000_000, [0, 2]), (26_000_000, [1, 2]), (5_000_000, [0, 1])] {
             assert!(lanes.seek(Time(at), &mut || false));
@@ -261,7 +266,7 @@ mod tests {
             assert_eq!(done(&lanes), expected);
         }
         let divergence_times: Vec<_> = lanes
-            .shown()
+            .snapshots()
             .iter()
             .map(|lane| lane.first_difference.map(|difference| difference.at))
             .collect();
@@ -273,29 +278,30 @@ mod tests {
         switchyard_script::install();
         let scenario = builtin::scenario("convoy-fcfs").unwrap();
         let endless = switchyard::script::Script::new("fn key(task, now) { loop {} }");
-        let choices = [&scenario, &scenario.scripted(switchyard::script::Role::Queue, endless)]
+        let choices = [&scenario, &scenario.with_script(switchyard::script::Role::Queue, endless)]
             .map(LaneChoice::from_scenario);
-        let mut lanes = Lanes::new(&scenario.clone().into(), &choices).unwrap();
+        let mut lanes = LaneSessions::new(&scenario.clone().into(), &choices).unwrap();
         assert!(lanes.seek(Time(26_000_000), &mut || false));
         assert!(lanes.are_at(Time(26_000_000)));
-        assert!(lanes.shown()[1].session().world().script_fault().is_some());
+        assert!(lanes.snapshots()[1].session().world().script_fault().is_some());
     }
 
     #[test]
     fn last_common_state_is_shown_while_lanes_catch_up() {
-        let mut lanes = convoy(&["fcfs", "sjf"]);
+        let mut lanes = convoy_lanes(&["fcfs", "sjf"]);
         lanes.seek(Time(4_000_000), &mut || false);
         let scenario = library::builtin(0).unwrap();
         let base_choice = LaneChoice::from_scenario(&scenario);
-        let mut lanes = Lanes::new(&scenario.clone().into(), &[base_choice.clone(), base_choice])
-            .unwrap()
-            .inherit_shown(&lanes);
+        let mut lanes =
+            LaneSessions::new(&scenario.clone().into(), &[base_choice.clone(), base_choice])
+                .unwrap()
+                .inherit_snapshots(&lanes);
         assert!(!lanes.seek(Time(200_000_000), &mut || true));
         assert!(!lanes.are_at(Time(200_000_000)));
-        assert_eq!(lanes.shown()[0].view.now, Time(4_000_000));
+        assert_eq!(lanes.snapshots()[0].view.now, Time(4_000_000));
         assert!(lanes.seek(Time(200_000_000), &mut || false));
-        assert_eq!(lanes.shown()[1].view, lanes.shown()[0].view);
-        assert_eq!(lanes.shown()[1].first_difference, None);
+        assert_eq!(lanes.snapshots()[1].view, lanes.snapshots()[0].view);
+        assert_eq!(lanes.snapshots()[1].first_difference, None);
     }
 
     #[test]
@@ -303,14 +309,14 @@ mod tests {
         let scenario = library::builtin(0).unwrap();
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(3_000_000));
-        session.act(switchyard::scenario::Input::Crash("w2".to_owned())).unwrap();
+        session.apply_input(switchyard::scenario::Input::Crash("w2".to_owned())).unwrap();
         session.seek(Time(6_000_000));
         let played = session.to_config();
         assert!(played.scenario.script.iter().any(|Step { at, .. }| *at == Time(3_000_001)));
         let base_choice = LaneChoice::from_scenario(&played.scenario);
-        let mut lanes = Lanes::new(&played, &[base_choice.clone(), base_choice]).unwrap();
+        let mut lanes = LaneSessions::new(&played, &[base_choice.clone(), base_choice]).unwrap();
         lanes.seek(Time(6_000_000), &mut || false);
-        for lane in lanes.shown().iter() {
+        for lane in lanes.snapshots().iter() {
             assert_eq!(lane.view.workers, session.view().workers);
         }
     }

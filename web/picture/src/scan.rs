@@ -21,7 +21,7 @@ impl EventScan {
 
     /// Reads the new events of the trace and records those for which `matches` is true.
     pub fn update(&mut self, frame: &Frame, matches: impl Fn(&Event) -> bool) {
-        let cache_key = Some((frame.run_id, frame.edition));
+        let cache_key = Some((frame.run_id, frame.revision));
         if self.cache_key != cache_key {
             *self = Self { cache_key, ..Self::default() };
         }
@@ -33,7 +33,7 @@ impl EventScan {
             }
             self.next = Seq(event.seq.0 + 1);
         }
-        while self.found.front().is_some_and(|seq| *seq < trace.first()) {
+        while self.found.front().is_some_and(|seq| *seq < trace.first_seq()) {
             self.found.pop_front();
         }
     }

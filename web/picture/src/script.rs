@@ -5,15 +5,15 @@
 
 pub mod tokens;
 pub mod edit;
-pub mod rivals;
-pub mod verdict;
+pub mod comparison;
+pub mod comparison_text;
 
 use crate::numbers::format_time;
 use crate::text::{Lang, Text, TranslateError as _};
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Scenario};
-use switchyard::script::{self, Fault, Role, Script, Slider};
+use switchyard::script::{self, Role, Script, ScriptError, Slider};
 use switchyard::session::Session;
 use switchyard::subject::PictureKind;
 
@@ -23,7 +23,7 @@ const TRIAL_STEPS: u64 = 40_000;
 const EVENTS_MAX: usize = 4_000;
 
 /// Tasks on which first come, first served, shortest job first and the optimum all differ.
-/*>>QUEUE_SAMPLE_YAML*/ const TASKS: &str = "version: 1
+const QUEUE_SAMPLE_YAML: &str = "version: 1
 nodes: [{name: cpu}]
 workload:
   - class: tasks
@@ -36,7 +36,7 @@ workload:
 /// Panics if a sample scenario is invalid, which a test rules out.
 pub fn sample_scenario(role: Role) -> (Scenario, Time) {
     let (scenario, seconds) = match role {
-        Role::Queue => (Scenario::parse(TASKS).ok(), 12),
+        Role::Queue => (Scenario::parse(QUEUE_SAMPLE_YAML).ok(), 12),
         Role::Balance => (builtin::scenario("fast-and-slow-round-robin"), 30),
         Role::Place => (builtin::scenario("packing-first-fit"), 30),
         Role::Retry => (builtin::scenario("full-jitter"), 8),
@@ -46,7 +46,7 @@ pub fn sample_scenario(role: Role) -> (Scenario, Time) {
 }
 
 /// Returns the role of the policy whose decisions this kind of picture shows.
-/*>>role_for_picture*/ pub fn role_of(subject: PictureKind) -> Option<Role> {
+pub fn role_for_picture(subject: PictureKind) -> Option<Role> {
     Some(match subject {
         PictureKind::Queue => Role::Queue,
         PictureKind::Balance => Role::Balance,
@@ -63,8 +63,8 @@ pub fn scripted_role(scenario: &Scenario) -> Option<Role> {
 }
 
 /// Infers the role of a script from the function that its `source` defines.
-/*>>infer_role*/ pub fn role_in(source: &str) -> Option<Role> {
-    let nonblank_tokens: Vec<_> = tokens::lines(source)
+pub fn infer_role(source: &str) -> Option<Role> {
+    let nonblank_tokens: Vec<_> = tokens::tokenise_lines(source)
         .into_iter()
         .flatten()
         .filter(|it| !it.text.trim().is_empty())
@@ -73,19 +73,19 @@ pub fn scripted_role(scenario: &Scenario) -> Option<Role> {
         nonblank_tokens.windows(2).any(|pair| pair[0].text == "fn" && pair[1].text == name)
     };
     Role::ALL.into_iter().find(|role| {
-let (main_function, ..) = role.functions()[0];
-defines(main_function)
-})
+        let (main_function, ..) = role.functions()[0];
+        defines(main_function)
+    })
 }
 
 /// Returns the name of `role` and a one-sentence description of its task.
 pub fn role_texts(role: Role) -> [Text; 2] {
     match role {
-        Role::Queue => [Text::QueueDiscipline, Text::ScriptLeadQueue],
-        Role::Balance => [Text::Balancer, Text::ScriptLeadBalance],
-        Role::Place => [Text::PlacementRule, Text::ScriptLeadPlace],
-        Role::Retry => [Text::RetryFamily, Text::ScriptLeadRetry],
-        _ => [Text::ScriptAutoscaler, Text::ScriptLeadAutoscaler],
+        Role::Queue => [Text::QueueDiscipline, Text::ScriptHeadlineQueue],
+        Role::Balance => [Text::Balancer, Text::ScriptHeadlineBalance],
+        Role::Place => [Text::PlacementRule, Text::ScriptHeadlinePlace],
+        Role::Retry => [Text::RetryFamily, Text::ScriptHeadlineRetry],
+        _ => [Text::ScriptAutoscaler, Text::ScriptHeadlineAutoscaler],
     }
 }
 
@@ -94,15 +94,15 @@ pub fn role_texts(role: Role) -> [Text; 2] {
 ///
 /// # Errors
 /// Returns an error if `source` does not compile.
-pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script, Fault> {
+pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script, ScriptError> {
     let compiled = Script::new(source);
-    let sliders = script::sliders(role, &compiled)?;
+    let sliders = script::compile_sliders(role, &compiled)?;
     let Some(old) = old else { return Ok(compiled) };
-    let defaults = script::sliders(role, &Script::new(old.source())).unwrap_or_default();
+    let defaults = script::compile_sliders(role, &Script::new(old.source())).unwrap_or_default();
     // If the user edited a default, they want to see its effect, so it overrides the slider's
     // position.
     let is_unchanged = |slider: &&Slider| defaults.contains(slider);
-    let moved = script::sliders(role, old)
+    let moved = script::compile_sliders(role, old)
         .unwrap_or_default()
         .into_iter()
         .filter(|it| !defaults.contains(it));
@@ -114,28 +114,29 @@ pub fn compile(role: Role, source: &str, old: Option<&Script>) -> Result<Script,
 
 /// Runs the first `TRIAL_STEPS` steps of `config` and returns the script error that stopped it, if
 /// any.
-/*>>trial_run_error*/ pub fn trial_fault(config: &RunConfig) -> Option<Fault> {
+pub fn trial_run_error(config: &RunConfig) -> Option<ScriptError> {
     let mut session = Session::from_config_with_event_limit(config.clone(), EVENTS_MAX).ok()?;
     session.advance(Time::NEVER, TRIAL_STEPS);
     session.world().script_fault().map(|halt| halt.fault.clone())
 }
 
 /// Formats a script error as a sentence with its line number.
-/*>>describe_script_error*/ pub fn fault_sentence(lang: Lang, fault: &Fault) -> String {
-    let message = lang.translate_error(&fault.sentence());
+pub fn describe_script_error(lang: Lang, fault: &ScriptError) -> String {
+    let message = lang.translate_error(&fault.message_with_suggestion());
     if fault.line == 0 {
         message
     } else {
-        lang.fill(Text::ScriptAtLine, &[&fault.line.to_string(), &message])
+        lang.translate_with(Text::ScriptAtLine, &[&fault.line.to_string(), &message])
     }
 }
 
 /// Returns an explanation if a script error has permanently stopped the run.
-/*>>describe_script_halt*/ pub fn halt_sentence(lang: Lang, session: &Session) -> Option<String> {
+pub fn describe_script_halt(lang: Lang, session: &Session) -> Option<String> {
     let halt = session.world().script_fault()?;
-    Some(
-        lang.fill(Text::ScriptHalted, &[&format_time(halt.at), &fault_sentence(lang, &halt.fault)]),
-    )
+    Some(lang.translate_with(
+        Text::ScriptHalted,
+        &[&format_time(halt.at), &describe_script_error(lang, &halt.fault)],
+    ))
 }
 
 #[cfg(test)]
@@ -147,21 +148,21 @@ mod tests {
         switchyard_script::install();
         for role in Role::ALL {
             let (scenario, _) = sample_scenario(role);
-            assert!(scenario.suits(role), "{role:?}");
+            assert!(scenario.has_decisions_for(role), "{role:?}");
             for example in role.examples() {
                 let scripted =
-                    scenario.scripted(role, compile(role, example.source, None).unwrap());
+                    scenario.with_script(role, compile(role, example.source, None).unwrap());
                 assert!(Session::new(scripted.clone()).is_ok(), "{}", example.key);
-                assert_eq!(trial_fault(&scripted.clone().into()), None, "{}", example.key);
+                assert_eq!(trial_run_error(&scripted.clone().into()), None, "{}", example.key);
                 let roles = [
-                    role_in(example.source),
+                    infer_role(example.source),
                     scripted_role(&scripted),
-                    role_of(PictureKind::from_scenario(&scripted)),
+                    role_for_picture(PictureKind::from_scenario(&scripted)),
                 ];
                 assert_eq!(roles, [Some(role); 3], "{}", example.key);
             }
         }
-        assert_eq!(role_in("// fn key(task, now)\nfn keys() {}"), None);
+        assert_eq!(infer_role("// fn key(task, now)\nfn keys() {}"), None);
     }
 
     #[test]
@@ -172,7 +173,7 @@ mod tests {
         let old = Script::new(&source("patience = param(10, 0, 60)")).with("patience", 30.0);
         let values = |constant: &str| {
             let script = compile(Role::Queue, &source(constant), Some(&old)).unwrap();
-            script::sliders(Role::Queue, &script)
+            script::compile_sliders(Role::Queue, &script)
                 .unwrap()
                 .iter()
                 .map(|it| it.value)
@@ -187,10 +188,11 @@ mod tests {
     fn a_trial_finds_the_line_of_an_endless_loop() {
         switchyard_script::install();
         let endless = Script::new("fn key(task, now) {\n    loop {}\n}");
-        let fault =
-            trial_fault(&sample_scenario(Role::Queue).0.scripted(Role::Queue, endless).into())
-                .unwrap();
-        assert!(fault_sentence(Lang::En, &fault).starts_with("Line 2: "), "{fault:?}");
-        assert!(fault_sentence(Lang::Zh, &fault).starts_with("第 2 行："), "{fault:?}");
+        let fault = trial_run_error(
+            &sample_scenario(Role::Queue).0.with_script(Role::Queue, endless).into(),
+        )
+        .unwrap();
+        assert!(describe_script_error(Lang::En, &fault).starts_with("Line 2: "), "{fault:?}");
+        assert!(describe_script_error(Lang::Zh, &fault).starts_with("第 2 行："), "{fault:?}");
     }
 }

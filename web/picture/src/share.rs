@@ -1,41 +1,42 @@
 //! Encoding and decoding of share links: a run, its stop conditions, its speed, and parameters for
 //! the view.
 
+use crate::embed_layout::EmbedLayout;
 use crate::player::Player;
 use crate::race::LaneChoice;
 use crate::speed::Speed;
-use crate::views::EmbedLayout;
 use std::collections::BTreeMap;
 use switchyard::link::RunLink;
-use switchyard::session::Departure;
+use switchyard::session::ReplayDivergence;
 
 /// The maximum length of a URL fragment put in the address bar. Longer links are impractical to
 /// share.
-/*>>FRAGMENT_LENGTH_MAX*/ pub const FRAGMENT_MAX: usize = 32_000;
+pub const FRAGMENT_LENGTH_MAX: usize = 32_000;
 
 /// The name of the link parameter for the playback speed.
-/*>>SPEED_PARAM*/ const SPEED: &str = "speed";
+const SPEED_PARAM: &str = "speed";
 /// The prefix of the link parameters for stop conditions.
 const STOP: &str = "stop";
 /// The maximum number of view parameters in a link.
 const PARAMS_MAX: usize = 16;
 /// The maximum length of a stop condition in a link parameter, in bytes.
-/*>>STOP_CONDITION_BYTES_MAX*/ pub const STOP_MAX: usize = 64;
+pub const STOP_CONDITION_BYTES_MAX: usize = 64;
 
 /// Returns the parameters of a link that plays at `speed` until `condition` is true.
 pub fn run_until_params(condition: &str, speed: Speed) -> BTreeMap<String, String> {
-    [(format!("{STOP}0"), condition.to_owned()), (SPEED.to_owned(), speed.label())].into()
+    [(format!("{STOP}0"), condition.to_owned()), (SPEED_PARAM.to_owned(), speed.label())].into()
 }
 
 /// Encodes `run_link` as a URL fragment, adding the player's stop conditions and speed.
 pub fn encode(mut run_link: RunLink, player: &Player) -> String {
     let link = &mut run_link.link;
     // A stop condition that is too long for a parameter is not shared.
-    let stops = player.stop_conditions().filter(|text| text.len() <= STOP_MAX).enumerate();
+    let stops =
+        player.stop_conditions().filter(|text| text.len() <= STOP_CONDITION_BYTES_MAX).enumerate();
     link.view.extend(stops.map(|(index, text)| (format!("{STOP}{index}"), text.to_owned())));
     // If the link already has the maximum number of parameters, the speed is omitted.
     let speed = player.speed_override().filter(|_| link.view.len() < PARAMS_MAX);
-    link.view.extend(speed.map(|speed| (SPEED.to_owned(), speed.label())));
+    link.view.extend(speed.map(|speed| (SPEED_PARAM.to_owned(), speed.label())));
     run_link.encode()
 }
 
@@ -45,7 +46,7 @@ pub struct OpenedLink {
     pub player: Player,
     /// The point at which the run differs from the shared one, if any, and the engine version that
     /// shared it.
-    pub divergence: Option<(Departure, String)>,
+    pub divergence: Option<(ReplayDivergence, String)>,
     /// The view that the link requests.
     pub view_request: ViewRequest,
 }
@@ -65,7 +66,7 @@ pub struct ViewRequest {
 ///
 /// # Errors
 /// Returns an error message if the link, its scenario or its race is invalid.
-/*>>open_link*/ pub fn read(fragment: &str) -> Result<OpenedLink, String> {
+pub fn open_link(fragment: &str) -> Result<OpenedLink, String> {
     let mut run_link = RunLink::decode(fragment).map_err(|error| error.to_string())?;
     let link = &mut run_link.link;
     let params = std::mem::take(&mut link.view);
@@ -85,7 +86,7 @@ pub struct ViewRequest {
         // Ignore conditions that this version does not understand.
         let _ = player.stop_when(condition);
     }
-    if let Some(speed) = params.get(SPEED).and_then(|label| Speed::from_label(label)) {
+    if let Some(speed) = params.get(SPEED_PARAM).and_then(|label| Speed::from_label(label)) {
         player.set_speed(speed);
     }
     let divergence = player.take_divergence();

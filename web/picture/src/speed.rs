@@ -50,11 +50,11 @@ impl Default for Speed {
 
 impl Speed {
     /// The index of the fastest speed.
-    /*>>FASTEST_INDEX*/ pub const FASTEST: usize = SPEEDS.len() - 1;
+    pub const FASTEST_INDEX: usize = SPEEDS.len() - 1;
 
     /// Returns the speed at `index`, or the fastest if `index` is too large.
-    /*>>from_index*/ pub fn at(index: usize) -> Self {
-        Self(index.min(Self::FASTEST))
+    pub fn from_index(index: usize) -> Self {
+        Self(index.min(Self::FASTEST_INDEX))
     }
 
     /// Returns the index in the list of speeds, which starts with the slowest.
@@ -64,7 +64,7 @@ impl Speed {
 
     /// Returns the next faster speed, if any.
     pub fn faster(self) -> Option<Self> {
-        (self.0 < Self::FASTEST).then(|| Self(self.0 + 1))
+        (self.0 < Self::FASTEST_INDEX).then(|| Self(self.0 + 1))
     }
 
     /// Returns the next slower speed, if any.
@@ -75,19 +75,18 @@ impl Speed {
     /// Returns the slowest speed, 1× or above, at which a run of `length` finishes within a few
     /// minutes.
     pub fn for_run_length(length: Duration) -> Self {
-        /*>>PLAYBACK_MAX_US*/ const PLAYBACK_MAX: u64 = 240_000_000;
-        let fits = |&index: &usize| length.0 / SPEEDS[index].0 <= PLAYBACK_MAX;
-        Self((Self::default().0..=Self::FASTEST).find(fits).unwrap_or(Self::FASTEST))
+        const PLAYBACK_MAX_US: u64 = 240_000_000;
+        let fits = |&index: &usize| length.0 / SPEEDS[index].0 <= PLAYBACK_MAX_US;
+        Self((Self::default().0..=Self::FASTEST_INDEX).find(fits).unwrap_or(Self::FASTEST_INDEX))
     }
 
     /// Returns the fastest speed at which playing `length` takes at least `micros` microseconds, or
     /// else the slowest speed.
     pub fn for_playback_time(length: Duration, micros: u64) -> Self {
-        let is_slow_enough =
-            |&index: &usize| {
-let (num, den) = SPEEDS[index];
-length.0 * den / num >= micros
-};
+        let is_slow_enough = |&index: &usize| {
+            let (num, den) = SPEEDS[index];
+            length.0 * den / num >= micros
+        };
         Self((0..SPEEDS.len()).rev().find(is_slow_enough).unwrap_or(0))
     }
 
@@ -112,7 +111,7 @@ length.0 * den / num >= micros
 
     /// Converts `elapsed` real time to simulated time. The fraction of a microsecond that remains
     /// is kept in `carry`.
-    /*>>to_simulated*/ pub fn advance(self, elapsed: Duration, carry: &mut TimeRemainder) -> Duration {
+    pub fn to_simulated(self, elapsed: Duration, carry: &mut TimeRemainder) -> Duration {
         let (num, den) = SPEEDS[self.0];
         let total = elapsed.0 * num * (1_000 / den) + carry.0;
         carry.0 = total % 1_000;
@@ -138,23 +137,23 @@ mod tests {
     #[test]
     fn fractions_are_carried_exactly() {
         for (index, (num, den)) in SPEEDS.into_iter().enumerate() {
-            let speed = Speed::at(index);
+            let speed = Speed::from_index(index);
             let mut carry = TimeRemainder::default();
             // Sixty seconds in frames of 16,667 and 16,666 µs.
             let frames = (0..3_600).map(|n| Duration(if n % 3 == 2 { 16_666 } else { 16_667 }));
-            let passed: Duration = frames.map(|frame| speed.advance(frame, &mut carry)).sum();
+            let passed: Duration = frames.map(|frame| speed.to_simulated(frame, &mut carry)).sum();
             assert_eq!(passed.0, 60_000_000 * num / den, "{}", speed.label());
         }
     }
 
     #[test]
     fn labels_are_ratios_and_can_be_parsed() {
-        assert_eq!(Speed::at(3).label(), "1/100×");
+        assert_eq!(Speed::from_index(3).label(), "1/100×");
         assert_eq!(Speed::default().label(), "1×");
-        assert_eq!(Speed::at(999).label(), "200000×");
+        assert_eq!(Speed::from_index(999).label(), "200000×");
         assert_eq!(
             [Speed::from_label("1/100×"), Speed::from_label("3×")],
-            [Some(Speed::at(3)), None]
+            [Some(Speed::from_index(3)), None]
         );
     }
 

@@ -11,7 +11,7 @@ mod ring;
 mod card;
 mod stage;
 mod protocols;
-mod lanes;
+mod space_time;
 mod gantt;
 mod log;
 mod charts;
@@ -21,7 +21,7 @@ mod export;
 
 pub use export::{DataExport, ExportRequest};
 pub use switchyard_diagram::svg::ColourScheme;
-pub use text_fit::width_of;
+pub use text_fit::plain_text_width;
 
 use crate::frame::Frame;
 use crate::layout::protocols::{headline, lane_names};
@@ -38,7 +38,7 @@ use text_fit::{truncate, wrap};
 
 /// The kind of figure.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-/*>>FigureKind*/ pub enum Kind {
+pub enum FigureKind {
     /// The stage, which is the diagram of the whole cluster at one time.
     #[default]
     Stage,
@@ -57,7 +57,7 @@ use text_fit::{truncate, wrap};
     Subject,
 }
 
-impl Kind {
+impl FigureKind {
     /// All kinds.
     pub const ALL: [Self; 7] = [
         Self::Stage,
@@ -97,30 +97,30 @@ impl Kind {
 }
 
 /// The widths that a figure can have, in CSS pixels.
-/*>>WIDTH_RANGE*/ pub const WIDTHS: std::ops::RangeInclusive<u32> = 480..=3_000;
+pub const WIDTH_RANGE: std::ops::RangeInclusive<u32> = 480..=3_000;
 /// The minimum width of a topic picture, which adapts to phones and can be narrower than other
 /// figures.
 const PICTURE_WIDTH_MIN: u32 = 360;
 /// The height of a picture's main part: the smallest at which it gets the desktop layout.
 const MAIN_HEIGHT: f64 = 340.0;
 /// The maximum number of frames in a storyboard.
-/*>>STORYBOARD_FRAMES_MAX*/ pub const FRAMES_MAX: usize = 24;
+pub const STORYBOARD_FRAMES_MAX: usize = 24;
 
 /// The options for rendering a figure.
 #[derive(Clone, Debug, PartialEq)]
-/*>>FigureOptions*/ pub struct Request {
+pub struct FigureOptions {
     /// The kind of figure.
-    pub kind: Kind,
-    /// Whether a [`Kind::Subject`] figure is limited to its main part.
+    pub kind: FigureKind,
+    /// Whether a [`FigureKind::Subject`] figure is limited to its main part.
     pub main_only: bool,
     /// The language of the texts.
     pub lang: Lang,
     /// The colour scheme, which should suit the background.
     pub colour_scheme: ColourScheme,
-    /// The width in CSS pixels. It is clamped to [`WIDTHS`], except that a topic picture may be
-    /// narrower.
+    /// The width in CSS pixels. It is clamped to [`WIDTH_RANGE`], except that a topic picture may
+    /// be narrower.
     pub width: u32,
-    /// The number of frames in a storyboard, at most [`FRAMES_MAX`].
+    /// The number of frames in a storyboard, at most [`STORYBOARD_FRAMES_MAX`].
     pub frames: usize,
     /// Whether to show the title, the time and a summary sentence below the figure.
     pub caption: bool,
@@ -129,10 +129,10 @@ const MAIN_HEIGHT: f64 = 340.0;
     pub link: Option<String>,
 }
 
-impl Default for Request {
+impl Default for FigureOptions {
     fn default() -> Self {
         Self {
-            kind: Kind::Stage,
+            kind: FigureKind::Stage,
             main_only: false,
             lang: Lang::En,
             colour_scheme: ColourScheme::Light,
@@ -146,20 +146,21 @@ impl Default for Request {
 
 /// Renders the figure of a run at time `at`, or at its end if that is earlier. Changes the position
 /// of `player`.
-pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
+pub fn draw(player: &mut Player, at: Time, request: &FigureOptions) -> String {
     player.seek(at);
-    let frame = player.settled_frame();
-    let picture = Picture::of_kind(frame.picture_kind).filter(|_| request.kind == Kind::Subject);
-    if request.kind == Kind::Subject && picture.is_none() {
-        return draw(player, at, &Request { kind: Kind::Stage, ..request.clone() });
+    let frame = player.frame_after_catch_up();
+    let picture =
+        Picture::of_kind(frame.picture_kind).filter(|_| request.kind == FigureKind::Subject);
+    if request.kind == FigureKind::Subject && picture.is_none() {
+        return draw(player, at, &FigureOptions { kind: FigureKind::Stage, ..request.clone() });
     }
-    let min_width = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTHS.start() };
-    let width = f64::from(request.width.clamp(min_width, *WIDTHS.end()));
+    let min_width = if picture.is_some() { PICTURE_WIDTH_MIN } else { *WIDTH_RANGE.start() };
+    let width = f64::from(request.width.clamp(min_width, *WIDTH_RANGE.end()));
     let lang = request.lang;
     let mut svg = SvgBuilder::new(request.colour_scheme);
     let events = match request.kind {
-        Kind::Storyboard => {
-            let frames = request.frames.clamp(1, FRAMES_MAX);
+        FigureKind::Storyboard => {
+            let frames = request.frames.clamp(1, STORYBOARD_FRAMES_MAX);
             storyboard::key_events(frame.session().trace(), frame.view.next, frames)
         }
         _ => Vec::new(),
@@ -170,23 +171,25 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
         lang.translate(request.kind.label()),
         format_time(frame.view.now)
     );
-    let sentence = picture
-        .map_or_else(|| sentence(&frame, lang), |picture| (picture.caption)(&frame, lang).text);
+    let sentence = picture.map_or_else(
+        || summary_sentence(&frame, lang),
+        |picture| (picture.caption)(&frame, lang).text,
+    );
     let alt_text = transcript::transcript(player, &frame, request, &events, sentence.clone());
     player.seek(at);
     let mut bottom = match request.kind {
-        Kind::Stage if !frame.protocol_frames.is_empty() => {
-            protocols::protocols(&mut svg, &frame, lang, width)
+        FigureKind::Stage if !frame.protocol_frames.is_empty() => {
+            protocols::draw(&mut svg, &frame, lang, width)
         }
-        Kind::Stage => stage::stage(&mut svg, &frame, lang, width, true),
-        Kind::Subject => {
+        FigureKind::Stage => stage::draw_stage(&mut svg, &frame, lang, width, true),
+        FigureKind::Subject => {
             picture.map_or(0.0, |picture| draw_picture(&mut svg, picture, &frame, request, width))
         }
-        Kind::Lanes => lanes::lanes(&mut svg, &frame, lang, width),
-        Kind::Gantt => gantt::gantt(&mut svg, &frame, lang, width),
-        Kind::Log => log::log(&mut svg, &frame, lang, width),
-        Kind::Charts => charts::charts(&mut svg, &frame, lang, width),
-        Kind::Storyboard => storyboard::storyboard(&mut svg, player, lang, width, &events),
+        FigureKind::Lanes => space_time::draw(&mut svg, &frame, lang, width),
+        FigureKind::Gantt => gantt::draw(&mut svg, &frame, lang, width),
+        FigureKind::Log => log::draw(&mut svg, &frame, lang, width),
+        FigureKind::Charts => charts::draw(&mut svg, &frame, lang, width),
+        FigureKind::Storyboard => storyboard::draw(&mut svg, player, lang, width, &events),
     };
     for line in broken_rules(&frame, lang).iter().flat_map(|text| wrap(text, 13.0, width - 48.0, 3))
     {
@@ -198,11 +201,11 @@ pub fn draw(player: &mut Player, at: Time, request: &Request) -> String {
         .as_deref()
         .filter(|link| link.starts_with("https://") || link.starts_with("http://"));
     let content_bottom = if request.caption {
-        caption(&mut svg, lang, &title, &sentence, link, bottom + 12.0, width)
+        draw_caption(&mut svg, lang, &title, &sentence, link, bottom + 12.0, width)
     } else {
         bottom
     };
-    let background = if matches!(request.kind, Kind::Stage | Kind::Subject) {
+    let background = if matches!(request.kind, FigureKind::Stage | FigureKind::Subject) {
         Colour::Stage
     } else {
         Colour::Panel
@@ -215,7 +218,7 @@ fn draw_picture(
     svg: &mut SvgBuilder,
     picture: Picture,
     frame: &Frame,
-    request: &Request,
+    request: &FigureOptions,
     width: f64,
 ) -> f64 {
     const MARGIN: f64 = 20.0;
@@ -225,8 +228,8 @@ fn draw_picture(
     svg.transformed(MARGIN, MARGIN, 1.0, |svg| {
         height = height.max((picture.main_only_if(request.main_only).draw)(svg, &canvas))
     });
-    for element in svg.take() {
-        svg.group_from(svg.count(), strip_interactivity(element));
+    for element in svg.take_elements() {
+        svg.group_from(svg.element_count(), strip_interactivity(element));
     }
     MARGIN + height
 }
@@ -246,7 +249,7 @@ pub fn title(frame: &Frame, lang: Lang) -> String {
     let translated = builtin::origin_of(scenario).and_then(|key| scenario_title(lang, key));
     match translated {
         Some(title) => title.to_owned(),
-        None if scenario.title.is_empty() => lang.translate(Text::OwnScenario).to_owned(),
+        None if scenario.title.is_empty() => lang.translate(Text::CustomScenario).to_owned(),
         None => scenario.title.clone(),
     }
 }
@@ -263,22 +266,24 @@ fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
         Some(format!(
             "{name} · {} {}",
             lang.translate(Text::RuleBroken),
-            wording::vocabulary::mistake_question(&lane.view, lang)?
+            wording::vocabulary::broken_rule_question(&lane.view, lang)?
         ))
     };
     lanes.iter().zip(lane_names(lanes, lang)).filter_map(describe).collect()
 }
 
 /// Returns a sentence about the latest notable event, or else about the current state.
-/*>>summary_sentence*/ fn sentence(frame: &Frame, lang: Lang) -> String {
+fn summary_sentence(frame: &Frame, lang: Lang) -> String {
     if !frame.protocol_frames.is_empty() {
-        let names = || lang.list(&lane_names(&frame.protocol_frames, lang));
+        let names = || lang.join_with_and(&lane_names(&frame.protocol_frames, lang));
         return headline(&frame.protocol_frames, lang).unwrap_or_else(names);
     }
     let narration = wording::narrate(frame, lang);
     // Without a workload, task counts mean nothing.
     match centre_label(frame, lang) {
-        Some([term, status, committed]) if !narration.is_news && frame.view.classes.is_empty() => {
+        Some([term, status, committed])
+            if !narration.reports_event && frame.view.classes.is_empty() =>
+        {
             format!("{term} · {status} · {committed}{}", lang.translate(Text::FullStop))
         }
         _ => narration.text,
@@ -286,7 +291,7 @@ fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 /// Draws the title, summary sentence and link below a figure. Returns the y of the last line.
-/*>>draw_caption*/ fn caption(
+fn draw_caption(
     svg: &mut SvgBuilder,
     lang: Lang,
     title: &str,
@@ -314,7 +319,7 @@ fn broken_rules(frame: &Frame, lang: Lang) -> Vec<String> {
             .split_once("://")
             .map_or(display_url, |(_, rest)| rest)
             .trim_end_matches('/');
-        let text = lang.fill(Text::FigureOpenIn, &[display_url]);
+        let text = lang.translate_with(Text::FigureOpenIn, &[display_url]);
         svg.linked(link, |svg| {
             svg.text(
                 MARGIN,
@@ -340,8 +345,8 @@ mod tests {
     #[test]
     fn a_figure_is_the_same_whatever_was_drawn_before() {
         let mut used = player("leader-crash");
-        for kind in Kind::ALL {
-            let request = Request { kind, ..Request::default() };
+        for kind in FigureKind::ALL {
+            let request = FigureOptions { kind, ..FigureOptions::default() };
             let fresh = draw(&mut player("leader-crash"), Time(12_500_000), &request);
             assert_eq!(draw(&mut used, Time(12_500_000), &request), fresh, "{kind:?}");
         }
@@ -358,10 +363,13 @@ nodes: [{name: "<b onload='x'>&\"", count: 2}]
 workload: [{class: "<script>&\"'", tasks: [{name: "]]><i>&\"'", arrival: 1s, work: 3s}]}]
 "#;
         let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
-        for kind in Kind::ALL {
+        for kind in FigureKind::ALL {
             let link = Some("https://example.org/?a=1&b=\"><script>#x'".to_owned());
-            let svg =
-                draw(&mut player, Time(3_000_000), &Request { kind, link, ..Request::default() });
+            let svg = draw(
+                &mut player,
+                Time(3_000_000),
+                &FigureOptions { kind, link, ..FigureOptions::default() },
+            );
             for bad in ["<script", "<b ", "<i>", "]]>", "&\"", "&'"] {
                 assert!(!svg.contains(bad), "{kind:?}: {bad}");
             }
@@ -372,7 +380,7 @@ workload: [{class: "<script>&\"'", tasks: [{name: "]]><i>&\"'", arrival: 1s, wor
     fn only_http_urls_are_linked() {
         let mut player = player("first-election");
         let mut linked = |link: &str| {
-            let request = Request { link: Some(link.to_owned()), ..Request::default() };
+            let request = FigureOptions { link: Some(link.to_owned()), ..FigureOptions::default() };
             draw(&mut player, Time(1_000_000), &request).contains("<a ")
         };
         assert!(linked("https://example.org/#1"));

@@ -9,11 +9,11 @@
 
 mod canvas;
 #[cfg(test)]
-mod check;
+mod test_support;
 mod knob;
 mod recent_events;
-mod lanes;
-mod waiting;
+mod gantt_helpers;
+mod waiting_chart;
 
 mod queue;
 mod balance;
@@ -29,8 +29,8 @@ mod logs;
 mod outcome;
 
 pub use canvas::{Canvas, ClickAction};
-pub use knob::{Choice, Knob};
-pub use outcome::{Change, Outcome};
+pub use knob::{Knob, KnobChoice};
+pub use outcome::{FinalMetrics, MetricChange};
 
 use crate::frame::Frame;
 use crate::text::Lang;
@@ -40,9 +40,9 @@ use switchyard::subject::PictureKind;
 use switchyard_diagram::svg::SvgBuilder;
 
 /// The default [`Picture::main_height`].
-/*>>DEFAULT_MAIN_HEIGHT*/ pub(crate) const MAIN_TALL: u32 = 420;
+pub(crate) const DEFAULT_MAIN_HEIGHT: u32 = 420;
 /// The [`Picture::main_height`] of a main part that is a single row.
-/*>>SINGLE_ROW_MAIN_HEIGHT*/ const MAIN_ROW: u32 = 300;
+const SINGLE_ROW_MAIN_HEIGHT: u32 = 300;
 
 /// The functions that draw and describe the picture for one scenario topic.
 #[derive(Clone, Copy)]

@@ -6,7 +6,7 @@
 
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
-use switchyard::consensus::{Milestone, Role, Term};
+use switchyard::consensus::{DecisionKind, Role, Term};
 use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{Event, EventKind, Site};
 
@@ -26,7 +26,7 @@ pub struct RoleSpan {
     /// The term, ballot, epoch or view.
     pub period: Term,
     /// The ordinal number of `period`, which determines its colour.
-    /*>>term_ordinal*/ pub term: u64,
+    pub term_ordinal: u64,
     /// The role; `None` while the node is down.
     pub role: Option<Role>,
 }
@@ -48,14 +48,21 @@ impl TermHistory {
             _ => period.0,
         };
         let ((period, term), role) = match event.kind.milestone() {
-            Some(Milestone::Became(role, period)) => ((period, ordinal(period)), Some(role)),
+            Some(DecisionKind::Became(role, period)) => ((period, ordinal(period)), Some(role)),
             None if matches!(event.kind, EventKind::ReplicaCrashed { .. }) => {
-                (previous.map(|span| (span.period, span.term)).unwrap_or_default(), None)
+                (previous.map(|span| (span.period, span.term_ordinal)).unwrap_or_default(), None)
             }
             _ => return,
         };
         if previous.is_none_or(|span| (span.period, span.role) != (period, role)) {
-            self.0.push(RoleSpan { node, seq: event.seq, from: event.at, period, term, role });
+            self.0.push(RoleSpan {
+                node,
+                seq: event.seq,
+                from: event.at,
+                period,
+                term_ordinal: term,
+                role,
+            });
         }
     }
 
@@ -70,10 +77,10 @@ impl TermHistory {
 
     /// Returns the spans in which a node was the leader, latest first. Each has the ordinal number
     /// of its term, its start time, and its end time if it has ended.
-    /*>>leader_spans*/ pub fn leaders(&self) -> Vec<(u64, Time, Option<Time>)> {
+    pub fn leader_spans(&self) -> Vec<(u64, Time, Option<Time>)> {
         let mut ends = BTreeMap::new();
         let spans = self.0.iter().rev().map(|span| (span, ends.insert(span.node, span.from)));
         let leader_spans = spans.filter(|(span, _)| span.role == Some(Role::Leader));
-        leader_spans.map(|(span, end)| (span.term, span.from, end)).collect()
+        leader_spans.map(|(span, end)| (span.term_ordinal, span.from, end)).collect()
     }
 }

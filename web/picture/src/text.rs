@@ -22,32 +22,32 @@ mod glossary;
 mod headline;
 mod page;
 mod policy;
-mod progress;
+mod unfinished_work;
 mod protocol;
 mod scenario;
 mod script;
 mod errors;
-pub mod pseudo;
+pub mod pseudo_locale;
 
 use switchyard_diagram::Template;
 pub(crate) use switchyard_diagram::fill_template;
 
 pub use class::class_name;
 pub use errors::TranslateError;
-pub use glossary::meaning;
+pub use glossary::glossary_definition;
 pub use headline::scenario_headline;
 pub use page::Text;
-pub use policy::{name_of_key, param_help, param_name, policy_name, policy_summary};
-pub use progress::unfinished_sentence;
-pub use protocol::{phrase, reason_sentence};
-pub use scenario::{GROUPS, scenario_group, scenario_summary, scenario_title};
-pub use script::{example_title, name_help};
+pub use policy::{param_help, param_name, policy_name, policy_name_by_key, policy_summary};
+pub use protocol::{reason_template, translate_protocol_phrase};
+pub use scenario::{SCENARIO_GROUPS, scenario_group, scenario_summary, scenario_title};
+pub use script::{example_title, script_name_help};
 pub use switchyard_diagram::Language as Lang;
+pub use unfinished_work::unfinished_sentence;
 
 impl Template for Text {
     fn words(self, lang: Lang) -> &'static str {
         match lang {
-            Lang::En => pseudo::apply(self.english()),
+            Lang::En => pseudo_locale::apply(self.english()),
             Lang::Zh => self.chinese(),
         }
     }
@@ -84,7 +84,11 @@ mod tests {
     #[test]
     fn placeholders_are_filled_in_the_order_of_each_language() {
         let values = ["report", "w3", "1", "2"];
-        assert!(Lang::En.fill(Text::EvFenced, &values).starts_with("report from w3"));
-        assert!(Lang::Zh.fill(Text::EvFenced, &values).starts_with("拒绝来自 w3 的 report"));
+        assert!(Lang::En.translate_with(Text::EventFenced, &values).starts_with("report from w3"));
+        assert!(
+            Lang::Zh
+                .translate_with(Text::EventFenced, &values)
+                .starts_with("拒绝来自 w3 的 report")
+        );
     }
 }

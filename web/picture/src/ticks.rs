@@ -1,39 +1,41 @@
 //! Chooses a few round values for axis ticks and for the end of a timeline.
 
 use crate::numbers;
-use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 
 /// Tick intervals of a second or more that suit a clock, in microseconds. Shorter intervals are 1,
 /// 2 or 5 times a power of ten.
 const TIME_STEPS: [u64; 18] = [
-    SECOND,
-    2 * SECOND,
-    5 * SECOND,
-    10 * SECOND,
-    20 * SECOND,
-    30 * SECOND,
-    60 * SECOND,
-    120 * SECOND,
-    300 * SECOND,
-    600 * SECOND,
-    1_200 * SECOND,
-    1_800 * SECOND,
-    3_600 * SECOND,
-    7_200 * SECOND,
-    21_600 * SECOND,
-    43_200 * SECOND,
-    86_400 * SECOND,
-    172_800 * SECOND,
+    MICROS_PER_SECOND,
+    2 * MICROS_PER_SECOND,
+    5 * MICROS_PER_SECOND,
+    10 * MICROS_PER_SECOND,
+    20 * MICROS_PER_SECOND,
+    30 * MICROS_PER_SECOND,
+    60 * MICROS_PER_SECOND,
+    120 * MICROS_PER_SECOND,
+    300 * MICROS_PER_SECOND,
+    600 * MICROS_PER_SECOND,
+    1_200 * MICROS_PER_SECOND,
+    1_800 * MICROS_PER_SECOND,
+    3_600 * MICROS_PER_SECOND,
+    7_200 * MICROS_PER_SECOND,
+    21_600 * MICROS_PER_SECOND,
+    43_200 * MICROS_PER_SECOND,
+    86_400 * MICROS_PER_SECOND,
+    172_800 * MICROS_PER_SECOND,
 ];
 
 /// Returns the smallest round step that divides `span` into at most `max_steps` intervals.
 pub fn time_step(span: Duration, max_steps: u64) -> Duration {
     let min_step = (span.0 / max_steps.max(1)).max(1);
-    if min_step < SECOND {
+    if min_step < MICROS_PER_SECOND {
         return Duration(round_up(min_step));
     }
     let clock = TIME_STEPS.iter().copied().find(|step| *step >= min_step);
-    Duration(clock.unwrap_or_else(|| min_step.div_ceil(86_400 * SECOND) * 86_400 * SECOND))
+    Duration(clock.unwrap_or_else(|| {
+        min_step.div_ceil(86_400 * MICROS_PER_SECOND) * 86_400 * MICROS_PER_SECOND
+    }))
 }
 
 /// Returns the times and labels of the ticks on a time axis from `from` to `to`.
@@ -45,9 +47,10 @@ pub fn time_ticks(from: Time, to: Time, max_steps: u64) -> Vec<(Time, String)> {
         .collect()
 }
 
-/// Returns the end of a timeline that must include `latest`. The end is at least 10 s and is rounded up, so that the timeline grows in occasional steps instead of continuously.
+/// Returns the end of a timeline that must include `latest`. The end is at least 10 s and is
+/// rounded up, so that the timeline grows in occasional steps instead of continuously.
 pub fn timeline_end(latest: Time) -> Time {
-    let latest = latest.0.max(10 * SECOND);
+    let latest = latest.0.max(10 * MICROS_PER_SECOND);
     // Half of the largest power of two that does not exceed `latest`.
     let unit = 1 << (63 - latest.leading_zeros()).saturating_sub(1);
     let step = time_step(Duration(unit), 1).0;
@@ -63,10 +66,10 @@ pub fn axis_max(max_value: f64) -> f64 {
 }
 
 fn time_label(at: Time, step: Duration) -> String {
-    if step.0 < SECOND {
+    if step.0 < MICROS_PER_SECOND {
         return numbers::format_trimmed(at.as_secs_f64(), if step.0 < 1_000 { 6 } else { 3 });
     }
-    let seconds = at.0 / SECOND;
+    let seconds = at.0 / MICROS_PER_SECOND;
     match seconds {
         0..3_600 => format!("{}:{:02}", seconds / 60, seconds % 60),
         _ => format!("{}:{:02}:{:02}", seconds / 3_600, seconds / 60 % 60, seconds % 60),
@@ -110,15 +113,21 @@ mod tests {
             time_ticks(Time(from), Time(to), 4).into_iter().map(|tick| tick.1).collect::<Vec<_>>()
         };
         assert_eq!(labels(0, 2_000_000), ["0", "0.5", "1", "1.5", "2"]);
-        assert_eq!(labels(59 * SECOND, 80 * SECOND), ["1:00", "1:10", "1:20"]);
+        assert_eq!(
+            labels(59 * MICROS_PER_SECOND, 80 * MICROS_PER_SECOND),
+            ["1:00", "1:10", "1:20"]
+        );
     }
 
     #[test]
     fn a_timeline_grows_in_rare_steps() {
         let steps: std::collections::BTreeSet<_> =
-            (0..600).map(|s| timeline_end(Time(s * SECOND))).collect();
+            (0..600).map(|s| timeline_end(Time(s * MICROS_PER_SECOND))).collect();
         assert!(steps.len() < 14, "{steps:?}");
-        assert!((0..6_000).all(|s| timeline_end(Time(s * SECOND)) >= Time(s * SECOND)));
+        assert!(
+            (0..6_000)
+                .all(|s| timeline_end(Time(s * MICROS_PER_SECOND)) >= Time(s * MICROS_PER_SECOND))
+        );
     }
 
     #[test]

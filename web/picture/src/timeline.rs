@@ -27,11 +27,13 @@ pub enum MarkKind {
     Crash,
     /// The failure detector declared a node down, or another fault occurred.
     Down,
-    /// A fault or a transition ended: for example, a node restarted, the network healed or a drain finished.
+    /// A fault or a transition ended: for example, a node restarted, the network healed or a drain
+    /// finished.
     Recovered,
     /// A new leader was elected.
     Elected,
-    /// A change that is neither a fault nor a recovery, such as a new policy, a node joining or leaving, scaling, or a job's next stage.
+    /// A change that is neither a fault nor a recovery, such as a new policy, a node joining or
+    /// leaving, scaling, or a job's next stage.
     Change,
 }
 
@@ -40,7 +42,7 @@ pub enum MarkKind {
 pub struct Timeline {
     /// The version of the branch that this data describes, from
     /// [`switchyard::session::Session::revision`].
-    /*>>revision*/ edition: u64,
+    revision: u64,
     next_seq: Seq,
     /// The width of a bucket in microseconds. Invariant: a power of two.
     bucket_width: u64,
@@ -65,14 +67,14 @@ pub struct TimelineMark {
     /// The site at which the event occurred.
     pub site: Site,
     /// The mark's label, in which `{0}` is the node's name.
-    /*>>label*/ pub name: Text,
+    pub label: Text,
 }
 
 impl Timeline {
     /// Creates an empty timeline for the given `revision` of a branch.
     pub fn new(revision: u64) -> Self {
         Self {
-            edition: revision,
+            revision,
             next_seq: Seq(0),
             bucket_width: 1 << 15,
             counts: Vec::new(),
@@ -82,13 +84,14 @@ impl Timeline {
         }
     }
 
-    /// Adds the events of `trace` that have not been read yet. Starts over if `revision` has changed.
+    /// Adds the events of `trace` that have not been read yet. Starts over if `revision` has
+    /// changed.
     pub fn catch_up(&mut self, revision: u64, trace: &Trace) {
-        if revision != self.edition {
+        if revision != self.revision {
             *self = Self::new(revision);
         }
         for event in trace.since(self.next_seq) {
-            self.count(event);
+            self.record_event(event);
             self.term_history.record(event);
             self.next_seq = Seq(event.seq.0 + 1);
         }
@@ -104,12 +107,14 @@ impl Timeline {
         self.marks.iter().rev().find(|mark| mark.seq < next)
     }
 
-    /// Returns the class and arrival time of `task`, and the number of tasks with lower IDs that have the same class and arrival time. Returns `None` if the arrival is not simulated yet or is not among the first `ARRIVALS_MAX`.
+    /// Returns the class and arrival time of `task`, and the number of tasks with lower IDs that
+    /// have the same class and arrival time. Returns `None` if the arrival is not simulated yet or
+    /// is not among the first `ARRIVALS_MAX`.
     pub fn arrival(&self, task: TaskId) -> Option<(ClassId, Time, usize)> {
         let arrival = self.arrivals.get(task.index())?;
         let before = self.arrivals[..task.index()].iter().filter(|other| *other == arrival).count();
         let (class, at) = *arrival;
-Some((class, at, before))
+        Some((class, at, before))
     }
 
     /// Returns the history of the control nodes' roles and terms.
@@ -147,7 +152,7 @@ Some((class, at, before))
         sums.into_iter().map(|sum| sum as f64 / max_sum as f64).collect()
     }
 
-    /*>>record_event*/ fn count(&mut self, event: &Event) {
+    fn record_event(&mut self, event: &Event) {
         while event.at.0 / self.bucket_width >= BUCKETS_MAX as u64 {
             self.bucket_width *= 2;
             self.counts = self.counts.chunks(2).map(|pair| pair.iter().sum()).collect();
@@ -165,21 +170,28 @@ Some((class, at, before))
         }
         if let Some((kind, name)) = marks::for_event(&event.kind).filter(|_| self.marks.len() < MARKS_MAX)
             // Mark only the first violation, because it causes many more.
-            && (name != Text::MarkViolation || self.marks.iter().all(|earlier| earlier.name != name))
+            && (name != Text::MarkViolation || self.marks.iter().all(|earlier| earlier.label != name))
         {
             let Event { at, seq, site, .. } = *event;
-            self.marks.push(TimelineMark { at, seq, kind, node: node_of(event), site, name });
+            self.marks.push(TimelineMark {
+                at,
+                seq,
+                kind,
+                node: affected_worker(event),
+                site,
+                label: name,
+            });
         }
     }
 }
 
 /// Returns the kind of timeline mark for an event, or `None` if it gets no mark.
-/*>>timeline_mark_kind*/ pub fn mark_of(kind: &EventKind) -> Option<MarkKind> {
+pub fn timeline_mark_kind(kind: &EventKind) -> Option<MarkKind> {
     marks::for_event(kind).map(|(mark, _)| mark)
 }
 
 /// Returns the worker node that `event` concerns, if any.
-/*>>affected_worker*/ pub fn node_of(event: &Event) -> Option<NodeId> {
+pub fn affected_worker(event: &Event) -> Option<NodeId> {
     match event.kind {
         EventKind::TaskAssigned { node, .. }
         | EventKind::TaskCompleted { node, .. }

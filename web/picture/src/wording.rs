@@ -1,10 +1,10 @@
 //! Events as sentences: one for each kind, used by the event list, the task's history and the
 //! narration.
 
-mod adjustment;
+mod scaling;
 mod disk;
 mod job;
-mod ending;
+mod end_summary;
 pub mod container;
 pub mod incident;
 mod invariant;
@@ -18,7 +18,7 @@ pub mod metrics;
 pub mod exercise;
 pub mod decision;
 
-pub use invariant::{broken_assumptions, describe_violation, invariant_text};
+pub use invariant::{describe_disk_faults, describe_violation, invariant_text};
 
 use crate::frame::Frame;
 use crate::numbers::{format_decimal, format_duration, format_time};
@@ -41,65 +41,65 @@ use vocabulary::Vocabulary;
 pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let task_name = |id: TaskId| frame.task_name(id);
     let node_name = |id: NodeId| frame.node_name(id);
-    let fill = |text: Text, values: &[&str]| lang.fill(text, values);
+    let fill = |text: Text, values: &[&str]| lang.translate_with(text, values);
     match event.kind {
         EventKind::TaskArrived { task, work, .. } => {
-            fill(Text::EvArrived, &[&task_name(task), &format_duration(work)])
+            fill(Text::EventArrived, &[&task_name(task), &format_duration(work)])
         }
-        EventKind::TaskSubmitted { task } => fill(Text::EvSubmitted, &[&task_name(task)]),
+        EventKind::TaskSubmitted { task } => fill(Text::EventSubmitted, &[&task_name(task)]),
         EventKind::TaskAssigned { task, node, attempt, .. } => {
-            fill(Text::EvAssigned, &[&task_name(task), &node_name(node), &attempt.to_string()])
+            fill(Text::EventAssigned, &[&task_name(task), &node_name(node), &attempt.to_string()])
         }
         EventKind::TaskHeldBack { task, unfinished: 1 } => {
-            fill(Text::EvHeldBackOne, &[&task_name(task)])
+            fill(Text::EventHeldBackOne, &[&task_name(task)])
         }
         EventKind::TaskHeldBack { task, unfinished } => {
-            fill(Text::EvHeldBack, &[&task_name(task), &unfinished.to_string()])
+            fill(Text::EventHeldBack, &[&task_name(task), &unfinished.to_string()])
         }
-        EventKind::TaskReleased { task } => fill(Text::EvReleased, &[&task_name(task)]),
+        EventKind::TaskReleased { task } => fill(Text::EventReleased, &[&task_name(task)]),
         EventKind::TaskQueued { task, length } => {
-            fill(Text::EvQueued, &[&task_name(task), &length.to_string()])
+            fill(Text::EventQueued, &[&task_name(task), &length.to_string()])
         }
         EventKind::TaskStarted { task, node, remaining, .. } => fill(
-            Text::EvStarted,
+            Text::EventStarted,
             &[&task_name(task), &node_name(node), &format_duration(remaining)],
         ),
         EventKind::TaskPreempted { task, node, remaining, by: Some(by), .. } => fill(
-            Text::EvPreemptedBy,
+            Text::EventPreemptedBy,
             &[&task_name(task), &node_name(node), &task_name(by), &format_duration(remaining)],
         ),
         EventKind::TaskPreempted { task, node, remaining, by: None, .. } => fill(
-            Text::EvPreempted,
+            Text::EventPreempted,
             &[&task_name(task), &node_name(node), &format_duration(remaining)],
         ),
         EventKind::TaskBlocked { task, node, remaining, until, .. } => fill(
-            Text::EvBlocked,
+            Text::EventBlocked,
             &[&task_name(task), &node_name(node), &format_time(until), &format_duration(remaining)],
         ),
-        EventKind::TaskUnblocked { task } => fill(Text::EvUnblocked, &[&task_name(task)]),
+        EventKind::TaskUnblocked { task } => fill(Text::EventUnblocked, &[&task_name(task)]),
         EventKind::Resilience(ref incident) => {
-            incident::sentence(frame, lang, event.site, **incident)
+            incident::describe_incident(frame, lang, event.site, **incident)
         }
         EventKind::Disk(disk_event) => {
-            disk::sentence(frame, lang, &site_name(frame, lang, event.site), disk_event)
+            disk::describe_disk_event(frame, lang, &site_name(frame, lang, event.site), disk_event)
         }
-        EventKind::QueueBoosted => fill(Text::EvBoosted, &[&site_name(frame, lang, event.site)]),
+        EventKind::QueueBoosted => fill(Text::EventBoosted, &[&site_name(frame, lang, event.site)]),
         EventKind::TaskFinished { task, node, .. } => {
-            fill(Text::EvFinished, &[&task_name(task), &node_name(node)])
+            fill(Text::EventFinished, &[&task_name(task), &node_name(node)])
         }
         EventKind::TaskCompleted { task, turnaround, late, .. } => {
-            let text = if late { Text::EvCompletedLate } else { Text::EvCompleted };
+            let text = if late { Text::EventCompletedLate } else { Text::EventCompleted };
             fill(text, &[&task_name(task), &format_duration(turnaround)])
         }
         EventKind::TaskRequeued { task, attempt, reason } => fill(
-            Text::EvRequeued,
+            Text::EventRequeued,
             &[&task_name(task), &attempt.to_string(), lang.translate(requeue_text(reason))],
         ),
         EventKind::TaskRejected { task, reason } => {
-            fill(Text::EvRejected, &[&task_name(task), lang.translate(reject_text(reason))])
+            fill(Text::EventRejected, &[&task_name(task), lang.translate(reject_text(reason))])
         }
         EventKind::Fenced { node, attempt, current, what: message, .. } => fill(
-            Text::EvFenced,
+            Text::EventFenced,
             &[
                 message_name(lang, message),
                 &node_name(node),
@@ -113,13 +113,13 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
             let to = site_name(frame, lang, to);
             match related_task {
                 Some(related_task) => {
-                    fill(Text::EvSentFor, &[message, &from, &to, &task_name(related_task)])
+                    fill(Text::EventSentFor, &[message, &from, &to, &task_name(related_task)])
                 }
-                None => fill(Text::EvSent, &[message, &from, &to]),
+                None => fill(Text::EventSent, &[message, &from, &to]),
             }
         }
         EventKind::MessageDelivered { what: message, .. } => fill(
-            Text::EvDelivered,
+            Text::EventDelivered,
             &[message_name(lang, message), &site_name(frame, lang, event.site)],
         ),
         EventKind::MessageDropped { what: message, reason, .. } => {
@@ -127,28 +127,28 @@ pub fn sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
                 DropReason::Lost => Text::DropLost,
                 DropReason::ReceiverDown => Text::DropDown,
                 DropReason::Cut => Text::DropCut,
-                DropReason::Taken => Text::DropTaken,
+                DropReason::Taken => Text::DropManual,
                 DropReason::Full => Text::DropFull,
                 DropReason::Duplicate => Text::DropDuplicate,
             };
-            fill(Text::EvDropped, &[message_name(lang, message), lang.translate(reason)])
+            fill(Text::EventDropped, &[message_name(lang, message), lang.translate(reason)])
         }
         EventKind::PolicyChanged { family, index } => {
-            fill(Text::EvPolicy, &[policy_name_at(lang, family, index)])
+            fill(Text::EventPolicy, &[policy_name_at(lang, family, index)])
         }
-        EventKind::NetworkCut { ways: 1 } => lang.translate(Text::EvNetworkCutOne).to_owned(),
+        EventKind::NetworkCut { ways: 1 } => lang.translate(Text::EventNetworkCutOne).to_owned(),
         EventKind::NetworkCut { ways: link_count } => {
-            fill(Text::EvNetworkCut, &[&link_count.to_string()])
+            fill(Text::EventNetworkCut, &[&link_count.to_string()])
         }
-        EventKind::NetworkHealed => lang.translate(Text::EvNetworkHealed).to_owned(),
+        EventKind::NetworkHealed => lang.translate(Text::EventNetworkHealed).to_owned(),
         EventKind::LinkImpaired { to } => fill(
-            Text::EvImpaired,
+            Text::EventImpaired,
             &[&site_name(frame, lang, event.site), &site_name(frame, lang, to)],
         ),
         EventKind::OrderRefused { task, node, term, current, what: message, .. } => {
             order_refused(frame, lang, node, message, &task_name(task), [term, current])
         }
-        ref other => match (container::sentence(frame, lang, other), event.site) {
+        ref other => match (container::describe_container_event(frame, lang, other), event.site) {
             (Some(text), _) => text,
             (None, Site::Control(id)) => replica_sentence(frame, lang, id, other),
             (None, _) => node_sentence(frame, lang, other),
@@ -169,7 +169,7 @@ fn order_refused(
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let [old, new] = periods.map(|period| vocabulary.term_label(Term(period.into())));
     vocabulary.fill(
-        Text::EvOrderRefused,
+        Text::EventOrderRefused,
         &[&frame.node_name(node), message_name(lang, message), subject, &old, &new],
     )
 }
@@ -179,52 +179,56 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
     let name = frame.replica_name(id);
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     match *kind {
-        EventKind::Protocol { ref note } => vocabulary::reason(frame, lang, id, note),
-        EventKind::Consensus { ref note } => raft::sentence(frame, lang, id, note),
-        EventKind::TookOffice { term, open: 0 } => {
-            vocabulary.fill(Text::EvTookOffice, &[&name, &vocabulary.term_label(Term(term))])
+        EventKind::Protocol { ref note } => {
+            vocabulary::describe_protocol_decision(frame, lang, id, note)
         }
+        EventKind::Consensus { ref note } => raft::describe_raft_decision(frame, lang, id, note),
+        EventKind::TookOffice { term, open: 0 } => vocabulary
+            .fill(Text::EventLeadershipStarted, &[&name, &vocabulary.term_label(Term(term))]),
         EventKind::TookOffice { term, open } => vocabulary.fill(
-            Text::EvTookOfficeOpen,
+            Text::EventLeadershipStartedWithTasks,
             &[&name, &vocabulary.term_label(Term(term)), &open.to_string()],
         ),
-        EventKind::LeftOffice { term } => {
-            vocabulary.fill(Text::EvLeftOffice, &[&name, &vocabulary.term_label(Term(term))])
+        EventKind::LeftOffice { term } => vocabulary
+            .fill(Text::EventLeadershipEnded, &[&name, &vocabulary.term_label(Term(term))]),
+        EventKind::ReplicaCrashed { lost: 0 } => {
+            lang.translate_with(Text::EventReplicaCrashed, &[&name])
         }
-        EventKind::ReplicaCrashed { lost: 0 } => lang.fill(Text::EvReplicaCrashed, &[&name]),
         EventKind::ReplicaCrashed { lost } => {
-            lang.fill(Text::EvReplicaCrashedLost, &[&name, &lost.to_string()])
+            lang.translate_with(Text::EventReplicaCrashedLost, &[&name, &lost.to_string()])
         }
-        EventKind::ReplicaRestarted => lang.fill(Text::EvReplicaRestarted, &[&name]),
-        EventKind::ReplicaPaused => lang.fill(Text::EvPaused, &[&name]),
-        EventKind::ReplicaResumed => lang.fill(Text::EvResumed, &[&name]),
+        EventKind::ReplicaRestarted => lang.translate_with(Text::EventReplicaRestarted, &[&name]),
+        EventKind::ReplicaPaused => lang.translate_with(Text::EventPaused, &[&name]),
+        EventKind::ReplicaResumed => lang.translate_with(Text::EventResumed, &[&name]),
         EventKind::ClockChanged { rate } => {
             let rate = format!("{}×", format_decimal(f64::from(rate) / 1_000.0, 2));
-            lang.fill(Text::EvClock, &[&name, &rate])
+            lang.translate_with(Text::EventClock, &[&name, &rate])
         }
-        EventKind::DiskChanged { full: true } => lang.fill(Text::EvDiskFull, &[&name]),
-        EventKind::DiskChanged { full: false } => lang.fill(Text::EvDiskFree, &[&name]),
-        EventKind::DiskLies { writes: 0 } => lang.fill(Text::EvDiskHonest, &[&name]),
+        EventKind::DiskChanged { full: true } => lang.translate_with(Text::EventDiskFull, &[&name]),
+        EventKind::DiskChanged { full: false } => {
+            lang.translate_with(Text::EventDiskFree, &[&name])
+        }
+        EventKind::DiskLies { writes: 0 } => lang.translate_with(Text::EventDiskHonest, &[&name]),
         EventKind::DiskLies { writes } => {
-            lang.fill(Text::EvDiskLies, &[&name, &writes.to_string()])
+            lang.translate_with(Text::EventDiskLies, &[&name, &writes.to_string()])
         }
         EventKind::DiskForgot { writes } => {
-            lang.fill(Text::EvDiskForgot, &[&name, &writes.to_string()])
+            lang.translate_with(Text::EventDiskLostWrites, &[&name, &writes.to_string()])
         }
         EventKind::DiskSlowed { sync } => {
-            lang.fill(Text::EvDiskSlowed, &[&name, &format_duration(sync)])
+            lang.translate_with(Text::EventDiskSlowed, &[&name, &format_duration(sync)])
         }
         EventKind::ReplicaSlowed { delay } if delay.is_zero() => {
-            lang.fill(Text::EvReplicaFast, &[&name])
+            lang.translate_with(Text::EventReplicaFast, &[&name])
         }
         EventKind::ReplicaSlowed { delay } => {
-            lang.fill(Text::EvReplicaSlowed, &[&name, &format_duration(delay)])
+            lang.translate_with(Text::EventReplicaSlowed, &[&name, &format_duration(delay)])
         }
         EventKind::SessionOpened { session } => {
-            lang.fill(Text::EvSessionOpened, &[&name, &session.to_string()])
+            lang.translate_with(Text::EventSessionOpened, &[&name, &session.to_string()])
         }
-        EventKind::SubmitRepeated { task, session, serial, index } => lang.fill(
-            Text::EvSubmitRepeated,
+        EventKind::SubmitRepeated { task, session, serial, index } => lang.translate_with(
+            Text::EventSubmitRepeated,
             &[
                 &name,
                 &frame.task_name(task),
@@ -233,45 +237,50 @@ fn replica_sentence(frame: &Frame, lang: Lang, id: ReplicaId, kind: &EventKind) 
                 &index.to_string(),
             ],
         ),
-        EventKind::ReplicaAdded => lang.fill(Text::EvReplicaAdded, &[&name]),
-        EventKind::ReadAnswered { index, recorded } if index < recorded => {
-            lang.fill(Text::EvReadStale, &[&name, &index.to_string(), &recorded.to_string()])
-        }
+        EventKind::ReplicaAdded => lang.translate_with(Text::EventReplicaAdded, &[&name]),
+        EventKind::ReadAnswered { index, recorded } if index < recorded => lang.translate_with(
+            Text::EventReadStale,
+            &[&name, &index.to_string(), &recorded.to_string()],
+        ),
         EventKind::ReadAnswered { index, .. } => {
-            lang.fill(Text::EvRead, &[&name, &index.to_string()])
+            lang.translate_with(Text::EventRead, &[&name, &index.to_string()])
         }
-        EventKind::ReadRefused { .. } => lang.fill(Text::EvReadRefused, &[&name]),
+        EventKind::ReadRefused { .. } => lang.translate_with(Text::EventReadRefused, &[&name]),
         EventKind::Broken { violation } => {
             let property = lang.translate(invariant_text(violation.invariant));
-            lang.fill(Text::EvBroken, &[property, &describe_violation(frame, lang, &violation)])
+            lang.translate_with(
+                Text::EventSafetyViolated,
+                &[property, &describe_violation(frame, lang, &violation)],
+            )
         }
         ref other => node_sentence(frame, lang, other),
     }
 }
 
-/// Implements [`sentence`] for events that concern only a worker node. Returns an empty string for any other event.
+/// Implements [`sentence`] for events that concern only a worker node. Returns an empty string for
+/// any other event.
 fn node_sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> String {
-    let describe = |text: Text, node: NodeId| lang.fill(text, &[&frame.node_name(node)]);
+    let describe = |text: Text, node: NodeId| lang.translate_with(text, &[&frame.node_name(node)]);
     match *kind {
-        EventKind::NodeCrashed { node, lost: 0 } => describe(Text::EvCrashedNone, node),
-        EventKind::NodeCrashed { node, lost: 1 } => describe(Text::EvCrashedOne, node),
+        EventKind::NodeCrashed { node, lost: 0 } => describe(Text::EventCrashedNone, node),
+        EventKind::NodeCrashed { node, lost: 1 } => describe(Text::EventCrashedOne, node),
         EventKind::NodeCrashed { node, lost } => {
-            lang.fill(Text::EvCrashed, &[&frame.node_name(node), &lost.to_string()])
+            lang.translate_with(Text::EventCrashed, &[&frame.node_name(node), &lost.to_string()])
         }
-        EventKind::NodeRestarted { node } => describe(Text::EvRestarted, node),
-        EventKind::NodePaused { node } => describe(Text::EvPaused, node),
-        EventKind::NodeResumed { node } => describe(Text::EvResumed, node),
+        EventKind::NodeRestarted { node } => describe(Text::EventRestarted, node),
+        EventKind::NodePaused { node } => describe(Text::EventPaused, node),
+        EventKind::NodeResumed { node } => describe(Text::EventResumed, node),
         EventKind::NodeSlowed { node, speed } => {
             let speed = format!("{}×", format_decimal(f64::from(speed) / 1_000.0, 2));
-            lang.fill(Text::EvSlowed, &[&frame.node_name(node), &speed])
+            lang.translate_with(Text::EventSlowed, &[&frame.node_name(node), &speed])
         }
-        EventKind::NodeAdded { node } => describe(Text::EvAdded, node),
-        EventKind::NodeRemoved { node } => describe(Text::EvRemoved, node),
-        EventKind::NodeDown { node, silence, timeout } => lang.fill(
-            Text::EvDown,
+        EventKind::NodeAdded { node } => describe(Text::EventAdded, node),
+        EventKind::NodeRemoved { node } => describe(Text::EventRemoved, node),
+        EventKind::NodeDown { node, silence, timeout } => lang.translate_with(
+            Text::EventDown,
             &[&frame.node_name(node), &format_duration(silence), &format_duration(timeout)],
         ),
-        EventKind::NodeUp { node } => describe(Text::EvUp, node),
+        EventKind::NodeUp { node } => describe(Text::EventUp, node),
         _ => String::new(),
     }
 }
@@ -282,10 +291,11 @@ pub struct Narration {
     pub text: String,
     /// Whether the text reports an event rather than a status, and is therefore worth reading
     /// aloud.
-    /*>>reports_event*/ pub is_news: bool,
+    pub reports_event: bool,
 }
 
-/// The caption below the main picture: a sentence about an event, the current state or the result, and a line of detail.
+/// The caption below the main picture: a sentence about an event, the current state or the result,
+/// and a line of detail.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StageCaption {
     /// The main sentence.
@@ -307,12 +317,14 @@ fn caption_duration(frame: &Frame) -> Duration {
 pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
     let view = &frame.view;
     let tally = &view.tally;
-    let status_text = |text: String| Narration { text, is_news: false };
+    let status_text = |text: String| Narration { text, reports_event: false };
     if view.over {
-        return status_text(ending::end_caption(frame, lang).text);
+        return status_text(end_summary::end_caption(frame, lang).text);
     }
-    if frame.is_behind {
-        return status_text(lang.fill(Text::NarrateBehind, &[&frame.speed.label()]));
+    if frame.cannot_keep_up {
+        return status_text(
+            lang.translate_with(Text::NarratePlaybackLags, &[&frame.speed.label()]),
+        );
     }
     let trace = frame.trace();
     let last_mark = frame.timeline.last_mark_before(view.next);
@@ -321,14 +333,18 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
         .filter(|last_mark| view.now.since(last_mark.at) <= max_age)
         .and_then(|last_mark| trace.get(last_mark.seq))
     {
-        return Narration { text: headline(frame, lang, event), is_news: true };
+        return Narration { text: event_headline(frame, lang, event), reports_event: true };
     }
     if view.next == Seq(0) {
         // A caption stays long enough to be read, so this one must remain true after the first
         // events.
         return status_text(match view.control.len() {
-            2.. => lang.translate(Text::NarrateStartVacant).to_owned(),
-            _ => lang.count(view.workers.len() as u64, Text::NarrateStartOne, Text::NarrateStart),
+            2.. => lang.translate(Text::NarrateStartNoLeader).to_owned(),
+            _ => lang.translate_count(
+                view.workers.len() as u64,
+                Text::NarrateStartOne,
+                Text::NarrateStart,
+            ),
         });
     }
     if let Some(text) =
@@ -340,11 +356,11 @@ pub fn narrate(frame: &Frame, lang: Lang) -> Narration {
         let tally = &view.container_tally;
         let [ready, desired] =
             [tally.ready + tally.completed, tally.desired].map(|count| count.to_string());
-        return status_text(lang.fill(Text::NarrateContainers, &[&ready, &desired]));
+        return status_text(lang.translate_with(Text::NarrateContainers, &[&ready, &desired]));
     }
     let [running, waiting, done] =
         [tally.running, tally.waiting, tally.completed].map(|count| count.to_string());
-    status_text(lang.fill(Text::NarrateCalm, &[&running, &waiting, &done]))
+    status_text(lang.translate_with(Text::NarrateTaskCounts, &[&running, &waiting, &done]))
 }
 
 /// Returns a sentence with the task counts, or an empty string if there are no tasks.
@@ -354,7 +370,7 @@ pub fn task_summary(frame: &Frame, lang: Lang) -> String {
         return String::new();
     }
     let counts = [tally.arrived, tally.completed, tally.running, tally.waiting + tally.submitting];
-    lang.fill(
+    lang.translate_with(
         Text::CaptionCounts,
         &counts.map(|count| count.to_string()).each_ref().map(String::as_str),
     )
@@ -362,14 +378,14 @@ pub fn task_summary(frame: &Frame, lang: Lang) -> String {
 
 /// Formats a replica count, such as "1 replica" or "8 replicas".
 pub(crate) fn format_replicas(lang: Lang, count: u64) -> String {
-    lang.count(count, Text::ReplicaCountOne, Text::ReplicaCount)
+    lang.translate_count(count, Text::ReplicaCountOne, Text::ReplicaCount)
 }
 
 /// Describes `event` as a complete sentence with a full stop. Names from the scenario are never
 /// capitalised.
-/*>>event_headline*/ pub fn headline(frame: &Frame, lang: Lang, event: &Event) -> String {
+pub fn event_headline(frame: &Frame, lang: Lang, event: &Event) -> String {
     const CAPITALISED_WORDS: [&str; 4] = ["the ", "all ", "safety ", "services "];
-    let mut text = news_sentence(frame, lang, event);
+    let mut text = caption_sentence(frame, lang, event);
     if CAPITALISED_WORDS.iter().any(|word| text.starts_with(word)) {
         text[..1].make_ascii_uppercase();
     }
@@ -378,7 +394,7 @@ pub(crate) fn format_replicas(lang: Lang, count: u64) -> String {
 
 /// Describes `event` for a caption. For a node that was declared down, reports how many tasks were
 /// requeued as a result, if any. Otherwise returns [`sentence`].
-/*>>caption_sentence*/ pub fn news_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
+pub fn caption_sentence(frame: &Frame, lang: Lang, event: &Event) -> String {
     let EventKind::NodeDown { node, .. } = event.kind else { return sentence(frame, lang, event) };
     let trace = frame.trace();
     let after = trace
@@ -389,15 +405,18 @@ pub(crate) fn format_replicas(lang: Lang, count: u64) -> String {
     });
     match requeued.count() {
         0 => sentence(frame, lang, event),
-        1 => lang.fill(Text::NarrateRequeuedOne, &[&frame.node_name(node)]),
-        count => lang.fill(Text::NarrateRequeued, &[&frame.node_name(node), &count.to_string()]),
+        1 => lang.translate_with(Text::NarrateRequeuedOne, &[&frame.node_name(node)]),
+        count => lang
+            .translate_with(Text::NarrateRequeued, &[&frame.node_name(node), &count.to_string()]),
     }
 }
 
 /// Returns the display name of `site`.
 pub fn site_name(frame: &Frame, lang: Lang, site: Site) -> String {
     match site {
-        Site::Client(class) => lang.fill(Text::SiteClient, &[&frame.class_name(lang, class)]),
+        Site::Client(class) => {
+            lang.translate_with(Text::SiteClient, &[&frame.class_name(lang, class)])
+        }
         Site::Gateway => lang.translate(Text::SiteGateway).to_owned(),
         Site::Control(id) => frame
             .replica(id)
@@ -473,12 +492,12 @@ fn reject_text(reason: RejectReason) -> Text {
     match reason {
         RejectReason::Dropped => Text::RejectDropped,
         RejectReason::QueueFull => Text::RejectFull,
-        RejectReason::NoNodeFits => Text::RejectFits,
+        RejectReason::NoNodeFits => Text::RejectNoNodeFits,
         RejectReason::DependencyRejected => Text::RejectDependency,
     }
 }
 
 pub(super) fn fill_text(lang: Lang, text: Text, values: &[&dyn ToString]) -> String {
     let values: Vec<_> = values.iter().map(|value| value.to_string()).collect();
-    lang.fill(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
+    lang.translate_with(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }

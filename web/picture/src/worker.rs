@@ -1,9 +1,9 @@
 //! The messages between the playground and its background worker.
 //!
-//! [`Job`] and [`WorkerMessage`] are sent as JSON, for which the core already has a parser. A
-//! [`Request`] is sent as the first item of an array, followed by its files. Answers to requests
-//! and exported files also come back in an array, because they may exceed the size limit of the
-//! core's parser.
+//! [`WorkerJob`] and [`WorkerMessage`] are sent as JSON, for which the core already has a parser. A
+//! [`WorkerRequest`] is sent as the first item of an array, followed by its files. Answers to
+//! requests and exported files also come back in an array, because they may exceed the size limit
+//! of the core's parser.
 
 pub mod cluster;
 pub mod file;
@@ -11,15 +11,17 @@ pub mod file;
 use crate::still::ExportRequest;
 use serde::{Deserialize, Serialize};
 use switchyard::import::table::ColumnMap;
-use switchyard::race::{Curves, FewestOutcome, FewestPlan, FewestTrial, Setting};
+use switchyard::race::{
+    Curves, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial, Setting,
+};
 use switchyard::scenario::{Additions, Scenario};
 
 /// The name of the web worker, from which the engine recognises that it serves the playground.
-/*>>PLAYGROUND_WORKER_NAME*/ pub const NAME: &str = "playground";
+pub const PLAYGROUND_WORKER_NAME: &str = "playground";
 
 /// A job for the background worker.
 #[derive(Serialize, Deserialize)]
-/*>>WorkerJob*/ pub enum Job {
+pub enum WorkerJob {
     /// A sweep that computes the metrics of several settings at increasing load.
     Sweep {
         /// The scenario to run.
@@ -35,23 +37,25 @@ use switchyard::scenario::{Additions, Scenario};
     },
     /// One trial of a search for the smallest count that meets a goal, with the scenario and its
     /// `Additions`.
-    Trial(Box<Scenario>, Additions, FewestPlan, FewestTrial),
+    Trial(Box<Scenario>, Additions, MinimumSearchPlan, MinimumSearchTrial),
     /// An export of a figure or of a run's data, returned as a [`WorkerMessage::Written`].
     Write(ExportRequest),
     /// The frames of a video clip, each returned as a [`WorkerMessage::Written`].
     Frames {
         /// The figure to render in each frame.
-        /*>>request*/ order: ExportRequest,
+        #[serde(rename = "order")]
+        request: ExportRequest,
         /// The simulated time of each frame, in microseconds.
-        /*>>times_us*/ moments: Vec<u64>,
+        #[serde(rename = "moments")]
+        times_us: Vec<u64>,
     },
 }
 
 /// A request to the worker that may be accompanied by files.
 #[derive(Serialize, Deserialize)]
-/*>>WorkerRequest*/ pub enum Request {
+pub enum WorkerRequest {
     /// A question about a Kubernetes cluster.
-    Cluster(cluster::Question),
+    Cluster(cluster::ClusterQuestion),
     /// A request to read a scenario from the named file, whose bytes follow. If a `ColumnMap` is
     /// given, the file is read as a table.
     Open(String, Option<ColumnMap>),
@@ -67,8 +71,8 @@ pub enum WorkerMessage {
     /// The final curves of a sweep.
     Done(Curves),
     /// A trial and its outcome.
-    Tried(FewestTrial, FewestOutcome),
-    /// The content of an export, or the answer to a [`Request`].
+    Tried(MinimumSearchTrial, MinimumSearchOutcome),
+    /// The content of an export, or the answer to a [`WorkerRequest`].
     Written(String),
     /// The error message of a failed job.
     Failed(String),

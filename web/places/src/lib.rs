@@ -6,9 +6,9 @@
 
 pub mod header;
 mod node;
-mod reader;
+mod file_routing;
 
-pub use node::Node;
+pub use node::HtmlNode;
 
 use switchyard_diagram::Language;
 
@@ -71,7 +71,7 @@ impl SiteSection {
 
     /// Returns the section's URL relative to the site's root. The two applications have one page
     /// for both languages.
-    /*>>relative_url*/ pub fn address(self, language: Language) -> String {
+    pub fn relative_url(self, language: Language) -> String {
         let page = match self {
             Self::Playground | Self::Laboratory => "/",
             _ => language.pick("/en/index.html", "/zh/index.html"),

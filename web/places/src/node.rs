@@ -2,18 +2,18 @@
 //! the applications, which never parse markup.
 
 use std::fmt;
-use switchyard_diagram::escaped;
+use switchyard_diagram::escape_xml;
 
 /// An element with its text, which follows its children.
 #[derive(Clone, Debug)]
-/*>>HtmlNode*/ pub struct Node {
+pub struct HtmlNode {
     tag: &'static str,
     attributes: Vec<(&'static str, String)>,
-    children: Vec<Node>,
+    children: Vec<HtmlNode>,
     text: &'static str,
 }
 
-impl Node {
+impl HtmlNode {
     pub(crate) fn new(
         tag: &'static str,
         attributes: &[(&'static str, &str)],
@@ -24,7 +24,7 @@ impl Node {
         Self { tag, attributes, children, text: "" }
     }
 
-    /*>>with_text*/ pub(crate) fn text(
+    pub(crate) fn with_text(
         tag: &'static str,
         attributes: &[(&'static str, &str)],
         text: &'static str,
@@ -34,25 +34,25 @@ impl Node {
 
     /// Converts the tree to Yew's virtual DOM.
     #[cfg(feature = "yew")]
-    /*>>into_yew_html*/ pub fn view(self) -> yew::Html {
+    pub fn into_yew_html(self) -> yew::Html {
         let mut tag = yew::virtual_dom::VTag::new(self.tag);
         for (name, value) in self.attributes {
             tag.add_attribute(name, value);
         }
         let text = (!self.text.is_empty()).then(|| self.text.into());
-        tag.add_children(self.children.into_iter().map(Self::view).chain(text));
+        tag.add_children(self.children.into_iter().map(Self::into_yew_html).chain(text));
         tag.into()
     }
 }
 
-impl fmt::Display for Node {
+impl fmt::Display for HtmlNode {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(out, "<{}", self.tag)?;
         self.attributes
             .iter()
-            .try_for_each(|(name, value)| write!(out, " {name}=\"{}\"", escaped(value)))?;
+            .try_for_each(|(name, value)| write!(out, " {name}=\"{}\"", escape_xml(value)))?;
         out.write_str(">")?;
         self.children.iter().try_for_each(|child| child.fmt(out))?;
-        write!(out, "{}</{}>", escaped(self.text), self.tag)
+        write!(out, "{}</{}>", escape_xml(self.text), self.tag)
     }
 }

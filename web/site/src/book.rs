@@ -11,14 +11,14 @@ mod links;
 pub mod print;
 pub mod search;
 
-use crate::learn::chapter::expand;
-use crate::learn::runs::RunCache;
-use crate::{LANGUAGES, csp, frame, guide, learn, manual, reference, static_folder};
+use crate::learn::chapter::expand_chapter;
+use crate::learn::run_cache::RunCache;
+use crate::{LANGUAGES, csp, guide, learn, manual, page_template, reference, static_folder};
 use anyhow::{Context as _, Result, ensure};
 use mdbook_driver::MDBook;
 use mdbook_driver::book::{Book as Chapters, Chapter};
 use mdbook_driver::config::Config;
-use search::sections;
+use search::extract_search_sections;
 use std::fs;
 use std::hash::{DefaultHasher, Hasher as _};
 use std::path::{Path, PathBuf};
@@ -38,7 +38,7 @@ pub struct Book {
     /// The folder of the book's Markdown sources, relative to the `static` folder.
     pub source_folder: &'static str,
     /// Loads the chapters in a language, with placeholders for simulation results still unexpanded.
-    /*>>load_chapters*/ pub chapters: fn(Lang, &RunCache) -> Result<Chapters>,
+    pub load_chapters: fn(Lang, &RunCache) -> Result<Chapters>,
     /// Whether to also generate a single page for printing.
     pub is_printable: bool,
     /// The template strings specific to this book.
@@ -64,7 +64,7 @@ impl Book {
     }
 
     /// Creates a run cache for this book's scenarios and the built-in ones.
-    /*>>new_run_cache*/ pub fn runs(&self) -> RunCache {
+    pub fn new_run_cache(&self) -> RunCache {
         RunCache::new(static_folder().join(self.source_folder).join("scenarios"))
     }
 
@@ -80,13 +80,13 @@ impl Book {
 /// Returns an error if mdBook cannot load the book.
 pub fn read_chapters(folder: &str, lang: Lang) -> Result<Chapters> {
     let mut config = Config::default();
-    config.book.src = Path::new(folder).join(folder_of(lang));
+    config.book.src = Path::new(folder).join(language_folder(lang));
     config.build.create_missing = false;
     Ok(MDBook::load_with_config(static_folder(), config)?.book)
 }
 
 /// Returns the folder name for a language.
-/*>>language_folder*/ pub fn folder_of(lang: Lang) -> &'static str {
+pub fn language_folder(lang: Lang) -> &'static str {
     LANGUAGES.iter().find(|(candidate, _)| *candidate == lang).map_or("en", |(_, folder)| folder)
 }
 
@@ -107,7 +107,7 @@ pub fn build(out: &Path) -> Result<()> {
     for book in &BOOKS {
         let out = recreate_folder(&out.join(book.section.folder()))?;
         write_redirect(&out, book.section, &assets)?;
-        write_both_languages(book, &out, &assets, book.chapters)?;
+        write_both_languages(book, &out, &assets, book.load_chapters)?;
     }
     manual::copy_files(out)
 }
@@ -123,7 +123,7 @@ pub fn preview(out: &Path, keys: &[String]) -> Result<()> {
     write_both_languages(&learn::BOOK, &out, &assets, |lang, _| {
         let mut chapters = Chapters::new();
         for key in keys {
-            let text = learn::lint::markdown(folder_of(lang), key)?;
+            let text = learn::lint::read_lesson(language_folder(lang), key)?;
             chapters.push_item(Chapter::new(key, text, format!("{key}.md"), Vec::new()));
         }
         learn::formula::typeset_book(chapters)
@@ -139,10 +139,10 @@ fn write_both_languages(
 ) -> Result<()> {
     let write = |lang, folder| {
         let out = std::path::absolute(out.join(folder))?;
-        let runs = book.runs();
+        let runs = book.new_run_cache();
         let rendered = render(book, &out, chapters(lang, &runs)?, &runs, lang)?;
-        prune(&out)?;
-        finish(book, &out, &rendered, assets, lang)
+        delete_non_pages(&out)?;
+        postprocess_pages(book, &out, &rendered, assets, lang)
     };
     let write = |(lang, folder)| {
         write(lang, folder).with_context(|| format!("{}/{folder}", book.section.folder()))
@@ -181,7 +181,7 @@ fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
     let files = [
         (
             "book.css",
-            style("book/book.css")?
+            page_css("book/book.css")?
                 + &read_static("book/lesson.css")?
                 + &read_static("book/laboratory.css")?,
         ),
@@ -201,7 +201,7 @@ fn write_assets(out: &Path) -> Result<Vec<(&'static str, String)>> {
 ///
 /// # Errors
 /// Returns an error if one of the files cannot be read.
-/*>>page_css*/ pub fn style(extra_file: &str) -> Result<String> {
+pub fn page_css(extra_file: &str) -> Result<String> {
     ["styles/tokens.css", "header/header.css", "styles/pages.css", extra_file]
         .map(read_static)
         .into_iter()
@@ -259,7 +259,7 @@ fn render(
     config.book.title = Some(format!("Switchyard · {}", book.section.name(lang)));
     config.book.description = Some(book.translate(lang, "tagline").to_owned());
     config.book.language = Some(lang.tag().to_owned());
-    config.book.src = Path::new(book.source_folder).join(folder_of(lang));
+    config.book.src = Path::new(book.source_folder).join(language_folder(lang));
     config.build.build_dir = out.to_owned();
     config.build.create_missing = false;
     config.build.use_default_preprocessors = false;
@@ -276,8 +276,8 @@ fn render(
     mdbook.book = chapters;
     let mut outcome = Ok(());
     mdbook.book.for_each_chapter_mut(|chapter| {
-        let key = stem(chapter);
-        match expand(&key, &links::to_site(book, &chapter.content), runs, lang) {
+        let key = chapter_stem(chapter);
+        match expand_chapter(&key, &links::rewrite_for_site(book, &chapter.content), runs, lang) {
             Ok(text) => chapter.content = text,
             Err(error) if outcome.is_ok() => outcome = Err(error.context(format!("{key}.md"))),
             Err(_) => {}
@@ -289,7 +289,7 @@ fn render(
 }
 
 /// Returns a chapter's file name without its extension.
-/*>>chapter_stem*/ fn stem(chapter: &Chapter) -> String {
+fn chapter_stem(chapter: &Chapter) -> String {
     chapter
         .path
         .as_ref()
@@ -300,7 +300,7 @@ fn render(
 }
 
 /// Deletes everything from mdBook's output except the pages.
-/*>>delete_non_pages*/ fn prune(out: &Path) -> Result<()> {
+fn delete_non_pages(out: &Path) -> Result<()> {
     for entry in fs::read_dir(out)? {
         let path = entry?.path();
         let is_page = path.extension().is_some_and(|extension| extension == "html")
@@ -316,7 +316,7 @@ fn render(
 
 /// Fills the template placeholders of every page (translations, asset names and the table of
 /// contents) and writes the search data.
-/*>>postprocess_pages*/ fn finish(
+fn postprocess_pages(
     book: &Book,
     out: &Path,
     rendered: &Chapters,
@@ -326,7 +326,7 @@ fn render(
     // The script that makes figures interactive is built separately.
     let has_figure_script = static_folder().join("scripts/figure.js").is_file();
     let old_anchors = (book.section == SiteSection::Lessons)
-        .then(|| read_static(learn::anchors::LIST))
+        .then(|| read_static(learn::anchors::OLD_ANCHORS_PATH))
         .transpose()?;
     let mut search_sections = Vec::new();
     let mut files: Vec<_> = fs::read_dir(out)?
@@ -336,16 +336,19 @@ fn render(
     for path in files {
         let file = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
         let mut page = link_assets(&fs::read_to_string(&path)?, assets);
-        page = page.replace("[[toc]]", &contents::list(&rendered.items, &file));
+        page = page.replace("[[toc]]", &contents::toc_html(&rendered.items, &file));
         page = page.replace(
             "[[header]]",
-            &frame::header(Some(book.section), lang, "../[[other-folder]]/[[file]]"),
+            &page_template::header(Some(book.section), lang, "../[[other-folder]]/[[file]]"),
         );
         let print = if book.is_printable { contents::PRINT_LINK } else { "" };
         page = page.replace("[[print-link]]", print);
         if let Some(list) = &old_anchors {
-            page =
-                learn::anchors::add_old_anchors(list, &format!("{}/{file}", folder_of(lang)), page);
+            page = learn::anchors::add_old_anchors(
+                list,
+                &format!("{}/{file}", language_folder(lang)),
+                page,
+            );
         }
         if !has_figure_script {
             page = page.replace(FIGURE_SCRIPT_TAG, "");
@@ -360,7 +363,7 @@ fn render(
             "<div class=\"table-wrapper\" tabindex=\"0\">",
         );
         page = if file == "print.html" {
-            print::page(&page).replace(FIGURE_SCRIPT_TAG, "")
+            print::prepare_for_print(&page).replace(FIGURE_SCRIPT_TAG, "")
         } else {
             print::dedup_run_links(&page)
         };
@@ -369,11 +372,11 @@ fn render(
         }
         page = page
             .replace("[[other-lang]]", lang.other().tag())
-            .replace("[[other-folder]]", folder_of(lang.other()));
+            .replace("[[other-folder]]", language_folder(lang.other()));
         page = page
             .replace("[[root]]", &book.root_path())
             .replace("[[file]]", &file)
-            .replace("[[folder]]", folder_of(lang));
+            .replace("[[folder]]", language_folder(lang));
         let placeholders =
             page.split("[[").skip(1).filter_map(|part| part.split_once("]]")).map(|(name, _)| name);
         let unknown = placeholders
@@ -381,7 +384,7 @@ fn render(
             .find(|name| name.bytes().all(|byte| byte.is_ascii_lowercase() || byte == b'-'));
         ensure!(unknown.is_none(), "{file}: the template has an unknown word: {unknown:?}");
         if file != "print.html" {
-            search_sections.extend(sections(&file, &page));
+            search_sections.extend(extract_search_sections(&file, &page));
         }
         fs::write(&path, csp::add_style_hashes(&page).with_context(|| file.clone())?)?;
     }

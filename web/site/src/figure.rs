@@ -13,11 +13,13 @@ use switchyard::session::Session;
 use switchyard::{builtin, link};
 use switchyard_picture::embed::EmbedOptions;
 use switchyard_picture::embed::offline::{self, OfflinePage};
+use switchyard_picture::embed_layout::EmbedLayout;
 use switchyard_picture::player::Player;
-use switchyard_picture::still::{self, ColourScheme, FRAMES_MAX, Kind, Request, WIDTHS};
+use switchyard_picture::still::{
+    self, ColourScheme, FigureKind, FigureOptions, STORYBOARD_FRAMES_MAX, WIDTH_RANGE,
+};
 use switchyard_picture::text::Lang;
 use switchyard_picture::theme::Theme;
-use switchyard_picture::views::EmbedLayout;
 
 #[derive(Args)]
 pub struct Options {
@@ -28,7 +30,7 @@ pub struct Options {
     #[arg(long)]
     at: Option<Time>,
     /// What it shows
-    #[arg(long, default_value = "stage", value_parser = PossibleValuesParser::new(Kind::ALL.map(Kind::key)))]
+    #[arg(long, default_value = "stage", value_parser = PossibleValuesParser::new(FigureKind::ALL.map(FigureKind::key)))]
     view: String,
     /// Its language
     #[arg(long, default_value = "en", value_parser = PossibleValuesParser::new(["en", "zh"]))]
@@ -59,11 +61,11 @@ pub struct Options {
 }
 
 fn parse_width(text: &str) -> Result<u32, String> {
-    parse_in_range(text, *WIDTHS.start(), *WIDTHS.end())
+    parse_in_range(text, *WIDTH_RANGE.start(), *WIDTH_RANGE.end())
 }
 
 fn parse_frames(text: &str) -> Result<usize, String> {
-    Ok(parse_in_range(text, 1, FRAMES_MAX as u32)? as usize)
+    Ok(parse_in_range(text, 1, STORYBOARD_FRAMES_MAX as u32)? as usize)
 }
 
 fn parse_in_range(text: &str, min: u32, max: u32) -> Result<u32, String> {
@@ -80,8 +82,8 @@ fn parse_url(text: &str) -> Result<String, String> {
 }
 
 /// Draws the figure and writes it to the output file or to standard output.
-/*>>export_figure*/ pub fn figure(options: &Options) -> Result<()> {
-    let loaded = source::find(&options.source)?;
+pub fn export_figure(options: &Options) -> Result<()> {
+    let loaded = source::load_run(&options.source)?;
     for note in &loaded.notes {
         writeln!(io::stderr(), "note: {note}")?;
     }
@@ -92,7 +94,7 @@ fn parse_url(text: &str) -> Result<String, String> {
         None if session.until() < Time::NEVER => session.until(),
         None => bail!("{} does not say when it ends: give a moment with --at", options.source),
     };
-    let view = Kind::ALL.into_iter().find(|kind| kind.key() == options.view);
+    let view = FigureKind::ALL.into_iter().find(|kind| kind.key() == options.view);
     let theme = ColourScheme::ALL
         .into_iter()
         .find(|colour_scheme| colour_scheme.class_name() == options.theme);
@@ -108,7 +110,7 @@ fn parse_url(text: &str) -> Result<String, String> {
             link::encode(session.scenario(), session.inputs(), session.now(), Some(hash));
         format!("{}#{fragment}", page.split('#').next().unwrap_or_default())
     });
-    let request = Request {
+    let request = FigureOptions {
         kind,
         main_only: false,
         lang: Lang::from_tag(&options.language),
@@ -133,10 +135,10 @@ fn standalone_page(
     options: &Options,
     player: &mut Player,
     at: Time,
-    request: &Request,
+    request: &FigureOptions,
     svg: &str,
 ) -> Result<String> {
-    let file = options.site.join(offline::TEMPLATE);
+    let file = options.site.join(offline::TEMPLATE_PATH);
     let template = fs::read_to_string(&file).with_context(|| {
         format!("{} cannot be read: `cargo xtask build` makes it", file.display())
     })?;
@@ -150,7 +152,7 @@ fn standalone_page(
         None => link::encode(session.scenario(), session.inputs(), session.now(), Some(hash)),
     };
     let embed_options = EmbedOptions {
-        embed: EmbedLayout::from_figure_kind(request.kind),
+        layout: EmbedLayout::from_figure_kind(request.kind),
         scenario,
         exercise: None,
         student: None,

@@ -10,9 +10,9 @@ mod related;
 mod thumbnail;
 
 use crate::LANGUAGES;
-use crate::book::folder_of;
-use crate::frame::Page;
-use crate::learn::element::escaped;
+use crate::book::language_folder;
+use crate::learn::element::escape_xml;
+use crate::page_template::Page;
 use anyhow::Result;
 use card::{Card, Topic};
 use serde_json::{Value, json};
@@ -85,16 +85,22 @@ pub fn build(out: &Path) -> Result<()> {
         let cards: BTreeMap<_, _> = topics
             .iter()
             .flat_map(|topic| &topic.cards)
-            .map(|card| (card.address(), card))
+            .map(|card| (card.relative_url(), card))
             .collect();
-        let search_entries: Vec<_> =
-            cards.values().map(|card| card.search_entry(lang)).chain(tools(lang)).collect();
+        let search_entries: Vec<_> = cards
+            .values()
+            .map(|card| card.search_entry(lang))
+            .chain(tool_search_entries(lang))
+            .collect();
         let related: BTreeMap<_, _> =
             cards.iter().map(|(address, card)| (address, &card.related)).collect();
         let out = out.join(SiteSection::Scenarios.folder()).join(folder);
         fs::write(out.join("search.json"), serde_json::to_vec(&search_entries)?)?;
         fs::write(out.join("related.json"), serde_json::to_vec(&related)?)?;
-        fs::write(out.join("headlines.json"), serde_json::to_vec(&headlines::all(lang)?)?)?;
+        fs::write(
+            out.join("headlines.json"),
+            serde_json::to_vec(&headlines::by_scenario_key(lang)?)?,
+        )?;
     }
     thumbnail::write_all(&out.join(SiteSection::Scenarios.folder()))
 }
@@ -103,19 +109,21 @@ pub fn build(out: &Path) -> Result<()> {
 ///
 /// # Errors
 /// Returns an error if a sample is not a built-in scenario.
-/*>>sample_cards_html*/ pub fn samples(lang: Lang) -> Result<String> {
-    let cards = card::SAMPLES.map(|key| Card::from_scenario(key, lang));
-    Ok(list(&cards.into_iter().collect::<Result<Vec<_>>>()?, lang))
+pub fn sample_cards_html(lang: Lang) -> Result<String> {
+    let cards = card::SAMPLE_SCENARIOS.map(|key| Card::from_scenario(key, lang));
+    Ok(card_list_html(&cards.into_iter().collect::<Result<Vec<_>>>()?, lang))
 }
 
 fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
     let mut links = String::new();
     let mut sections = String::new();
     for Topic { id, title, cards } in topics {
-        let title = escaped(title);
+        let title = escape_xml(title);
         links += &format!("<li><a href=\"#{id}\">{title} <small>{}</small></a></li>", cards.len());
-        sections +=
-            &format!("<section id=\"{id}\"><h2>{title}</h2>{}</section>\n", list(cards, lang));
+        sections += &format!(
+            "<section id=\"{id}\"><h2>{title}</h2>{}</section>\n",
+            card_list_html(cards, lang)
+        );
     }
     format!(
         "<div class=\"gallery\"><h1>{}</h1><p class=\"lead\">{description}</p>\
@@ -129,15 +137,16 @@ fn body(topics: &[Topic], description: &str, lang: Lang) -> String {
     )
 }
 
-/*>>card_list_html*/ fn list(cards: &[Card], lang: Lang) -> String {
-    let thumbnails = format!("[[root]]{}/{}/", SiteSection::Scenarios.folder(), folder_of(lang));
+fn card_list_html(cards: &[Card], lang: Lang) -> String {
+    let thumbnails =
+        format!("[[root]]{}/{}/", SiteSection::Scenarios.folder(), language_folder(lang));
     format!(
         "<ul class=\"cards\">{}</ul>",
         cards.iter().map(|card| card.html(&thumbnails)).collect::<String>()
     )
 }
 
-/*>>tool_search_entries*/ fn tools(lang: Lang) -> [Value; 3] {
+fn tool_search_entries(lang: Lang) -> [Value; 3] {
     TOOLS.map(|(address, keywords, translations)| {
         let [page, text] = translations.map(|[english, chinese]| lang.pick(english, chinese));
         let href = format!("../../{address}");

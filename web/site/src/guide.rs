@@ -3,8 +3,8 @@
 
 mod scorm;
 
-use crate::book::{Book, folder_of, read_chapters, read_static};
-use crate::learn::element::escaped;
+use crate::book::{Book, language_folder, read_chapters, read_static};
+use crate::learn::element::escape_xml;
 use crate::learn::{self, exercise::ExerciseSpec};
 use crate::static_folder;
 use anyhow::{Context as _, Result};
@@ -12,8 +12,8 @@ use mdbook_driver::book::Book as Chapters;
 use std::fs;
 use std::path::Path;
 use switchyard::exercise::{EXERCISES, exercise};
-use switchyard_picture::actions::key_label;
-use switchyard_picture::actions::{ACTIONS, Group};
+use switchyard_picture::actions::shortcut_label;
+use switchyard_picture::actions::{ACTIONS, ActionGroup};
 use switchyard_picture::text::{Lang, Text};
 use switchyard_places::SiteSection;
 
@@ -21,7 +21,7 @@ use switchyard_places::SiteSection;
 pub const BOOK: Book = Book {
     section: SiteSection::Guide,
     source_folder: "guide",
-    chapters,
+    load_chapters: chapters,
     is_printable: true,
     translations: &[
         (
@@ -39,14 +39,14 @@ pub const BOOK: Book = Book {
 
 /// The folders of the teacher's tools: SCORM packages, clips, workbooks, homework and the class
 /// table. Their scripts import each other, so the file names are not hashed.
-/*>>TOOL_FOLDERS*/ const TOOLS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
+const TOOL_FOLDERS: [&str; 4] = ["scorm", "clip", "codecs", "teach"];
 
-/// Copies the scripts and style sheets of [`TOOLS`] to the top of the site at `out`.
+/// Copies the scripts and style sheets of [`TOOL_FOLDERS`] to the top of the site at `out`.
 ///
 /// # Errors
 /// Returns an error if a file cannot be read or written.
 pub fn copy_tools(out: &Path) -> Result<()> {
-    for folder in TOOLS.map(|folder| static_folder().join(folder)) {
+    for folder in TOOL_FOLDERS.map(|folder| static_folder().join(folder)) {
         let out = out.join(folder.file_name().unwrap_or_default());
         fs::create_dir_all(&out)?;
         for entry in fs::read_dir(&folder).with_context(|| folder.display().to_string())? {
@@ -63,11 +63,11 @@ pub fn copy_tools(out: &Path) -> Result<()> {
     // The command line uses the same CSS for printed homework sheets.
     Ok(fs::write(
         out.join("teach/teach.css"),
-        read_static("teach/teach.css")? + switchyard::homework::STYLE,
+        read_static("teach/teach.css")? + switchyard::homework::STYLE_SHEET,
     )?)
 }
 
-fn chapters(lang: Lang, _: &learn::runs::RunCache) -> Result<Chapters> {
+fn chapters(lang: Lang, _: &learn::run_cache::RunCache) -> Result<Chapters> {
     let mut book = read_chapters(BOOK.source_folder, lang)?;
     let mut outcome = Ok(());
     book.for_each_chapter_mut(|chapter| match expand_markers(&chapter.content, lang) {
@@ -94,7 +94,7 @@ fn expand_marker(marker: &str, lang: Lang) -> Result<String> {
     }
     match marker {
         "keys" => Ok(shortcut_table(lang)),
-        "exercises" => exercises(lang),
+        "exercises" => exercise_table(lang),
         "scorm" => scorm::form(lang),
         "policy of the books" => Ok(format!("```text\n{}\n```", page_csp("book/index.hbs")?)),
         "policy of the playground" => Ok(format!(
@@ -121,20 +121,20 @@ fn page_csp(file: &str) -> Result<String> {
 fn shortcut_table(lang: Lang) -> String {
     let head = [lang.pick("Key", "键"), lang.pick("What it does", "作用")];
     let groups = [
-        (Group::Time, Text::GroupTime),
-        (Group::Node, Text::GroupNodes),
-        (Group::Page, Text::GroupPage),
+        (ActionGroup::Time, Text::GroupTime),
+        (ActionGroup::Node, Text::GroupNodes),
+        (ActionGroup::Page, Text::GroupPage),
     ];
     let mut out = format!("| {} | {} |\n| --- | --- |\n", head[0], head[1]);
     for (group, name) in groups {
         out += &format!("| **{}** | |\n", lang.translate(name));
         for action in
-            ACTIONS.iter().filter(|action| action.group == group && !action.keys.is_empty())
+            ACTIONS.iter().filter(|action| action.group == group && !action.shortcuts.is_empty())
         {
             let keys: Vec<_> = action
-                .keys
+                .shortcuts
                 .iter()
-                .map(|key| format!("<kbd>{}</kbd>", escaped(&key_label(key))))
+                .map(|key| format!("<kbd>{}</kbd>", escape_xml(&shortcut_label(key))))
                 .collect();
             out += &format!("| {} | {} |\n", keys.join(" "), lang.translate(action.label));
         }
@@ -143,7 +143,7 @@ fn shortcut_table(lang: Lang) -> String {
 }
 
 /// Returns an HTML table of the exercises with their lessons, goals and allowed inputs.
-/*>>exercise_table*/ fn exercises(lang: Lang) -> Result<String> {
+fn exercise_table(lang: Lang) -> Result<String> {
     let lessons = read_chapters(learn::BOOK.source_folder, lang)?;
     let head = [
         lang.pick("Exercise", "练习"),
@@ -166,16 +166,16 @@ fn shortcut_table(lang: Lang) -> String {
             .find(|chapter| contains_exercise(&chapter.content))
             .with_context(|| format!("{key}: no lesson"))?;
         let file = lesson.path.clone().unwrap_or_default().with_extension("html");
-        let code = |text: &str| format!("<code>{}</code>", escaped(text));
+        let code = |text: &str| format!("<code>{}</code>", escape_xml(text));
         let goals: Vec<_> =
             definition.reach.iter().map(|condition| code(condition.text())).collect();
         let allowed_inputs: Vec<_> = definition.may.iter().map(|name| code(name)).collect();
         rows += &format!(
             "<tr><th scope=\"row\">{}</th><td><a href=\"[[root]]learn/{}/{}\">{}</a></td><td>{}</td><td>{}</td></tr>",
             code(key),
-            folder_of(lang),
+            language_folder(lang),
             file.display(),
-            escaped(&lesson.name),
+            escape_xml(&lesson.name),
             goals.join("<br>"),
             allowed_inputs.join(" "),
         );

@@ -4,17 +4,17 @@
 //! measured values as the lessons.
 
 use crate::book::{self, contents};
-use crate::frame::Page;
-use crate::learn::chapter::FIGURE;
-use crate::learn::element::{escaped, replace};
-use crate::learn::runs::RunCache;
+use crate::learn::chapter::FIGURE_TAG;
+use crate::learn::element::{escape_xml, replace_elements};
+use crate::learn::run_cache::RunCache;
 use crate::learn::{self, figure, history, marker};
+use crate::page_template::Page;
 use crate::{LANGUAGES, gallery, reference};
 use anyhow::{Context as _, Result};
 use mdbook_driver::book::BookItem;
 use std::path::Path;
 use switchyard::builtin;
-use switchyard::race::LANES;
+use switchyard::race::LANE_COUNT_RANGE;
 use switchyard::session::Session;
 use switchyard_picture::text::Lang;
 
@@ -24,7 +24,7 @@ use switchyard_picture::text::Lang;
 /// Returns an error if a source cannot be read, a scenario cannot be run or a page cannot be
 /// written.
 pub fn build(out: &Path) -> Result<()> {
-    let runs = learn::BOOK.runs();
+    let runs = learn::BOOK.new_run_cache();
     for (lang, folder) in LANGUAGES {
         let body = &body(lang, folder, &runs).with_context(|| format!("landing/{folder}.html"))?;
         let title = lang.pick(
@@ -40,21 +40,22 @@ pub fn build(out: &Path) -> Result<()> {
 }
 
 fn body(lang: Lang, folder: &str, runs: &RunCache) -> Result<String> {
-    let body = marker::fill(&book::read_static(&format!("landing/{folder}.html"))?, runs, lang)?;
+    let body =
+        marker::expand_all(&book::read_static(&format!("landing/{folder}.html"))?, runs, lang)?;
     let mut count = 0;
-    let body = replace(&body, FIGURE, |element| {
+    let body = replace_elements(&body, FIGURE_TAG, |element| {
         count += 1;
         figure::html(element, &format!("landing-f{count}"), runs, lang)
     })?;
-    let mut body = replace(&body, history::ELEMENT, |element| {
+    let mut body = replace_elements(&body, history::TAG_NAME, |element| {
         history::html(element, "landing-history", lang)
     })?;
     let replacements = [
         ("fingerprint", fingerprint()?),
-        ("lanes", LANES.end().to_string()),
+        ("lanes", LANE_COUNT_RANGE.end().to_string()),
         ("scenarios", builtin::SCENARIOS.len().to_string()),
-        ("policies", reference::policies(lang).len().to_string()),
-        ("samples", gallery::samples(lang)?),
+        ("policies", reference::all_policies(lang).len().to_string()),
+        ("samples", gallery::sample_cards_html(lang)?),
         ("chapters", lessons(lang, folder)?),
         ("address", "https://example.org/switchyard/".to_owned()),
     ];
@@ -77,10 +78,10 @@ fn fingerprint() -> Result<String> {
 fn lessons(lang: Lang, folder: &str) -> Result<String> {
     let book = book::read_chapters(learn::BOOK.source_folder, lang)?;
     let item = |item: &BookItem| match item {
-        BookItem::PartTitle(title) => format!("</ol></div><div><h3>{}</h3><ol>", escaped(title)),
+        BookItem::PartTitle(title) => format!("</ol></div><div><h3>{}</h3><ol>", escape_xml(title)),
         BookItem::Chapter(chapter) => {
-            let file = contents::address(chapter);
-            let title = escaped(&chapter.name);
+            let file = contents::page_file_name(chapter);
+            let title = escape_xml(&chapter.name);
             format!("<li><a href=\"[[root]]learn/{folder}/{file}\">{title}</a></li>")
         }
         _ => String::new(),

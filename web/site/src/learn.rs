@@ -3,11 +3,11 @@
 //!
 //! A chapter contains a marker such as `{{two-choices: all.turnaround.mean s}}` in place of a
 //! number, which is computed by running that scenario when the book is built. The prose therefore
-//! always agrees with the simulator, in both languages. [`marker`] expands the markers, [`runs`]
-//! runs the scenarios, and [`figure`], [`question`] and [`exercise`] render the more complex parts.
-//! The other books are expanded in the same way.
+//! always agrees with the simulator, in both languages. [`marker`] expands the markers,
+//! [`run_cache`] runs the scenarios, and [`figure`], [`question`] and [`exercise`] render the more
+//! complex parts. The other books are expanded in the same way.
 
-pub mod runs;
+pub mod run_cache;
 pub mod marker;
 pub mod element;
 pub mod glyph;
@@ -31,7 +31,7 @@ use switchyard_places::SiteSection;
 pub const BOOK: Book = Book {
     section: SiteSection::Lessons,
     source_folder: "learn",
-    chapters: |lang, _| formula::typeset_book(read_chapters("learn", lang)?),
+    load_chapters: |lang, _| formula::typeset_book(read_chapters("learn", lang)?),
     is_printable: true,
     translations: &[
         (

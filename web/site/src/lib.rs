@@ -3,13 +3,13 @@
 //!
 //! [`book`] builds the books, [`learn`] renders the lessons, and [`reference`] writes a page for
 //! every policy. [`guide`] is for teachers and [`manual`] for users. [`landing`] and [`gallery`]
-//! are single pages that use the template in [`frame`].
+//! are single pages that use the template in [`page_template`].
 
 pub mod learn;
 pub mod stills;
 pub mod landing;
 pub mod gallery;
-pub mod frame;
+pub mod page_template;
 pub mod reference;
 pub mod guide;
 pub mod manual;

@@ -44,10 +44,10 @@ enum Command {
 
 /// Checks the lessons `keys` and writes their pages. The pages are written even if checks fail, so
 /// that they can be previewed.
-/*>>check_and_preview_lessons*/ fn lessons(keys: &[String], out: &Path) -> Result<()> {
+fn check_and_preview_lessons(keys: &[String], out: &Path) -> Result<()> {
     let mut problems = Vec::new();
     for key in keys {
-        problems.extend(lint::problems(key)?);
+        problems.extend(lint::lint_lesson(key)?);
         problems.extend(
             exercise::check(key).err().map(|error| format!("the exercise {key}: {error:#}")),
         );
@@ -66,8 +66,8 @@ fn main() -> ExitCode {
             .and_then(|()| landing::build(&out))
             .and_then(|()| gallery::build(&out))
             .and_then(|()| stills::build(&out.join("embed/stills"))),
-        Command::Lesson { keys, out } => lessons(&keys, &out),
-        Command::Figure(options) => figure::figure(&options),
+        Command::Lesson { keys, out } => check_and_preview_lessons(&keys, &out),
+        Command::Figure(options) => figure::export_figure(&options),
     };
     match result {
         Ok(()) => ExitCode::SUCCESS,

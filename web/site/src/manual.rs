@@ -13,9 +13,9 @@ pub mod fields;
 mod fields_file;
 mod types;
 
-use crate::book::{Book, folder_of, read_static};
-use crate::learn::element::escaped;
-use crate::learn::runs::RunCache;
+use crate::book::{Book, language_folder, read_static};
+use crate::learn::element::escape_xml;
+use crate::learn::run_cache::RunCache;
 use crate::static_folder;
 use anyhow::Result;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
@@ -28,7 +28,7 @@ use switchyard_places::SiteSection;
 pub const BOOK: Book = Book {
     section: SiteSection::Manual,
     source_folder: "manual",
-    chapters,
+    load_chapters: chapters,
     is_printable: false,
     translations: &[
         (
@@ -44,11 +44,11 @@ pub const BOOK: Book = Book {
 };
 
 /// The note on a chapter that the Chinese book shows in English.
-/*>>ENGLISH_ONLY_NOTE*/ const ENGLISH_ONLY: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只有英文版。术语的中英对照见\
+const ENGLISH_ONLY_NOTE: &str = "<p class=\"english-only\" lang=\"zh-Hans\">本章只有英文版。术语的中英对照见\
     <a href=\"glossary.html\">术语表</a>。</p>";
 
 /// The folders of the example nodes, and the file extensions to copy from each.
-/*>>EXAMPLE_NODE_SOURCES*/ const NODES: [(&str, &str); 5] =
+const EXAMPLE_NODE_SOURCES: [(&str, &str); 5] =
     [("python", "py"), ("javascript", "mjs"), ("rust", "rs"), ("go", "go"), ("go", "mod")];
 
 /// Copies the plot and the example nodes into the site at `out`, next to the manual's language
@@ -61,7 +61,7 @@ pub fn copy_files(out: &Path) -> Result<()> {
         static_folder().join("manual/real.svg"),
         out.join(BOOK.section.folder()).join("real.svg"),
     )?;
-    for (language, extension) in NODES {
+    for (language, extension) in EXAMPLE_NODE_SOURCES {
         let out = out.join(BOOK.section.folder()).join("nodes").join(language);
         fs::create_dir_all(&out)?;
         for entry in fs::read_dir(static_folder().join("manual/nodes").join(language))? {
@@ -75,7 +75,7 @@ pub fn copy_files(out: &Path) -> Result<()> {
 }
 
 /// Returns the Markdown `table` of example nodes with links to their source files.
-/*>>link_example_nodes*/ fn nodes(table: &str, lang: Lang) -> String {
+fn link_example_nodes(table: &str, lang: Lang) -> String {
     let row = |row: &str| {
         let mut cells: Vec<_> = row.split(" | ").map(str::to_owned).collect();
         // The second and third columns name the correct and the faulty example.
@@ -100,7 +100,9 @@ pub fn copy_files(out: &Path) -> Result<()> {
 /// file for each chapter in each language.
 fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
     let mut items = Vec::new();
-    for line in read_static(&format!("manual/{}/SUMMARY.md", folder_of(lang)))?.lines().skip(1) {
+    for line in
+        read_static(&format!("manual/{}/SUMMARY.md", language_folder(lang)))?.lines().skip(1)
+    {
         if let Some(part) = line.strip_prefix("# ") {
             items.push(BookItem::PartTitle(part.to_owned()));
         } else if let Some((name, file)) = line.trim_start_matches(['-', ' ', '[']).split_once("](")
@@ -113,14 +115,16 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
 }
 
 fn chapter(name: &str, file: &str, lang: Lang, runs: &RunCache) -> Result<Chapter> {
-    let text = read_static(&format!("manual/{}/{file}", folder_of(lang))).or_else(|_| {
+    let text = read_static(&format!("manual/{}/{file}", language_folder(lang))).or_else(|_| {
         read_static(&format!("manual/en/{file}"))
-            .map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY}\n"), 1))
+            .map(|text| text.replacen('\n', &format!("\n\n{ENGLISH_ONLY_NOTE}\n"), 1))
     })?;
     let mut subchapters = Vec::new();
     let mut expand = |line: &str| match linked_file(line) {
         Some("commands.md") => read_static("manual/commands.md"),
-        Some("nodes/examples.md") => Ok(nodes(&read_static("manual/nodes/examples.md")?, lang)),
+        Some("nodes/examples.md") => {
+            Ok(link_example_nodes(&read_static("manual/nodes/examples.md")?, lang))
+        }
         Some("fields.md") => fields::pages(lang, runs).map(|(top_level, pages)| {
             subchapters = pages;
             top_level
@@ -149,7 +153,9 @@ fn add_captions(text: &str, lang: Lang) -> String {
         };
         let output = (option == "output").then(|| lang.pick("Output (excerpt)", "输出（节选）"));
         match option.strip_prefix("file=").or(output) {
-            Some(caption) => format!("<p class=\"caption\">{}</p>\n\n{fence}\n", escaped(caption)),
+            Some(caption) => {
+                format!("<p class=\"caption\">{}</p>\n\n{fence}\n", escape_xml(caption))
+            }
             None => format!("{fence}\n"),
         }
     };

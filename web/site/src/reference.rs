@@ -5,18 +5,18 @@
 //! appears without changes to this module.
 
 pub mod policy;
-pub mod busy_time;
+pub mod snapshot_time;
 pub mod metrics;
 pub mod lessons;
 pub mod protocol;
 pub mod page;
 
 use crate::book::{Book, read_chapters};
-use crate::learn::runs::RunCache;
+use crate::learn::run_cache::RunCache;
 use anyhow::{Context as _, Result, ensure};
 use lessons::Lessons;
 use mdbook_driver::book::{Book as Chapters, BookItem, Chapter};
-use policy::{FAMILIES, Policy};
+use policy::{FAMILIES, PolicyInfo};
 use switchyard_picture::text::Lang;
 use switchyard_places::SiteSection;
 
@@ -25,7 +25,7 @@ use switchyard_places::SiteSection;
 pub const BOOK: Book = Book {
     section: SiteSection::Reference,
     source_folder: "reference",
-    chapters,
+    load_chapters: chapters,
     is_printable: false,
     translations: &[
         (
@@ -41,7 +41,7 @@ pub const BOOK: Book = Book {
 };
 
 /// The marker in an overview that is replaced by the family's table of policies.
-/*>>POLICY_TABLE_MARKER*/ const ENTRIES: &str = "{{entries}}";
+const POLICY_TABLE_MARKER: &str = "{{entries}}";
 
 fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
     let mut book = read_chapters(BOOK.source_folder, lang)?;
@@ -49,7 +49,7 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
     let mut outcome = Ok(());
     for item in &mut book.items {
         if let BookItem::Chapter(chapter) = item
-            && let Err(error) = fill(chapter, lang, runs, &lessons)
+            && let Err(error) = add_policy_pages(chapter, lang, runs, &lessons)
             && outcome.is_ok()
         {
             outcome = Err(error);
@@ -60,7 +60,12 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
 
 /// Adds the policy table and a subchapter per policy to a family's overview. Leaves the index page
 /// unchanged.
-/*>>add_policy_pages*/ fn fill(chapter: &mut Chapter, lang: Lang, runs: &RunCache, lessons: &Lessons) -> Result<()> {
+fn add_policy_pages(
+    chapter: &mut Chapter,
+    lang: Lang,
+    runs: &RunCache,
+    lessons: &Lessons,
+) -> Result<()> {
     let file = chapter.path.clone().unwrap_or_default();
     let key = file.file_stem().unwrap_or_default().to_string_lossy();
     let Some(family) = FAMILIES.iter().find(|family| family.name == key) else {
@@ -68,21 +73,26 @@ fn chapters(lang: Lang, runs: &RunCache) -> Result<Chapters> {
         return Ok(());
     };
     let policies = (family.policies)(lang);
-    ensure!(chapter.content.contains(ENTRIES), "{}: {ENTRIES} is missing", file.display());
-    chapter.content = chapter.content.replace(ENTRIES, &page::table(&policies, lang));
+    ensure!(
+        chapter.content.contains(POLICY_TABLE_MARKER),
+        "{}: {POLICY_TABLE_MARKER} is missing",
+        file.display()
+    );
+    chapter.content =
+        chapter.content.replace(POLICY_TABLE_MARKER, &page::policy_table(&policies, lang));
     for policy in &policies {
         let family_info = page::FamilyInfo { family: &chapter.name, policies: &policies };
         let text = page::markdown(policy, &family_info, lang, runs, lessons)
-            .with_context(|| policy.file())?;
+            .with_context(|| policy.page_file_name())?;
         let parent_names = vec![chapter.name.clone()];
         let subchapter =
-            Chapter::new(&policy.name, text, format!("{}.md", policy.stem()), parent_names);
+            Chapter::new(&policy.name, text, format!("{}.md", policy.page_stem()), parent_names);
         chapter.sub_items.push(BookItem::Chapter(subchapter));
     }
     Ok(())
 }
 
 /// Returns all policies, with their names and summaries in `lang`.
-/*>>all_policies*/ pub fn policies(lang: Lang) -> Vec<Policy> {
+pub fn all_policies(lang: Lang) -> Vec<PolicyInfo> {
     FAMILIES.iter().flat_map(|family| (family.policies)(lang)).collect()
 }

@@ -18,7 +18,7 @@ pub struct RunSource {
 }
 
 /// Loads the run named by `source`: a link, a file path or the key of a built-in scenario.
-/*>>load_run*/ pub fn find(source: &str) -> Result<RunSource> {
+pub fn load_run(source: &str) -> Result<RunSource> {
     let from_scenario =
         |scenario| RunSource { scenario, inputs: Vec::new(), at: None, notes: Vec::new() };
     if link::is_link(source) {
@@ -33,7 +33,7 @@ pub struct RunSource {
     if !file.exists() {
         let Some(scenario) = builtin::scenario(source) else {
             let keys: Vec<_> = builtin::SCENARIOS.iter().map(|(key, _)| *key).collect();
-            let hint = hint::hint(source, &keys);
+            let hint = hint::spelling_hint(source, &keys);
             bail!("there is no file {source:?}, and no built-in scenario of that name{hint}");
         };
         return Ok(from_scenario(scenario));

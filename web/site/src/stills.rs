@@ -7,11 +7,11 @@ use std::path::Path;
 use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard_picture::player::Player;
-use switchyard_picture::still::{Kind, Request, draw};
+use switchyard_picture::still::{FigureKind, FigureOptions, draw};
 use switchyard_picture::subject::Picture;
 
 /// The latest time that is drawn. Every scenario has some activity by then.
-/*>>LATEST_STILL_TIME*/ const LATEST: Time = Time(12_500_000);
+const LATEST_STILL_TIME: Time = Time(12_500_000);
 
 /// Writes the images of every built-in scenario into `folder`.
 ///
@@ -24,14 +24,14 @@ pub fn build(folder: &Path) -> Result<()> {
         let mut player =
             Player::new(scenario).map_err(|error| anyhow::anyhow!("{key}: {error}"))?;
         let until = player.session().borrow().until();
-        let at = Time(until.0 / 2).min(LATEST);
+        let at = Time(until.0 / 2).min(LATEST_STILL_TIME);
         let has_picture = Picture::for_scenario(player.session().borrow().scenario()).is_some();
-        for (kind, suffix) in [(Kind::Stage, "svg")]
+        for (kind, suffix) in [(FigureKind::Stage, "svg")]
             .into_iter()
-            .chain(has_picture.then_some((Kind::Subject, "subject.svg")))
+            .chain(has_picture.then_some((FigureKind::Subject, "subject.svg")))
         {
             let file = folder.join(format!("{key}.{suffix}"));
-            let svg = draw(&mut player, at, &Request { kind, ..Request::default() });
+            let svg = draw(&mut player, at, &FigureOptions { kind, ..FigureOptions::default() });
             fs::write(&file, svg)
                 .with_context(|| format!("{} cannot be written", file.display()))?;
         }

@@ -7,7 +7,7 @@ use crate::browser::save;
 use crate::state::offer::{Offer, SaveCommand};
 use crate::state::race::LaneRequest;
 use crate::state::saved::{
-    ClosedTab, Recovery, SavedRun, file, find_closed_tabs, import, is_worth_keeping, store,
+    ClosedTab, Recovery, SavedRun, file, find_closed_tabs, has_user_changes, import, store,
     tab_locks,
 };
 use crate::state::{Banner, Command, Dialog, share};
@@ -26,7 +26,8 @@ const DEBOUNCE_MS: u32 = 500;
 const INTERVAL_MS: f64 = 5_000.0;
 /// Minimum ratio of the pause after an autosave to the time that the autosave took.
 const PAUSE_FACTOR: f64 = 100.0;
-/// Browser storage key that is set while there may be an autosave to recover. Most visits check only this key and never query the saved runs.
+/// Browser storage key that is set while there may be an autosave to recover. Most visits check
+/// only this key and never query the saved runs.
 const RECOVERY_FLAG: &str = "left";
 
 /// The autosave state of this tab.
@@ -124,7 +125,7 @@ impl App {
     fn autosave_now(&mut self, cx: &Context<Self>) {
         let start_ms = browser::now_ms();
         let link = share::link_of(&self.player.session().borrow(), &self.ui);
-        let text = if is_worth_keeping(&link) { link.encode() } else { String::new() };
+        let text = if has_user_changes(&link) { link.encode() } else { String::new() };
         if !text.is_empty() && text.len() <= LINK_LIMIT && text != self.autosave.last_saved {
             let id = self.autosave.id.get_or_insert_with(|| {
                 let id = store::new_id();
@@ -148,7 +149,7 @@ impl App {
                 storage_failed.set(store::put(&[(entry, Some(&text))]).await.is_err());
             });
         }
-        if self.player.playing() {
+        if self.player.is_playing() {
             let pause = ((browser::now_ms() - start_ms) * PAUSE_FACTOR).max(INTERVAL_MS);
             self.autosave_after(cx, pause as u32);
         }
@@ -165,17 +166,17 @@ impl App {
 
     /// Offers to restore the autosave of a closed tab, if `RECOVERY_FLAG` indicates that there may
     /// be one.
-    /*>>offer_autosave_recovery*/ pub(super) fn offer_closed_tab(&self) {
-        if self.ui.embed.is_none() && browser::load(RECOVERY_FLAG).is_some() {
-            self.find_abandoned();
+    pub(super) fn offer_autosave_recovery(&self) {
+        if self.ui.embed.is_none() && browser::load_stored(RECOVERY_FLAG).is_some() {
+            self.find_closed_tab_autosaves();
         }
     }
 
-    /*>>find_closed_tab_autosaves*/ fn find_abandoned(&self) {
+    fn find_closed_tab_autosaves(&self) {
         let emit = self.emit.clone();
         let address = self.last_fragment.clone();
         spawn_local(async move {
-            let Ok(listing) = store::entries().await else { return };
+            let Ok(listing) = store::list_runs().await else { return };
             let open_tab_ids = tab_locks::open_tab_ids().await;
             let (recovery, expired_ids) =
                 find_closed_tabs(&listing.entries, &open_tab_ids, &address, store::now_ms());
@@ -186,13 +187,15 @@ impl App {
                 .iter()
                 .any(|entry| entry.closed_tab.is_some() && !expired_ids.contains(&entry.id));
             if !has_autosaves {
-                browser::remove(RECOVERY_FLAG);
+                browser::remove_stored(RECOVERY_FLAG);
             }
             match recovery {
                 Recovery::Offer(entry) => {
                     emit.emit(Command::Saved(SaveCommand::Offer(Offer::Continue(Box::new(entry)))))
                 }
-                Recovery::AlreadyRestored(id) => emit.emit(Command::Saved(SaveCommand::Adopt(id))),
+                Recovery::AlreadyRestored(id) => {
+                    emit.emit(Command::Saved(SaveCommand::AdoptAutosave(id)))
+                }
                 Recovery::Nothing => {}
             }
         });
@@ -219,22 +222,23 @@ impl App {
                 self.discard_autosave();
                 // The saved-runs dialog shows its own confirmation.
                 if self.ui.dialog != Dialog::SavedRuns {
-                    self.show_note(cx, lang.fill(Text::SavedAs, &[&name]));
+                    self.show_toast(cx, lang.translate_with(Text::SavedAs, &[&name]));
                 }
                 self.autosave.name = Some(name);
             }
             SaveCommand::Saved(Err(error)) => {
-                self.ui_mut().offer =
-                    Some(Offer::File(lang.fill(Text::NotSaved, &[&error.describe(lang)])));
+                self.ui_mut().offer = Some(Offer::File(
+                    lang.translate_with(Text::NotSaved, &[&error.describe(lang)]),
+                ));
             }
-            SaveCommand::File => self.save_file(cx),
+            SaveCommand::SaveAsFile => self.save_file(cx),
             // Do not interrupt a user who has already started working.
             SaveCommand::Offer(Offer::Continue(_)) if self.autosave.has_acted => {}
             SaveCommand::Offer(offer) => self.ui_mut().offer = Some(offer),
             SaveCommand::Decline => self.decline_offer(),
-            SaveCommand::Fetch(entry) => self.fetch(entry),
+            SaveCommand::Fetch(entry) => self.load_saved_run(entry),
             SaveCommand::Open(entry, text) => self.open_stored(cx, *entry, &text),
-            SaveCommand::Adopt(id) => self.adopt(id),
+            SaveCommand::AdoptAutosave(id) => self.adopt_autosave(id),
             SaveCommand::Import(name, bytes) => {
                 let emit = self.emit.clone();
                 spawn_local(async move {
@@ -242,7 +246,7 @@ impl App {
                     emit.emit(Command::Saved(match imported {
                         Ok(message) => SaveCommand::Notify(message),
                         Err(error) => SaveCommand::Fail(
-                            lang.fill(Text::FileFailed, &[&name]),
+                            lang.translate_with(Text::FileFailed, &[&name]),
                             error.describe(lang),
                         ),
                     }));
@@ -250,7 +254,7 @@ impl App {
             }
             SaveCommand::Notify(message) => {
                 self.ui_mut().dialog = Dialog::SavedRuns;
-                self.show_note(cx, message);
+                self.show_toast(cx, message);
             }
             SaveCommand::Fail(title, detail) => {
                 self.ui_mut().banner = Some(Banner::error(title, detail))
@@ -286,23 +290,23 @@ impl App {
         match save::text(&link.encode(), &name) {
             Ok(()) => {
                 self.discard_autosave();
-                self.show_note(cx, lang.fill(Text::FileSaved, &[&name]));
+                self.show_toast(cx, lang.translate_with(Text::FileSaved, &[&name]));
             }
             Err(error) => {
-                let title = lang.fill(Text::ExportFailed, &[&error]);
+                let title = lang.translate_with(Text::ExportFailed, &[&error]);
                 self.ui_mut().banner = Some(Banner::error(title, String::new()));
             }
         }
     }
 
-    /*>>load_saved_run*/ fn fetch(&mut self, entry: Box<SavedRun>) {
+    fn load_saved_run(&mut self, entry: Box<SavedRun>) {
         let emit = self.emit.clone();
         let lang = self.ui.lang;
         let ui = self.ui_mut();
         ui.offer = None;
         ui.dialog = Dialog::None;
         spawn_local(async move {
-            emit.emit(Command::Saved(match store::link(&entry.id).await {
+            emit.emit(Command::Saved(match store::load_link(&entry.id).await {
                 Ok(text) => {
                     switchyard_interpreter::preload_if_needed(|| library::probe_for_script(&text))
                         .await;
@@ -319,19 +323,19 @@ impl App {
     /// Opens a saved run. If `entry` is a closed tab's autosave, this tab continues autosaving
     /// under its ID.
     fn open_stored(&mut self, cx: &Context<Self>, entry: SavedRun, text: &str) {
-        if !self.follow_link(text) {
+        if !self.open_run_link(text) {
             return;
         }
         self.autosave.has_acted = true;
         self.autosave.name = Some(entry.name).filter(|name| !name.is_empty());
         if entry.closed_tab.is_some() {
-            self.adopt(entry.id);
+            self.adopt_autosave(entry.id);
             self.schedule_autosave(cx);
         }
     }
 
     /// Takes over the autosave entry `id`, unless this tab already has one.
-    /*>>adopt_autosave*/ fn adopt(&mut self, id: String) {
+    fn adopt_autosave(&mut self, id: String) {
         if self.autosave.id.is_none() {
             tab_locks::hold_tab_lock(&id);
             self.autosave.id = Some(id);

@@ -1,11 +1,11 @@
 //! Commands as the breadcrumbs of a crash report.
 
-use crate::state::{Command, Selected};
+use crate::state::{Command, SelectedItem};
 use switchyard::scenario::Input;
 
 /// Returns a short description of `command` for the crash report. The contents of texts and files
 /// are left out.
-/*>>describe_command*/ pub fn describe(command: &Command) -> String {
+pub fn describe_command(command: &Command) -> String {
     let description = match command {
         Command::Play(true) => "play",
         Command::Play(false) => "pause",
@@ -26,11 +26,13 @@ use switchyard::scenario::Input;
         | Command::Compare(_) => "change the branches",
         Command::Jump(kind, direction) => return format!("jump {direction:?} to {}", kind.name()),
         Command::AddBreakpoint(_) | Command::RemoveBreakpoint(_) => "change the stops",
-        Command::Select(Selected::Replica(node)) => return format!("look at {node}"),
-        Command::Select(Selected::Worker(node)) => return format!("look at {node}"),
-        Command::Select(Selected::Task(task)) => return format!("look at {task}"),
-        Command::Select(Selected::Service(service)) => return format!("look at {service}"),
-        Command::Select(Selected::Container(container)) => return format!("look at {container}"),
+        Command::Select(SelectedItem::Replica(node)) => return format!("look at {node}"),
+        Command::Select(SelectedItem::Worker(node)) => return format!("look at {node}"),
+        Command::Select(SelectedItem::Task(task)) => return format!("look at {task}"),
+        Command::Select(SelectedItem::Service(service)) => return format!("look at {service}"),
+        Command::Select(SelectedItem::Container(container)) => {
+            return format!("look at {container}");
+        }
         Command::Select(_) => "look",
         Command::ShowPanel(tab) => tab.key(),
         Command::OpenBuiltin(index) => return format!("built-in scenario {index}"),
@@ -56,7 +58,7 @@ use switchyard::scenario::Input;
         Command::Cluster(_) => "cluster",
         Command::Present(_) => "present",
         Command::Saved(_) => "keep",
-        Command::Begin(..)
+        Command::StartScenario(..)
         | Command::SetJumpTarget(_)
         | Command::Focus(_)
         | Command::PinPanel(_)

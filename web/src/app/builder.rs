@@ -4,36 +4,38 @@
 use super::{App, Msg};
 use crate::background::{SearchPool, WorkerMessage};
 use crate::browser;
-use crate::state::builder::{BuildRequest, BuilderState, Part, SEEDS, Search};
+use crate::state::builder::{
+    BuildRequest, BuilderState, CapacitySearch, SEARCH_SEED_COUNT, SystemPart,
+};
 use crate::state::{Banner, Command, Dialog};
 use std::rc::Rc;
-use switchyard::race::FewestPlan;
-use switchyard_picture::builder::{Edit, Outcome, System, TEMPLATES};
+use switchyard::race::MinimumSearchPlan;
+use switchyard_picture::builder::{Edit, RunOutcome, TEMPLATES, TieredSystem};
 use switchyard_picture::library::{OpenError, describe_error};
 use switchyard_picture::text::{Text, TranslateError as _};
 use yew::Context;
 
 impl App {
-    /*>>on_builder_request*/ pub(super) fn change_builder(&mut self, cx: &Context<Self>, request: BuildRequest) {
+    pub(super) fn on_builder_request(&mut self, cx: &Context<Self>, request: BuildRequest) {
         match request {
             BuildRequest::Open(template) => self.open_builder(template),
             BuildRequest::Close => self.ui_mut().builder = None,
             BuildRequest::Select(part) => self.with_builder(|builder| {
                 builder.selected = part;
-                builder.has_sheet = true;
+                builder.is_sheet_open = true;
             }),
-            BuildRequest::CloseSheet => self.with_builder(|builder| builder.has_sheet = false),
+            BuildRequest::CloseSheet => self.with_builder(|builder| builder.is_sheet_open = false),
             BuildRequest::ShowYaml(shows_yaml) => {
                 self.with_builder(|builder| builder.shows_yaml = shows_yaml)
             }
             BuildRequest::Edit(edit) => self.edit_system(&edit),
-            BuildRequest::Vary(path) => self.with_builder(|builder| {
-                builder.varied = Some(path);
+            BuildRequest::SetSearchVariable(path) => self.with_builder(|builder| {
+                builder.search_variable_path = Some(path);
                 builder.search = None;
             }),
-            BuildRequest::Find => self.start_search(cx),
+            BuildRequest::StartSearch => self.start_search(cx),
             BuildRequest::Cancel => self.with_builder(|builder| builder.search = None),
-            BuildRequest::UseAnswer => self.apply_search_result(),
+            BuildRequest::ApplySearchResult => self.apply_search_result(),
         }
     }
 
@@ -44,7 +46,7 @@ impl App {
     }
 
     fn open_builder(&mut self, template: Option<usize>) {
-        self.open_race(false);
+        self.set_race_open(false);
         self.player.compare_branch(None);
         if let Some(template) = template.and_then(|index| TEMPLATES.get(index)) {
             self.begin_scenario(Ok(template.config(self.ui.lang.translate(Text::BuildTitle))), "");
@@ -60,7 +62,7 @@ impl App {
     }
 
     /// Synchronises the builder with the run, regardless of how the run was changed.
-    /*>>sync_builder_with_run*/ pub(super) fn follow_run_in_builder(&mut self) {
+    pub(super) fn sync_builder_with_run(&mut self) {
         if let Some(old) = &self.ui.builder {
             let session = self.frame.session();
             let is_stale = old.run_id != self.frame.run_id || old.inputs != session.inputs();
@@ -71,12 +73,12 @@ impl App {
                 self.frame.final_frame.as_ref().filter(|_| current.outcome.is_none())
             {
                 new = Some(BuilderState {
-                    outcome: Some(Rc::new(Outcome::measure(&current.system, final_frame))),
+                    outcome: Some(Rc::new(RunOutcome::measure(&current.system, final_frame))),
                     ..current.clone()
                 });
             }
             if old.is_search_due {
-                self.emit.emit(Command::Build(BuildRequest::Find));
+                self.emit.emit(Command::Build(BuildRequest::StartSearch));
             }
             if new.is_some() {
                 self.ui_mut().builder = new;
@@ -93,12 +95,12 @@ impl App {
             return;
         };
         let config = self.player.session().borrow().to_config();
-        let at = self.player.destination();
+        let at = self.player.target_time();
         let is_paused =
-            !self.player.playing() && !self.frame.at_end() || browser::prefers_reduced_motion();
+            !self.player.is_playing() && !self.frame.at_end() || browser::prefers_reduced_motion();
         let rerun = edit
             .apply(config, &system)
-            .and_then(|config| self.rerun(config, None).map_err(OpenError::from));
+            .and_then(|config| self.rerun_from_start(config, None).map_err(OpenError::from));
         if let Err(error) = rerun {
             let title = self.ui.lang.translate(Text::BuildRefused).to_owned();
             self.ui_mut().banner = Some(Banner::error(title, describe_error(self.ui.lang, &error)));
@@ -120,24 +122,25 @@ impl App {
     fn start_search(&mut self, cx: &Context<Self>) {
         self.with_builder(|builder| builder.is_search_due = false);
         let Some(builder) = &self.ui.builder else { return };
-        let Some((variable, goal)) = builder.variable().zip(builder.system.goal.clone()) else {
+        let Some((variable, goal)) = builder.search_variable().zip(builder.system.goal.clone())
+        else {
             return;
         };
         let mut config = self.player.session().borrow().to_config();
         config.scenario.expect = [(goal.metric.clone(), goal.bounds())].into();
-        let plan = FewestPlan {
+        let plan = MinimumSearchPlan {
             path: variable.path.clone(),
             start: variable.value,
             metric: goal.metric,
-            seeds: SEEDS,
+            seeds: SEARCH_SEED_COUNT,
         };
         let varied = Some(variable.path.clone());
-        let search = Search { findings: Rc::default(), progress: Some(0.0) };
+        let search = CapacitySearch { findings: Rc::default(), progress: Some(0.0) };
         self.with_builder(|builder| {
-            builder.varied = varied;
+            builder.search_variable_path = varied;
             builder.search = Some(search);
         });
-        match SearchPool::start(config, plan, &cx.link().callback(Msg::FromSearch)) {
+        match SearchPool::start(config, plan, &cx.link().callback(Msg::FromSearchWorker)) {
             Ok(pool) => self.search_pool = Some(pool),
             Err(error) => self.fail_search(&error),
         }
@@ -146,13 +149,13 @@ impl App {
     pub(super) fn on_search_message(&mut self, message: WorkerMessage) {
         let Some(pool) = &mut self.search_pool else { return };
         let result = match message {
-            WorkerMessage::Tried(trial, outcome) => pool.on_tried(trial, outcome),
+            WorkerMessage::Tried(trial, outcome) => pool.on_trial_finished(trial, outcome),
             WorkerMessage::Failed(error) => Err(error),
             _ => return,
         };
         match result {
             Ok(progress) => {
-                let search = Search { findings: Rc::new(pool.search.findings()), progress };
+                let search = CapacitySearch { findings: Rc::new(pool.search.findings()), progress };
                 self.search_pool.take_if(|_| progress.is_none());
                 self.with_builder(|builder| builder.search = Some(search));
             }
@@ -161,7 +164,8 @@ impl App {
     }
 
     fn fail_search(&mut self, error: &str) {
-        let title = self.ui.lang.fill(Text::SweepFailed, &[&self.ui.lang.translate_error(error)]);
+        let title =
+            self.ui.lang.translate_with(Text::SweepFailed, &[&self.ui.lang.translate_error(error)]);
         self.ui_mut().banner = Some(Banner::error(title, String::new()));
         self.with_builder(|builder| builder.search = None);
     }
@@ -169,27 +173,30 @@ impl App {
     /// Sets the varied parameter to the minimum that the search found. The findings are kept
     /// because they hold for every value of that parameter.
     fn apply_search_result(&mut self) {
-        let Some((search, path)) = self
-            .ui
-            .builder
-            .as_ref()
-            .and_then(|builder| builder.search.clone().zip(builder.varied.clone()))
+        let Some((search, path)) =
+            self.ui.builder.as_ref().and_then(|builder| {
+                builder.search.clone().zip(builder.search_variable_path.clone())
+            })
         else {
             return;
         };
         let Some(fewest) = search.findings.fewest else { return };
-        self.edit_system(&Edit::typed(&path, &fewest.to_string()));
+        self.edit_system(&Edit::set_from_text(&path, &fewest.to_string()));
         self.search_pool = None;
-        self.with_builder(|builder| builder.search = Some(Search { progress: None, ..search }));
+        self.with_builder(|builder| {
+            builder.search = Some(CapacitySearch { progress: None, ..search })
+        });
     }
 }
 
 /// Returns the part of the edited `system` that `edit` added or moved.
-fn part_affected_by(edit: &Edit, system: &System) -> Option<Part> {
+fn part_affected_by(edit: &Edit, system: &TieredSystem) -> Option<SystemPart> {
     match edit {
-        Edit::AddBehind(_) | Edit::AddInFront(_) => Some(Part::Tier(system.tiers.len() - 1)),
+        Edit::AddDownstream(_) | Edit::AddUpstream(_) => {
+            Some(SystemPart::Tier(system.tiers.len() - 1))
+        }
         Edit::Fault(_, Some(new)) => {
-            system.faults.iter().position(|fault| fault == new).map(Part::Fault)
+            system.faults.iter().position(|fault| fault == new).map(SystemPart::Fault)
         }
         _ => None,
     }

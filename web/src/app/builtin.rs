@@ -8,10 +8,10 @@ use switchyard_picture::player::Player;
 pub(super) fn identify_builtin(player: &Player) -> (Option<usize>, Option<u16>) {
     let session = player.session().borrow();
     let Some(scenario) = session.config().as_scenario() else { return (None, None) };
-    let index = library::index_of(scenario);
+    let index = library::builtin_index_of(scenario);
     // The unscaled default scenario has already been matched, so it needs no second comparison.
     let worker_count = if index == Some(0) {
-        library::workers_of(scenario)
+        library::worker_count_of(scenario)
     } else {
         library::default_worker_count(scenario)
     };

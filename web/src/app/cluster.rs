@@ -10,16 +10,16 @@ use yew::Context;
 
 impl App {
     /// Shows the cluster in `dump`, or returns to the run if `dump` is `None`.
-    /*>>set_cluster_view*/ pub(super) fn change_cluster(&mut self, cx: &Context<Self>, dump: Option<ClusterDump>) {
+    pub(super) fn set_cluster_view(&mut self, cx: &Context<Self>, dump: Option<ClusterDump>) {
         if self.ui.embed.is_some() {
             // An embedded player only shows runs, so open the file as a scenario.
             return dump
                 .iter()
                 .filter_map(ClusterDump::only_file)
-                .for_each(|file| files::read(file.clone(), self.emit.clone()));
+                .for_each(|file| files::open_as_run(file.clone(), self.emit.clone()));
         }
-        self.change_present(cx, PresentRequest::End);
-        self.open_race(false);
+        self.on_presentation_request(cx, PresentRequest::End);
+        self.set_race_open(false);
         self.player.compare_branch(None);
         self.player.set_playing(false);
         let ui = self.ui_mut();
@@ -32,7 +32,7 @@ impl App {
 
     /// Closes the cluster view if `command` concerns the run. A command that opens another run
     /// closes the view later, on success.
-    /*>>close_cluster_view_if_needed*/ pub(super) fn leave_cluster_for(&mut self, command: &Command) {
+    pub(super) fn close_cluster_view_if_needed(&mut self, command: &Command) {
         let keeps_cluster_open = matches!(
             command,
             Command::Cluster(_)

@@ -1,8 +1,8 @@
 //! Handling of imported tables whose column headings are not all recognised.
 
 use super::App;
-use super::files::summarise;
-use crate::state::columns::{ColumnDialog, Origin, Request};
+use super::files::summarise_messages;
+use crate::state::column_mapping::{ColumnDialog, Origin, Request};
 use crate::state::jobs::JobsRequest;
 use crate::state::{Banner, Dialog};
 use std::rc::Rc;
@@ -13,8 +13,10 @@ use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
-    /// Opens the column dialog at once for a table whose headings need a choice that the user has not yet made. For any other table, adds a button for the dialog to the banner, if one is shown.
-    /*>>offer_column_mapping*/ pub(super) fn offer_columns(&mut self, mapping: Option<ColumnDialog>) {
+    /// Opens the column dialog at once for a table whose headings need a choice that the user has
+    /// not yet made. For any other table, adds a button for the dialog to the banner, if one is
+    /// shown.
+    pub(super) fn offer_column_mapping(&mut self, mapping: Option<ColumnDialog>) {
         let ui = self.ui_mut();
         if mapping
             .as_ref()
@@ -41,7 +43,7 @@ impl App {
             let notes = PastedTable::read(&text, TimeUnit::AsWritten).notes;
             self.fill_jobs(row, text, &notes, title);
         }
-        self.offer_columns(mapping);
+        self.offer_column_mapping(mapping);
     }
 
     /// Fills the table of jobs with `text` from `row` on, and shows `notes` under `title`.
@@ -50,12 +52,14 @@ impl App {
         // The notice about unused columns has the button that chooses them.
         if !notes.is_empty() || matches!(title, Text::ColumnsUnused) {
             let lang = self.ui.lang;
-            self.ui_mut().banner =
-                Some(Banner::notice(lang.translate(title).to_owned(), summarise(lang, notes)));
+            self.ui_mut().banner = Some(Banner::notice(
+                lang.translate(title).to_owned(),
+                summarise_messages(lang, notes),
+            ));
         }
     }
 
-    /*>>on_columns_request*/ pub(super) fn change_columns(&mut self, cx: &Context<Self>, request: Request) {
+    pub(super) fn on_columns_request(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
         match request {
             // The dialog would cover the banner.
@@ -65,7 +69,7 @@ impl App {
             }
             Request::Pick(column, heading) => {
                 if let Some(mapping) = &mut ui.column_mapping {
-                    Rc::make_mut(mapping).chooser.pick(column, heading);
+                    Rc::make_mut(mapping).chooser.assign_heading(column, heading);
                 }
             }
             Request::Apply => self.apply_columns(cx),
@@ -80,7 +84,13 @@ impl App {
         match &mapping.origin {
             Origin::File(name, bytes) => {
                 let answered = ColumnDialog { is_answered: true, ..ColumnDialog::clone(&mapping) };
-                self.import(cx, name.clone(), Rc::clone(bytes), Some(map.clone()), Some(answered));
+                self.import_in_background(
+                    cx,
+                    name.clone(),
+                    Rc::clone(bytes),
+                    Some(map.clone()),
+                    Some(answered),
+                );
             }
             Origin::Paste(row, text) => {
                 match PastedTable::with_header(text, map, TimeUnit::AsWritten) {

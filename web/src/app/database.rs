@@ -10,7 +10,7 @@ use switchyard_picture::text::Text;
 use yew::Context;
 
 impl App {
-    /*>>on_database_request*/ pub(super) fn change_database(&mut self, cx: &Context<Self>, request: Request) {
+    pub(super) fn on_database_request(&mut self, cx: &Context<Self>, request: Request) {
         let ui = self.ui_mut();
         // The dialog would cover the banner.
         ui.dialog = Dialog::None;
@@ -22,23 +22,23 @@ impl App {
             }
             Request::Refuse(name, error) => {
                 ui.banner = Some(Banner::error(
-                    ui.lang.fill(Text::FileFailed, &[&name]),
+                    ui.lang.translate_with(Text::FileFailed, &[&name]),
                     error.describe(ui.lang, &name),
                 ));
             }
-            Request::Run(run_id) => self.start_stored(cx, run_id),
+            Request::Run(run_id) => self.start_stored_run(cx, run_id),
         }
     }
 
     /// Starts the scenario of the stored run `run_id`, and reports whether it reproduces the stored
     /// fingerprint.
-    /*>>start_stored_run*/ fn start_stored(&mut self, cx: &Context<Self>, run_id: i64) {
+    fn start_stored_run(&mut self, cx: &Context<Self>, run_id: i64) {
         let (lang, Some(database)) = (self.ui.lang, self.ui.database.clone()) else { return };
         let Some(run) = database.contents.runs.get(&run_id) else { return };
-        let name = lang.fill(Text::DatabaseRun, &[&run_id.to_string(), &database.name]);
+        let name = lang.translate_with(Text::DatabaseRun, &[&run_id.to_string(), &database.name]);
         let scenario = library::parse(&run.scenario);
         let replay =
-            scenario.as_ref().map_or(ReplayOutcome::Untried, |scenario| run.replay(scenario));
+            scenario.as_ref().map_or(ReplayOutcome::Skipped, |scenario| run.replay(scenario));
         if !self.begin_scenario(scenario, &name) {
             return;
         }
@@ -46,18 +46,21 @@ impl App {
         let stored_fingerprint = truncate(&run.fingerprint);
         self.ui_mut().banner = Some(match replay {
             ReplayOutcome::Same => {
-                return self.show_note(cx, lang.fill(Text::DatabaseSame, &[&name]));
+                return self.show_toast(
+                    cx,
+                    lang.translate_with(Text::DatabaseFingerprintMatches, &[&name]),
+                );
             }
-            ReplayOutcome::Other(actual_fingerprint) => Banner::error(
-                lang.translate(Text::DatabaseOther).to_owned(),
-                lang.fill(
+            ReplayOutcome::Different(actual_fingerprint) => Banner::error(
+                lang.translate(Text::DatabaseFingerprintDiffers).to_owned(),
+                lang.translate_with(
                     Text::DatabaseFingerprints,
                     &[&version, &stored_fingerprint, &actual_fingerprint.to_string()],
                 ),
             ),
-            ReplayOutcome::Untried => Banner::notice(
-                lang.fill(Text::Opened, &[&name]),
-                lang.fill(Text::DatabaseUntried, &[&version]),
+            ReplayOutcome::Skipped => Banner::notice(
+                lang.translate_with(Text::Opened, &[&name]),
+                lang.translate_with(Text::DatabaseFingerprintUnchecked, &[&version]),
             ),
         });
     }

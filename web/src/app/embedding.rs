@@ -8,8 +8,8 @@ use crate::shell::topbar::title;
 use crate::state::exercise::ActiveExercise;
 use crate::state::script::EditorState;
 use crate::state::{Banner, Command, Scene, Ui, share};
-use crate::widgets::knob::knob;
-use crate::{address, browser, panic_report};
+use crate::widgets::knob::parameter_knob;
+use crate::{browser, page_url, panic_report};
 use gloo_events::EventListener;
 use std::mem::discriminant;
 use std::rc::Rc;
@@ -32,7 +32,8 @@ use yew::{Context, Html, MouseEvent, TargetCast, html};
 pub struct Embedding {
     /// The options from the URL.
     options: Option<EmbedOptions>,
-    /// The session's revision at the last post, and the sequence number of the first event not yet posted to the host page.
+    /// The session's revision at the last post, and the sequence number of the first event not yet
+    /// posted to the host page.
     next_to_post: (u64, Seq),
     /// The height last requested from the host page, in CSS pixels.
     height: u32,
@@ -40,12 +41,12 @@ pub struct Embedding {
 
 /// Returns the initial player and embedding state, or `None` if the page is not embedded.
 pub fn initial_player(ui: &mut Ui) -> Option<(Player, Embedding)> {
-    address::is_embedded().then(|| start_player(ui))
+    page_url::is_embedded().then(|| start_player(ui))
 }
 
 fn start_player(ui: &mut Ui) -> (Player, Embedding) {
-    let options = address::embed_options()
-        .map(|options| EmbedOptions { student: Some(address::student()), ..options });
+    let options = page_url::embed_options()
+        .map(|options| EmbedOptions { student: Some(page_url::student_id()), ..options });
     let opened = options.and_then(|options| options.open().map(|opened| (opened, options)));
     let ((player, view), options) = match opened {
         Ok(opened) => opened,
@@ -59,7 +60,7 @@ fn start_player(ui: &mut Ui) -> (Player, Embedding) {
             (defaults.open().expect("a test begins every built-in scenario"), defaults)
         }
     };
-    if let Some(source) = address::solution()
+    if let Some(source) = page_url::solution_parameter()
         && let Some(Ok(exercise)) = options.exercise.as_deref().map(ActiveExercise::parse)
     {
         exercise.adopt_solution(&source);
@@ -115,14 +116,14 @@ fn editor_height(width: f64) -> u32 {
 }
 
 /// Returns a listener for commands from the host page.
-/*>>host_command_listener*/ pub fn listener(cx: &Context<App>) -> Option<EventListener> {
+pub fn host_command_listener(cx: &Context<App>) -> Option<EventListener> {
     let link = cx.link().clone();
     let window = browser::window()?;
     Some(EventListener::new(&window, "message", move |event| {
         let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
         match host_messages::parse_request(event) {
             Some((id, Ok(command))) => link.send_message(Msg::HostCommand(id, command)),
-            Some((id, Err(error))) => host_messages::answer(id, Err(error)),
+            Some((id, Err(error))) => host_messages::post_result(id, Err(error)),
             None => {}
         }
     }))
@@ -146,7 +147,7 @@ impl App {
                 self.player.set_playing(false);
                 self.player.seek(to);
             }
-            HostCommand::Reset => self.restart(),
+            HostCommand::Reset => self.reset_embed_or_exercise(),
             HostCommand::State => {}
             HostCommand::LoadVariant(link) => result = self.replace_run(link),
             HostCommand::Theme(theme) => {
@@ -154,15 +155,15 @@ impl App {
                 self.ui_mut().theme = theme;
                 self.apply_theme();
             }
-            HostCommand::Act(input) => {
-                result = self.player.act(*input).map(drop).map_err(|rejected| rejected.0)
+            HostCommand::ApplyInput(input) => {
+                result = self.player.apply_input(*input).map(drop).map_err(|rejected| rejected.0)
             }
         }
         let state = switchyard_picture::embed::host_messages::state_json(
             &self.player.session().borrow(),
-            self.player.playing(),
+            self.player.is_playing(),
         );
-        host_messages::answer(id, result.map(|()| state));
+        host_messages::post_result(id, result.map(|()| state));
     }
 
     /// Replaces the current run with the run in `link`, and continues from the same simulated time.
@@ -174,13 +175,13 @@ impl App {
         if self.ui.exercise.is_some() {
             return Err("vary: an exercise keeps its scenario".to_owned());
         }
-        let mut target_time = self.player.destination();
-        let mut is_playing = self.player.playing();
+        let mut target_time = self.player.target_time();
+        let mut is_playing = self.player.is_playing();
         if *self.player.session().borrow().config() == config {
             target_time = at;
             is_playing = false;
         } else {
-            self.rerun(config, None)?;
+            self.rerun_from_start(config, None)?;
         }
         self.player.seek(target_time);
         self.player.set_playing(is_playing);
@@ -192,7 +193,7 @@ impl App {
 
     /// Resets an embedded player to the state that its URL specifies. In the playground, restarts
     /// the exercise.
-    /*>>reset_embed_or_exercise*/ pub(super) fn restart(&mut self) {
+    pub(super) fn reset_embed_or_exercise(&mut self) {
         let Some(options) = self.embedding.options.clone() else {
             if let Some(exercise) = self.ui.exercise.as_deref().cloned() {
                 self.begin_exercise(exercise);
@@ -223,7 +224,7 @@ impl App {
                 .filter(is_kept)
                 .take(exercise.assignment.exercise().inputs_max.saturating_sub(1));
             let speed = self.player.speed_override();
-            self.restart();
+            self.reset_embed_or_exercise();
             if let Some(speed) = speed.filter(|_| speed != self.player.speed_override()) {
                 self.player.set_speed(speed);
             }
@@ -235,7 +236,7 @@ impl App {
 
     /// Sets the student ID and restarts the exercise, because the ID determines its seed.
     pub(super) fn set_student(&mut self, id: &str) {
-        address::set_student(id);
+        page_url::store_student_id(id);
         if let Some(options) = &mut self.embedding.options {
             options.student = Some(id.to_owned());
         }
@@ -243,7 +244,7 @@ impl App {
             self.ui.exercise.as_ref().map(|exercise| {
                 Rc::new(ActiveExercise::for_student((*exercise.assignment).clone()))
             });
-        self.restart();
+        self.reset_embed_or_exercise();
     }
 
     /// Opens `exercise`, paused at its start time.
@@ -256,7 +257,7 @@ impl App {
     }
 
     /// Posts the new events and the preferred height to the host page, if this page is embedded.
-    /*>>post_events_to_host*/ pub(super) fn post_events(&mut self, is_first_post: bool) {
+    pub(super) fn post_events_to_host(&mut self, is_first_post: bool) {
         if self.ui.embed.is_some() {
             self.post_all(is_first_post);
         }
@@ -265,9 +266,9 @@ impl App {
     fn post_all(&mut self, is_first_post: bool) {
         let (Some(_), Some(options)) = (self.ui.embed, &self.embedding.options) else { return };
         let height = match &self.ui.editor {
-            Some(_) => editor_height(browser::width()),
+            Some(_) => editor_height(browser::window_width()),
             None => options.height(
-                browser::width(),
+                browser::window_width(),
                 browser::height_of(".task"),
                 Picture::of_kind(self.frame.picture_kind),
             ),
@@ -284,15 +285,18 @@ impl App {
                     "state",
                     switchyard_picture::embed::host_messages::state_json(
                         &session,
-                        self.player.playing(),
+                        self.player.is_playing(),
                     )
                     .into(),
                 ),
             ]);
         }
         let (posted_revision, next) = self.embedding.next_to_post;
-        let from =
-            if posted_revision == session.revision() { next } else { next.min(session.world().next_seq()) };
+        let from = if posted_revision == session.revision() {
+            next
+        } else {
+            next.min(session.world().next_seq())
+        };
         let (lines, next) = event_lines(&session, from);
         self.embedding.next_to_post = (session.revision(), next.max(from));
         if !lines.is_empty() {
@@ -302,7 +306,7 @@ impl App {
 
     /// Grades the active exercise, and passes any completion code to the host page or stores it for
     /// the lessons.
-    /*>>grade_active_exercise*/ pub(super) fn grade(&mut self) {
+    pub(super) fn grade_active_exercise(&mut self) {
         if self.ui.exercise.is_some() {
             self.grade_exercise();
         }
@@ -323,7 +327,7 @@ impl App {
             .unwrap_or(&exercise)
             .reveal_solved(self.frame.view.now, self.frame.at_end());
         let Some(graded) = revealed.or(graded) else { return };
-        if let Some(code) = graded.code() {
+        if let Some(code) = graded.completion_code() {
             graded.store_code(code);
             if self.ui.embed.is_some() {
                 host_messages::post(&[("event", "solved".into()), ("code", JsValue::from(code))]);
@@ -351,7 +355,7 @@ impl App {
             .map(|exercise| &*exercise.assignment)
             .filter(needs_url_parameter)
         else {
-            return address::playground(&run);
+            return page_url::playground_url(&run);
         };
         let exercise = if assignment.is_custom() {
             assignment.link()
@@ -360,7 +364,7 @@ impl App {
         };
         let student =
             assignment.student().map(|id| format!("&student={}", js_sys::encode_uri_component(id)));
-        match address::exercise_url(&exercise) + &student.unwrap_or_default() {
+        match page_url::exercise_url(&exercise) + &student.unwrap_or_default() {
             url if url.contains('#') => url,
             url => format!("{url}#{run}"),
         }
@@ -378,12 +382,12 @@ pub fn footer(scene: &Scene) -> Html {
     let lang: Lang = scene.ui.lang;
     html! {
         <nav class="embed-foot" aria-label="Switchyard">
-            <button class="plain" data-testid="reset" onclick={scene.on(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
-            if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.editor.is_none() && scene.ui.exercise.is_none() { { knob(scene) } }
-            if !address::site().is_empty() {
-                <a href={address::playground("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenOutside) }</a>
+            <button class="plain" data-testid="reset" onclick={scene.command_callback(Command::Reset)}>{ lang.translate(Text::Reset) }</button>
+            if scene.ui.embed.is_some_and(|embed| embed.controls && embed.knob && !embed.main_only) && scene.ui.editor.is_none() && scene.ui.exercise.is_none() { { parameter_knob(scene) } }
+            if !page_url::site_root_url().is_empty() {
+                <a href={page_url::playground_url("")} target="_blank" rel="noopener" data-testid="outside" {onclick}>{ lang.translate(Text::OpenInSwitchyard) }</a>
             }
-            if let Some(guide) = address::embed_guide_url(lang) {
+            if let Some(guide) = page_url::embed_guide_url(lang) {
                 <a href={guide} data-testid="guide">{ lang.translate(Text::EmbedGuide) }</a>
             }
         </nav>

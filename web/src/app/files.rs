@@ -3,13 +3,13 @@
 use super::{App, Msg};
 use crate::background;
 use crate::state::Banner;
-use crate::state::columns::{ColumnDialog, Origin};
+use crate::state::column_mapping::{ColumnDialog, Origin};
 use crate::state::exercise::ActiveExercise;
 use crate::state::offer::SaveCommand;
 use crate::state::saved::file;
 use std::rc::Rc;
 use switchyard::exercise::Assignment;
-use switchyard::import::ForeignFile;
+use switchyard::import::UnsupportedFormat;
 use switchyard::import::table::{ColumnChooser, ColumnMap};
 use switchyard_picture::library::{self, OpenResult};
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
@@ -21,25 +21,25 @@ impl App {
         if name.ends_with(".rhai") {
             return self.open_script(&name, &bytes);
         }
-        if let Some(link) = library::link_in(&bytes) {
-            self.follow_link(&link);
+        if let Some(link) = library::share_link_in(&bytes) {
+            self.open_run_link(&link);
             return;
         }
         if let Some(text) = str::from_utf8(&bytes).ok().filter(|text| Assignment::is_file(text)) {
             return match ActiveExercise::parse(text) {
                 Ok(exercise) => self.begin_exercise(exercise),
-                Err(detail) => self.refuse_file(&name, &detail),
+                Err(detail) => self.show_file_error(&name, &detail),
             };
         }
         if file::is_list(&bytes) {
             return self.on_save_command(cx, SaveCommand::Import(name, bytes));
         }
-        self.open_content(cx, name, bytes, None);
+        self.open_scenario_file(cx, name, bytes, None);
     }
 
     /// Opens a scenario or a file that has an importer. `sheet_note` names the sheet that the bytes
     /// come from.
-    /*>>open_scenario_file*/ pub(super) fn open_content(
+    pub(super) fn open_scenario_file(
         &mut self,
         cx: &Context<Self>,
         name: String,
@@ -48,21 +48,21 @@ impl App {
     ) {
         self.sheet_note = sheet_note;
         let bytes = Rc::new(bytes);
-        let mapping = ColumnChooser::of_file(&name, &bytes).map(|chooser| {
+        let mapping = ColumnChooser::from_file(&name, &bytes).map(|chooser| {
             ColumnDialog::new(Origin::File(name.clone(), Rc::clone(&bytes)), chooser)
         });
-        if let Err(kind) = ForeignFile::refuse(&bytes) {
-            self.refuse_file(&name, &kind.to_string());
-            return self.offer_columns(
+        if let Err(kind) = UnsupportedFormat::reject_if_detected(&bytes) {
+            self.show_file_error(&name, &kind.to_string());
+            return self.offer_column_mapping(
                 mapping.map(|mapping| ColumnDialog { is_answered: true, ..mapping }),
             );
         }
-        self.import(cx, name, bytes, None, mapping);
+        self.import_in_background(cx, name, bytes, None, mapping);
     }
 
     /// Reads a file asynchronously. Shows a note in the meantime, because the web worker may have
     /// to be fetched first.
-    /*>>import_in_background*/ pub(super) fn import(
+    pub(super) fn import_in_background(
         &mut self,
         cx: &Context<Self>,
         name: String,
@@ -70,25 +70,25 @@ impl App {
         columns: Option<ColumnMap>,
         mapping: Option<ColumnDialog>,
     ) {
-        self.ui_mut().note = Some(self.ui.lang.fill(Text::Opening, &[&name]));
+        self.ui_mut().toast = Some(self.ui.lang.translate_with(Text::Opening, &[&name]));
         self.loading_file = Some(name.clone());
         self.note_timer = None;
         cx.link().send_future(async move {
-            let opened = background::open(&name, &bytes, columns.as_ref()).await;
+            let opened = background::parse_file(&name, &bytes, columns.as_ref()).await;
             Msg::FileOpened(name, Box::new(opened), mapping)
         });
     }
 
     /// Stops waiting for the file that is being read, if any.
-    /*>>cancel_file_load*/ pub(super) fn stop_reading(&mut self) {
+    pub(super) fn cancel_file_load(&mut self) {
         if self.loading_file.take().is_some() {
-            self.ui_mut().note = None;
+            self.ui_mut().toast = None;
         }
     }
 
     /// Starts the scenario read from the file `name` and reports which parts of the file were
     /// ignored, or reports why the scenario cannot start.
-    /*>>on_file_opened*/ pub(super) fn begin_file(
+    pub(super) fn on_file_opened(
         &mut self,
         cx: &Context<Self>,
         name: &str,
@@ -98,7 +98,7 @@ impl App {
         if self.loading_file.as_deref() != Some(name) {
             return;
         }
-        self.stop_reading();
+        self.cancel_file_load();
         let (opened, ignored) = match opened {
             Ok(contents) => (
                 Ok(contents.config),
@@ -112,23 +112,24 @@ impl App {
                 banner.detail = format!("{} ({note})", banner.detail);
             }
         } else if ignored.is_empty() {
-            self.show_note(cx, self.ui.lang.fill(Text::Opened, &[name]))
+            self.show_toast(cx, self.ui.lang.translate_with(Text::Opened, &[name]))
         } else {
-            let title = self.ui.lang.fill(Text::OpenedWithout, &[name]);
-            self.ui_mut().banner = Some(Banner::notice(title, summarise(self.ui.lang, &ignored)));
+            let title = self.ui.lang.translate_with(Text::OpenedWithNotes, &[name]);
+            self.ui_mut().banner =
+                Some(Banner::notice(title, summarise_messages(self.ui.lang, &ignored)));
         }
-        self.offer_columns(mapping);
+        self.offer_column_mapping(mapping);
     }
 
-    /*>>show_file_error*/ pub(super) fn refuse_file(&mut self, name: &str, detail: &str) {
-        let title = self.ui.lang.fill(Text::FileFailed, &[name]);
+    pub(super) fn show_file_error(&mut self, name: &str, detail: &str) {
+        let title = self.ui.lang.translate_with(Text::FileFailed, &[name]);
         let detail = self.ui.lang.translate_error(detail);
         self.ui_mut().banner = Some(Banner::error(title, detail));
     }
 }
 
 /// Translates and joins the first few `messages`, and appends the number of omitted ones.
-/*>>summarise_messages*/ pub(super) fn summarise(lang: Lang, messages: &[String]) -> String {
+pub(super) fn summarise_messages(lang: Lang, messages: &[String]) -> String {
     const MESSAGES_MAX: usize = 6;
     let omitted_count = messages.len().saturating_sub(MESSAGES_MAX);
     let shown = messages

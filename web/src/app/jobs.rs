@@ -1,16 +1,17 @@
-//! Handling of requests about the table of jobs. The page runs the table's jobs, unless it is empty.
+//! Handling of requests about the table of jobs. The page runs the table's jobs, unless it is
+//! empty.
 
 use super::App;
 use crate::browser;
 use crate::modes::jobs::results_tsv;
 use crate::state::jobs::{JobTable, JobsRequest};
-use crate::state::{Command, Selected};
+use crate::state::{Command, SelectedItem};
 use switchyard_picture::player::Player;
 use switchyard_picture::text::Text;
 use wasm_bindgen_futures::spawn_local;
 
 impl App {
-    /*>>on_jobs_request*/ pub(super) fn change_jobs(&mut self, request: JobsRequest) {
+    pub(super) fn on_jobs_request(&mut self, request: JobsRequest) {
         match request {
             JobsRequest::Open => {
                 let current_jobs =
@@ -24,7 +25,7 @@ impl App {
             }
             JobsRequest::Copy => {
                 let text = self.ui.jobs.as_ref().and_then(|jobs| results_tsv(self.ui.lang, jobs));
-                let is_copied = text.map(|text| browser::copy(&text));
+                let is_copied = text.map(|text| browser::copy_to_clipboard(&text));
                 let emit = self.emit.clone();
                 let lang = self.ui.lang;
                 spawn_local(async move {
@@ -59,10 +60,10 @@ impl App {
             self.player.set_playing(false);
             self.player.seek(switchyard::clock::Time::NEVER);
         }
-        self.open_race(false);
+        self.set_race_open(false);
         self.on_run_replaced();
         let ui = self.ui_mut();
-        ui.selected = Selected::System;
+        ui.selected = SelectedItem::System;
         ui.banner = None;
         ui.jobs = Some(jobs);
         ui.cluster = None;

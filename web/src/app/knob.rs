@@ -8,7 +8,7 @@ use switchyard_picture::library::OpenError;
 use switchyard_picture::text::Text;
 
 impl App {
-    /*>>select_knob_value*/ pub(super) fn turn_knob(&mut self, index: usize) {
+    pub(super) fn select_knob_value(&mut self, index: usize) {
         let frame = self.frame.clone();
         let comparison = self.knob_comparison.clone();
         let initial_state =
@@ -16,24 +16,24 @@ impl App {
         let mut knob_state = self.ui.knob.clone().unwrap_or_else(initial_state);
         let Some((knob, chosen)) = comparison.knob() else { return };
         if let [Some(outcome), Some(_)] = &comparison.outcomes {
-            knob_state.tried.insert(chosen, outcome.clone());
+            knob_state.tried_outcomes.insert(chosen, outcome.clone());
         }
         knob_state.choice = index;
         let Some(scenario) = knob_state.chosen_scenario(knob) else { return };
-        let at = (!frame.playing).then(|| self.player.destination());
+        let at = (!frame.playing).then(|| self.player.target_time());
         let loaded = scenario.map_err(OpenError::from).and_then(|mut scenario| {
             if index != knob.chosen {
                 // The original summary describes the original value.
                 let text_args = [&self.ui.title(&frame), &knob.label, &knob.choices[index].label];
                 scenario.summary =
-                    self.ui.lang.fill(Text::KnobTurned, &text_args.map(String::as_str));
+                    self.ui.lang.translate_with(Text::KnobChanged, &text_args.map(String::as_str));
             }
             let [config, baseline] = [scenario, (*knob_state.base_scenario).clone()]
                 .map(|scenario| frame.session().config().with_scenario(scenario));
-            Ok(self.rerun(config, Some((knob_state, baseline)))?)
+            Ok(self.rerun_from_start(config, Some((knob_state, baseline)))?)
         });
         match (loaded, at) {
-            (Err(error), _) => self.refuse_scenario(&error, ""),
+            (Err(error), _) => self.show_scenario_error(&error, ""),
             // Show a paused run at the same simulated time, or at its end, so that the values can
             // be compared.
             (Ok(()), Some(at)) => {
@@ -46,7 +46,7 @@ impl App {
 
     /// Plays `config` from the start, keeping the chosen speed. If the knob was changed, `knob`
     /// holds its state and the unchanged baseline configuration to compare with.
-    /*>>rerun_from_start*/ pub(super) fn rerun(
+    pub(super) fn rerun_from_start(
         &mut self,
         config: RunConfig,
         knob: Option<(KnobState, RunConfig)>,
@@ -61,7 +61,7 @@ impl App {
         if knob_state.as_ref().is_none_or(|knob| knob.builtin_index.is_some()) {
             self.discard_autosave();
         }
-        self.stop_reading();
+        self.cancel_file_load();
         self.on_run_replaced();
         let ui = self.ui_mut();
         ui.knob = knob_state;

@@ -5,7 +5,7 @@ use crate::stage::paint::Painter;
 use web_sys::Document;
 
 impl App {
-    /*>>collect_lane_elements*/ pub(super) fn collect_lanes(&mut self, document: &Document) {
+    pub(super) fn collect_lane_elements(&mut self, document: &Document) {
         let new_lanes = self.frame.protocol_frames.iter().skip(self.lane_painters.len());
         self.lane_painters.extend(new_lanes.map(|lane| Painter::new(lane.side)));
         self.lane_painters.iter_mut().for_each(|painter| painter.collect_elements(document));

@@ -4,7 +4,7 @@
 use super::{App, Msg};
 use crate::background::{BackgroundWorker, SweepStatus, WorkerMessage};
 use crate::state::race::{LaneRequest, Race, SweepRequest};
-use crate::state::{Banner, Selected};
+use crate::state::{Banner, SelectedItem};
 use std::rc::Rc;
 use switchyard::policy::{Family, Policy};
 use switchyard::queue::Queue;
@@ -12,7 +12,7 @@ use switchyard::race::Curves;
 use switchyard::scenario::{Binding, Policies, Scenario};
 use switchyard_picture::library;
 use switchyard_picture::race::{LANES_MAX, LANES_MIN, LaneChoice};
-use switchyard_picture::script::{rivals, scripted_role};
+use switchyard_picture::script::{comparison, scripted_role};
 use switchyard_picture::text::{Text, TranslateError as _};
 use yew::Context;
 
@@ -47,12 +47,12 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
 /// Returns the initial lanes for a race of `scenario`: a script and its built-in rivals, or the
 /// lanes from `PRESET_LANES` and the scenario, or else the unchanged scenario and another queue
 /// discipline.
-/*>>initial_lane_choices*/ pub fn initial_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
+pub fn initial_lane_choices(scenario: &Scenario, key: Option<&str>) -> Vec<LaneChoice> {
     let current = LaneChoice::from_scenario(scenario);
     if let Some(role) = scripted_role(scenario).filter(|_| scenario.lanes.is_empty()) {
-        let rivals = rivals::rival_keys(role)
+        let rivals = comparison::builtin_policy_keys(role)
             .iter()
-            .filter_map(|key| rivals::with_builtin(&scenario.policies, role, key));
+            .filter_map(|key| comparison::with_builtin(&scenario.policies, role, key));
         return [current]
             .into_iter()
             .chain(rivals.map(|policies| LaneChoice::new(policies, Vec::new())))
@@ -75,13 +75,13 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
     if choices.len() >= LANES_MIN {
         choices
     } else {
-        vec![current.clone(), next_choice(&[current])]
+        vec![current.clone(), next_lane_choice(&[current])]
     }
 }
 
 /// Returns a lane that differs from `choices`: the first lane's policies with the first discipline
 /// in `Queue::TABLE` that no lane uses.
-/*>>next_lane_choice*/ fn next_choice(choices: &[LaneChoice]) -> LaneChoice {
+fn next_lane_choice(choices: &[LaneChoice]) -> LaneChoice {
     let is_used = |key: &str| choices.iter().any(|choice| choice.policies.queue.key() == key);
     let unused_queue = Queue::TABLE
         .iter()
@@ -96,7 +96,7 @@ const PRESET_LANES: &[(&str, &[&str])] = &[
 
 impl App {
     /// Opens the race with lanes that suit the scenario, or closes it.
-    /*>>set_race_open*/ pub(super) fn open_race(&mut self, open: bool) {
+    pub(super) fn set_race_open(&mut self, open: bool) {
         self.sweep_worker = None;
         self.player.end_race();
         self.ui_mut().race = None;
@@ -109,13 +109,13 @@ impl App {
             .builtin_index
             .and_then(|index| library::builtins().nth(index))
             .map(|(key, _)| key);
-        self.start_race(initial_choices(&scenario, key));
+        self.start_race(initial_lane_choices(&scenario, key));
     }
 
     /// Races the current run against one with exact task lengths, to show the cost of prediction
     /// errors.
     pub(super) fn race_exact_predictor(&mut self) {
-        self.open_race(false);
+        self.set_race_open(false);
         let current = LaneChoice::from_scenario(self.player.session().borrow().scenario());
         let predict = Policies::default().predict;
         self.start_race(vec![
@@ -127,7 +127,7 @@ impl App {
     fn start_race(&mut self, choices: Vec<LaneChoice>) {
         let ui = self.ui_mut();
         ui.race = Some(Race::new(choices));
-        ui.selected = Selected::System;
+        ui.selected = SelectedItem::System;
         if !self.restart_race() {
             self.ui_mut().race = None;
         }
@@ -138,7 +138,7 @@ impl App {
     pub(super) fn carry_over_race(&mut self) {
         if self.ui.race.is_some() {
             let view = self.player.view();
-            self.open_race(
+            self.set_race_open(
                 (!view.classes.is_empty() || view.metrics.resilience.is_some())
                     && !view.workers.is_empty(),
             );
@@ -150,22 +150,22 @@ impl App {
     pub(super) fn restart_race(&mut self) -> bool {
         let Some(race) = &self.ui.race else { return true };
         let Err(error) = self.player.begin_race(&race.lane_choices) else { return true };
-        let title = self
-            .ui
-            .lang
-            .fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&error.to_string())]);
+        let title = self.ui.lang.translate_with(
+            Text::RefusedAction,
+            &[&self.ui.lang.translate_error(&error.to_string())],
+        );
         self.ui_mut().banner = Some(Banner::error(title, String::new()));
         false
     }
 
-    /*>>on_lane_request*/ pub(super) fn change_lanes(&mut self, request: LaneRequest) {
+    pub(super) fn on_lane_request(&mut self, request: LaneRequest) {
         let scenario_policies = self.player.session().borrow().scenario().policies.clone();
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
         let before = race.clone();
         match request {
             LaneRequest::Add if race.lane_choices.len() < LANES_MAX => {
-                race.lane_choices.push(next_choice(&race.lane_choices))
+                race.lane_choices.push(next_lane_choice(&race.lane_choices))
             }
             LaneRequest::Remove(index)
                 if race.lane_choices.len() > LANES_MIN && index < race.lane_choices.len() =>
@@ -184,7 +184,7 @@ impl App {
             }
             LaneRequest::Set(index, input) => {
                 if let Some(choice) = race.lane_choices.get_mut(index) {
-                    choice.policies.set(&input);
+                    choice.policies.apply_input(&input);
                 }
             }
             LaneRequest::Script(index) => {
@@ -203,7 +203,7 @@ impl App {
         }
     }
 
-    /*>>on_sweep_request*/ pub(super) fn change_sweep(&mut self, cx: &Context<Self>, request: SweepRequest) {
+    pub(super) fn on_sweep_request(&mut self, cx: &Context<Self>, request: SweepRequest) {
         let config = self.player.session().borrow().to_config();
         let ui = self.ui_mut();
         let Some(race) = &mut ui.race else { return };
@@ -216,7 +216,7 @@ impl App {
                 self.sweep_worker = None;
             }
             SweepRequest::Start => {
-                let on_message = cx.link().callback(Msg::FromWorker);
+                let on_message = cx.link().callback(Msg::FromSweepWorker);
                 let job = race.sweep_plan.job(config, &race.lane_choices);
                 match job.and_then(|job| BackgroundWorker::start(&job, &on_message)) {
                     Ok(background) => {
@@ -230,7 +230,7 @@ impl App {
     }
 
     /// Handles a message from the sweep's background worker.
-    /*>>on_sweep_message*/ pub(super) fn on_worker_message(&mut self, message: WorkerMessage) {
+    pub(super) fn on_sweep_message(&mut self, message: WorkerMessage) {
         // Ignore late messages from a worker that has been terminated.
         if self.sweep_worker.is_none() {
             return;
@@ -254,13 +254,13 @@ impl App {
 mod tests {
     use super::*;
     use switchyard::builtin::{self, SCENARIOS};
-    use switchyard_picture::race::Lanes;
+    use switchyard_picture::race::LaneSessions;
 
     #[test]
     fn every_scenario_with_tasks_can_be_raced_and_no_two_lanes_are_alike() {
         for (key, _) in SCENARIOS {
             let scenario = builtin::scenario(key).unwrap();
-            let choices = initial_choices(&scenario, Some(key));
+            let choices = initial_lane_choices(&scenario, Some(key));
             let default_count = scenario.lanes.len().max(LANES_MIN);
             let expected_count = PRESET_LANES
                 .iter()
@@ -271,7 +271,7 @@ mod tests {
                 assert!(!choices[..index].contains(choice), "{key}: lane {index}");
             }
             if !scenario.classes().is_empty() {
-                assert!(Lanes::new(&scenario.into(), &choices).is_ok(), "{key}");
+                assert!(LaneSessions::new(&scenario.into(), &choices).is_ok(), "{key}");
             }
         }
         let is_builtin = |key: &str| SCENARIOS.iter().any(|(candidate, _)| *candidate == key);
@@ -284,23 +284,23 @@ mod tests {
         for role in switchyard::script::Role::ALL {
             let script = switchyard::script::Script::new(role.examples().next().unwrap().source);
             let mut scenario =
-                switchyard_picture::script::sample_scenario(role).0.scripted(role, script);
+                switchyard_picture::script::sample_scenario(role).0.with_script(role, script);
             scenario.lanes.clear();
-            let choices = initial_choices(&scenario, None);
+            let choices = initial_lane_choices(&scenario, None);
             let scripted: Vec<_> =
                 choices.iter().map(|choice| choice.policies.script(role).is_some()).collect();
             assert!(scripted[0], "{role:?}");
             assert!(!scripted[1..].contains(&true), "{role:?}");
-            assert!(Lanes::new(&scenario.into(), &choices).is_ok(), "{role:?}");
+            assert!(LaneSessions::new(&scenario.into(), &choices).is_ok(), "{role:?}");
         }
     }
 
     #[test]
     fn next_choice_differs_from_existing_lanes() {
         let scenario = builtin::scenario("single-queue").unwrap();
-        let mut choices = initial_choices(&scenario, None);
+        let mut choices = initial_lane_choices(&scenario, None);
         while choices.len() < LANES_MAX.min(Queue::TABLE.len()) {
-            let next = next_choice(&choices);
+            let next = next_lane_choice(&choices);
             assert!(!choices.contains(&next));
             choices.push(next);
         }

@@ -4,15 +4,15 @@
 use super::App;
 use crate::shell::host_messages;
 use crate::state::draft::Draft;
-use crate::state::script::{EditorState, ScriptRequest, Status};
-use crate::state::{Banner, Selected, Ui};
-use crate::{address, browser};
+use crate::state::script::{EditorState, ScriptRequest, ScriptStatus};
+use crate::state::{Banner, SelectedItem, Ui};
+use crate::{browser, page_url};
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Scenario};
-use switchyard::script::{Fault, Role, Script};
+use switchyard::script::{Role, Script, ScriptError};
 use switchyard_picture::player::Player;
-use switchyard_picture::script::{compile, role_in, sample_scenario, trial_fault};
+use switchyard_picture::script::{compile, infer_role, sample_scenario, trial_run_error};
 use switchyard_picture::text::Text;
 
 /// Returns the player for a URL with a `write` parameter, running `requested` or else the role's
@@ -22,8 +22,10 @@ pub fn initial_player(ui: &mut Ui, key: &str, requested: Option<Scenario>) -> Op
     let role = parse_role(key)?;
     let (scenario, at) =
         requested.map_or_else(|| sample_scenario(role), |requested| (requested, Time::ZERO));
-    ui.editor =
-        Some(EditorState::for_role(Some(&scenario).filter(|scenario| scenario.suits(role))?, role));
+    ui.editor = Some(EditorState::for_role(
+        Some(&scenario).filter(|scenario| scenario.has_decisions_for(role))?,
+        role,
+    ));
     let mut player = Player::new(scenario).ok()?;
     player.seek(at);
     player.set_playing(false);
@@ -36,35 +38,38 @@ fn parse_role(key: &str) -> Option<Role> {
 }
 
 impl App {
-    /*>>on_script_request*/ pub(super) fn change_script(&mut self, request: ScriptRequest) {
+    pub(super) fn on_script_request(&mut self, request: ScriptRequest) {
         match request {
             ScriptRequest::Open(role) => self.open_editor(role),
-            ScriptRequest::Sample(role) => self.open_sample(role),
+            ScriptRequest::OpenSample(role) => self.open_sample(role),
             ScriptRequest::Close => {
                 self.ui_mut().editor = None;
                 browser::focus_soon("stage".to_owned());
             }
-            ScriptRequest::Try(source) => self.try_source(source),
+            ScriptRequest::TrySource(source) => self.try_source(source),
             ScriptRequest::SetParam(name, value) => {
                 let Some((role, script)) = self.active_script() else { return };
                 // If the script fails with this value, the failure is shown as a halted run.
-                let outcome = self.run_again(self.with_script(role, script.with(&name, value)));
+                let outcome = self.rerun_to_current_time(
+                    self.config_with_script(role, script.with(&name, value)),
+                );
                 self.report_error(outcome);
             }
-            ScriptRequest::Seed(seed) => self.show_seed(seed),
+            ScriptRequest::ShowSeed(seed) => self.show_seed(seed),
             ScriptRequest::Solved => self.post_solved(),
         }
     }
 
     /// Opens the editor for the URL's `write` parameter. Returns `false` if the URL names no role.
-    /*>>open_editor_from_url*/ pub(super) fn open_editor_link(&mut self) -> bool {
-        address::script_role()
+    pub(super) fn open_editor_from_url(&mut self) -> bool {
+        page_url::script_role()
             .and_then(|key| parse_role(&key))
             .map(|role| self.open_sample(role))
             .is_some()
     }
 
-    /// Opens a `.rhai` file in the editor of the role whose function it defines, or else in the editor that is already open.
+    /// Opens a `.rhai` file in the editor of the role whose function it defines, or else in the
+    /// editor that is already open.
     pub(super) fn open_script(&mut self, name: &str, bytes: &[u8]) {
         let source =
             String::from_utf8_lossy(bytes).trim_start_matches('\u{feff}').replace("\r\n", "\n");
@@ -72,11 +77,11 @@ impl App {
         let open_role = self.ui.editor.as_ref().map(|editor| editor.role);
         let error_banner = |reason| {
             Some(Banner::error(
-                lang.fill(Text::FileFailed, &[name]),
+                lang.translate_with(Text::FileFailed, &[name]),
                 lang.translate(reason).to_owned(),
             ))
         };
-        let Some(role) = role_in(&source).or(open_role) else {
+        let Some(role) = infer_role(&source).or(open_role) else {
             return self.ui_mut().banner = error_banner(Text::ScriptNoRole);
         };
         if open_role != Some(role) {
@@ -89,7 +94,7 @@ impl App {
     }
 
     fn open_editor(&mut self, role: Role) {
-        self.open_race(false);
+        self.set_race_open(false);
         self.player.compare_branch(None);
         let scenario = self.player.session().borrow().scenario().clone();
         let exercise_has_role = self.ui.exercise.as_ref().map(|exercise| {
@@ -99,7 +104,7 @@ impl App {
             return;
         }
         if exercise_has_role.is_some()
-            || !scenario.suits(role)
+            || !scenario.has_decisions_for(role)
             || !self.frame.protocol_frames.is_empty()
         {
             return self.open_sample(role);
@@ -108,7 +113,7 @@ impl App {
         ui.jobs = None;
         ui.cluster = None;
         ui.knob = None;
-        ui.selected = Selected::System;
+        ui.selected = SelectedItem::System;
         ui.editor = Some(EditorState::for_role(&scenario, role));
         browser::focus_soon("script".to_owned());
     }
@@ -116,7 +121,7 @@ impl App {
     fn open_sample(&mut self, role: Role) {
         let (scenario, at) = sample_scenario(role);
         let editor = EditorState::for_role(&scenario, role);
-        self.open_race(false);
+        self.set_race_open(false);
         if self.begin_scenario(Ok(scenario), "") {
             self.player.seek(at);
             self.player.set_playing(false);
@@ -141,8 +146,8 @@ impl App {
             if old.is_some() {
                 self.mark_dirty();
             }
-            let scenario = self.with_script(role, script);
-            trial_fault(&scenario).map_or_else(|| self.run_again(scenario), Err)
+            let scenario = self.config_with_script(role, script);
+            trial_run_error(&scenario).map_or_else(|| self.rerun_to_current_time(scenario), Err)
         });
         if self.ui.exercise.is_some() || role.examples().all(|example| *example.source != *source) {
             let key = self
@@ -156,13 +161,13 @@ impl App {
                 scripts.each_ref().map(|script| script.as_ref().map_or("", Script::source));
             Draft::rebase(&key, old_base, base, &source);
         }
-        let status = outcome.map_or_else(Status::Faulty, |()| Status::Running);
+        let status = outcome.map_or_else(ScriptStatus::Faulty, |()| ScriptStatus::Running);
         self.ui_mut().editor = Some(EditorState { role, source, status });
     }
 
     /// Returns the current run's configuration, including manual inputs, with `script` as the
     /// policy for `role`. A code exercise uses its own configuration instead.
-    /*>>config_with_script*/ fn with_script(&self, role: Role, script: Script) -> RunConfig {
+    fn config_with_script(&self, role: Role, script: Script) -> RunConfig {
         let session = self.player.session().borrow();
         if let Some(coding) =
             self.ui.exercise.as_ref().and_then(|exercise| exercise.assignment.coding())
@@ -170,7 +175,7 @@ impl App {
             return coding.config(&script, session.scenario().seed);
         }
         let mut config = session.to_config();
-        config.scenario = config.scenario.scripted(role, script);
+        config.scenario = config.scenario.with_script(role, script);
         // The summary and the lanes describe the previous policy.
         config.scenario.summary.clear();
         config.scenario.lanes.clear();
@@ -179,11 +184,11 @@ impl App {
 
     /// Replaces the run and seeks to the same simulated time, so that two versions can be compared.
     /// A finished run is shown at its end.
-    /*>>rerun_to_current_time*/ fn run_again(&mut self, scenario: impl Into<RunConfig>) -> Result<(), Fault> {
-        let was_playing = self.player.playing();
+    fn rerun_to_current_time(&mut self, scenario: impl Into<RunConfig>) -> Result<(), ScriptError> {
+        let was_playing = self.player.is_playing();
         let speed = self.player.speed_override();
-        let at = self.player.destination();
-        self.player.load(scenario).map_err(|message| Fault::new(0, message))?;
+        let at = self.player.target_time();
+        self.player.load(scenario).map_err(|message| ScriptError::new(0, message))?;
         if let Some(speed) = speed {
             self.player.set_speed(speed);
         }
@@ -193,9 +198,9 @@ impl App {
         Ok(())
     }
 
-    fn report_error(&mut self, outcome: Result<(), Fault>) {
+    fn report_error(&mut self, outcome: Result<(), ScriptError>) {
         if let (Err(fault), Some(editor)) = (outcome, &mut self.ui_mut().editor) {
-            editor.status = Status::Faulty(fault);
+            editor.status = ScriptStatus::Faulty(fault);
         }
     }
 
@@ -207,7 +212,7 @@ impl App {
             return;
         };
         let Some(coding) = exercise.assignment.coding() else { return };
-        let outcome = self.run_again(coding.config(&script, seed));
+        let outcome = self.rerun_to_current_time(coding.config(&script, seed));
         self.report_error(outcome);
         self.player.seek(Time::NEVER);
         self.player.set_playing(false);

@@ -4,17 +4,17 @@ use super::App;
 use crate::browser;
 use crate::dialogs::branches::action_label;
 use crate::dialogs::breakpoints::category_text;
-use crate::state::{Banner, Dialog, Direction, Pane, Selected};
+use crate::state::{Banner, Dialog, Direction, Pane, SelectedItem};
 use switchyard::ids::Seq;
 use switchyard::predicate::EventCategory;
-use switchyard::session::{BranchId, Rejected};
+use switchyard::session::{ActionRejected, BranchId};
 use switchyard::trace::Site;
 use switchyard_picture::text::{Text, TranslateError as _};
 use switchyard_picture::{timeline, wording};
 use yew::Context;
 
 /// Time limit for finding the target event of a jump, in milliseconds.
-/*>>JUMP_SEARCH_LIMIT_MS*/ const SEARCH_MS: f64 = 2_500.0;
+const JUMP_SEARCH_LIMIT_MS: f64 = 2_500.0;
 
 impl App {
     pub(super) fn switch_branch(&mut self, branch: BranchId) {
@@ -40,21 +40,28 @@ impl App {
 
     pub(super) fn compare_branch(&mut self, branch: Option<BranchId>) {
         if self.ui.race.is_some() {
-            self.open_race(false);
+            self.set_race_open(false);
         }
         self.player.compare_branch(branch);
         self.ui_mut().dialog = Dialog::None;
     }
 
-    /*>>jump_to_event*/ pub(super) fn jump(&mut self, cx: &Context<Self>, kind: EventCategory, direction: Direction) {
+    pub(super) fn jump_to_event(
+        &mut self,
+        cx: &Context<Self>,
+        kind: EventCategory,
+        direction: Direction,
+    ) {
         let start_ms = browser::now_ms();
-        match self.player.jump(kind, direction == Direction::Forward, || {
-            browser::now_ms() - start_ms > SEARCH_MS
+        match self.player.jump_to_event(kind, direction == Direction::Forward, || {
+            browser::now_ms() - start_ms > JUMP_SEARCH_LIMIT_MS
         }) {
             Some(seq) => self.select_event(seq),
-            None => self.show_note(
+            None => self.show_toast(
                 cx,
-                self.ui.lang.fill(Text::JumpNone, &[self.ui.lang.translate(category_text(kind))]),
+                self.ui
+                    .lang
+                    .translate_with(Text::JumpNone, &[self.ui.lang.translate(category_text(kind))]),
             ),
         }
         self.ui_mut().jump_target = kind;
@@ -62,15 +69,16 @@ impl App {
 
     pub(super) fn add_breakpoint(&mut self, condition: String) {
         let error = self.player.stop_when(&condition).err();
-        self.ui_mut().parse_error = error.map(|error| (condition, error));
+        self.ui_mut().breakpoint_parse_error = error.map(|error| (condition, error));
     }
 
     /// Seeks to the event `seq` and shows its causes.
     pub(super) fn explain_event(&mut self, seq: Seq) {
-        self.visit_event(seq);
+        self.seek_to_event(seq);
         self.ui_mut().explained_event = Some(seq);
-        // Switch to the inspector, which lists the causes, if it shares a drawer with the panels, or if the event is the safety violation and the stage pane is selected.
-        if browser::has_drawer()
+        // Switch to the inspector, which lists the causes, if it shares a drawer with the panels,
+        // or if the event is the safety violation and the stage pane is selected.
+        if browser::uses_drawer_layout()
             || self.frame.view.broken_at == Some(seq) && self.ui.pane == Pane::Stage
         {
             self.ui_mut().pane = Pane::Details;
@@ -80,21 +88,23 @@ impl App {
     /// Undoes or redoes the last action, and names it in a note.
     pub(super) fn undo_or_redo(&mut self, cx: &Context<Self>, is_redo: bool) {
         let run = self.frame.run_id;
-        let Some(action) = self.player.undo(is_redo) else { return };
+        let Some(action) = self.player.undo_or_redo(is_redo) else { return };
         if self.player.run_id() != run {
             self.sweep_worker = None;
             self.on_scenario_loaded();
         }
         self.restart_race();
         let label = action_label(self.ui.lang, &action);
-        self.show_note(
+        self.show_toast(
             cx,
-            self.ui.lang.fill(if is_redo { Text::Redone } else { Text::Undone }, &[&label]),
+            self.ui
+                .lang
+                .translate_with(if is_redo { Text::Redone } else { Text::Undone }, &[&label]),
         );
     }
 
     /// Pauses, seeks to the event `seq` and selects it.
-    /*>>seek_to_event*/ pub(super) fn visit_event(&mut self, seq: Seq) {
+    pub(super) fn seek_to_event(&mut self, seq: Seq) {
         self.player.set_playing(false);
         let at = self.player.session().borrow().trace().get(seq).map(|event| event.at);
         if let Some(at) = at {
@@ -109,14 +119,14 @@ impl App {
         let Some(event) = event else { return };
         let container = event.kind.container();
         let service = wording::container::service_of(&event.kind);
-        let subject = match (event.kind.task(), timeline::node_of(&event)) {
-            (Some(task), _) => Selected::Task(task),
-            _ if container.is_some() => Selected::Container(container.unwrap_or_default()),
-            _ if service.is_some() => Selected::Service(service.unwrap_or_default()),
-            (None, Some(node)) => Selected::Worker(node),
+        let subject = match (event.kind.task(), timeline::affected_worker(&event)) {
+            (Some(task), _) => SelectedItem::Task(task),
+            _ if container.is_some() => SelectedItem::Container(container.unwrap_or_default()),
+            _ if service.is_some() => SelectedItem::Service(service.unwrap_or_default()),
+            (None, Some(node)) => SelectedItem::Worker(node),
             (None, None) => match event.site {
-                Site::Control(id) if self.frame.replica(id).is_some() => Selected::Replica(id),
-                _ => Selected::System,
+                Site::Control(id) if self.frame.replica(id).is_some() => SelectedItem::Replica(id),
+                _ => SelectedItem::System,
             },
         };
         let ui = self.ui_mut();
@@ -125,12 +135,12 @@ impl App {
     }
 
     /// Shows an error banner if `result` is a rejection.
-    pub(super) fn report_rejection(&mut self, result: Result<(), Rejected>) {
+    pub(super) fn report_rejection(&mut self, result: Result<(), ActionRejected>) {
         if let Err(rejected) = result {
             let title = self
                 .ui
                 .lang
-                .fill(Text::RefusedAction, &[&self.ui.lang.translate_error(&rejected.0)]);
+                .translate_with(Text::RefusedAction, &[&self.ui.lang.translate_error(&rejected.0)]);
             self.ui_mut().banner = Some(Banner::error(title, String::new()));
         }
     }
@@ -139,7 +149,7 @@ impl App {
     /// triggered it.
     pub(super) fn show_breakpoint_hit(&mut self, cx: &Context<Self>) {
         let Some((condition, seq)) = self.player.take_stop_hit() else { return };
-        self.player.note_stop(&condition, seq);
+        self.player.add_stop_cue(&condition, seq);
         self.refresh_frame();
         if self.ui.presentation.is_some() {
             // The presentation's caption already reports the breakpoint.
@@ -150,11 +160,14 @@ impl App {
         let note = match event {
             Some(event) => {
                 let description = wording::sentence(&self.frame, lang, &event);
-                lang.fill(Text::StopHitAt, &[&condition, &format!("{seq} {description}")])
+                lang.translate_with(
+                    Text::BreakpointHitByEvent,
+                    &[&condition, &format!("{seq} {description}")],
+                )
             }
-            None => lang.fill(Text::StopHit, &[&condition]),
+            None => lang.translate_with(Text::BreakpointHit, &[&condition]),
         };
         self.select_event(seq);
-        self.show_note(cx, note);
+        self.show_toast(cx, note);
     }
 }

@@ -1,8 +1,10 @@
 //! A search for the smallest value of a parameter that meets a goal, with its trials spread over
 //! several web workers.
 
-use super::{BackgroundWorker, Job, WorkerMessage};
-use switchyard::race::{FewestOutcome, FewestPlan, FewestSearch, FewestTrial};
+use super::{BackgroundWorker, WorkerJob, WorkerMessage};
+use switchyard::race::{
+    MinimumSearch, MinimumSearchOutcome, MinimumSearchPlan, MinimumSearchTrial,
+};
 use switchyard::scenario::RunConfig;
 use yew::Callback;
 
@@ -12,11 +14,11 @@ const WORKERS_MAX: usize = 4;
 /// A running search and its workers. Dropping the pool cancels the search.
 pub struct SearchPool {
     /// The search state: the results so far and the pending trials.
-    pub search: FewestSearch,
+    pub search: MinimumSearch,
     config: RunConfig,
-    plan: FewestPlan,
+    plan: MinimumSearchPlan,
     /// The workers, each with the trial that it is running.
-    workers: Vec<(BackgroundWorker, Option<FewestTrial>)>,
+    workers: Vec<(BackgroundWorker, Option<MinimumSearchTrial>)>,
 }
 
 impl SearchPool {
@@ -26,11 +28,12 @@ impl SearchPool {
     /// Returns an error with the browser's message if a worker cannot be started.
     pub fn start(
         config: RunConfig,
-        plan: FewestPlan,
+        plan: MinimumSearchPlan,
         callback: &Callback<WorkerMessage>,
     ) -> Result<Self, String> {
-        let mut pool = Self { search: FewestSearch::new(&plan), config, plan, workers: Vec::new() };
-        for _ in 0..switchyard_browser::cores().min(WORKERS_MAX) {
+        let mut pool =
+            Self { search: MinimumSearch::new(&plan), config, plan, workers: Vec::new() };
+        for _ in 0..switchyard_browser::core_count().min(WORKERS_MAX) {
             pool.workers.push((BackgroundWorker::new(callback)?, None));
         }
         pool.dispatch_trials().map(|_| pool)
@@ -41,10 +44,10 @@ impl SearchPool {
     ///
     /// # Errors
     /// Returns an error if the search rejects the outcome or a trial cannot be sent.
-    /*>>on_trial_finished*/ pub fn on_tried(
+    pub fn on_trial_finished(
         &mut self,
-        trial: FewestTrial,
-        outcome: FewestOutcome,
+        trial: MinimumSearchTrial,
+        outcome: MinimumSearchOutcome,
     ) -> Result<Option<f64>, String> {
         if self
             .workers
@@ -53,7 +56,7 @@ impl SearchPool {
         {
             self.search.record(trial, outcome)?;
         }
-        let done = f64::from(self.search.done());
+        let done = f64::from(self.search.finished_trial_count());
         let pending = self.dispatch_trials()?;
         Ok((pending > 0).then(|| done / (done + pending as f64)))
     }
@@ -61,14 +64,14 @@ impl SearchPool {
     /// Sends pending trials to idle workers. Returns the number of pending trials, including the
     /// running ones.
     fn dispatch_trials(&mut self) -> Result<usize, String> {
-        let mut pending = self.search.due();
+        let mut pending = self.search.pending_trials();
         let count = pending.len();
         pending.retain(|trial| self.workers.iter().all(|(_, running)| *running != Some(*trial)));
         for ((worker, running), trial) in
             self.workers.iter_mut().filter(|(_, running)| running.is_none()).zip(pending)
         {
             let config = self.config.clone();
-            worker.send_job(&Job::Trial(
+            worker.send_job(&WorkerJob::Trial(
                 Box::new(config.scenario),
                 config.additions,
                 self.plan.clone(),

@@ -16,18 +16,18 @@ const JOBS_MAX: usize = 12;
 
 /// Renders the dashboard below the stage while the panels are closed, unless another dashboard is
 /// shown there.
-/*>>dashboard*/ pub(crate) fn board(scene: &Scene) -> Html {
+pub(crate) fn dashboard(scene: &Scene) -> Html {
     let metrics = &scene.frame.view.metrics;
     html! {
         if !scene.ui.shows_details() && scene.ui.embed.is_none() && metrics.resilience.is_none() && metrics.elastic.is_none() {
             { resilience::styles() }
-            <div class="board" role="group" aria-label={scene.translate(Text::GroupBatch)} tabindex="0">{ section(scene) }</div>
+            <div class="board" role="group" aria-label={scene.translate(Text::GroupBatch)} tabindex="0">{ dashboard_content(scene) }</div>
         }
     }
 }
 
 /// Renders the jobs, the queues and the key metrics. Renders nothing for a run without batch jobs.
-/*>>dashboard_content*/ pub(crate) fn section(scene: &Scene) -> Html {
+pub(crate) fn dashboard_content(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.batch.as_deref() else { return html! {} };
     let is_listed = |job: &&BatchJobView| {
         view.jobs.len() <= JOBS_MAX
@@ -37,9 +37,9 @@ const JOBS_MAX: usize = 12;
     html! {
         <div class="batch" data-testid="batch">
             <Stylesheet text={STYLESHEET} />
-            <ul class="batch-jobs">{ for view.jobs.iter().filter(is_listed).take(JOBS_MAX).map(|job_view| job(scene, job_view)) }</ul>
+            <ul class="batch-jobs">{ for view.jobs.iter().filter(is_listed).take(JOBS_MAX).map(|job_view| job_row(scene, job_view)) }</ul>
             if !view.queues.is_empty() {
-                <ul class="batch-queues">{ for view.queues.iter().map(|queue_view| queue(scene, queue_view)) }</ul>
+                <ul class="batch-queues">{ for view.queues.iter().map(|queue_view| queue_row(scene, queue_view)) }</ul>
             }
             <dl class="bigs">{ for key_metrics(scene, view).into_iter().map(metric_tile) }</dl>
         </div>
@@ -58,24 +58,24 @@ fn key_metrics(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, Stri
     if spec.speculate {
         metrics.push((
             "batch-copies",
-            Text::BatchCopies,
+            Text::BatchSpeculativeWins,
             format_ratio(view.copies_won, view.copies as usize),
         ));
     }
     if spec.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some()) {
         let local =
             view.locality.map_or("–".to_owned(), |share| format!("{} %", format_percent(share)));
-        metrics.push(("batch-local", Text::BatchLocal, local));
+        metrics.push(("batch-local", Text::BatchDataLocality, local));
     }
     metrics.push(("batch-wasted", Text::BatchWasted, format_seconds(view.wasted)));
     metrics
 }
 
-/*>>job_row*/ fn job(scene: &Scene, job: &BatchJobView) -> Html {
+fn job_row(scene: &Scene, job: &BatchJobView) -> Html {
     let status = match job.status {
-        BatchStatus::Expected => scene.translate(Text::JobExpected).to_owned(),
+        BatchStatus::Expected => scene.translate(Text::JobNotSubmitted).to_owned(),
         BatchStatus::Waiting if job.held > 0 => {
-            scene.fill(Text::JobHolds, &[&job.held.to_string()])
+            scene.fill(Text::JobHoldsSlots, &[&job.held.to_string()])
         }
         BatchStatus::Waiting => scene.translate(Text::JobWaits).to_owned(),
         BatchStatus::Running => scene.translate(Text::JobRuns).to_owned(),
@@ -90,7 +90,7 @@ fn key_metrics(scene: &Scene, view: &BatchView) -> Vec<(&'static str, Text, Stri
         <li data-testid="batch-job">
             <b>{ localised_name(scene, &job.name) }</b>
             <div class="batch-stages">
-                { for stages.map(|(index, stage_view)| stage(scene, stage_view, job.stages.len() > 1, if Some(index) == first_unfinished { job.held } else { 0 })) }
+                { for stages.map(|(index, stage_view)| stage_progress_bar(scene, stage_view, job.stages.len() > 1, if Some(index) == first_unfinished { job.held } else { 0 })) }
             </div>
             <span>{ status }</span>
         </li>
@@ -102,7 +102,7 @@ fn localised_name(scene: &Scene, name: &str) -> String {
     text::class_name(scene.ui.lang, &scene.frame.session().scenario().title, name).to_owned()
 }
 
-/*>>stage_progress_bar*/ fn stage(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {
+fn stage_progress_bar(scene: &Scene, stage: &BatchStageView, is_named: bool, held: u32) -> Html {
     let BatchStageView { class, tasks, done, running, fetching, copies } = *stage;
     let segment = |kind: &'static str, count: u32| {
         html! { if count > 0 { <i class={kind} ~style={format!("width:{}%", format_decimal(f64::from(count) * 100.0 / f64::from(tasks), 2))}></i> } }
@@ -130,7 +130,7 @@ fn localised_name(scene: &Scene, name: &str) -> String {
     }
 }
 
-/*>>queue_row*/ fn queue(scene: &Scene, queue: &BatchQueueView) -> Html {
+fn queue_row(scene: &Scene, queue: &BatchQueueView) -> Html {
     let percent = |share: f64| format_decimal(share * 100.0, 2);
     html! {
         <li data-testid="batch-queue">

@@ -7,7 +7,7 @@ use crate::widgets::plot::plot;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
 use switchyard::view::{ElasticView, Health};
-use switchyard_picture::chart::metrics::{Chart, Line};
+use switchyard_picture::chart::metrics::{MetricChart, MetricLine};
 use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
@@ -19,17 +19,17 @@ const AXIS_END_MIN: Time = Time(15_000_000);
 
 /// Renders the dashboard below the stage while the panels are closed, unless the resilience
 /// dashboard is shown there.
-/*>>dashboard*/ pub(crate) fn board(scene: &Scene) -> Html {
+pub(crate) fn dashboard(scene: &Scene) -> Html {
     html! {
         if !scene.ui.shows_details() && scene.ui.embed.is_none() && scene.frame.view.metrics.resilience.is_none() {
             { resilience::styles() }
-            <div class="board" role="group" aria-label={scene.translate(Text::ScalingBoard)} tabindex="0">{ section(scene) }</div>
+            <div class="board" role="group" aria-label={scene.translate(Text::ScalingBoard)} tabindex="0">{ dashboard_content(scene) }</div>
         }
     }
 }
 
 /// Renders the key metrics and the charts. Renders nothing for a run without autoscalers or data.
-/*>>dashboard_content*/ pub(crate) fn section(scene: &Scene) -> Html {
+pub(crate) fn dashboard_content(scene: &Scene) -> Html {
     let Some(view) = scene.frame.view.metrics.elastic.as_deref() else { return html! {} };
     let axis_end =
         ticks::timeline_end(scene.frame.view.now.max(AXIS_END_MIN)).min(scene.frame.view.until);
@@ -55,7 +55,7 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
         ]);
         if others.is_empty() {
             metrics.push((
-                Text::ScalingAdvice,
+                Text::ScalingRecommendedCpu,
                 first.cpu.map_or("–".to_owned(), |cpu| format_decimal(cpu.target, 2)),
             ));
         }
@@ -82,16 +82,17 @@ fn key_metrics(scene: &Scene, view: &ElasticView) -> Vec<(Text, String)> {
 }
 
 /// Returns a chart for each feature that the run uses.
-fn charts(view: &ElasticView, axis_end: Time) -> Vec<Chart> {
-    // The trend's lines are: 0 desired containers, 1 ready containers, 2 nodes in service, 3 the bill, 4 data moved, 5 pending shard copies.
-    let line = |index: usize, style, name| Line::new(style, name, &view.trend.lines[index]);
-    let chart = |title, lines| Chart {
-        buckets_max: 240.0,
-        ..Chart::new(title, lines, view.trend.width, axis_end)
+fn charts(view: &ElasticView, axis_end: Time) -> Vec<MetricChart> {
+    // The trend's lines are: 0 desired containers, 1 ready containers, 2 nodes in service, 3 the
+    // bill, 4 data moved, 5 pending shard copies.
+    let line = |index: usize, style, name| MetricLine::new(style, name, &view.trend.lines[index]);
+    let chart = |title, lines| MetricChart {
+        target_buckets: 240.0,
+        ..MetricChart::new(title, lines, view.trend.width, axis_end)
     };
     let mut charts = Vec::new();
     if !view.autoscalers.is_empty() {
-        let lines = vec![line(0, 1, Some(Text::ChartWanted)), line(1, 0, Some(Text::ChartReady))];
+        let lines = vec![line(0, 1, Some(Text::ChartDesired)), line(1, 0, Some(Text::ChartReady))];
         charts.push(chart(Text::ChartContainers, lines));
     }
     for (is_shown, title, line_index) in [
@@ -103,7 +104,7 @@ fn charts(view: &ElasticView, axis_end: Time) -> Vec<Chart> {
         if is_shown {
             let y_max =
                 view.trend.lines[line_index].iter().all(|value| *value == 0.0).then_some(1.0);
-            charts.push(Chart { y_max, ..chart(title, vec![line(line_index, 0, None)]) });
+            charts.push(MetricChart { y_max, ..chart(title, vec![line(line_index, 0, None)]) });
         }
     }
     charts

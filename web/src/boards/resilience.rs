@@ -11,16 +11,16 @@ pub mod clients;
 mod supervision;
 mod remedy;
 
-pub use clients::marks;
+pub use clients::client_indicators;
 pub use remedy::headline;
 
 use crate::state::Scene;
-use crate::widgets::glossary::term;
+use crate::widgets::glossary::glossary_term;
 use crate::widgets::plot::plot;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
 use switchyard::view::{Metrics, ResilienceView};
-use switchyard_picture::chart::metrics::{Chart, requests_chart};
+use switchyard_picture::chart::metrics::{MetricChart, requests_chart};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Html, html};
@@ -35,30 +35,30 @@ pub fn styles() -> Html {
 }
 
 /// Renders the main sections of the resilience panel below the stage while the panels are closed.
-/*>>dashboard*/ pub fn board(scene: &Scene, view: &ResilienceView) -> Html {
+pub fn dashboard(scene: &Scene, view: &ResilienceView) -> Html {
     html! {
         <>
             { styles() }
             if !scene.ui.shows_details() && scene.ui.embed.is_none() {
-                <div class="board resilience" data-testid="board" role="group" aria-label={scene.translate(Text::Resilience)} tabindex="0">{ parts(scene, view) }</div>
+                <div class="board resilience" data-testid="board" role="group" aria-label={scene.translate(Text::Resilience)} tabindex="0">{ dashboard_content(scene, view) }</div>
             }
         </>
     }
 }
 
-/*>>dashboard_content*/ pub(crate) fn parts(scene: &Scene, view: &ResilienceView) -> Html {
+pub(crate) fn dashboard_content(scene: &Scene, view: &ResilienceView) -> Html {
     html! {
         <>
             { supervision::alarms(scene, &view.alarms) }
-            { view.healing.map(|metrics| supervision::healing(scene, &metrics)) }
+            { view.healing.map(|metrics| supervision::healing_counts(scene, &metrics)) }
             if let Some(metrics) = &view.clients {
                 { clients::overview(scene, metrics) }
-                { clients::layers(scene, metrics) }
+                { clients::amplification_by_layer(scene, metrics) }
                 if scene.ui.exercise.is_none() { <remedy::Controls ..scene.clone() /> }
-                { clients::failures(scene, metrics) }
+                { clients::failure_counts(scene, metrics) }
             }
-            { view.detector.as_ref().map(|metrics| supervision::detection(scene, metrics)) }
-            { view.availability.as_ref().map(|metrics| supervision::availability(scene, metrics)) }
+            { view.detector.as_ref().map(|metrics| supervision::detection_section(scene, metrics)) }
+            { view.availability.as_ref().map(|metrics| supervision::availability_section(scene, metrics)) }
         </>
     }
 }
@@ -71,34 +71,33 @@ pub fn lane_chart<'a>(
     all_lanes: impl Iterator<Item = &'a Metrics>,
 ) -> Option<Html> {
     let chart_for = |metrics: &Metrics| {
-        metrics.clients().map(|clients| requests_chart(&clients.trend, axis_end(scene)))
+        metrics.clients().map(|clients| requests_chart(&clients.trend, time_axis_end(scene)))
     };
     let max_value = all_lanes
         .filter_map(chart_for)
         .flat_map(|chart| chart.lines)
         .flat_map(|line| line.values)
         .fold(0.0, f64::max);
-    let chart = chart_for(lane)
-        .map(|chart| plot(scene, Chart { y_max: Some(ticks::axis_max(max_value)), ..chart }, None));
-    let chart = chart
-        .or_else(|| lane.detector().map(|metrics| supervision::suspicion(scene, &metrics.trend)));
+    let chart = chart_for(lane).map(|chart| {
+        plot(scene, MetricChart { y_max: Some(ticks::axis_max(max_value)), ..chart }, None)
+    });
     let chart = chart.or_else(|| {
-        lane.availability().map(|metrics| supervision::spare_options(scene, metrics))
+        lane.detector().map(|metrics| supervision::suspicion_chart(scene, &metrics.trend))
+    });
+    let chart = chart.or_else(|| {
+        lane.availability().map(|metrics| supervision::spare_options_table(scene, metrics))
     })?;
     Some(html! { <div class="racer-chart resilience">{ chart }</div> })
 }
 
 /// Returns the end of the charts' time axis, which grows in occasional large steps.
-/*>>time_axis_end*/ fn axis_end(scene: &Scene) -> Time {
+fn time_axis_end(scene: &Scene) -> Time {
     ticks::timeline_end(scene.frame.view.now.max(AXIS_END_MIN)).min(scene.frame.view.until)
 }
 
 /// Renders metrics in large type. Each entry holds a test ID, a label and a value.
-/*>>metric_tiles*/ fn large_metrics<const N: usize>(
-    scene: &Scene,
-    metrics: [(&'static str, Text, String); N],
-) -> Html {
-    let metric_tile = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ term(scene, label) }</dt><dd data-testid={id}>{ value }</dd></div> };
+fn metric_tiles<const N: usize>(scene: &Scene, metrics: [(&'static str, Text, String); N]) -> Html {
+    let metric_tile = |(id, label, value): (&'static str, Text, String)| html! { <div><dt>{ glossary_term(scene, label) }</dt><dd data-testid={id}>{ value }</dd></div> };
     html! { <dl class="bigs">{ for metrics.map(metric_tile) }</dl> }
 }
 

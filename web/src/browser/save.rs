@@ -59,13 +59,13 @@ fn save_blob(content: &JsValue, name: &str) -> Result<(), String> {
 pub fn png(svg: &str, scale: u32, name: String, on_error: Callback<String>) {
     let address = data_url(svg);
     spawn_local(async move {
-        if let Err(error) = paint(&address, scale, name).await {
+        if let Err(error) = rasterise_and_download(&address, scale, name).await {
             on_error.emit(format_error(&error));
         }
     });
 }
 
-/*>>rasterise_and_download*/ async fn paint(address: &str, scale: u32, name: String) -> Result<(), JsValue> {
+async fn rasterise_and_download(address: &str, scale: u32, name: String) -> Result<(), JsValue> {
     let image = HtmlImageElement::new()?;
     image.set_src(address);
     JsFuture::from(image.decode()).await?;

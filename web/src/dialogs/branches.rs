@@ -5,11 +5,11 @@ use crate::browser;
 use crate::state::action::ActionContext;
 use crate::state::{self, Command, Scene};
 use crate::widgets::dialog::Modal;
-use crate::widgets::draft::DraftInput;
+use crate::widgets::draft_input::DraftInput;
 use crate::widgets::icons::icon;
 use switchyard::clock::Time;
 use switchyard::scenario::{Input, Step};
-use switchyard::session::{BranchId, BranchView, Deed, NAME_MAX};
+use switchyard::session::{BRANCH_NAME_MAX, BranchId, BranchView, Deed};
 use switchyard_picture::actions;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::numbers::format_time;
@@ -25,23 +25,22 @@ const ROW_HEIGHT: usize = 10;
 const INPUTS_MAX: usize = 6;
 
 /// Returns the display name of `branch`.
-/*>>branch_name*/ pub fn name(lang: Lang, branch: &BranchView) -> String {
+pub fn branch_name(lang: Lang, branch: &BranchView) -> String {
     match (&branch.name, branch.parent) {
         (Some(name), _) => name.to_string(),
         (None, None) => lang.translate(Text::FirstBranch).to_owned(),
-        (None, Some((_, at))) => {
-            lang.fill(Text::BranchName, &[&(branch.id.0 + 1).to_string(), &format_time(at)])
-        }
+        (None, Some((_, at))) => lang
+            .translate_with(Text::BranchName, &[&(branch.id.0 + 1).to_string(), &format_time(at)]),
     }
 }
 
 /// Returns the display name of the branch `id`, or an empty string if there is no such branch.
-/*>>branch_name_by_id*/ pub fn name_of(frame: &Frame, lang: Lang, id: BranchId) -> String {
+pub fn branch_name_by_id(frame: &Frame, lang: Lang, id: BranchId) -> String {
     frame
         .branches
         .iter()
         .find(|branch| branch.id == id)
-        .map_or_else(String::new, |branch| name(lang, branch))
+        .map_or_else(String::new, |branch| branch_name(lang, branch))
 }
 
 /// Returns a short label for `input` in the terms of scenario files, such as `crash w1`.
@@ -93,7 +92,9 @@ pub fn action_label(lang: Lang, action: &Deed) -> String {
     lang.translate(text).to_owned()
 }
 
-/// Returns the time at which `other` diverges from `current`: the first input that only one of them has, or the point at which one was forked from the other, whichever is earlier. Without either, returns the time up to which both have been simulated.
+/// Returns the time at which `other` diverges from `current`: the first input that only one of them
+/// has, or the point at which one was forked from the other, whichever is earlier. Without either,
+/// returns the time up to which both have been simulated.
 pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
     let shared = current
         .inputs
@@ -121,7 +122,7 @@ pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
 
 /// Renders the other branches below the timeline, each starting where it diverges from the current
 /// one. Clicking a branch switches to it.
-/*>>branch_tree*/ pub fn tree(scene: &Scene) -> Html {
+pub fn branch_tree(scene: &Scene) -> Html {
     let frame = &scene.frame;
     let Some(current) = frame.branches.iter().find(|branch| branch.id == frame.branch) else {
         return html! {};
@@ -146,8 +147,8 @@ pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
             </svg>
             { for shown.iter().enumerate().map(|(row, branch)| {
                 let from = fork_time(current, branch);
-                let name = name(scene.ui.lang, branch);
-                let title = scene.fill(Text::BranchTwig, &[&name, &format_time(from)]);
+                let name = branch_name(scene.ui.lang, branch);
+                let title = scene.fill(Text::BranchMarkerHint, &[&name, &format_time(from)]);
                 // Put the name after the line, or before it if there is no space.
                 let [start, end] = [from, branch.known_until].map(|at| x_at(at) / 10.0);
                 let style = if end < 76.0 { format!("left:calc({:.2}% + 6px);top:calc({row} * var(--row))", end.max(start + 1.2))
@@ -155,7 +156,7 @@ pub fn fork_time(current: &BranchView, other: &BranchView) -> Time {
                 };
                 html! {
                     <button key={branch.id.0} class="twig" ~style={style} title={title.clone()} aria-label={title} data-testid={format!("twig-{}", branch.id.0)}
-                        onclick={scene.on(Command::SwitchBranch(branch.id))}>{ name }</button>
+                        onclick={scene.command_callback(Command::SwitchBranch(branch.id))}>{ name }</button>
                 }
             }) }
         </div>
@@ -173,7 +174,7 @@ pub fn Branches(scene: &Scene) -> Html {
                 { for frame.branches.iter().map(|branch| branch_row(scene, branch)) }
             </ul>
             <footer>
-                <button class="plain boxed" data-testid="fork" onclick={scene.on(Command::Fork)}>{ icon("branch") }{ scene.translate(Text::BranchHere) }</button>
+                <button class="plain boxed" data-testid="fork" onclick={scene.command_callback(Command::Fork)}>{ icon("branch") }{ scene.translate(Text::BranchHere) }</button>
             </footer>
         </Modal>
     }
@@ -181,7 +182,7 @@ pub fn Branches(scene: &Scene) -> Html {
 
 fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
     let id = branch.id;
-    let name = name(scene.ui.lang, branch);
+    let name = branch_name(scene.ui.lang, branch);
     let is_current = id == scene.frame.branch;
     let parent = branch.parent;
     let inputs_since_fork: Vec<_> =
@@ -195,8 +196,8 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
         })
     };
     let button = |key: &str, text: Text, command: Command, is_disabled: bool| {
-        let label = scene.fill(Text::BranchTells, &[&name, scene.translate(text)]);
-        let onclick = if is_disabled { Callback::noop() } else { scene.on(command) };
+        let label = scene.fill(Text::BranchSummary, &[&name, scene.translate(text)]);
+        let onclick = if is_disabled { Callback::noop() } else { scene.command_callback(command) };
         html! {
             <button class="plain boxed" data-testid={format!("{key}-{}", id.0)} aria-label={label} aria-disabled={is_disabled.to_string()} {onclick}>
                 { scene.translate(text) }</button>
@@ -205,16 +206,16 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
     html! {
         <li key={id.0} class={classes!("branch", is_current.then_some("shown"))} data-testid={format!("branch-{}", id.0)}>
             <DraftInput value={branch.name.as_deref().unwrap_or_default().to_owned()}>
-                <input type="text" maxlength={NAME_MAX.to_string()} placeholder={name.clone()}
+                <input type="text" maxlength={BRANCH_NAME_MAX.to_string()} placeholder={name.clone()}
                     aria-label={scene.fill(Text::BranchRename, &[&name])} data-testid={format!("name-{}", id.0)} {onchange} />
             </DraftInput>
             <p class="soft">
-                if inputs_since_fork.is_empty() { <span>{ scene.translate(Text::BranchNothing) }</span> }
+                if inputs_since_fork.is_empty() { <span>{ scene.translate(Text::BranchNoActions) }</span> }
                 { for inputs_since_fork.iter().take(INPUTS_MAX).map(|step| html! {
-                    <button class="link" onclick={(is_current).then(|| scene.on::<yew::MouseEvent>(Command::Seek(step.at)))}><code>{ input_label(&step.input) }</code>{ " " }{ format_time(step.at) }</button>
+                    <button class="link" onclick={(is_current).then(|| scene.command_callback::<yew::MouseEvent>(Command::Seek(step.at)))}><code>{ input_label(&step.input) }</code>{ " " }{ format_time(step.at) }</button>
                 }) }
                 if inputs_since_fork.len() > INPUTS_MAX { <span>{ scene.fill(Text::AndMore, &[&(inputs_since_fork.len() - INPUTS_MAX).to_string()]) }</span> }
-                <span>{ scene.fill(Text::BranchKnown, &[&format_time(branch.known_until)]) }</span>
+                <span>{ scene.fill(Text::BranchSimulatedUntil, &[&format_time(branch.known_until)]) }</span>
             </p>
             <span class="branch-verbs">
                 { button("show", if is_current { Text::BranchShown } else { Text::BranchGo }, Command::SwitchBranch(id), is_current) }
@@ -227,7 +228,11 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
 
 /// Returns a callback that seeks to the time under the pointer. The element that matches `selector`
 /// (the rail) spans the time from zero to `end_time`.
-/*>>seek_to_pointer_callback*/ pub fn seek_on(scene: &Scene, selector: &'static str, end_time: Time) -> Callback<PointerEvent> {
+pub fn seek_to_pointer_callback(
+    scene: &Scene,
+    selector: &'static str,
+    end_time: Time,
+) -> Callback<PointerEvent> {
     let emit = scene.emit.clone();
     Callback::from(move |event: PointerEvent| {
         // Yew attaches the listener to the page's root, so the event's `currentTarget` is not the
@@ -265,7 +270,7 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
 
 /// Renders the branch selector, the button for the branches dialog and the compare button. Renders
 /// nothing if there is only one branch.
-/*>>branch_selector*/ pub fn chooser(scene: &Scene) -> Html {
+pub fn branch_selector(scene: &Scene) -> Html {
     let frame = &scene.frame;
     if frame.branches.len() < 2 {
         return html! {};
@@ -277,11 +282,11 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
         <span class="branch-tools">
             <select class="branches" title={scene.translate(Text::BranchHint)} aria-label={scene.translate(Text::Branch)} data-testid="branches" {onchange}>
                 { for frame.branches.iter().map(|branch| html! {
-                    <option key={branch.id.0} value={branch.id.0.to_string()} selected={branch.id == frame.branch}>{ name(scene.ui.lang, branch) }</option>
+                    <option key={branch.id.0} value={branch.id.0.to_string()} selected={branch.id == frame.branch}>{ branch_name(scene.ui.lang, branch) }</option>
                 }) }
             </select>
             <button class="plain square" data-testid="open-branches" title={format!("{} (p)", scene.translate(Text::BranchesAction))}
-                aria-label={scene.translate(Text::BranchesAction)} onclick={scene.on(Command::ToggleDialog(state::Dialog::Branches))}>{ icon("branch") }</button>
+                aria-label={scene.translate(Text::BranchesAction)} onclick={scene.command_callback(Command::ToggleDialog(state::Dialog::Branches))}>{ icon("branch") }</button>
             { compare_controls(scene) }
         </span>
     }
@@ -289,13 +294,13 @@ fn branch_row(scene: &Scene, branch: &BranchView) -> Html {
 
 /// Renders the button that toggles the side-by-side comparison of two branches.
 fn compare_controls(scene: &Scene) -> Html {
-    let Some(compare) = actions::action("compare") else { return html! {} };
+    let Some(compare) = actions::find_action("compare") else { return html! {} };
     let Ok(command) = ActionContext::new(&scene.frame, &scene.ui).command(compare) else {
         return html! {};
     };
     html! {
         <button class="plain square" data-testid="compare" title={format!("{} (m)", scene.translate(compare.label))} aria-label={scene.translate(Text::BranchCompare)}
-            aria-pressed={scene.frame.compared.is_some().to_string()} onclick={scene.on(command)}>{ icon("pin") }</button>
+            aria-pressed={scene.frame.compared.is_some().to_string()} onclick={scene.command_callback(command)}>{ icon("pin") }</button>
     }
 }
 
@@ -322,7 +327,7 @@ mod tests {
         let mut session = Session::new(library::builtin(0).unwrap()).unwrap();
         session.seek(Time(9_000_000));
         session.seek(Time(3_000_000));
-        session.act(Input::Crash("w1".to_owned())).unwrap();
+        session.apply_input(Input::Crash("w1".to_owned())).unwrap();
         session.seek(Time(5_000_000));
         session.fork();
         let branches = session.branches();
@@ -332,7 +337,7 @@ mod tests {
             [fork_micros(0, 1), fork_micros(1, 0), fork_micros(0, 2), fork_micros(1, 2)],
             [3_000_000, 3_000_000, 3_000_001, 5_000_000]
         );
-        assert_eq!(name(Lang::En, &branches[0]), "First run");
-        assert_eq!(name(Lang::En, &branches[1]), "Branch 2, from 0:03.000");
+        assert_eq!(branch_name(Lang::En, &branches[0]), "First run");
+        assert_eq!(branch_name(Lang::En, &branches[1]), "Branch 2, from 0:03.000");
     }
 }

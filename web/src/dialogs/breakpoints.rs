@@ -22,14 +22,14 @@ const EXAMPLES: [&str; 6] = [
 /// Returns the label of an event category.
 pub fn category_text(kind: EventCategory) -> Text {
     match kind {
-        EventCategory::Election => Text::HappenElection,
-        EventCategory::LeaderChange => Text::HappenLeaderChange,
-        EventCategory::Commit => Text::HappenCommit,
-        EventCategory::Drop => Text::HappenDrop,
-        EventCategory::Completion => Text::HappenCompletion,
-        EventCategory::DeadlineMiss => Text::HappenDeadlineMiss,
-        EventCategory::Violation => Text::HappenViolation,
-        EventCategory::Crash => Text::HappenCrash,
+        EventCategory::Election => Text::JumpTargetElection,
+        EventCategory::LeaderChange => Text::JumpTargetLeaderChange,
+        EventCategory::Commit => Text::JumpTargetCommit,
+        EventCategory::Drop => Text::JumpTargetDrop,
+        EventCategory::Completion => Text::JumpTargetCompletion,
+        EventCategory::DeadlineMiss => Text::JumpTargetDeadlineMiss,
+        EventCategory::Violation => Text::JumpTargetViolation,
+        EventCategory::Crash => Text::JumpTargetCrash,
     }
 }
 
@@ -58,56 +58,56 @@ pub fn BreakpointsDialog(scene: &Scene) -> Html {
         });
         html! { <button class="plain boxed" type="button" {onclick}><code>{ text }</code></button> }
     };
-    let error = scene.ui.parse_error.as_ref();
+    let error = scene.ui.breakpoint_parse_error.as_ref();
     html! {
-        <Modal scene={scene.clone()} title={Text::Stops} name="stops-sheet">
-            <p>{ scene.translate(Text::StopsIntro) }</p>
+        <Modal scene={scene.clone()} title={Text::Breakpoints} name="stops-sheet">
+            <p>{ scene.translate(Text::BreakpointsIntro) }</p>
             <form class="stop-form" {onsubmit}>
-                <label class="field"><span>{ scene.translate(Text::StopSentence) }</span>
+                <label class="field"><span>{ scene.translate(Text::BreakpointCondition) }</span>
                     <input ref={field.clone()} type="text" autofocus=true spellcheck="false" autocomplete="off" placeholder="queue of w3 > 10" data-testid="stop-sentence"
                         aria-invalid={error.is_some().to_string()} aria-describedby="stop-mistake" />
                 </label>
-                <button class="plain main" type="submit" data-testid="stop-add">{ scene.translate(Text::StopAdd) }</button>
+                <button class="plain main" type="submit" data-testid="stop-add">{ scene.translate(Text::BreakpointAdd) }</button>
             </form>
             <div id="stop-mistake" role="status">
                 if let Some((text, error)) = error {
-                    <p class="bad" data-testid="stop-mistake">{ scene.fill(Text::StopPlace, &[&error.at.to_string(), &scene.ui.lang.translate_error(&error.message)]) }</p>
+                    <p class="bad" data-testid="stop-mistake">{ scene.fill(Text::BreakpointErrorAt, &[&error.at.to_string(), &scene.ui.lang.translate_error(&error.message)]) }</p>
                     <pre class="stop-text" aria-hidden="true">{ highlight_error(text, error.at, error.length) }</pre>
                 }
             </div>
-            <p class="stop-examples"><span class="soft">{ scene.translate(Text::StopExamples) }</span>{ for EXAMPLES.map(example) }</p>
+            <p class="stop-examples"><span class="soft">{ scene.translate(Text::BreakpointExamples) }</span>{ for EXAMPLES.map(example) }</p>
             if !scene.frame.stop_conditions.is_empty() {
                 <ul class="stop-list">
                     { for scene.frame.stop_conditions.iter().enumerate().map(|(index, text)| {
-                        let label = scene.fill(Text::StopRemove, &[text]);
+                        let label = scene.fill(Text::BreakpointRemove, &[text]);
                         html! {
                             <li key={text.clone()} data-testid={format!("stop-{index}")}><code>{ text }</code>
-                                <button class="plain square" title={label.clone()} aria-label={label} onclick={scene.on(Command::RemoveBreakpoint(index))}>{ icon("close") }</button></li>
+                                <button class="plain square" title={label.clone()} aria-label={label} onclick={scene.command_callback(Command::RemoveBreakpoint(index))}>{ icon("close") }</button></li>
                         }
                     }) }
                 </ul>
             }
             <h3>{ scene.translate(Text::JumpTo) }</h3>
-            <ul class="jumps">{ for EventCategory::ALL.map(|kind| jumps(scene, kind)) }</ul>
+            <ul class="jumps">{ for EventCategory::ALL.map(|kind| jump_buttons(scene, kind)) }</ul>
         </Modal>
     }
 }
 
-/*>>jump_buttons*/ fn jumps(scene: &Scene, kind: EventCategory) -> Html {
+fn jump_buttons(scene: &Scene, kind: EventCategory) -> Html {
     let name = scene.translate(category_text(kind));
     let button = |direction: Direction, text: Text, icon_name: &'static str, key: &str| {
         let label = scene.fill(text, &[name]);
         html! {
             <button class="plain square" data-testid={format!("jump-{key}-{}", kind.name().replace(' ', "-"))} title={label.clone()} aria-label={label}
-                onclick={scene.on(Command::Jump(kind, direction))}>{ icon(icon_name) }</button>
+                onclick={scene.command_callback(Command::Jump(kind, direction))}>{ icon(icon_name) }</button>
         }
     };
     let is_jump_target = scene.ui.jump_target == kind;
     html! {
         <li key={kind.name()}>
             { button(Direction::Back, Text::JumpPrevious, "step-back", "back") }
-            <button class={if is_jump_target { "plain current" } else { "plain" }} aria-pressed={is_jump_target.to_string()} title={scene.translate(Text::JumpAim)}
-                onclick={scene.on(Command::SetJumpTarget(kind))}>{ name }</button>
+            <button class={if is_jump_target { "plain current" } else { "plain" }} aria-pressed={is_jump_target.to_string()} title={scene.translate(Text::JumpTargetHint)}
+                onclick={scene.command_callback(Command::SetJumpTarget(kind))}>{ name }</button>
             { button(Direction::Forward, Text::JumpNext, "step", "forward") }
         </li>
     }

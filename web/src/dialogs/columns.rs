@@ -1,9 +1,9 @@
 //! The dialog in which the user maps the headings of an imported table to columns.
 
-use crate::state::columns::{Origin, Request};
+use crate::state::column_mapping::{Origin, Request};
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
-use crate::widgets::form::chooser;
+use crate::widgets::form::labelled_select;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
@@ -25,7 +25,7 @@ const COLUMNS: [(&str, Text, &str); 11] = [
 const JOB_COLUMN_COUNT: usize = 5;
 
 /// Renders the column mapping dialog.
-/*>>column_mapping_dialog*/ pub fn columns(scene: &Scene) -> Html {
+pub fn column_mapping_dialog(scene: &Scene) -> Html {
     let Some(mapping) = &scene.ui.column_mapping else { return Html::default() };
     // An option's value is the number of its heading, counted from 1; 0 is none.
     let mut options = vec![("0".to_owned(), scene.translate(Text::ColumnsNone).to_owned())];
@@ -42,7 +42,7 @@ const JOB_COLUMN_COUNT: usize = 5;
         let pick = scene.emit.reform(move |number: usize| {
             Command::Columns(Request::Pick(column, number.checked_sub(1)))
         });
-        chooser(scene, label, id, &options, &current, pick)
+        labelled_select(scene, label, id, &options, &current, pick)
     };
     let count =
         if matches!(mapping.origin, Origin::Paste(..)) { JOB_COLUMN_COUNT } else { COLUMNS.len() };
@@ -54,8 +54,8 @@ const JOB_COLUMN_COUNT: usize = 5;
             <div class="export-choices column-choices">{ for selects }</div>
             <footer>
                 <span class="soft">{ scene.translate(Text::ColumnsHint) }</span>
-                <button class="plain" onclick={scene.on(Command::CloseDialog)}>{ scene.translate(Text::Cancel) }</button>
-                <button class="plain main" data-testid="apply-columns" disabled={is_incomplete} onclick={scene.on(Command::Columns(Request::Apply))}>{ scene.translate(Text::Apply) }</button>
+                <button class="plain" onclick={scene.command_callback(Command::CloseDialog)}>{ scene.translate(Text::Cancel) }</button>
+                <button class="plain main" data-testid="apply-columns" disabled={is_incomplete} onclick={scene.command_callback(Command::Columns(Request::Apply))}>{ scene.translate(Text::Apply) }</button>
             </footer>
         </Modal>
     }

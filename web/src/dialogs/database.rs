@@ -15,8 +15,8 @@ use yew::{Html, html};
 const CHARS_MAX: usize = 160;
 
 /// Renders the database dialog.
-/*>>database_dialog*/ pub fn database(scene: &Scene) -> Html {
-    html! { <dialog::Listing ..scene.clone() /> }
+pub fn database_dialog(scene: &Scene) -> Html {
+    html! { <dialog::DatabaseDialog ..scene.clone() /> }
 }
 
 /// Renders a button that reopens the most recently opened database.
@@ -24,7 +24,7 @@ pub fn reopen_button(scene: &Scene) -> Html {
     let Some(opened) = &scene.ui.database else { return html! {} };
     html! {
         <button class="plain boxed" data-testid="database-again" title={opened.name.clone()}
-            onclick={scene.on(Command::ToggleDialog(Dialog::Database))}>{ scene.translate(Text::DatabaseAgain) }</button>
+            onclick={scene.command_callback(Command::ToggleDialog(Dialog::Database))}>{ scene.translate(Text::BackToDatabase) }</button>
     }
 }
 

@@ -3,7 +3,7 @@
 
 use crate::state::draft::Draft;
 use crate::state::{Command, Scene};
-use crate::widgets::field::field_link;
+use crate::widgets::field_link::field_link;
 use crate::widgets::notes;
 use switchyard::scenario::RunConfig;
 use switchyard_picture::caret::field_at;
@@ -13,7 +13,7 @@ use web_sys::{Element, HtmlTextAreaElement};
 use yew::{Callback, Component, Context, Event, Html, NodeRef, TargetCast, html};
 
 /// The scenario editor component.
-/*>>ScenarioEditor*/ pub struct Editor {
+pub struct ScenarioEditor {
     text: String,
     /// The YAML of the current run, including manual inputs.
     original: String,
@@ -39,7 +39,7 @@ pub enum Msg {
     Apply,
 }
 
-impl Component for Editor {
+impl Component for ScenarioEditor {
     type Message = Msg;
     type Properties = Scene;
 
@@ -51,7 +51,10 @@ impl Component for Editor {
         let base = session.config().to_yaml();
         let original =
             if session.inputs().is_empty() { base.clone() } else { session.to_config().to_yaml() };
-        let draft_key = format!("scenario.{}", switchyard::hint::short(&session.scenario().title));
+        let draft_key = format!(
+            "scenario.{}",
+            switchyard::hint::truncate_for_message(&session.scenario().title)
+        );
         let draft = Draft::find(&draft_key, |draft| draft.base == base);
         let text = draft.map_or_else(|| original.clone(), |draft| draft.text);
         Self {
@@ -102,7 +105,7 @@ impl Component for Editor {
         let notes = parsed.as_ref().map(RunConfig::notes).unwrap_or_default();
         let error = parsed.err();
         let bad_line =
-            error.as_ref().and_then(|error| error.place).map(|(line, _)| line as usize);
+            error.as_ref().and_then(|error| error.position).map(|(line, _)| line as usize);
         let lines = self.text.split('\n').count();
         let update = cx.link().callback(|()| Msg::Edited);
         let error_field = error.as_ref().filter(|error| !error.path.is_empty());

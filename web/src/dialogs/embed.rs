@@ -2,12 +2,12 @@
 
 mod view;
 
-use crate::background::{BackgroundWorker, Job, WorkerMessage};
+use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
 use crate::browser::save;
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
-use crate::{address, browser, panels};
+use crate::{browser, page_url, panels};
 use gloo_events::EventListener;
 use js_sys::Reflect;
 use std::rc::Rc;
@@ -15,25 +15,27 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::link::RunLink;
 use switchyard::scenario::from_text;
-use switchyard_picture::embed::offline::{OfflinePage, TEMPLATE};
-use switchyard_picture::embed::snippet::{PICTURE_LIMIT, Snippet, SnippetForm, data_url};
+use switchyard_picture::embed::offline::{OfflinePage, TEMPLATE_PATH};
+use switchyard_picture::embed::snippet::{
+    INLINE_PICTURE_CHARS_MAX, Snippet, SnippetForm, data_url,
+};
 use switchyard_picture::embed::{EmbedOptions, VALUE_BYTES_MAX};
+use switchyard_picture::embed_layout::EmbedLayout;
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::share;
 use switchyard_picture::still::{self, ColourScheme, ExportRequest};
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::theme::Theme;
-use switchyard_picture::views::EmbedLayout;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::MessageEvent;
 use yew::{Component, Context, Html, html};
 
 /// The selectable widths of the preview, in CSS pixels. `None` is the full available width.
-/*>>PREVIEW_WIDTHS*/ const WIDTHS: [Option<u32>; 3] = [Some(360), Some(720), None];
+const PREVIEW_WIDTHS: [Option<u32>; 3] = [Some(360), Some(720), None];
 /// The heights that the user may choose, in CSS pixels. The custom element accepts the same range.
-/*>>HEIGHT_RANGE*/ const HEIGHTS: std::ops::RangeInclusive<u32> = 120..=4_000;
+const HEIGHT_RANGE: std::ops::RangeInclusive<u32> = 120..=4_000;
 /// File name of the still picture when it is stored next to the host page.
 const PICTURE_FILE: &str = "switchyard-figure.svg";
 /// File name of the run when it is stored next to the host page.
@@ -64,7 +66,7 @@ impl PictureLocation {
 /// Download sizes for a visitor of the host page, in bytes as a static host sends them. The build
 /// writes them to `embed/sizes.json`.
 #[derive(Clone, Copy, Debug, PartialEq, serde::Deserialize)]
-/*>>DownloadSizes*/ pub struct Sizes {
+pub struct DownloadSizes {
     /// Size of the custom element's script, which is fetched before the player is started.
     element: u32,
     /// Size of the files fetched when the player is started.
@@ -82,7 +84,7 @@ pub enum Msg {
     /// Selects the panel below the stage, if any.
     Panel(Option<Tab>),
     /// Sets whether the player opens at the current simulated time instead of the start.
-    /*>>StartAtCurrentTime*/ Now(bool),
+    StartAtCurrentTime(bool),
     /// Sets whether playback starts automatically.
     Autoplay(bool),
     /// Sets whether the playback controls are shown.
@@ -98,13 +100,13 @@ pub enum Msg {
     /// Sets the width of the preview.
     Width(Option<u32>),
     /// Sets whether the preview runs the player instead of showing the still picture.
-    /*>>RunPreview*/ Run(bool),
+    RunPreview(bool),
     /// The previewed player reported its preferred height.
     PreviewHeight(u32),
     /// A message from the background worker.
     FromWorker(WorkerMessage),
     /// The download sizes were fetched.
-    Sizes(Sizes),
+    Sizes(DownloadSizes),
     /// Copies the snippet to the clipboard.
     Copy,
     /// Whether copying to the clipboard succeeded.
@@ -114,9 +116,9 @@ pub enum Msg {
     /// Downloads the run.
     SaveRun,
     /// Downloads everything as one offline HTML file.
-    /*>>SaveOfflinePage*/ SaveAll,
+    SaveOfflinePage,
     /// The result of fetching the template of the offline HTML file.
-    /*>>TemplateLoaded*/ Loaded(Result<Rc<str>, String>),
+    TemplateLoaded(Result<Rc<str>, String>),
 }
 
 /// The dialog that generates a snippet for embedding the run in another page.
@@ -126,12 +128,12 @@ pub struct EmbedDialog {
     /// The run as an encoded link that opens at time zero.
     link_at_start: String,
     /// The scenario's key, if it is a built-in scenario without manual inputs.
-    /*>>builtin_key*/ key: Option<&'static str>,
+    builtin_key: Option<&'static str>,
     at: Time,
     title: String,
     starts_now: bool,
     form: SnippetForm,
-    /*>>layout*/ embed: EmbedLayout,
+    layout: EmbedLayout,
     autoplay: bool,
     theme: Option<Theme>,
     lang: Option<Lang>,
@@ -144,12 +146,12 @@ pub struct EmbedDialog {
     svg: Option<Rc<str>>,
     /// Number of pictures requested from the worker and not yet received.
     pending_count: usize,
-    /*>>worker*/ background: Option<BackgroundWorker>,
-    sizes: Option<Sizes>,
+    worker: Option<BackgroundWorker>,
+    sizes: Option<DownloadSizes>,
     copied: Option<bool>,
     /// Whether the template of the offline file is being fetched.
     is_fetching_template: bool,
-    /*>>error*/ problem: Option<String>,
+    error: Option<String>,
     _listener: Option<EventListener>,
 }
 
@@ -167,7 +169,7 @@ impl Component for EmbedDialog {
         let mut dialog = Self {
             link_at_now,
             link_at_start,
-            key: session
+            builtin_key: session
                 .config()
                 .as_scenario()
                 .and_then(builtin::key_of)
@@ -176,9 +178,9 @@ impl Component for EmbedDialog {
             title: still::title(&scene.frame, scene.ui.lang),
             starts_now: true,
             form: SnippetForm::Element,
-            embed: EmbedLayout {
+            layout: EmbedLayout {
                 starts_with_picture: scene.ui.shows_picture(&scene.frame),
-                ..EmbedLayout::STAGE
+                ..EmbedLayout::WHOLE_CLUSTER
             },
             autoplay: false,
             theme: None,
@@ -190,18 +192,20 @@ impl Component for EmbedDialog {
             preview_height: 0,
             svg: None,
             pending_count: 0,
-            background: None,
+            worker: None,
             sizes: None,
             copied: None,
             is_fetching_template: false,
-            problem: None,
+            error: None,
             _listener: listener(cx),
         };
-        dialog.draw(cx);
+        dialog.request_picture(cx);
         let link = cx.link().clone();
         spawn_local(async move {
             // If the fetch fails, the dialog just omits the sizes.
-            let text = browser::fetch_text(&format!("{}embed/sizes.json", address::site())).await;
+            let text =
+                browser::fetch_text(&format!("{}embed/sizes.json", page_url::site_root_url()))
+                    .await;
             if let Ok(sizes) =
                 text.and_then(|text| from_text(&text).map_err(|error| error.to_string()))
             {
@@ -214,57 +218,56 @@ impl Component for EmbedDialog {
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         if !matches!(msg, Msg::FromWorker(_) | Msg::Sizes(_) | Msg::PreviewHeight(_)) {
             self.copied = None;
-            self.problem = None;
+            self.error = None;
         }
         match msg {
             Msg::Form(form) => self.form = form,
             Msg::Stage(stage) => {
-                self.embed.stage = stage;
+                self.layout.stage = stage;
                 // At least one of the stage and a panel must be shown.
-                if !stage && self.embed.panel.is_none() {
-                    self.embed.panel = panels::available_tabs(cx.props()).first().copied();
+                if !stage && self.layout.panel.is_none() {
+                    self.layout.panel = panels::available_tabs(cx.props()).first().copied();
                 }
-                self.draw(cx);
+                self.request_picture(cx);
             }
             Msg::Panel(panel) => {
-                self.embed.panel = panel;
-                self.embed.stage |= panel.is_none();
-                self.draw(cx);
+                self.layout.panel = panel;
+                self.layout.stage |= panel.is_none();
+                self.request_picture(cx);
             }
-            Msg::Now(now) => {
+            Msg::StartAtCurrentTime(now) => {
                 self.starts_now = now;
-                self.draw(cx);
+                self.request_picture(cx);
             }
             Msg::Autoplay(autoplay) => self.autoplay = autoplay,
-            Msg::Controls(controls) => self.embed.controls = controls,
+            Msg::Controls(controls) => self.layout.controls = controls,
             Msg::Theme(theme) => {
                 self.theme = theme;
-                self.draw(cx);
+                self.request_picture(cx);
             }
             Msg::Lang(lang) => {
                 self.lang = lang;
-                self.draw(cx);
+                self.request_picture(cx);
             }
             Msg::Height(height) => self.height = height,
             Msg::Location(location) => self.location = Some(location),
             Msg::Width(width) => self.width = width,
-            Msg::Run(running) => self.is_preview_running = running,
+            Msg::RunPreview(running) => self.is_preview_running = running,
             Msg::PreviewHeight(height) => self.preview_height = height,
             Msg::FromWorker(message) => self.on_worker_message(message),
             Msg::Sizes(sizes) => self.sizes = Some(sizes),
             Msg::Copy => self.copy(cx),
             Msg::Copied(copied) => self.copied = Some(copied),
             Msg::SavePicture => {
-                self.problem =
-                    self.svg.as_ref().and_then(|svg| save::text(svg, PICTURE_FILE).err());
+                self.error = self.svg.as_ref().and_then(|svg| save::text(svg, PICTURE_FILE).err());
             }
-            Msg::SaveRun => self.problem = save::text(self.run_link(), RUN_FILE).err(),
-            Msg::SaveAll => self.fetch(cx),
-            Msg::Loaded(template) => {
+            Msg::SaveRun => self.error = save::text(self.run_link(), RUN_FILE).err(),
+            Msg::SaveOfflinePage => self.fetch_offline_template(cx),
+            Msg::TemplateLoaded(template) => {
                 self.is_fetching_template = false;
                 let saved =
                     template.and_then(|template| self.save_offline_page(cx.props(), &template));
-                self.problem = saved.err();
+                self.error = saved.err();
             }
         }
         true
@@ -282,10 +285,10 @@ impl Component for EmbedDialog {
             <Modal scene={scene.clone()} title={Text::EmbedDialogTitle} name="embed-sheet">
                 <Stylesheet text={include_str!("embed/style.css")} />
                 <div class="export quote">
-                    <div class="export-choices">{ self.choices(cx) }</div>
+                    <div class="export-choices">{ self.option_controls(cx) }</div>
                     { self.preview(cx) }
-                    { self.result(cx) }
-                    { self.offline(cx) }
+                    { self.snippet_section(cx) }
+                    { self.offline_section(cx) }
                 </div>
             </Modal>
         }
@@ -308,7 +311,7 @@ fn listener(cx: &Context<EmbedDialog>) -> Option<EventListener> {
             height.filter(|_| field("switchyard").is_some_and(|version| version == 1.0))
         {
             link.send_message(Msg::PreviewHeight(
-                (height as u32).clamp(*HEIGHTS.start(), *HEIGHTS.end()),
+                (height as u32).clamp(*HEIGHT_RANGE.start(), *HEIGHT_RANGE.end()),
             ));
         }
     }))
@@ -318,21 +321,30 @@ impl EmbedDialog {
     /// Returns the chosen options. If the run is too long to appear in the host page, they refer to
     /// a file next to that page.
     fn options(&self) -> EmbedOptions {
-        let (scenario, at) = match self.key {
+        let (scenario, at) = match self.builtin_key {
             Some(key) => {
                 (key.to_owned(), (self.starts_now && self.at > Time::ZERO).then_some(self.at))
             }
-            None if self.is_sibling_file() => (format!("./{RUN_FILE}"), None),
+            None if self.needs_separate_run_file() => (format!("./{RUN_FILE}"), None),
             None => (self.run_link().to_owned(), None),
         };
-        let Self { embed, autoplay, theme, lang, .. } = *self;
-        EmbedOptions { embed, scenario, exercise: None, student: None, at, autoplay, theme, lang }
+        let Self { layout: embed, autoplay, theme, lang, .. } = *self;
+        EmbedOptions {
+            layout: embed,
+            scenario,
+            exercise: None,
+            student: None,
+            at,
+            autoplay,
+            theme,
+            lang,
+        }
     }
 
     /// Returns the chosen options without any reference to a separate run file.
     fn inline_options(&self) -> EmbedOptions {
         let options = self.options();
-        if self.key.is_some() {
+        if self.builtin_key.is_some() {
             options
         } else {
             EmbedOptions { scenario: self.run_link().to_owned(), ..options }
@@ -346,32 +358,33 @@ impl EmbedDialog {
 
     /// Returns whether the run must be a file next to the host page. Only the custom element can
     /// fetch such a file; an iframe cannot.
-    /*>>needs_separate_run_file*/ fn is_sibling_file(&self) -> bool {
+    fn needs_separate_run_file(&self) -> bool {
         self.form == SnippetForm::Element
-            && self.key.is_none()
-            && self.run_link().len() > share::FRAGMENT_MAX
+            && self.builtin_key.is_none()
+            && self.run_link().len() > share::FRAGMENT_LENGTH_MAX
     }
 
     /// Returns the run's URL in the playground, or an empty string if the run is too long for a
     /// link.
     fn playground_url(&self) -> String {
-        if self.run_link().len() > share::FRAGMENT_MAX {
+        if self.run_link().len() > share::FRAGMENT_LENGTH_MAX {
             String::new()
         } else {
-            address::playground(self.run_link())
+            page_url::playground_url(self.run_link())
         }
     }
 
     /// Returns the available locations for the still picture.
     fn locations(&self) -> Vec<PictureLocation> {
-        let site = self.key.is_some().then_some(PictureLocation::Site);
+        let site = self.builtin_key.is_some().then_some(PictureLocation::Site);
         site.into_iter().chain([PictureLocation::Inline, PictureLocation::File]).collect()
     }
 
     fn location(&self) -> PictureLocation {
         // Base64 turns 3 bytes into 4.
-        let fits_inline = || self.svg.as_ref().is_some_and(|svg| svg.len() < PICTURE_LIMIT * 3 / 4);
-        let default_location = || match self.key {
+        let fits_inline =
+            || self.svg.as_ref().is_some_and(|svg| svg.len() < INLINE_PICTURE_CHARS_MAX * 3 / 4);
+        let default_location = || match self.builtin_key {
             Some(_) => PictureLocation::Site,
             None if fits_inline() => PictureLocation::Inline,
             None => PictureLocation::File,
@@ -381,12 +394,12 @@ impl EmbedDialog {
 
     /// Returns the URL of the still picture for use in the snippet.
     fn picture_url(&self) -> String {
-        match (self.location(), self.key, &self.svg) {
-            (PictureLocation::Site, Some(key), _) if self.embed.starts_with_picture => {
-                format!("{}embed/stills/{key}.subject.svg", address::site())
+        match (self.location(), self.builtin_key, &self.svg) {
+            (PictureLocation::Site, Some(key), _) if self.layout.starts_with_picture => {
+                format!("{}embed/stills/{key}.subject.svg", page_url::site_root_url())
             }
             (PictureLocation::Site, Some(key), _) => {
-                format!("{}embed/stills/{key}.svg", address::site())
+                format!("{}embed/stills/{key}.svg", page_url::site_root_url())
             }
             (PictureLocation::Inline, _, Some(svg)) => data_url(svg),
             _ => PICTURE_FILE.to_owned(),
@@ -398,9 +411,9 @@ impl EmbedDialog {
             form: self.form,
             options: &self.options(),
             height: self.height,
-            site: &address::site(),
+            site: &page_url::site_root_url(),
             title: &self.title,
-            picture: &self.picture_url(),
+            picture_url: &self.picture_url(),
             playground_url: &self.playground_url(),
             start_label: self.lang.unwrap_or(lang).translate(Text::EmbedDialogWithoutScript),
         };
@@ -409,12 +422,12 @@ impl EmbedDialog {
 
     /// Requests a still picture with the chosen options from the worker, which is fetched on first
     /// use.
-    /*>>request_picture*/ fn draw(&mut self, cx: &Context<Self>) {
+    fn request_picture(&mut self, cx: &Context<Self>) {
         let colour_scheme =
             if self.theme == Some(Theme::Dark) { ColourScheme::Dark } else { ColourScheme::Light };
-        let job = Job::Write(ExportRequest {
-            run: self.run_link().to_owned(),
-            what: self.embed.figure_kind().key().to_owned(),
+        let job = WorkerJob::Write(ExportRequest {
+            run_fragment: self.run_link().to_owned(),
+            format: self.layout.figure_kind().key().to_owned(),
             lang: self.lang.unwrap_or(cx.props().ui.lang).tag().to_owned(),
             colour_scheme: colour_scheme.class_name().to_owned(),
             width: 960,
@@ -422,12 +435,12 @@ impl EmbedDialog {
             link: None,
         });
         match BackgroundWorker::start_or_send(
-            &mut self.background,
+            &mut self.worker,
             &job,
             &cx.link().callback(Msg::FromWorker),
         ) {
             Ok(()) => self.pending_count += 1,
-            Err(error) => self.problem = Some(error),
+            Err(error) => self.error = Some(error),
         }
     }
 
@@ -443,8 +456,8 @@ impl EmbedDialog {
             WorkerMessage::Failed(error) => {
                 // A failed worker may have terminated, so let the next request start a new one.
                 self.pending_count = 0;
-                self.background = None;
-                self.problem = Some(error);
+                self.worker = None;
+                self.error = Some(error);
             }
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)
@@ -454,16 +467,17 @@ impl EmbedDialog {
     }
 
     fn copy(&self, cx: &Context<Self>) {
-        let is_copied = browser::copy(&self.markup(cx.props().ui.lang));
+        let is_copied = browser::copy_to_clipboard(&self.markup(cx.props().ui.lang));
         cx.link().send_future(async { Msg::Copied(is_copied.await) });
     }
 
-    /*>>fetch_offline_template*/ fn fetch(&mut self, cx: &Context<Self>) {
+    fn fetch_offline_template(&mut self, cx: &Context<Self>) {
         self.is_fetching_template = true;
         let link = cx.link().clone();
         spawn_local(async move {
-            let template = browser::fetch_text(&format!("{}{TEMPLATE}", address::site())).await;
-            link.send_message(Msg::Loaded(template.map(Rc::from)));
+            let template =
+                browser::fetch_text(&format!("{}{TEMPLATE_PATH}", page_url::site_root_url())).await;
+            link.send_message(Msg::TemplateLoaded(template.map(Rc::from)));
         });
     }
 
@@ -473,7 +487,7 @@ impl EmbedDialog {
             self.svg.as_deref().ok_or_else(|| scene.translate(Text::ExportDrawing).to_owned())?;
         let lang = self.lang.unwrap_or(scene.ui.lang);
         let options = self.inline_options();
-        let site = address::site();
+        let site = page_url::site_root_url();
         if options.scenario.len() > VALUE_BYTES_MAX {
             return Err(format!("scenario has more than {VALUE_BYTES_MAX} bytes"));
         }

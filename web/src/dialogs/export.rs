@@ -6,18 +6,20 @@
 
 mod clip;
 
-use crate::address;
-use crate::background::{BackgroundWorker, Job, WorkerMessage};
+use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
 use crate::browser::save;
+use crate::page_url;
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
-use crate::widgets::form::{checkbox, chooser};
-use clip::Clip;
+use crate::widgets::form::{checkbox, labelled_select};
+use clip::ClipExport;
 use std::collections::VecDeque;
 use std::rc::Rc;
 use switchyard::link::RunLink;
 use switchyard_picture::numbers::format_time;
-use switchyard_picture::still::{ColourScheme, DataExport, ExportRequest, Kind, Request};
+use switchyard_picture::still::{
+    ColourScheme, DataExport, ExportRequest, FigureKind, FigureOptions,
+};
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, html};
 
@@ -27,9 +29,9 @@ const SCALES: [u32; 4] = [1, 2, 3, 4];
 /// A message to the export dialog.
 pub enum Msg {
     /// Selects the kind of figure.
-    Kind(Kind),
+    Kind(FigureKind),
     /// Selects the colour scheme.
-    /*>>SetColourScheme*/ SetBackground(ColourScheme),
+    SetColourScheme(ColourScheme),
     /// Selects the scale factor of the PNG.
     Scale(u32),
     /// Sets whether the figure has a caption.
@@ -39,9 +41,9 @@ pub enum Msg {
     /// A message from the background worker.
     FromWorker(WorkerMessage),
     /// Downloads the figure, as a PNG if `true` and as an SVG otherwise.
-    /*>>SaveFigure*/ Save(bool),
+    SaveFigure(bool),
     /// Downloads the run's data in this format.
-    /*>>SaveData*/ Write(DataExport),
+    SaveData(DataExport),
     /// Conversion to PNG failed with this message.
     Failed(String),
 }
@@ -53,12 +55,12 @@ enum ExportPurpose {
 }
 
 /// The export dialog component.
-/*>>ExportDialog*/ pub struct Export {
+pub struct ExportDialog {
     /// The run as an encoded link, at the time when the dialog was opened.
     run: String,
     /// The simulated time of the export, formatted for file names.
     timestamp: String,
-    kind: Kind,
+    kind: FigureKind,
     colour_scheme: ColourScheme,
     scale: u32,
     caption: bool,
@@ -66,11 +68,11 @@ enum ExportPurpose {
     svg: Option<Rc<str>>,
     /// The purposes of the pending requests, in the order in which the worker answers them.
     pending: VecDeque<ExportPurpose>,
-    /*>>worker*/ background: Option<BackgroundWorker>,
-    /*>>error*/ problem: Option<String>,
+    worker: Option<BackgroundWorker>,
+    error: Option<String>,
 }
 
-impl Component for Export {
+impl Component for ExportDialog {
     type Message = Msg;
     type Properties = Scene;
 
@@ -82,9 +84,9 @@ impl Component for Export {
             run,
             timestamp: format_time(session.now()).replace(':', "-"),
             kind: if cx.props().ui.shows_picture(&cx.props().frame) {
-                Kind::Subject
+                FigureKind::Subject
             } else {
-                Kind::Stage
+                FigureKind::Stage
             },
             colour_scheme: ColourScheme::Light,
             scale: 2,
@@ -92,8 +94,8 @@ impl Component for Export {
             link: true,
             svg: None,
             pending: VecDeque::new(),
-            background: None,
-            problem: None,
+            worker: None,
+            error: None,
         };
         export.send_request(cx, export.kind.key(), ExportPurpose::Preview);
         export
@@ -102,7 +104,7 @@ impl Component for Export {
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         match msg {
             Msg::Kind(kind) => self.kind = kind,
-            Msg::SetBackground(colour_scheme) => self.colour_scheme = colour_scheme,
+            Msg::SetColourScheme(colour_scheme) => self.colour_scheme = colour_scheme,
             Msg::Caption(caption) => self.caption = caption,
             Msg::Link(link) => self.link = link,
             Msg::Scale(scale) => {
@@ -113,17 +115,17 @@ impl Component for Export {
                 self.on_worker_message(message);
                 return true;
             }
-            Msg::Save(as_png) => {
+            Msg::SaveFigure(as_png) => {
                 self.save(cx, as_png);
                 return true;
             }
-            Msg::Write(data) => {
+            Msg::SaveData(data) => {
                 let name = format!("switchyard-{}.{}", self.timestamp, data.extension());
                 self.send_request(cx, data.extension(), ExportPurpose::File(data, name));
                 return true;
             }
             Msg::Failed(error) => {
-                self.problem = Some(error);
+                self.error = Some(error);
                 return true;
             }
         }
@@ -140,8 +142,8 @@ impl Component for Export {
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
-        let kinds =
-            Kind::ALL.map(|kind| (kind.key().to_owned(), scene.translate(kind.label()).to_owned()));
+        let kinds = FigureKind::ALL
+            .map(|kind| (kind.key().to_owned(), scene.translate(kind.label()).to_owned()));
         let scheme_labels = [Text::ExportThemeLight, Text::ExportThemeDark, Text::ExportThemePrint];
         let scheme_options: Vec<_> = ColourScheme::ALL
             .iter()
@@ -151,33 +153,34 @@ impl Component for Export {
             })
             .collect();
         let scales = SCALES.map(|scale| (scale.to_string(), format!("{scale}×")));
-        let on_kind =
-            link.callback(|index: usize| Msg::Kind(Kind::ALL[index.min(Kind::ALL.len() - 1)]));
+        let on_kind = link.callback(|index: usize| {
+            Msg::Kind(FigureKind::ALL[index.min(FigureKind::ALL.len() - 1)])
+        });
         let on_scheme =
-            link.callback(|index: usize| Msg::SetBackground(ColourScheme::ALL[index.min(2)]));
+            link.callback(|index: usize| Msg::SetColourScheme(ColourScheme::ALL[index.min(2)]));
         let on_scale = link.callback(|index: usize| Msg::Scale(SCALES[index.min(3)]));
         let lacks_preview = self.svg.is_none();
         html! {
             <Modal scene={scene.clone()} title={Text::ExportTitle} name="export-sheet">
                 <div class="export">
                     <div class="export-choices">
-                        { chooser(scene, Text::ExportKind, "export-kind", &kinds, self.kind.key(), on_kind) }
-                        { chooser(scene, Text::ExportTheme, "export-dress", &scheme_options, self.colour_scheme.class_name(), on_scheme) }
-                        { chooser(scene, Text::ExportScale, "export-scale", &scales, &self.scale.to_string(), on_scale) }
+                        { labelled_select(scene, Text::ExportKind, "export-kind", &kinds, self.kind.key(), on_kind) }
+                        { labelled_select(scene, Text::ExportTheme, "export-dress", &scheme_options, self.colour_scheme.class_name(), on_scheme) }
+                        { labelled_select(scene, Text::ExportScale, "export-scale", &scales, &self.scale.to_string(), on_scale) }
                         { checkbox(scene, Text::ExportCaption, "export-caption", self.caption, link.callback(Msg::Caption)) }
                         { checkbox(scene, Text::ExportLink, "export-link", self.link, link.callback(Msg::Link)) }
                         <div class="export-files">
-                            <button class="plain main" data-testid="save-svg" disabled={lacks_preview} onclick={link.callback(|_| Msg::Save(false))}>{ scene.translate(Text::SaveSvg) }</button>
-                            <button class="plain boxed" data-testid="save-png" disabled={lacks_preview} onclick={link.callback(|_| Msg::Save(true))}>{ scene.translate(Text::SavePng) }</button>
+                            <button class="plain main" data-testid="save-svg" disabled={lacks_preview} onclick={link.callback(|_| Msg::SaveFigure(false))}>{ scene.translate(Text::SaveSvg) }</button>
+                            <button class="plain boxed" data-testid="save-png" disabled={lacks_preview} onclick={link.callback(|_| Msg::SaveFigure(true))}>{ scene.translate(Text::SavePng) }</button>
                         </div>
-                        if self.kind != Kind::Storyboard {
-                            <Clip scene={scene.clone()} request={self.build_request(cx, self.kind.key())} />
+                        if self.kind != FigureKind::Storyboard {
+                            <ClipExport scene={scene.clone()} request={self.build_request(cx, self.kind.key())} />
                         }
                         <h3>{ scene.translate(Text::ExportData) }</h3>
                         <div class="export-files">
                             { for DataExport::ALL.map(|data| html! {
                                 <button class="plain boxed" data-testid={format!("save-{}", data.extension())}
-                                    onclick={link.callback(move |_| Msg::Write(data))}>{ scene.translate(data.label()) }</button>
+                                    onclick={link.callback(move |_| Msg::SaveData(data))}>{ scene.translate(data.label()) }</button>
                             }) }
                         </div>
                     </div>
@@ -188,34 +191,34 @@ impl Component for Export {
     }
 }
 
-impl Export {
+impl ExportDialog {
     /// Returns a request with the current options. `output_key` is the key of a figure kind or the
     /// extension of a data format.
     fn build_request(&self, cx: &Context<Self>, output_key: &str) -> ExportRequest {
         ExportRequest {
-            run: self.run.clone(),
-            what: output_key.to_owned(),
+            run_fragment: self.run.clone(),
+            format: output_key.to_owned(),
             lang: cx.props().ui.lang.tag().to_owned(),
             colour_scheme: self.colour_scheme.class_name().to_owned(),
-            width: Request::default().width,
+            width: FigureOptions::default().width,
             caption: self.caption,
-            link: self.link.then(|| address::link(&self.run)),
+            link: self.link.then(|| page_url::url_with_fragment(&self.run)),
         }
     }
 
     /// Sends an export request to the worker, which is fetched on first use.
     fn send_request(&mut self, cx: &Context<Self>, output_key: &str, purpose: ExportPurpose) {
-        let job = Job::Write(self.build_request(cx, output_key));
+        let job = WorkerJob::Write(self.build_request(cx, output_key));
         match BackgroundWorker::start_or_send(
-            &mut self.background,
+            &mut self.worker,
             &job,
             &cx.link().callback(Msg::FromWorker),
         ) {
             Ok(()) => {
                 self.pending.push_back(purpose);
-                self.problem = None;
+                self.error = None;
             }
-            Err(error) => self.problem = Some(error),
+            Err(error) => self.error = Some(error),
         }
     }
 
@@ -223,9 +226,9 @@ impl Export {
         match message {
             WorkerMessage::Written(text) => match self.pending.pop_front() {
                 Some(ExportPurpose::File(DataExport::Database, name)) => {
-                    self.problem = save::database(&text, &name).err()
+                    self.error = save::database(&text, &name).err()
                 }
-                Some(ExportPurpose::File(_, name)) => self.problem = save::text(&text, &name).err(),
+                Some(ExportPurpose::File(_, name)) => self.error = save::text(&text, &name).err(),
                 // Only the most recently requested preview is up to date.
                 Some(ExportPurpose::Preview)
                     if !self.pending.iter().any(|next| matches!(next, ExportPurpose::Preview)) =>
@@ -237,8 +240,8 @@ impl Export {
             WorkerMessage::Failed(error) => {
                 // A failed worker may have terminated, so let the next request start a new one.
                 self.pending.clear();
-                self.background = None;
-                self.problem = Some(error);
+                self.worker = None;
+                self.error = Some(error);
             }
             WorkerMessage::Ready
             | WorkerMessage::Progress(..)
@@ -253,12 +256,12 @@ impl Export {
         if as_png {
             save::png(svg, self.scale, format!("{name}.png"), cx.link().callback(Msg::Failed));
         } else {
-            self.problem = save::text(svg, &format!("{name}.svg")).err();
+            self.error = save::text(svg, &format!("{name}.svg")).err();
         }
     }
 
     fn preview(&self, scene: &Scene) -> Html {
-        if let Some(error) = &self.problem {
+        if let Some(error) = &self.error {
             return html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[error]) }</p> };
         }
         match &self.svg {

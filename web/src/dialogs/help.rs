@@ -2,13 +2,13 @@
 
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
-use switchyard_picture::actions::{ACTIONS, Group, key_label};
+use switchyard_picture::actions::{ACTIONS, ActionGroup, shortcut_label};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Renders the help dialog.
-/*>>help_dialog*/ pub fn help(scene: &Scene) -> Html {
-    let group = |group: Group, title: Text| {
+pub fn help_dialog(scene: &Scene) -> Html {
+    let group = |group: ActionGroup, title: Text| {
         let listed = ACTIONS.iter().filter(|action| action.group == group);
         html! {
             <section>
@@ -17,7 +17,7 @@ use yew::{Html, html};
                     { for listed.map(|action| html! {
                         <div key={action.key}>
                             <dt>{ scene.translate(action.label) }</dt>
-                            <dd>{ for action.keys.iter().map(|key| html! { <kbd>{ key_label(key) }</kbd> }) }</dd>
+                            <dd>{ for action.shortcuts.iter().map(|key| html! { <kbd>{ shortcut_label(key) }</kbd> }) }</dd>
                         </div>
                     }) }
                 </dl>
@@ -30,9 +30,9 @@ use yew::{Html, html};
             <p>{ scene.translate(Text::HelpKeys) }</p>
             <p><a href="../learn/">{ scene.translate(Text::Lessons) }</a>{ ": " }{ scene.translate(Text::LessonsHint) }</p>
             <div class="columns">
-                { group(Group::Time, Text::GroupTime) }
-                { group(Group::Node, Text::GroupNodes) }
-                { group(Group::Page, Text::GroupPage) }
+                { group(ActionGroup::Time, Text::GroupTime) }
+                { group(ActionGroup::Node, Text::GroupNodes) }
+                { group(ActionGroup::Page, Text::GroupPage) }
             </div>
         </Modal>
     }

@@ -3,9 +3,9 @@
 use crate::state::action::ActionContext;
 use crate::state::{Command, Dialog, Layout, Scene};
 use crate::widgets::dialog::Modal;
-use crate::widgets::headline::related;
+use crate::widgets::headline::related_links;
 use crate::widgets::icons::icon;
-use switchyard_picture::actions::{self, key_label};
+use switchyard_picture::actions::{self, shortcut_label};
 use switchyard_picture::text::Text;
 use yew::{Callback, Html, html};
 
@@ -35,16 +35,17 @@ const GROUPS: [&[(&str, &str)]; 4] = [
 ];
 
 /// Renders the menu.
-/*>>menu_dialog*/ pub fn menu(scene: &Scene) -> Html {
+pub fn menu_dialog(scene: &Scene) -> Html {
     let ui = &scene.ui;
     let theme = scene.fill(Text::Theme, &[scene.translate(ui.theme.label())]);
     let auto_slowdown = Layout { auto_slowdown: !ui.layout.auto_slowdown, ..ui.layout };
-    let cluster_first = Layout { cluster_first: !ui.layout.cluster_first, ..ui.layout };
+    let cluster_first =
+        Layout { prefers_cluster_view: !ui.layout.prefers_cluster_view, ..ui.layout };
     let shows_details = Layout { shows_details: !ui.layout.shows_details, ..ui.layout };
-    let details_label = if ui.layout.shows_details { Text::LessClose } else { Text::LookCloser };
+    let details_label = if ui.layout.shows_details { Text::LessDetail } else { Text::MoreDetail };
     html! {
         <Modal scene={scene.clone()} title={Text::Menu} name="menu-sheet">
-            { related(scene) }
+            { related_links(scene) }
             { for GROUPS.iter().map(|group| html! { <ul class="menu">{ for group.iter().map(|(key, test_id)| entry(scene, key, test_id)) }</ul> }) }
             <ul class="menu">
                 <li><button class="plain" data-testid="menu-closer" onclick={close_and_send(scene, Command::SetLayout(shows_details))}>
@@ -53,8 +54,8 @@ const GROUPS: [&[(&str, &str)]; 4] = [
                     { icon("theme") }<span>{ theme }</span></button></li>
                 <li><button class="plain" data-testid="ease" aria-pressed={ui.layout.auto_slowdown.to_string()} onclick={close_and_send(scene, Command::SetLayout(auto_slowdown))}>
                     { icon("slower") }<span>{ scene.translate(Text::SlowElections) }</span>{ if ui.layout.auto_slowdown { "✓" } else { "" } }</button></li>
-                <li><button class="plain" data-testid="cluster-first" aria-pressed={ui.layout.cluster_first.to_string()} onclick={close_and_send(scene, Command::SetLayout(cluster_first))}>
-                    { icon("protocols") }<span>{ scene.translate(Text::AlwaysCluster) }</span>{ if ui.layout.cluster_first { "✓" } else { "" } }</button></li>
+                <li><button class="plain" data-testid="cluster-first" aria-pressed={ui.layout.prefers_cluster_view.to_string()} onclick={close_and_send(scene, Command::SetLayout(cluster_first))}>
+                    { icon("protocols") }<span>{ scene.translate(Text::AlwaysCluster) }</span>{ if ui.layout.prefers_cluster_view { "✓" } else { "" } }</button></li>
             </ul>
         </Modal>
     }
@@ -71,7 +72,7 @@ fn close_and_send(scene: &Scene, command: Command) -> Callback<yew::MouseEvent> 
 }
 
 fn entry(scene: &Scene, key: &'static str, test_id: &'static str) -> Html {
-    let Some(action) = actions::action(key) else { return html! {} };
+    let Some(action) = actions::find_action(key) else { return html! {} };
     let availability = ActionContext::new(&scene.frame, &scene.ui).command(action);
     let title = availability.as_ref().err().cloned();
     let disabled = availability.is_err();
@@ -83,7 +84,7 @@ fn entry(scene: &Scene, key: &'static str, test_id: &'static str) -> Html {
         <li key={key}>
             <button class="plain" data-testid={test_id} {lang} {title} aria-disabled={disabled.to_string()} {onclick}>
                 { icon(key) }<span>{ scene.translate(label) }</span>
-                if let Some(key) = action.keys.first() { <kbd>{ key_label(key) }</kbd> }
+                if let Some(key) = action.shortcuts.first() { <kbd>{ shortcut_label(key) }</kbd> }
             </button>
         </li>
     }
@@ -93,7 +94,7 @@ fn entry(scene: &Scene, key: &'static str, test_id: &'static str) -> Html {
 pub fn menu_button(scene: &Scene) -> Html {
     html! {
         <button class="plain menu-open" data-testid="menu" aria-haspopup="dialog" aria-label={scene.translate(Text::Menu)}
-            onclick={scene.on(Command::ToggleDialog(Dialog::Menu))}>
+            onclick={scene.command_callback(Command::ToggleDialog(Dialog::Menu))}>
             { icon("menu") }<span class="word">{ scene.translate(Text::Menu) }</span>
         </button>
     }

@@ -6,12 +6,12 @@
 //! come last, with the reason.
 
 use crate::state::action::ActionContext;
-use crate::state::{Command, Scene, Selected};
+use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::dialog::Modal;
-use crate::{address, browser, panels};
+use crate::{browser, page_url, panels};
 use js_sys::{Array, Reflect};
 use switchyard::view::Health;
-use switchyard_picture::actions::{ACTIONS, Action, key_label};
+use switchyard_picture::actions::{ACTIONS, Action, shortcut_label};
 use switchyard_picture::library;
 use switchyard_picture::text::{Text, scenario_title};
 use switchyard_picture::theme::Theme;
@@ -21,7 +21,7 @@ use web_sys::{HtmlInputElement, ScrollIntoViewOptions, ScrollLogicalPosition};
 use yew::{Component, Context, Html, InputEvent, KeyboardEvent, TargetCast, html};
 
 /// Number of match ranks (see `rank`). Entries that match less well are not listed.
-/*>>RANK_COUNT*/ const RANK_MAX: u8 = 3;
+const RANK_COUNT: u8 = 3;
 /// Maximum number of tasks listed.
 const TASKS_MAX: usize = 30;
 /// Number of entries that Page Up and Page Down move by.
@@ -29,7 +29,7 @@ const PAGE_STEP: usize = 10;
 
 /// The effect of choosing an entry.
 #[derive(Clone)]
-/*>>EntryEffect*/ enum Pick {
+enum EntryEffect {
     /// An action, whose command is determined when the entry is chosen.
     Action(&'static Action),
     /// A command, and the ID of the element to focus afterwards.
@@ -44,9 +44,9 @@ struct Entry {
     label: String,
     /// An alternative name that the query can match.
     alias: &'static str,
-    /*>>effect*/ pick: Pick,
+    effect: EntryEffect,
     /// The reason why the entry is currently unavailable, if it is.
-    /*>>unavailable_reason*/ reason: Option<String>,
+    unavailable_reason: Option<String>,
 }
 
 /// A message to the palette.
@@ -90,7 +90,7 @@ impl Component for Palette {
                     query: query.clone(),
                     highlighted: 0,
                 };
-                if let Some(found) = switchyard_browser::search(&query) {
+                if let Some(found) = switchyard_browser::search_site(&query) {
                     let found = async {
                         JsFuture::from(found)
                             .await
@@ -116,8 +116,8 @@ impl Component for Palette {
                 let Some(entry) = self.entries.get(index.unwrap_or(self.highlighted)) else {
                     return false;
                 };
-                match &entry.pick {
-                    Pick::Action(action) => {
+                match &entry.effect {
+                    EntryEffect::Action(action) => {
                         let Ok(command) =
                             ActionContext::new(&scene.frame, &scene.ui).command(action)
                         else {
@@ -126,14 +126,14 @@ impl Component for Palette {
                         scene.send(Command::CloseDialog);
                         scene.send(command);
                     }
-                    Pick::Navigate(command, focus_id) => {
+                    EntryEffect::Navigate(command, focus_id) => {
                         scene.send(Command::CloseDialog);
                         scene.send((**command).clone());
                         browser::focus_soon(focus_id.clone());
                     }
-                    Pick::Page(page) => {
+                    EntryEffect::Page(page) => {
                         scene.send(Command::CloseDialog);
-                        address::go_to(page);
+                        page_url::go_to(page);
                     }
                 }
                 return false;
@@ -181,7 +181,7 @@ impl Component for Palette {
                 <ul class="entries" id="entries" role="listbox" aria-label={scene.translate(Text::Palette)}>
                     { for self.entries.iter().enumerate().map(|(index, entry)| self.entry(cx, index, entry)) }
                 </ul>
-                <p class="soft" role="status">{ scene.ui.lang.count(self.entries.len() as u64, Text::PaletteOne, Text::PaletteCount) }</p>
+                <p class="soft" role="status">{ scene.ui.lang.translate_count(self.entries.len() as u64, Text::PaletteOne, Text::PaletteCount) }</p>
             </Modal>
         }
     }
@@ -200,17 +200,17 @@ impl Component for Palette {
 
 impl Palette {
     fn entry(&self, cx: &Context<Self>, index: usize, entry: &Entry) -> Html {
-        let key = match entry.pick {
-            Pick::Action(action) => {
-                action.keys.first().map(|key| html! { <kbd>{ key_label(key) }</kbd> })
+        let key = match entry.effect {
+            EntryEffect::Action(action) => {
+                action.shortcuts.first().map(|key| html! { <kbd>{ shortcut_label(key) }</kbd> })
             }
-            Pick::Navigate(..) | Pick::Page(_) => None,
+            EntryEffect::Navigate(..) | EntryEffect::Page(_) => None,
         };
         html! {
             <li key={index} id={format!("entry-{index}")} role="option" aria-selected={(index == self.highlighted).to_string()}
-                aria-disabled={entry.reason.is_some().then_some("true")} data-testid="entry" onclick={cx.link().callback(move |_| Msg::Pick(Some(index)))}>
+                aria-disabled={entry.unavailable_reason.is_some().then_some("true")} data-testid="entry" onclick={cx.link().callback(move |_| Msg::Pick(Some(index)))}>
                 <span class="entry-kind">{ &entry.kind }</span>
-                <span class="entry-label">{ &entry.label }if let Some(reason) = &entry.reason { <small>{ reason }</small> }</span>
+                <span class="entry-label">{ &entry.label }if let Some(reason) = &entry.unavailable_reason { <small>{ reason }</small> }</span>
                 { key }
             </li>
         }
@@ -221,19 +221,27 @@ impl Palette {
 /// last.
 fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
     // One bucket per rank for the available entries, then one per rank for the unavailable ones.
-    let mut ranks: [Vec<Entry>; 2 * RANK_MAX as usize] = Default::default();
+    let mut ranks: [Vec<Entry>; 2 * RANK_COUNT as usize] = Default::default();
     let mut add_entry = |entry: Entry| {
         if let Some(rank) = rank(query, &entry.label, entry.alias) {
-            ranks[usize::from(rank + if entry.reason.is_some() { RANK_MAX } else { 0 })]
-                .push(entry);
+            ranks[usize::from(
+                rank + if entry.unavailable_reason.is_some() { RANK_COUNT } else { 0 },
+            )]
+            .push(entry);
         }
     };
     let action_context = ActionContext::new(&scene.frame, &scene.ui);
     for action in ACTIONS.iter().filter(|action| action.key != "palette") {
         let label = scene.translate(action.label).to_owned();
         let reason = action_context.command(action).err();
-        let kind = scene.translate(Text::EntryVerb).to_owned();
-        add_entry(Entry { kind, label, alias: action.key, pick: Pick::Action(action), reason });
+        let kind = scene.translate(Text::PaletteKindAction).to_owned();
+        add_entry(Entry {
+            kind,
+            label,
+            alias: action.key,
+            effect: EntryEffect::Action(action),
+            unavailable_reason: reason,
+        });
     }
     let mut add_target =
         |kind: Text, label: String, alias: &'static str, command: Command, focus_id: &str| {
@@ -242,13 +250,13 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
                 kind,
                 label,
                 alias,
-                pick: Pick::Navigate(Box::new(command), focus_id.to_owned()),
-                reason: None,
+                effect: EntryEffect::Navigate(Box::new(command), focus_id.to_owned()),
+                unavailable_reason: None,
             });
         };
     for tab in panels::available_tabs(scene) {
         add_target(
-            Text::EntryPanel,
+            Text::PaletteKindPanel,
             scene.vocabulary().translate(tab.label()),
             tab.key(),
             Command::ShowPanel(tab),
@@ -259,41 +267,41 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
     let select = Command::Select;
     for node in &view.control {
         add_target(
-            Text::EntryNode,
+            Text::PaletteKindNode,
             node.name.clone(),
             "",
-            select(Selected::Replica(node.id)),
+            select(SelectedItem::Replica(node.id)),
             "subject",
         );
     }
     for worker in view.workers.iter().filter(|worker| worker.health != Health::Removed) {
         add_target(
-            Text::EntryNode,
+            Text::PaletteKindNode,
             worker.name.clone(),
             "",
-            select(Selected::Worker(worker.id)),
+            select(SelectedItem::Worker(worker.id)),
             "subject",
         );
     }
     if !view.classes.is_empty() {
         add_target(
-            Text::EntryNode,
+            Text::PaletteKindNode,
             scene.translate(Text::Gateway).to_owned(),
             "gateway",
-            select(Selected::Gateway),
+            select(SelectedItem::Gateway),
             "subject",
         );
     }
     add_target(
-        Text::EntryNode,
+        Text::PaletteKindNode,
         scene.translate(Text::System).to_owned(),
         "system",
-        select(Selected::System),
+        select(SelectedItem::System),
         "subject",
     );
     for theme in Theme::ALL {
         let label = scene.fill(Text::Theme, &[scene.translate(theme.label())]);
-        add_target(Text::EntryPage, label, theme.key(), Command::SetTheme(theme), "");
+        add_target(Text::PaletteKindPage, label, theme.key(), Command::SetTheme(theme), "");
     }
     for (index, (key, title)) in library::builtins().enumerate() {
         let title = scenario_title(scene.ui.lang, key).unwrap_or(title);
@@ -307,13 +315,13 @@ fn entries(scene: &Scene, query: &str, pages: &Array) -> Vec<Entry> {
             view.workers.iter().flat_map(|worker| worker.running.iter().chain(&worker.queue.tasks));
         let matching = on_nodes
             .chain(&view.central.tasks)
-            .filter(|task| rank(query, &task.name, "").is_some_and(|rank| rank + 1 < RANK_MAX));
+            .filter(|task| rank(query, &task.name, "").is_some_and(|rank| rank + 1 < RANK_COUNT));
         for task in matching.take(TASKS_MAX) {
             add_target(
-                Text::EntryTask,
+                Text::PaletteKindTask,
                 task.name.clone(),
                 "",
-                select(Selected::Task(task.id)),
+                select(SelectedItem::Task(task.id)),
                 "subject",
             );
         }
@@ -333,23 +341,25 @@ fn search_entry(page: &JsValue) -> Option<Entry> {
         kind: text("kind")?,
         label: text("title")?,
         alias: "",
-        pick: Pick::Page(text("href")?),
-        reason: None,
+        effect: EntryEffect::Page(text("href")?),
+        unavailable_reason: None,
     })
 }
 
-/// Returns how well the lower-case `query` matches `label` or `alias`, which is the rank of its worst word: 0 if the word's first occurrence starts a word (a non-ASCII word may occur anywhere), 1 for another substring, 2 for a subsequence, and `None` otherwise.
+/// Returns how well the lower-case `query` matches `label` or `alias`, which is the rank of its
+/// worst word: 0 if the word's first occurrence starts a word (a non-ASCII word may occur
+/// anywhere), 1 for another substring, 2 for a subsequence, and `None` otherwise.
 fn rank(query: &str, label: &str, alias: &str) -> Option<u8> {
     let label = label.to_ascii_lowercase();
     let rank_against = |text: &str| {
         query
             .split_whitespace()
-            .try_fold(0, |worst: u8, word| Some(worst.max(distance(word, text)?)))
+            .try_fold(0, |worst: u8, word| Some(worst.max(word_rank(word, text)?)))
     };
     [rank_against(&label), rank_against(alias)].into_iter().flatten().min()
 }
 
-/*>>word_rank*/ fn distance(word: &str, text: &str) -> Option<u8> {
+fn word_rank(word: &str, text: &str) -> Option<u8> {
     if let Some(at) = text.find(word) {
         let starts_word =
             text[..at].chars().next_back().is_none_or(|before| !before.is_alphanumeric());

@@ -8,10 +8,10 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Renders the template dialog.
-/*>>templates_dialog*/ pub fn templates(scene: &Scene) -> Html {
+pub fn templates_dialog(scene: &Scene) -> Html {
     let choice = |index: Option<usize>, key: &str, title: Text, hint: Text| {
         html! {
-            <li><button data-testid={format!("template-{key}")} onclick={scene.on(Command::Build(BuildRequest::Open(index)))}>
+            <li><button data-testid={format!("template-{key}")} onclick={scene.command_callback(Command::Build(BuildRequest::Open(index)))}>
                 <b>{ scene.translate(title) }</b><span class="soft">{ scene.translate(hint) }</span>
             </button></li>
         }
@@ -20,7 +20,7 @@ use yew::{Html, html};
         <Modal scene={scene.clone()} title={Text::BuildTitle} name="templates">
             <ul class="templates">
                 { for TEMPLATES.iter().enumerate().map(|(index, template)| choice(Some(index), template.key, template.title, template.hint)) }
-                if scene.ui.exercise.is_none() { { choice(None, "this", Text::BuildThis, Text::BuildThisHint) } }
+                if scene.ui.exercise.is_none() { { choice(None, "this", Text::BuildCurrentScenario, Text::BuildCurrentScenarioHint) } }
             </ul>
         </Modal>
     }

@@ -1,15 +1,15 @@
 //! The inspector of a container: status, node, why it is pending, decisions and history.
 
-use super::parts::{fact, heading, verdict_list};
-use super::task::{history, reasons};
-use crate::state::{Command, Scene, Selected};
+use super::parts::{heading, property_row, verdict_list};
+use super::task::{event_history, recent_decision_cards};
+use crate::state::{Command, Scene, SelectedItem};
 use switchyard::ids::{ContainerId, Seq};
 use switchyard::view::ContainerView;
 use switchyard_picture::layout::card;
 use switchyard_picture::numbers::{format_duration, format_time, format_trimmed};
 use switchyard_picture::scan::EventScan;
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::container::{status_text, stop_text};
+use switchyard_picture::wording::container::{status_text, stop_reason_text};
 use yew::{Html, Properties, component, html, use_mut_ref};
 
 /// Maximum number of containers in a list.
@@ -28,23 +28,23 @@ pub(super) fn ContainerTimeline(props: &Props) -> Html {
     let scan = use_mut_ref(|| (*id, EventScan::default()));
     let mut scan = scan.borrow_mut();
     let (scanned_id, event_scan) = &mut *scan;
-if *scanned_id != *id {
-*scanned_id = *id;
-*event_scan = EventScan::default();
-}
-event_scan.update(&scene.frame, |event| event.kind.container() == Some(*id));
-let events: Vec<Seq> = event_scan.range(0..event_scan.len()).collect();
+    if *scanned_id != *id {
+        *scanned_id = *id;
+        *event_scan = EventScan::default();
+    }
+    event_scan.update(&scene.frame, |event| event.kind.container() == Some(*id));
+    let events: Vec<Seq> = event_scan.range(0..event_scan.len()).collect();
     let name = scene.frame.container_name(*id);
     html! {
         <>
             { scene.frame.container(*id).map_or_else(|| heading(&name, scene.translate(Text::ContainerGone)), |container| summary(scene, container)) }
             <section>
                 <h3>{ scene.translate(Text::Why) }</h3>
-                { reasons(scene, &events) }
+                { recent_decision_cards(scene, &events) }
             </section>
             <section>
                 <h3>{ scene.translate(Text::History) }</h3>
-                { history(scene, &events) }
+                { event_history(scene, &events) }
             </section>
         </>
     }
@@ -66,7 +66,7 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
             <header class="subject">
                 <h2><span class={format!("crate c-{} {}", service.0 % 8, state_class(container))}></span>{ &container.name }</h2>
                 <p>
-                    <button class="link" onclick={scene.on(Command::Select(Selected::Service(service)))}>
+                    <button class="link" onclick={scene.command_callback(Command::Select(SelectedItem::Service(service)))}>
                         { scene.frame.service_name(service) }
                     </button>
                     { " · " }{ scene.translate(status_text(container.status)) }
@@ -81,17 +81,17 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
             <section>
                 <h3>{ scene.translate(Text::State) }</h3>
                 <dl class="facts">
-                    { fact(scene.translate(Text::SinceRow), format_time(container.since)) }
+                    { property_row(scene.translate(Text::SinceRow), format_time(container.since)) }
                     if let Some(due) = container.due {
-                        { fact(scene.translate(Text::GoesOnRow), format!("{} ({})", format_time(due), format_duration(due.since(now)))) }
+                        { property_row(scene.translate(Text::NextStepRow), format!("{} ({})", format_time(due), format_duration(due.since(now)))) }
                     }
-                    if let Some(reason) = container.stop { { fact(scene.translate(Text::EndsBecauseRow), scene.translate(stop_text(reason))) } }
-                    if let Some(node) = container.node { { fact(scene.translate(Text::Node), scene.frame.node_name(node)) } }
-                    { fact(scene.translate(Text::ImageRow), container.image.clone()) }
-                    { fact(scene.translate(Text::RestartsRow), container.restarts.to_string()) }
-                    if container.failed_checks > 0 { { fact(scene.translate(Text::FailedChecksRow), container.failed_checks.to_string()) } }
-                    { fact(scene.translate(Text::AttemptRow), container.attempt.to_string()) }
-                    if !demands.is_empty() { { fact(scene.translate(Text::NeedsRow), demands.join(", ")) } }
+                    if let Some(reason) = container.stop { { property_row(scene.translate(Text::StopReasonRow), scene.translate(stop_reason_text(reason))) } }
+                    if let Some(node) = container.node { { property_row(scene.translate(Text::Node), scene.frame.node_name(node)) } }
+                    { property_row(scene.translate(Text::ImageRow), container.image.clone()) }
+                    { property_row(scene.translate(Text::RestartsRow), container.restarts.to_string()) }
+                    if container.failed_checks > 0 { { property_row(scene.translate(Text::FailedChecksRow), container.failed_checks.to_string()) } }
+                    { property_row(scene.translate(Text::AttemptRow), container.attempt.to_string()) }
+                    if !demands.is_empty() { { property_row(scene.translate(Text::NeedsRow), demands.join(", ")) } }
                 </dl>
             </section>
         </>
@@ -100,7 +100,7 @@ fn summary(scene: &Scene, container: &ContainerView) -> Html {
 
 /// Returns the CSS class for the status of `container`.
 pub fn state_class(container: &ContainerView) -> &'static str {
-    card::container_class(container.status)
+    card::container_css_class(container.status)
 }
 
 /// Renders a list of `containers`. Clicking a row selects that container.
@@ -110,13 +110,13 @@ pub(super) fn container_rows(
     hides_node: bool,
 ) -> Html {
     if containers.is_empty() {
-        return html! { <p class="soft">{ scene.translate(Text::Nobody) }</p> };
+        return html! { <p class="soft">{ scene.translate(Text::EmptyList) }</p> };
     }
     html! {
         <ol class="tasks">
             { for containers.iter().take(CONTAINERS_MAX).map(|container| html! {
                 <li key={container.id.0}>
-                    <button data-testid={format!("container-{}", container.name)} onclick={scene.on(Command::Select(Selected::Container(container.id)))}>
+                    <button data-testid={format!("container-{}", container.name)} onclick={scene.command_callback(Command::Select(SelectedItem::Container(container.id)))}>
                         <span class={format!("crate c-{} {}", container.service.0 % 8, state_class(container))}></span>
                         <span>{ &container.name }</span>
                         <span class="soft">{ row_label(scene, container, hides_node) }</span>

@@ -4,12 +4,12 @@
 use super::funnel::FunnelCard;
 use crate::state::{Command, Scene};
 use switchyard::ids::Seq;
-use switchyard::trace::{Candidate, CandidateId, Event, EventKind, Verdict};
+use switchyard::trace::{CandidateId, CandidateVerdict, DecisionCandidate, Event, EventKind};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::container::verdict_text;
 use switchyard_picture::wording::decision::{
-    RuleText, ScoreKind, among_text, candidate_name, decision_reason, title,
+    RuleText, ScoreKind, candidate_count_suffix, candidate_name, decision_reason, decision_title,
 };
 use switchyard_picture::wording::{incident, raft};
 use yew::{Html, classes, html};
@@ -28,7 +28,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
             let rule = RuleText::new(scene.ui.lang, reason.rule);
             (
                 rule,
-                among_text(scene.ui.lang, reason.among),
+                candidate_count_suffix(scene.ui.lang, reason.among),
                 session.trace().candidates(seq).copied().collect(),
             )
         }
@@ -43,7 +43,8 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
             (RuleText { name: "", source, score_kind: None }, String::new(), Vec::new())
         }
         (EventKind::Resilience(incident), None) => {
-            let [name, source] = incident::rule(scene.ui.lang, **incident).unwrap_or_default();
+            let [name, source] =
+                incident::policy_name_and_source(scene.ui.lang, **incident).unwrap_or_default();
             (RuleText { name, source, score_kind: None }, String::new(), Vec::new())
         }
         (EventKind::SubmitRepeated { .. }, None) => {
@@ -71,23 +72,28 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
     let has_funnel = session.has_funnel(seq);
     html! {
         <article class={classes!("why", is_future.then_some("future"), is_selected.then_some("picked"))} data-testid="why" key={seq.0}>
-            <h4 aria-level="3">{ title(frame, scene.ui.lang, event) }</h4>
+            <h4 aria-level="3">{ decision_title(frame, scene.ui.lang, event) }</h4>
             if !rule.name.is_empty() { <p>{ rule.name }{ count_text }</p> }
             if has_funnel {
                 <FunnelCard scene={scene.clone()} {seq} />
             } else {
-                { table(scene, &rule, &candidates, candidate_count) }
+                { candidate_table(scene, &rule, &candidates, candidate_count) }
             }
             <p class="source">
-                <button class="link" onclick={scene.on(Command::ExplainEvent(seq))}>{ format!("{} · {seq}", format_time(event.at)) }</button>
-                { cause(scene, event) }
-                { source(scene.ui.lang, rule.source) }
+                <button class="link" onclick={scene.command_callback(Command::ExplainEvent(seq))}>{ format!("{} · {seq}", format_time(event.at)) }</button>
+                { cause_link(scene, event) }
+                { citation_view(scene.ui.lang, rule.source) }
             </p>
         </article>
     }
 }
 
-/*>>candidate_table*/ fn table(scene: &Scene, rule: &RuleText, candidates: &[Candidate], candidate_count: u32) -> Html {
+fn candidate_table(
+    scene: &Scene,
+    rule: &RuleText,
+    candidates: &[DecisionCandidate],
+    candidate_count: u32,
+) -> Html {
     if candidates.is_empty() {
         return html! {};
     }
@@ -98,20 +104,27 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
         .filter(|candidate| candidate.who != CandidateId::Bound)
         .count();
     let omitted_count = (candidate_count as usize).saturating_sub(shown);
-    let row = |candidate: &Candidate| {
+    let row = |candidate: &DecisionCandidate| {
         let name = candidate_name(&scene.frame, lang, candidate.who);
         let (class, sign, verdict_label) = match candidate.verdict {
-            Verdict::Chosen => ("won", "✓", lang.translate(Text::Chosen).to_owned()),
-            Verdict::Passed => ("", "", String::new()),
-            Verdict::Proved => ("bound", "✓", lang.translate(Text::SearchProved).to_owned()),
-            Verdict::Unproved => {
-                ("bound", "", gap(lang, rule.score_kind, candidates, candidate.score))
+            CandidateVerdict::Chosen => ("won", "✓", lang.translate(Text::Chosen).to_owned()),
+            CandidateVerdict::Passed => ("", "", String::new()),
+            CandidateVerdict::Proved => {
+                ("bound", "✓", lang.translate(Text::SearchProved).to_owned())
             }
+            CandidateVerdict::Unproved => (
+                "bound",
+                "",
+                describe_optimality_gap(lang, rule.score_kind, candidates, candidate.score),
+            ),
             other => ("out", "✕", lang.translate(verdict_text(other)).to_owned()),
         };
         let score = match (candidate.verdict, rule.score_kind) {
             (
-                Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved,
+                CandidateVerdict::Chosen
+                | CandidateVerdict::Passed
+                | CandidateVerdict::Proved
+                | CandidateVerdict::Unproved,
                 Some(score_kind),
             ) => score_kind.format(candidate.score),
             _ => String::new(),
@@ -129,7 +142,7 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
             }
             <tbody>{ for candidates.iter().take(CANDIDATES_MAX).map(row) }</tbody>
             if omitted_count > 0 {
-                <tfoot><tr><td colspan="3">{ lang.fill(Text::AndMore, &[&omitted_count.to_string()]) }</td></tr></tfoot>
+                <tfoot><tr><td colspan="3">{ lang.translate_with(Text::AndMore, &[&omitted_count.to_string()]) }</td></tr></tfoot>
             }
         </table>
     }
@@ -137,33 +150,38 @@ pub fn card(scene: &Scene, seq: Seq) -> Html {
 
 /// Returns the caption that names the scores. If a search produced a plan, the scores refer to the
 /// whole plan.
-fn caption(lang: Lang, score_kind: ScoreKind, candidates: &[Candidate]) -> String {
+fn caption(lang: Lang, score_kind: ScoreKind, candidates: &[DecisionCandidate]) -> String {
     let score_name = lang.translate(score_kind.name());
     if candidates.iter().any(|candidate| candidate.who == CandidateId::Bound) {
-        lang.fill(Text::OfPlan, &[score_name])
+        lang.translate_with(Text::OfPlan, &[score_name])
     } else {
         score_name.to_owned()
     }
 }
 
 /// Describes the optimality gap: the distance between the chosen plan's score and `bound`.
-/*>>describe_optimality_gap*/ fn gap(lang: Lang, score_kind: Option<ScoreKind>, candidates: &[Candidate], bound: i64) -> String {
-    match Candidate::chosen_score(candidates).zip(score_kind) {
+fn describe_optimality_gap(
+    lang: Lang,
+    score_kind: Option<ScoreKind>,
+    candidates: &[DecisionCandidate],
+    bound: i64,
+) -> String {
+    match DecisionCandidate::chosen_score(candidates).zip(score_kind) {
         Some((chosen, score_kind)) => {
-            lang.fill(Text::SearchGap, &[&score_kind.format((chosen - bound).abs())])
+            lang.translate_with(Text::SearchGap, &[&score_kind.format((chosen - bound).abs())])
         }
         None => lang.translate(Text::SearchUnproved).to_owned(),
     }
 }
 
-/*>>cause_link*/ fn cause(scene: &Scene, event: &Event) -> Html {
+fn cause_link(scene: &Scene, event: &Event) -> Html {
     let Some(cause) = event.cause else { return html! {} };
-    html! { <>{ " ← " }<button class="link" onclick={scene.on(Command::ExplainEvent(cause))}>{ cause.to_string() }</button></> }
+    html! { <>{ " ← " }<button class="link" onclick={scene.command_callback(Command::ExplainEvent(cause))}>{ cause.to_string() }</button></> }
 }
 
-/*>>citation_view*/ fn source(lang: Lang, source: &'static str) -> Html {
+fn citation_view(lang: Lang, source: &'static str) -> Html {
     if source.is_empty() {
         return html! {};
     }
-    html! { <span class="book">{ lang.fill(Text::Source, &[source]) }</span> }
+    html! { <span class="book">{ lang.translate_with(Text::Source, &[source]) }</span> }
 }

@@ -10,14 +10,14 @@ use switchyard::kube::{Filter, Outcome, Plugin, PluginScore};
 use switchyard::order::Sort as _;
 use switchyard::view::FunnelView;
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::funnel::{filter_text, plugin_text, reason_text};
+use switchyard_picture::wording::funnel::{describe_rejection, filter_text, plugin_text};
 use yew::{Classes, Html, Properties, classes, component, html, use_mut_ref};
 
 /// Maximum number of nodes shown in a table or list.
 const SHOWN_NODES_MAX: usize = 60;
 
 /// Maximum cluster size at which a waiting task's placement preview is computed during playback.
-/*>>LIVE_PREVIEW_NODES_MAX*/ const CHECKED_NODES_MAX: usize = 200;
+const LIVE_PREVIEW_NODES_MAX: usize = 200;
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -25,7 +25,8 @@ pub(super) struct Props {
     pub seq: Seq,
 }
 
-/// The most recently computed funnel, keyed by the session's revision and the decision's sequence number.
+/// The most recently computed funnel, keyed by the session's revision and the decision's sequence
+/// number.
 type CachedFunnel = Option<((u64, Seq), Rc<FunnelView>)>;
 
 /// Renders the funnel of a decision. Renders nothing if the decision did not use filters and
@@ -49,13 +50,13 @@ pub(super) fn FunnelCard(props: &Props) -> Html {
 /// the kube-scheduler's rules do not apply to the task, and during playback of a large cluster.
 pub(super) fn placement_preview(scene: &Scene, task: TaskId) -> Option<Html> {
     // The preview repeats the placement, so a large cluster only gets it while paused.
-    if scene.frame.playing && scene.frame.view.workers.len() > CHECKED_NODES_MAX {
+    if scene.frame.playing && scene.frame.view.workers.len() > LIVE_PREVIEW_NODES_MAX {
         return None;
     }
-    let funnel = scene.frame.session().prospect(task)?;
+    let funnel = scene.frame.session().preview_placement(task)?;
     let title = match funnel.chosen {
-        Some(node) => scene.fill(Text::ProspectFits, &[&scene.frame.node_name(node)]),
-        None => scene.translate(Text::ProspectNone).to_owned(),
+        Some(node) => scene.fill(Text::PlacementPreviewFits, &[&scene.frame.node_name(node)]),
+        None => scene.translate(Text::PlacementPreviewNoNode).to_owned(),
     };
     Some(html! {
         <article class="why" data-testid="prospect">
@@ -70,8 +71,8 @@ fn funnel_view(scene: &Scene, funnel: &FunnelView, label_suffix: &str) -> Html {
         <div class="funnel" data-testid="funnel">
             { stages(scene, funnel) }
             { scores(scene, funnel, label_suffix) }
-            { tie(scene, funnel) }
-            { rejected(scene, funnel) }
+            { tie_note(scene, funnel) }
+            { rejected_nodes(scene, funnel) }
         </div>
     }
 }
@@ -107,7 +108,7 @@ fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
 }
 
 /// Renders a note on tie-breaking if several nodes had the best score.
-/*>>tie_note*/ fn tie(scene: &Scene, funnel: &FunnelView) -> Html {
+fn tie_note(scene: &Scene, funnel: &FunnelView) -> Html {
     match (funnel.chosen, funnel.ties) {
         (None, _) | (_, 0 | 1) => html! {},
         (Some(_), ties) => {
@@ -122,11 +123,11 @@ fn stages(scene: &Scene, funnel: &FunnelView) -> Html {
 fn scores(scene: &Scene, funnel: &FunnelView, label_suffix: &str) -> Html {
     let scored = funnel.nodes.iter().filter_map(|node| match &node.outcome {
         Outcome::Scored { plugins, total } => {
-            Some(Scored { node: node.node, plugins, total: *total })
+            Some(ScoredNode { node: node.node, plugins, total: *total })
         }
         _ => None,
     });
-    let mut ranked: Vec<Scored> = scored.collect();
+    let mut ranked: Vec<ScoredNode> = scored.collect();
     if ranked.is_empty() {
         return html! {};
     }
@@ -166,14 +167,14 @@ fn scores(scene: &Scene, funnel: &FunnelView, label_suffix: &str) -> Html {
 }
 
 /// A node that passed all filters, with its scores.
-/*>>ScoredNode*/ struct Scored<'a> {
+struct ScoredNode<'a> {
     node: NodeId,
     plugins: &'a [PluginScore],
     total: i64,
 }
 
 /// Renders the contribution of `plugin` to a node's total score, and its derivation.
-fn cell(scored: &Scored, plugin: Plugin, class: Classes) -> Html {
+fn cell(scored: &ScoredNode, plugin: Plugin, class: Classes) -> Html {
     match scored.plugins.iter().find(|score| score.plugin == plugin) {
         None => html! { <td {class}>{ "0" }</td> },
         Some(score) => {
@@ -193,7 +194,7 @@ fn cell(scored: &Scored, plugin: Plugin, class: Classes) -> Html {
 }
 
 /// Renders the rejected nodes, grouped by the first filter that rejected them.
-/*>>rejected_nodes*/ fn rejected(scene: &Scene, funnel: &FunnelView) -> Html {
+fn rejected_nodes(scene: &Scene, funnel: &FunnelView) -> Html {
     let group = |filter: Filter| {
         let nodes = funnel.nodes.iter().filter_map(|node| match &node.outcome {
             Outcome::Rejected(reasons) => {
@@ -209,7 +210,7 @@ fn cell(scored: &Scored, plugin: Plugin, class: Classes) -> Html {
                 <h5>{ scene.translate(filter_text(filter)) }<small>{ format!("{filter:?}") }</small></h5>
                 <ul>
                     { for nodes.iter().take(SHOWN_NODES_MAX).map(|(node, reason)| html! {
-                        <li key={node.0}><b>{ scene.frame.node_name(*node) }</b>{ " " }{ reason_text(scene.ui.lang, reason) }</li>
+                        <li key={node.0}><b>{ scene.frame.node_name(*node) }</b>{ " " }{ describe_rejection(scene.ui.lang, reason) }</li>
                     }) }
                     if omitted_count > 0 { <li>{ scene.fill(Text::AndMore, &[&omitted_count.to_string()]) }</li> }
                 </ul>
@@ -228,7 +229,7 @@ fn cell(scored: &Scored, plugin: Plugin, class: Classes) -> Html {
     let rejected_count: u32 = funnel.stages.iter().map(|stage| stage.out).sum();
     html! {
         <details class="funnel-out" open={funnel.chosen.is_none()}>
-            <summary>{ scene.fill(Text::FunnelOut, &[&rejected_count.to_string()]) }</summary>
+            <summary>{ scene.fill(Text::FunnelRuledOut, &[&rejected_count.to_string()]) }</summary>
             { for groups }
         </details>
     }

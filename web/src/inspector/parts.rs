@@ -1,11 +1,11 @@
 //! Shared components of the inspector: headings, property rows, action buttons and lists.
 
 use crate::state::action::ActionContext;
-use crate::state::{Command, Scene, Selected};
-use switchyard::trace::Verdict;
+use crate::state::{Command, Scene, SelectedItem};
+use switchyard::trace::CandidateVerdict;
 use switchyard::view::TaskView;
-use switchyard_picture::actions::{self, key_label};
-use switchyard_picture::layout::card::Chip;
+use switchyard_picture::actions::{self, shortcut_label};
+use switchyard_picture::layout::card::TaskChip;
 use switchyard_picture::numbers::format_duration;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::container::verdict_text;
@@ -15,7 +15,7 @@ use yew::{Callback, Html, html};
 const TASKS_MAX: usize = 12;
 
 /// Renders each reason for which nodes were ruled out, with the number of nodes.
-pub fn verdict_list(lang: Lang, ruled_out: &[(Verdict, u32)]) -> Html {
+pub fn verdict_list(lang: Lang, ruled_out: &[(CandidateVerdict, u32)]) -> Html {
     html! {
         <ul class="reasons">
             { for ruled_out.iter().map(|(verdict, count)| html! {
@@ -33,7 +33,7 @@ pub(super) fn heading(name: &str, summary: &str) -> Html {
 }
 
 /// Renders one name and value of a definition list.
-/*>>property_row*/ pub(super) fn fact(name: &'static str, value: impl Into<String>) -> Html {
+pub(super) fn property_row(name: &'static str, value: impl Into<String>) -> Html {
     html! { <div><dt>{ name }</dt><dd>{ value.into() }</dd></div> }
 }
 
@@ -41,12 +41,12 @@ pub(super) fn heading(name: &str, summary: &str) -> Html {
 /// tooltip.
 pub(super) fn action_buttons(scene: &Scene, keys: &[&'static str]) -> Html {
     let action_context = ActionContext::new(&scene.frame, &scene.ui);
-    let buttons = keys.iter().filter_map(|key| actions::action(key)).map(|action| {
+    let buttons = keys.iter().filter_map(|key| actions::find_action(key)).map(|action| {
         let availability = action_context.command(action);
-        let shortcut_suffix = action.keys.first().map_or(String::new(), |key| format!(" ({})", key_label(key)));
+        let shortcut_suffix = action.shortcuts.first().map_or(String::new(), |key| format!(" ({})", shortcut_label(key)));
         let title = availability.as_ref().err().cloned().unwrap_or_else(|| format!("{}{shortcut_suffix}", scene.translate(action.label)));
         let disabled = availability.is_err();
-        let onclick = availability.map_or_else(|_| Callback::noop(), |command| scene.on(command));
+        let onclick = availability.map_or_else(|_| Callback::noop(), |command| scene.command_callback(command));
         html! {
             <button key={action.key} class="plain boxed" {title} data-testid={action.key} aria-disabled={disabled.to_string()} {onclick}>
                 { scene.translate(action.label) }
@@ -72,17 +72,17 @@ pub(super) fn node_actions(scene: &Scene, main: &[&'static str], secondary: Opti
 }
 
 /// Renders the first few `tasks` of a total of `count`. Clicking a row selects that task.
-/*>>task_list*/ pub(super) fn tasks(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
+pub(super) fn task_list(scene: &Scene, tasks: &[TaskView], count: usize) -> Html {
     if tasks.is_empty() {
-        return html! { <p class="soft">{ scene.translate(Text::Nobody) }</p> };
+        return html! { <p class="soft">{ scene.translate(Text::EmptyList) }</p> };
     }
     let now = scene.frame.view.now;
     html! {
         <ol class="tasks">
             { for tasks.iter().take(TASKS_MAX).map(|task| html! {
                 <li key={task.id.0}>
-                    <button onclick={scene.on(Command::Select(Selected::Task(task.id)))}>
-                        <span class={format!("chip c-{}", Chip::new(task, now).class)}></span>
+                    <button onclick={scene.command_callback(Command::Select(SelectedItem::Task(task.id)))}>
+                        <span class={format!("chip c-{}", TaskChip::new(task, now).class)}></span>
                         <span>{ &task.name }</span>
                         <span class="soft">{ format_duration(task.remaining) }</span>
                     </button>

@@ -5,7 +5,7 @@
 use super::parts::action_buttons;
 use crate::browser;
 use crate::state::{Command, Scene, filter_callback};
-use crate::widgets::draft::DraftInput;
+use crate::widgets::draft_input::DraftInput;
 use crate::widgets::script::editor_button;
 use std::str::FromStr;
 use switchyard::balance::Balance;
@@ -26,7 +26,7 @@ use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 
 /// Renders a selector for each policy family. Placement is only shown under late binding, where
 /// tasks wait for a node with free capacity.
-/*>>policy_section*/ pub fn policies(scene: &Scene) -> Html {
+pub fn policy_section(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let lang = scene.ui.lang;
     let binding = match view.binding {
@@ -37,17 +37,17 @@ use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
     html! {
         <section class="policies">
             <h3>{ scene.translate(Text::Policies) }</h3>
-            <Chooser family={PolicyFamily::Queue} policy={view.queue_policy.clone()} {lang} emit={emit.clone()} />
-            { editor_link(scene, Role::Queue) }
-            <Chooser family={PolicyFamily::Balance} policy={view.balance_policy.clone()} {lang} emit={emit.clone()} />
-            { editor_link(scene, Role::Balance) }
+            <PolicyChooser family={PolicyFamily::Queue} policy={view.queue_policy.clone()} {lang} emit={emit.clone()} />
+            { editor_button_if_applicable(scene, Role::Queue) }
+            <PolicyChooser family={PolicyFamily::Balance} policy={view.balance_policy.clone()} {lang} emit={emit.clone()} />
+            { editor_button_if_applicable(scene, Role::Balance) }
             if view.binding == Binding::Late {
-                <Chooser family={PolicyFamily::Place} policy={view.place_policy.clone()} {lang} emit={emit.clone()} />
+                <PolicyChooser family={PolicyFamily::Place} policy={view.place_policy.clone()} {lang} emit={emit.clone()} />
                 { editor_button(scene, Role::Place, "write") }
             }
-            <Chooser family={PolicyFamily::Predict} policy={view.predict_policy.clone()} {lang} emit={emit.clone()} />
-            if scene.frame.session().scenario().suits(Role::Autoscaler) {
-                <div class="field"><span>{ scene.translate(Text::ScriptAutoscaler) }</span>{ editor_link(scene, Role::Autoscaler) }</div>
+            <PolicyChooser family={PolicyFamily::Predict} policy={view.predict_policy.clone()} {lang} emit={emit.clone()} />
+            if scene.frame.session().scenario().has_decisions_for(Role::Autoscaler) {
+                <div class="field"><span>{ scene.translate(Text::ScriptAutoscaler) }</span>{ editor_button_if_applicable(scene, Role::Autoscaler) }</div>
             }
             <p class="soft">{ scene.translate(binding) }</p>
             if view.predict_policy.key == "exact" {
@@ -61,8 +61,8 @@ use yew::{Callback, Event, Html, Properties, TargetCast, component, html};
 
 /// Renders the button that opens the script editor for `role`, if the role has an effect in this
 /// run.
-/*>>editor_button_if_applicable*/ pub(super) fn editor_link(scene: &Scene, role: Role) -> Html {
-    html! { if scene.frame.session().scenario().suits(role) { { editor_button(scene, role, "write") } } }
+pub(super) fn editor_button_if_applicable(scene: &Scene, role: Role) -> Html {
+    html! { if scene.frame.session().scenario().has_decisions_for(role) { { editor_button(scene, role, "write") } } }
 }
 
 /// A type-erased table of a policy family, so that one selector serves every family.
@@ -136,7 +136,7 @@ impl FamilyOptions {
     }
 }
 
-/// Properties of [`Chooser`].
+/// Properties of [`PolicyChooser`].
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The policy family to choose from.
@@ -165,7 +165,7 @@ const VISIBLE_PARAMS: usize = 2;
 
 /// Renders a selector for a policy family, and controls for the chosen policy's parameters.
 #[component]
-/*>>PolicyChooser*/ pub fn Chooser(props: &Props) -> Html {
+pub fn PolicyChooser(props: &Props) -> Html {
     let Props { family, policy, lang, prefix, uses_pickers, pinned, emit } = props;
     let Some(options) = FamilyOptions::new(*family, *lang, policy.key) else { return html! {} };
     let FamilyOptions { label, id, table, choose, adjust } = options;
@@ -184,7 +184,7 @@ const VISIBLE_PARAMS: usize = 2;
         Some(html! {
             <label key={param.key} class="field" title={uses_pickers.then(|| param_help(*lang, policy.key, param))}>
                 <span>{ param_name(*lang, policy.key, param) }</span>
-                { if *uses_pickers { picker(&id, param, value, &set) } else { control(&id, param, value, &set) } }
+                { if *uses_pickers { param_picker(&id, param, value, &set) } else { param_control(&id, param, value, &set) } }
                 <small>{ param_help(*lang, policy.key, param) }</small>
             </label>
         })
@@ -248,8 +248,8 @@ const DURATIONS_MS: [u64; 12] =
 
 /// Renders a list of preset values for a duration parameter, and the normal control for any other
 /// parameter.
-/*>>param_picker*/ fn picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
-    let Value::Duration(current) = value else { return control(id, param, value, set) };
+fn param_picker(id: &str, param: &'static Param, value: Value, set: &Callback<Value>) -> Html {
+    let Value::Duration(current) = value else { return param_control(id, param, value, set) };
     let durations = DURATIONS_MS
         .map(Duration::from_millis)
         .into_iter()
@@ -270,7 +270,7 @@ const DURATIONS_MS: [u64; 12] =
 }
 
 /// Renders the control for one parameter. Invalid text is reverted to the previous value.
-/*>>param_control*/ pub(crate) fn control(
+pub(crate) fn param_control(
     id: &str,
     param: &'static Param,
     value: Value,

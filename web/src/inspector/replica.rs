@@ -1,7 +1,8 @@
-//! The inspector of a control node: persistent and volatile state, its most recent decisions, and actions.
+//! The inspector of a control node: persistent and volatile state, its most recent decisions, and
+//! actions.
 
 use super::decision_card;
-use super::parts::{action_buttons, fact, heading, node_actions};
+use super::parts::{action_buttons, heading, node_actions, property_row};
 use crate::state::Scene;
 use switchyard::consensus::{ControlPolicy, Datum, Details, ReplicaSet, Role};
 use switchyard::ids::{ReplicaId, Seq};
@@ -13,9 +14,9 @@ use switchyard_picture::wording::vocabulary::format_datum;
 use yew::{Html, html};
 
 /// Number of recent events that are searched for the node's decisions.
-/*>>SEARCHED_EVENTS_MAX*/ const LOOK_BACK: u64 = 4_000;
+const SEARCHED_EVENTS_MAX: u64 = 4_000;
 /// Maximum number of decisions shown.
-/*>>DECISIONS_MAX*/ const DECISIONS: usize = 3;
+const DECISIONS_MAX: usize = 3;
 
 /// Renders the inspector for the control node `id`.
 pub(super) fn replica(scene: &Scene, id: ReplicaId) -> Html {
@@ -115,7 +116,7 @@ fn members(scene: &Scene, node: &ControlView) -> Html {
         )
     } else {
         (
-            scene.translate(Text::MemberOutside).to_owned(),
+            scene.translate(Text::NotAMember).to_owned(),
             &["add-learner", "promote", "promote-jointly"],
         )
     };
@@ -131,11 +132,11 @@ fn members(scene: &Scene, node: &ControlView) -> Html {
 /// Renders a replica's state with the field names that its protocol uses.
 fn protocol_fields(scene: &Scene, node: &ControlView, details: &Details) -> Html {
     let field = |(name, value): &(&'static str, Datum)| {
-        fact(name, format_datum(&scene.frame, scene.ui.lang, value))
+        property_row(name, format_datum(&scene.frame, scene.ui.lang, value))
     };
-    let timers = [(Text::ElectionIn, &node.election), (Text::Lease, &node.lease)].into_iter();
+    let timers = [(Text::ElectionTimer, &node.election), (Text::Lease, &node.lease)].into_iter();
     let timers = timers.filter_map(|(name, timer)| {
-        Some(fact(
+        Some(property_row(
             scene.translate(name),
             format_duration(timer.as_ref()?.due.since(scene.frame.view.now)),
         ))
@@ -153,7 +154,7 @@ fn protocol_fields(scene: &Scene, node: &ControlView, details: &Details) -> Html
 fn on_disk(scene: &Scene, node: &ControlView) -> Html {
     let replica = &node.replica;
     let voted = replica.voted_for.map_or_else(
-        || scene.translate(Text::NobodyYet).to_owned(),
+        || scene.translate(Text::NoneValue).to_owned(),
         |id| scene.frame.replica_name(id),
     );
     let count = (replica.last_index.0 + 1).saturating_sub(replica.first_index.0).to_string();
@@ -165,15 +166,15 @@ fn on_disk(scene: &Scene, node: &ControlView) -> Html {
         <section>
             <h3>{ scene.translate(Text::OnDisk) }</h3>
             <dl class="facts">
-                { fact("currentTerm", replica.current_term.to_string()) }
-                { fact("votedFor", voted) }
-                { fact("log", format!("{}{last}", scene.fill(Text::Entries, &[&count]))) }
-                if !corrupted.is_empty() { { fact(scene.translate(Text::CorruptedEntries), corrupted.join(", ")) } }
+                { property_row("currentTerm", replica.current_term.to_string()) }
+                { property_row("votedFor", voted) }
+                { property_row("log", format!("{}{last}", scene.fill(Text::Entries, &[&count]))) }
+                if !corrupted.is_empty() { { property_row(scene.translate(Text::CorruptedEntries), corrupted.join(", ")) } }
                 if node.disk_lies > 0 {
-                    { fact(scene.translate(Text::DiskLies), scene.fill(Text::DiskOwes, &[&node.disk_owes.to_string()])) }
+                    { property_row(scene.translate(Text::DiskLies), scene.fill(Text::DiskUnsyncedWrites, &[&node.disk_owes.to_string()])) }
                 }
                 if let Some((index, term)) = replica.snapshot {
-                    { fact("snapshot", scene.fill(Text::UpTo, &[&index.to_string(), &term.to_string()])) }
+                    { property_row("snapshot", scene.fill(Text::UpToIndex, &[&index.to_string(), &term.to_string()])) }
                 }
             </dl>
         </section>
@@ -193,7 +194,7 @@ fn in_memory(scene: &Scene, node: &ControlView) -> Html {
     });
     let ballots = ballots.collect::<Vec<_>>().join("  ");
     let leader = replica.leader.map_or_else(
-        || scene.translate(Text::NobodyYet).to_owned(),
+        || scene.translate(Text::NoneValue).to_owned(),
         |id| scene.frame.replica_name(id),
     );
     let time_to_election =
@@ -202,15 +203,15 @@ fn in_memory(scene: &Scene, node: &ControlView) -> Html {
         <section>
             <h3>{ scene.translate(Text::InMemory) }</h3>
             <dl class="facts">
-                { fact("commitIndex", replica.commit_index.to_string()) }
-                { fact("lastApplied", replica.last_applied.to_string()) }
-                if is_campaigning { { fact(scene.translate(Text::Votes), ballots) } }
-                if replica.role != Role::Leader { { fact(scene.translate(Text::KnownLeader), leader) } }
-                { fact(scene.translate(Text::SessionsRow), node.sessions.to_string()) }
-                if !node.delay.is_zero() { { fact(scene.translate(Text::TakesEach), format_duration(node.delay)) } }
-                if node.unread > 0 { { fact(scene.translate(Text::Unread), node.unread.to_string()) } }
-                if let Some(time_to_election) = time_to_election { { fact(scene.translate(Text::ElectionIn), format_duration(time_to_election)) } }
-                { fact(scene.translate(Text::Voters), names(replica.membership.voters)) }
+                { property_row("commitIndex", replica.commit_index.to_string()) }
+                { property_row("lastApplied", replica.last_applied.to_string()) }
+                if is_campaigning { { property_row(scene.translate(Text::Votes), ballots) } }
+                if replica.role != Role::Leader { { property_row(scene.translate(Text::KnownLeader), leader) } }
+                { property_row(scene.translate(Text::SessionsRow), node.sessions.to_string()) }
+                if !node.delay.is_zero() { { property_row(scene.translate(Text::TimePerMessage), format_duration(node.delay)) } }
+                if node.unread > 0 { { property_row(scene.translate(Text::UnreadMessages), node.unread.to_string()) } }
+                if let Some(time_to_election) = time_to_election { { property_row(scene.translate(Text::ElectionTimer), format_duration(time_to_election)) } }
+                { property_row(scene.translate(Text::Voters), names(replica.membership.voters)) }
                 { for replica.peers.iter().map(|peer| html! {
                     <div key={peer.id.0}>
                         <dt>{ scene.frame.replica_name(peer.id) }</dt>
@@ -228,7 +229,7 @@ fn decisions(scene: &Scene, id: ReplicaId) -> Vec<Seq> {
     let next = scene.frame.view.next;
     let recent = session
         .trace()
-        .since(Seq(next.0.saturating_sub(LOOK_BACK)))
+        .since(Seq(next.0.saturating_sub(SEARCHED_EVENTS_MAX)))
         .take_while(|event| event.seq < next);
     let node_decisions = recent.filter(|event| {
         event.site == Site::Control(id)
@@ -243,5 +244,5 @@ fn decisions(scene: &Scene, id: ReplicaId) -> Vec<Seq> {
             )
     });
     let seqs: Vec<_> = node_decisions.map(|event| event.seq).collect();
-    seqs.into_iter().rev().take(DECISIONS).collect()
+    seqs.into_iter().rev().take(DECISIONS_MAX).collect()
 }

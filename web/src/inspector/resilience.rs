@@ -1,7 +1,7 @@
 //! Controls for the clients' timeouts and for the six families of resilience policies, generated
 //! from the core's policy tables.
 
-use super::policies::{PolicyTable, control, editor_link, with_param};
+use super::policies::{PolicyTable, editor_button_if_applicable, param_control, with_param};
 use crate::boards::resilience;
 use crate::browser;
 use crate::state::{Command, Scene, filter_callback};
@@ -27,7 +27,7 @@ pub fn section(scene: &Scene) -> Html {
     let errors = view.map(|view| view.errors.clone()).unwrap_or_default();
     let rate = form.field(
         Text::ErrorRate,
-        &RATE,
+        &ERROR_RATE_PARAM,
         Value::Real(errors.rate),
         Rc::new(move |value| match value {
             Value::Real(rate) => Some(Input::SetErrors(Errors { rate, ..errors.clone() })),
@@ -38,8 +38,8 @@ pub fn section(scene: &Scene) -> Html {
         <details class="policies safeguards" data-testid="safeguards" open={view.is_some()}>
             <summary><h3>{ scene.translate(Text::Resilience) }</h3></summary>
             { resilience::styles() }
-            { editor_link(scene, Role::Retry) }
-            { form.all(view.map_or(&session.scenario().policies, |view| &view.policies), session.scenario().redundancy.is_some()) }
+            { editor_button_if_applicable(scene, Role::Retry) }
+            { form.render_controls(view.map_or(&session.scenario().policies, |view| &view.policies), session.scenario().redundancy.is_some()) }
             { rate }
         </details>
     }
@@ -53,8 +53,9 @@ const DURATION: ParamKind =
     ParamKind::Duration { min: Duration::ZERO, max: Duration::LONGEST, default: Duration::ZERO };
 const FLAG: ParamKind = ParamKind::Flag { default: false };
 
-/*>>ERROR_RATE_PARAM*/ static RATE: Param = param("errors", ParamKind::Real { min: 0.0, max: 1.0, default: 0.0 });
-/*>>CLIENT_PARAMS*/ static CLIENT: [(Text, Param); 4] = [
+static ERROR_RATE_PARAM: Param =
+    param("errors", ParamKind::Real { min: 0.0, max: 1.0, default: 0.0 });
+static CLIENT_PARAMS: [(Text, Param); 4] = [
     (Text::AttemptTimeout, param("timeout", DURATION)),
     (Text::RequestDeadline, param("deadline", DURATION)),
     (Text::Propagate, param("propagate", FLAG)),
@@ -80,7 +81,7 @@ pub struct ResilienceForm<'a> {
 impl ResilienceForm<'_> {
     /// Renders the controls of all families and the client settings. The standby family is only
     /// included if `has_spares` is set.
-    /*>>render_controls*/ pub fn all(&self, policies: &Policies, has_spares: bool) -> Html {
+    pub fn render_controls(&self, policies: &Policies, has_spares: bool) -> Html {
         let timeout_detector = policies.detect.as_ref().and_then(|detect| {
             let mut policy = Policy::new("fixed_timeout")?;
             policy
@@ -125,7 +126,7 @@ impl ResilienceForm<'_> {
             };
             self.field(*label, param, value, Rc::new(to_input))
         };
-        CLIENT.iter().zip(values).map(field).collect()
+        CLIENT_PARAMS.iter().zip(values).map(field).collect()
     }
 
     fn field(
@@ -136,7 +137,7 @@ impl ResilienceForm<'_> {
         input: Rc<dyn Fn(Value) -> Option<Input>>,
     ) -> Html {
         let set = filter_callback(&self.emit, move |value| input(value));
-        html! { <label class="field"><span>{ self.lang.translate(label) }</span>{ control(&format!("{}client", self.prefix), param, value, &set) }</label> }
+        html! { <label class="field"><span>{ self.lang.translate(label) }</span>{ param_control(&format!("{}client", self.prefix), param, value, &set) }</label> }
     }
 
     /// Renders a selector for each active policy of a family, and an empty one if there are fewer
@@ -208,7 +209,7 @@ impl ResilienceForm<'_> {
         let field = |(param, (_, value)): (&'static Param, &(&str, Value))| {
             html! {
                 <label key={param.key} class="field"><span>{ param_name(lang, key, param) }</span>
-                    { control(&id, param, value.clone(), &edit.reform(|value| Edit::Param(param.key, value))) }
+                    { param_control(&id, param, value.clone(), &edit.reform(|value| Edit::Param(param.key, value))) }
                     <small>{ param_help(lang, key, param) }</small></label>
             }
         };

@@ -2,10 +2,10 @@
 //! in messages.
 
 use crate::state::{Command, Scene};
-use crate::widgets::draft::DraftInput;
+use crate::widgets::draft_input::DraftInput;
 use crate::widgets::drawing::drawing;
 use gloo_timers::callback::Timeout;
-use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard::cost::{self, MessageCost};
 use switchyard::scenario::Scenario;
 use switchyard_diagram::svg::{Colour, Style};
@@ -17,11 +17,11 @@ use web_sys::HtmlInputElement;
 use yew::{Component, Context, Event, Html, Properties, TargetCast, html};
 
 /// The worker counts that the slider stops at.
-/*>>WORKER_COUNTS*/ pub const SIZES: [u16; 11] = [5, 8, 20, 50, 100, 200, 500, 1_000, 2_000, 3_500, 5_000];
+pub const WORKER_COUNTS: [u16; 11] = [5, 8, 20, 50, 100, 200, 500, 1_000, 2_000, 3_500, 5_000];
 /// Start of the interval in which messages are counted, chosen to lie after the first election.
-const COUNT_START: Time = Time(2 * SECOND);
+const COUNT_START: Time = Time(2 * MICROS_PER_SECOND);
 /// Length of the interval in which messages are counted.
-const COUNT_DURATION: Duration = Duration(SECOND);
+const COUNT_DURATION: Duration = Duration(MICROS_PER_SECOND);
 
 #[derive(PartialEq, Properties)]
 pub(super) struct Props {
@@ -62,7 +62,7 @@ impl Component for Scale {
             self.schedule_measurement(cx);
             return true;
         }
-        let next_size = SIZES.get(self.costs.len()).zip(self.scenario.as_ref());
+        let next_size = WORKER_COUNTS.get(self.costs.len()).zip(self.scenario.as_ref());
         let Some(Ok(cost)) = next_size
             .map(|(size, scenario)| cost::measure(scenario, *size, COUNT_START, COUNT_DURATION))
         else {
@@ -75,13 +75,16 @@ impl Component for Scale {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let Props { scene, workers } = cx.props();
-        let index = SIZES.iter().position(|size| size >= workers).unwrap_or(SIZES.len() - 1);
+        let index = WORKER_COUNTS
+            .iter()
+            .position(|size| size >= workers)
+            .unwrap_or(WORKER_COUNTS.len() - 1);
         let emit = scene.emit.clone();
         let onchange = move |event: Event| {
             let value = event
                 .target_dyn_into::<HtmlInputElement>()
                 .and_then(|input| input.value().parse::<usize>().ok());
-            if let Some(size) = value.and_then(|index| SIZES.get(index)) {
+            if let Some(size) = value.and_then(|index| WORKER_COUNTS.get(index)) {
                 emit.emit(Command::OpenScaled(*size));
             }
         };
@@ -93,12 +96,12 @@ impl Component for Scale {
                 <label class="field">
                     <span>{ scene.fill(Text::ScaleWorkers, &[&count]) }</span>
                     <DraftInput value={index.to_string()}>
-                        <input type="range" min="0" max={(SIZES.len() - 1).to_string()} aria-valuetext={count.clone()}
+                        <input type="range" min="0" max={(WORKER_COUNTS.len() - 1).to_string()} aria-valuetext={count.clone()}
                             data-testid="scale-slider" {onchange} />
                     </DraftInput>
                 </label>
                 <details ontoggle={cx.link().callback(move |_| Msg::Open(!open))} open={open}>
-                    <summary data-testid="cost">{ scene.translate(Text::CostTitle) }</summary>
+                    <summary data-testid="cost">{ scene.translate(Text::MessageRateTitle) }</summary>
                     if self.open { { self.curve(scene, *workers) } }
                 </details>
             </section>
@@ -112,7 +115,7 @@ impl Scale {
         let link = cx.link().clone();
         // Wait longer during playback, to leave time for the run.
         let delay_ms = if cx.props().scene.frame.playing { 120 } else { 10 };
-        let has_next = self.open && self.costs.len() < SIZES.len();
+        let has_next = self.open && self.costs.len() < WORKER_COUNTS.len();
         self.measure_timer =
             has_next.then(|| Timeout::new(delay_ms, move || link.send_message(Msg::Measure)));
     }
@@ -121,9 +124,9 @@ impl Scale {
         let current_cost = self.costs.iter().find(|cost| cost.workers >= workers);
         let caption = current_cost.map_or_else(String::new, |cost| {
             scene.fill(
-                Text::CostHere,
+                Text::MessageRateBreakdown,
                 &[
-                    &format_rate(cost.all()),
+                    &format_rate(cost.total()),
                     &format_rate(cost.heartbeats),
                     &format_rate(cost.tasks),
                     &format_rate(cost.consensus),
@@ -132,10 +135,10 @@ impl Scale {
         });
         // Both axes are logarithmic.
         let series = [
-            (Text::CostAll, MessageCost::all as fn(&MessageCost) -> f64, Colour::Text, ""),
-            (Text::CostHeartbeats, |cost| cost.heartbeats, Colour::Class7, "2 3"),
-            (Text::CostTasks, |cost| cost.tasks, Colour::Class1, "6 2"),
-            (Text::CostConsensus, |cost| cost.consensus, Colour::Term0, "8 2 2 2"),
+            (Text::MessageRateAll, MessageCost::total as fn(&MessageCost) -> f64, Colour::Text, ""),
+            (Text::MessageRateHeartbeats, |cost| cost.heartbeats, Colour::Class7, "2 3"),
+            (Text::MessageRateTasks, |cost| cost.tasks, Colour::Class1, "6 2"),
+            (Text::MessageRateConsensus, |cost| cost.consensus, Colour::Term0, "8 2 2 2"),
         ];
         let series = series.map(|(name, messages, colour, dash)| {
             let points = self
@@ -149,7 +152,7 @@ impl Scale {
             )
         });
         let drawing = drawing(
-            Some(scene.fill(Text::CostLabel, &[&caption])),
+            Some(scene.fill(Text::MessageRateLabel, &[&caption])),
             Some(190.0),
             move |svg, area| {
                 let x_ticks = &[5, 50, 500, 5_000].map(|size| (log_size(size), size.to_string()));
@@ -160,12 +163,12 @@ impl Scale {
                 let chart = LineChart {
                     title: "",
                     series: &series,
-                    span: cost::WORKERS.map(log_size).into(),
+                    span: cost::WORKER_COUNT_RANGE.map(log_size).into(),
                     x_ticks,
                     x_name: "",
                     y_ticks,
                 };
-                chart.draw(svg, area).draw_rule(
+                chart.draw(svg, area).draw_vertical_line(
                     svg,
                     log_size(workers),
                     Style::line(Colour::Accent, 1.5),
@@ -188,7 +191,10 @@ mod tests {
 
     #[test]
     fn the_slider_goes_from_5_to_5_000() {
-        assert_eq!([SIZES[0], SIZES[SIZES.len() - 1]], cost::WORKERS);
-        assert!(SIZES.is_sorted_by(|a, b| a < b));
+        assert_eq!(
+            [WORKER_COUNTS[0], WORKER_COUNTS[WORKER_COUNTS.len() - 1]],
+            cost::WORKER_COUNT_RANGE
+        );
+        assert!(WORKER_COUNTS.is_sorted_by(|a, b| a < b));
     }
 }

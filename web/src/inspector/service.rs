@@ -1,9 +1,9 @@
 //! The inspector of a service: status, dependencies, containers and actions.
 
 use super::container::container_rows;
-use super::parts::{action_buttons, fact, heading, verdict_list};
+use super::parts::{action_buttons, heading, property_row, verdict_list};
 use crate::panels::{ServiceHealth, condition_text};
-use crate::state::{Command, Scene, Selected};
+use crate::state::{Command, Scene, SelectedItem};
 use switchyard::ids::ServiceId;
 use switchyard::scenario::ServiceKind;
 use switchyard::view::ServiceView;
@@ -27,7 +27,7 @@ pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
         <>
             { heading(&service.name, &format!("{sign} {}", scene.translate(label))) }
             { action_buttons(scene, action_keys) }
-            { facts(scene, service) }
+            { status_section(scene, service) }
             if !service.depends_on.is_empty() {
                 <section>
                     <h3>{ scene.translate(Text::DependsOn) }</h3>
@@ -48,20 +48,20 @@ pub(super) fn service(scene: &Scene, id: ServiceId) -> Html {
     }
 }
 
-/*>>status_section*/ fn facts(scene: &Scene, service: &ServiceView) -> Html {
+fn status_section(scene: &Scene, service: &ServiceView) -> Html {
     let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
     html! {
         <section>
             <h3>{ scene.translate(Text::State) }</h3>
             <dl class="facts">
-                { fact(scene.translate(if service.kind == ServiceKind::Job { Text::Completed } else { Text::CsReady }), format!("{done} / {}", service.desired)) }
-                { fact(scene.translate(Text::ImageRow), service.image.clone()) }
-                { fact(scene.translate(Text::VersionRow), service.version.to_string()) }
-                { fact(scene.translate(Text::UpdatedRow), scene.fill(Text::OfHowMany, &[&service.updated.to_string(), &service.containers.to_string()])) }
-                { fact(scene.translate(Text::WaveRow), (service.wave + 1).to_string()) }
-                { fact(scene.translate(Text::RestartsRow), service.restarts.to_string()) }
+                { property_row(scene.translate(if service.kind == ServiceKind::Job { Text::Completed } else { Text::ContainerStateReady }), format!("{done} / {}", service.desired)) }
+                { property_row(scene.translate(Text::ImageRow), service.image.clone()) }
+                { property_row(scene.translate(Text::VersionRow), service.version.to_string()) }
+                { property_row(scene.translate(Text::UpdatedRow), scene.fill(Text::CountOfTotal, &[&service.updated.to_string(), &service.containers.to_string()])) }
+                { property_row(scene.translate(Text::StartWaveRow), (service.wave + 1).to_string()) }
+                { property_row(scene.translate(Text::RestartsRow), service.restarts.to_string()) }
                 if let Some(at) = service.time_to_ready {
-                    { fact(scene.translate(Text::ReadyAfterRow), format!("{} s", format_trimmed(at, 3))) }
+                    { property_row(scene.translate(Text::ReadyAfterRow), format!("{} s", format_trimmed(at, 3))) }
                 }
             </dl>
         </section>
@@ -80,7 +80,7 @@ fn dependencies(scene: &Scene, service: &ServiceView) -> Html {
                 html! {
                     <li key={dependency.service.0} class={classes!(class)}>
                         <span aria-hidden="true">{ sign }</span>
-                        <button class="link" onclick={scene.on(Command::Select(Selected::Service(dependency.service)))}>
+                        <button class="link" onclick={scene.command_callback(Command::Select(SelectedItem::Service(dependency.service)))}>
                             { scene.frame.service_name(dependency.service) }
                         </button>
                         <span class="soft">{ scene.translate(condition_text(dependency.condition)) }</span>

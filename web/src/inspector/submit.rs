@@ -31,7 +31,7 @@ pub(super) fn SubmitForm(props: &Props) -> Html {
         let emit = emit.clone();
         move |event: SubmitEvent| {
             event.prevent_default();
-            if let Some(submit) = read(&class, &count, &work) {
+            if let Some(submit) = read_form(&class, &count, &work) {
                 emit.emit(Command::ApplyInput(Input::Submit(submit)));
             }
         }
@@ -45,10 +45,10 @@ pub(super) fn SubmitForm(props: &Props) -> Html {
                     }) }
                 </select>
             </label>
-            <label class="field"><span>{ lang.translate(Text::HowMany) }</span>
+            <label class="field"><span>{ lang.translate(Text::TaskCountField) }</span>
                 <input ref={count} type="number" min="1" max={TASKS_MAX.to_string()} value="5" />
             </label>
-            <label class="field"><span>{ lang.translate(Text::WorkEach) }</span>
+            <label class="field"><span>{ lang.translate(Text::WorkPerTask) }</span>
                 <input ref={work} type="text" value="1s" pattern="[0-9.]+ ?(us|ms|s|m|h|d)?" />
             </label>
             <button class="plain boxed" data-testid="submit">{ lang.translate(Text::Submit) }</button>
@@ -56,7 +56,7 @@ pub(super) fn SubmitForm(props: &Props) -> Html {
     }
 }
 
-/*>>read_form*/ fn read(class: &NodeRef, count: &NodeRef, work: &NodeRef) -> Option<Submit> {
+fn read_form(class: &NodeRef, count: &NodeRef, work: &NodeRef) -> Option<Submit> {
     Some(Submit {
         class: class.cast::<HtmlSelectElement>()?.value(),
         count: count.cast::<HtmlInputElement>()?.value().parse::<u32>().ok()?.clamp(1, TASKS_MAX),

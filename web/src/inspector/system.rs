@@ -1,13 +1,13 @@
 //! The inspectors of the whole system, the gateway and the control plane.
 
 use super::parts::{action_buttons, heading};
-use super::policies::policies;
+use super::policies::policy_section;
 use super::resilience;
 use super::scale::Scale;
 use super::submit::SubmitForm;
 use crate::state::{Command, Scene};
-use crate::widgets::glossary::term;
-use crate::widgets::headline::whole_summary;
+use crate::widgets::glossary::glossary_term;
+use crate::widgets::headline::full_scenario_summary;
 use std::collections::BTreeMap;
 use switchyard::clock::Time;
 use switchyard::scenario::Input;
@@ -15,9 +15,9 @@ use switchyard::subject::PictureKind;
 use switchyard::trace::{Invariant, Site};
 use switchyard::view::{ClassView, MessageView};
 use switchyard_picture::text::{Text, scenario_title};
-use switchyard_picture::wording::vocabulary::profile;
+use switchyard_picture::wording::vocabulary::protocol_profile;
 use switchyard_picture::wording::{
-    broken_assumptions, describe_violation, invariant_text, message_name, site_name,
+    describe_disk_faults, describe_violation, invariant_text, message_name, site_name,
 };
 use switchyard_picture::{library, numbers};
 use yew::{Html, html};
@@ -33,20 +33,20 @@ pub(super) fn system(scene: &Scene) -> Html {
         .map_or("", |(key, _)| key);
     let title = scenario_title(lang, key)
         .map_or_else(|| scene.frame.session().scenario().title.clone(), str::to_owned);
-    let summary = whole_summary(scene);
+    let summary = full_scenario_summary(scene);
     let title = if title.is_empty() { scene.translate(Text::System).to_owned() } else { title };
     let summary =
         if summary.is_empty() { scene.translate(Text::SystemHint).to_owned() } else { summary };
     let view = &scene.frame.view;
-    let has_tasks = has_work(scene);
+    let has_tasks = can_have_tasks(scene);
     html! {
         <>
             { heading(&title, &summary) }
             if !view.services.is_empty() { { containers(scene) } }
-            if has_tasks { { tally(scene) } }
+            if has_tasks { { task_counts_section(scene) } }
             { invariants(scene) }
             { messages(scene) }
-            if has_tasks { { policies(scene) }{ resilience::section(scene) } }
+            if has_tasks { { policy_section(scene) }{ resilience::section(scene) } }
             { actions(scene) }
             if let Some(workers) = scene.ui.scaled_workers { <Scale scene={scene.clone()} {workers} /> }
             { fingerprint(scene) }
@@ -56,7 +56,7 @@ pub(super) fn system(scene: &Scene) -> Html {
 
 /// Returns whether the scenario can have tasks. A scenario with only a control plane or only
 /// containers has neither tasks nor scheduling policies for them.
-/*>>can_have_tasks*/ fn has_work(scene: &Scene) -> bool {
+fn can_have_tasks(scene: &Scene) -> bool {
     let view = &scene.frame.view;
     !view.classes.is_empty() || !view.workers.is_empty() && view.services.is_empty()
 }
@@ -82,7 +82,7 @@ pub(super) fn gateway(scene: &Scene) -> Html {
         <>
             { heading(scene.translate(Text::GatewayTitle), scene.translate(Text::GatewayHint)) }
             { action_buttons(scene, &["isolate", "impair", "heal"]) }
-            { policies(scene) }
+            { policy_section(scene) }
             { actions(scene) }
         </>
     }
@@ -94,9 +94,9 @@ pub(super) fn control(scene: &Scene) -> Html {
         <>
             { heading(scene.translate(Text::ControlPlane), scene.translate(Text::ControlHint)) }
             if !scene.frame.view.services.is_empty() { { containers(scene) } }
-            if has_work(scene) {
-                { tally(scene) }
-                { policies(scene) }
+            if can_have_tasks(scene) {
+                { task_counts_section(scene) }
+                { policy_section(scene) }
             }
         </>
     }
@@ -148,7 +148,7 @@ fn invariants(scene: &Scene) -> Html {
     let lang = scene.ui.lang;
     let violation_text =
         view.broken.map(|violation| describe_violation(&scene.frame, lang, &violation));
-    let protocol_invariants = profile(view).map_or(&[][..], |profile| profile.promises);
+    let protocol_invariants = protocol_profile(view).map_or(&[][..], |profile| profile.promises);
     // Single-decree Paxos has no leader and no log.
     let is_about_leaders = |invariant: &Invariant| {
         matches!(invariant, Invariant::ElectionSafety | Invariant::LeaderAppendOnly)
@@ -163,16 +163,16 @@ fn invariants(scene: &Scene) -> Html {
             || protocol_invariants.contains(invariant)
     };
     let violated_assumptions =
-        if violated.is_some() { broken_assumptions(&scene.frame, lang) } else { Vec::new() };
+        if violated.is_some() { describe_disk_faults(&scene.frame, lang) } else { Vec::new() };
     html! {
         <section>
-            <h3>{ scene.translate(Text::Promises) }</h3>
+            <h3>{ scene.translate(Text::SafetyProperties) }</h3>
             <ul class="promises" data-testid="promises">
                 { for Invariant::ALL.into_iter().filter(is_guaranteed).map(|invariant| {
                     let (class, sign, state) = if violated == Some(invariant) {
-                       ("broken", "✕", Text::GuaranteeBroken)
+                       ("broken", "✕", Text::InvariantViolated)
                    } else {
-                       ("holds", "✓", Text::GuaranteeHolds)
+                       ("holds", "✓", Text::InvariantHolds)
                    };
                     html! {
                         <li class={class} title={scene.translate(state)}>
@@ -186,7 +186,7 @@ fn invariants(scene: &Scene) -> Html {
                 <p class="breach" data-testid="breach">
                     { violation_text }{ lang.translate(Text::FullStop) }{ for violated_assumptions.iter().map(|assumption| format!(" {assumption}")) }
                     if let Some(at) = view.broken_at {
-                        { " " }<button class="link" onclick={scene.on(Command::ExplainEvent(at))}>{ scene.translate(Text::BreachSee) }</button>
+                        { " " }<button class="link" onclick={scene.command_callback(Command::ExplainEvent(at))}>{ scene.translate(Text::ViolationShowEvent) }</button>
                     }
                 </p>
             }
@@ -215,15 +215,15 @@ fn messages(scene: &Scene) -> Html {
     let name = |at: Site| site_name(&scene.frame, lang, at);
     let action_button = |input: Input, text: Text, description: &str| {
         let label = format!("{} · {description}", scene.translate(text));
-        html! { <button class="link" aria-label={label} onclick={scene.on(Command::ApplyInput(input))}>{ scene.translate(text) }</button> }
+        html! { <button class="link" aria-label={label} onclick={scene.command_callback(Command::ApplyInput(input))}>{ scene.translate(text) }</button> }
     };
     html! {
         <section data-testid="messages">
-            <h3>{ scene.translate(Text::OnTheWay) }</h3>
+            <h3>{ scene.translate(Text::MessagesInFlight) }</h3>
             <ul class="flights">
                 { for shown.into_iter().map(|message| {
                     let task = message.task.map_or_else(String::new, |(task, _)| format!(" {}", scene.frame.task_name(task)));
-                    let held = if message.due == Time::NEVER { scene.translate(Text::IsHeld) } else { "" };
+                    let held = if message.due == Time::NEVER { scene.translate(Text::MessageHeldSuffix) } else { "" };
                     let kind = message_name(lang, message.what);
                    let from = name(message.from);
                    let to = name(message.to);
@@ -231,9 +231,9 @@ fn messages(scene: &Scene) -> Html {
                     html! {
                         <li key={message.id.0}>
                             <span>{ &description }</span>
-                            { action_button(Input::Drop(message.id.0), Text::DropIt, &description) }
-                            { action_button(Input::Hold(message.id.0), Text::HoldIt, &description) }
-                            { action_button(Input::Deliver(message.id.0), Text::DeliverIt, &description) }
+                            { action_button(Input::Drop(message.id.0), Text::DropMessage, &description) }
+                            { action_button(Input::Hold(message.id.0), Text::HoldMessage, &description) }
+                            { action_button(Input::Deliver(message.id.0), Text::DeliverMessage, &description) }
                         </li>
                     }
                 }) }
@@ -247,21 +247,21 @@ fn messages(scene: &Scene) -> Html {
 fn containers(scene: &Scene) -> Html {
     let tally = &scene.frame.view.container_tally;
     let lines = [
-        ("desired", Text::CtDesired, tally.desired),
-        ("ready", Text::CsReady, tally.ready),
+        ("desired", Text::ContainersDesired, tally.desired),
+        ("ready", Text::ContainerStateReady, tally.ready),
         ("completed", Text::Completed, tally.completed),
-        ("failed", Text::CsFailed, tally.failed),
-        ("pending", Text::CsPending, tally.pending),
+        ("failed", Text::ContainerStateFailed, tally.failed),
+        ("pending", Text::ContainerStatePending, tally.pending),
         ("restarts", Text::RestartsRow, tally.restarts),
-        ("displaced", Text::CtDisplaced, tally.displaced),
-        ("evicted", Text::CtEvicted, tally.evicted),
+        ("displaced", Text::ContainersDisplaced, tally.displaced),
+        ("evicted", Text::ContainersEvicted, tally.evicted),
     ];
     html! {
         <section>
             <h3>{ scene.translate(Text::Containers) }</h3>
             <dl class="facts tally">
                 { for lines.map(|(key, name, count)| html! {
-                    <div key={key}><dt>{ term(scene, name) }</dt><dd data-testid={format!("containers-{key}")}>{ count }</dd></div>
+                    <div key={key}><dt>{ glossary_term(scene, name) }</dt><dd data-testid={format!("containers-{key}")}>{ count }</dd></div>
                 }) }
             </dl>
             { action_buttons(scene, &["services-down", "services-up"]) }
@@ -270,11 +270,11 @@ fn containers(scene: &Scene) -> Html {
 }
 
 /// Renders the task counts by state.
-/*>>task_counts_section*/ fn tally(scene: &Scene) -> Html {
+fn task_counts_section(scene: &Scene) -> Html {
     let tally = &scene.frame.view.tally;
     let session = scene.frame.session();
-    let cancelled = session.world().cancelled();
-    let unavailable = session.world().unavailable();
+    let cancelled = session.world().cancelled_count();
+    let unavailable = session.world().unavailable_time();
     let lines = [
         ("arrived", Text::Arrived, tally.arrived),
         ("submitting", Text::Submitting, tally.submitting),
@@ -285,7 +285,7 @@ fn containers(scene: &Scene) -> Html {
         ("rejected", Text::Rejected, tally.rejected.saturating_sub(cancelled)),
         ("requeued", Text::Requeued, tally.requeued),
         ("fenced", Text::Fenced, tally.fenced),
-        ("moved", Text::Moved, tally.moved),
+        ("moved", Text::KeysRemapped, tally.moved),
     ];
     html! {
         <section>

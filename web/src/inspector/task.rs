@@ -2,7 +2,7 @@
 
 use super::decision_card;
 use super::funnel::placement_preview;
-use super::parts::{fact, heading};
+use super::parts::{heading, property_row};
 use crate::state::{Command, Scene};
 use switchyard::clock::Time;
 use switchyard::ids::{Seq, TaskId};
@@ -15,7 +15,7 @@ use switchyard_picture::wording::decision;
 use yew::{Html, Properties, classes, component, html, use_mut_ref};
 
 /// Maximum number of decisions shown.
-/*>>DECISIONS_MAX*/ const DECISIONS: usize = 4;
+const DECISIONS_MAX: usize = 4;
 /// Maximum number of events shown in the history.
 const HISTORY_LINES_MAX: usize = 40;
 
@@ -32,12 +32,12 @@ pub(super) fn TaskTimeline(props: &Props) -> Html {
     let scan = use_mut_ref(|| (*id, EventScan::default()));
     let mut scan = scan.borrow_mut();
     let (scanned_task, scan) = &mut *scan;
-if *scanned_task != *id {
-*scanned_task = *id;
-*scan = EventScan::default();
-}
-scan.update(&scene.frame, |event| event.kind.task() == Some(*id));
-let events: Vec<Seq> = scan.range(0..scan.len()).collect();
+    if *scanned_task != *id {
+        *scanned_task = *id;
+        *scan = EventScan::default();
+    }
+    scan.update(&scene.frame, |event| event.kind.task() == Some(*id));
+    let events: Vec<Seq> = scan.range(0..scan.len()).collect();
     let detail = scene.frame.session().task(*id);
     let name = scene.frame.task_name(*id);
     let is_waiting = detail.as_ref().is_some_and(|detail| detail.status == TaskStatus::Waiting);
@@ -49,11 +49,11 @@ let events: Vec<Seq> = scan.range(0..scan.len()).collect();
             <section>
                 <h3>{ scene.translate(Text::Why) }</h3>
                 { preview.clone() }
-                if preview.is_none() || has_decisions { { reasons(scene, &events) } }
+                if preview.is_none() || has_decisions { { recent_decision_cards(scene, &events) } }
             </section>
             <section>
                 <h3>{ scene.translate(Text::History) }</h3>
-                { history(scene, &events) }
+                { event_history(scene, &events) }
             </section>
         </>
     }
@@ -86,20 +86,20 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
             <section>
                 <h3>{ scene.translate(Text::State) }</h3>
                 <dl class="facts">
-                    { fact(scene.translate(Text::ArrivalRow), format_time(task.arrival)) }
-                    { fact(scene.translate(Text::WorkRow), format_duration(task.work)) }
-                    { fact(scene.translate(Text::RemainingRow), format_duration(task.remaining)) }
-                    if task.predicted != task.work { { fact(scene.translate(Text::PredictedRow), format_duration(task.predicted)) } }
-                    { fact(scene.translate(Text::NeedsRow), demands.join(", ")) }
-                    { fact(scene.translate(Text::PriorityRow), task.priority.to_string()) }
-                    if let Some(key) = &detail.key { { fact(scene.translate(Text::KeyRow), key.clone()) } }
-                    if task.deadline != Time::NEVER { { fact(scene.translate(Text::DeadlineRow), format_time(task.deadline)) } }
-                    { fact(scene.translate(Text::AttemptRow), task.attempt.to_string()) }
-                    if let Some(at) = detail.first_run { { fact(scene.translate(Text::FirstRunRow), format_time(at)) } }
-                    if let Some(until) = detail.blocked { { fact(scene.translate(Text::IoUntilRow), format_time(until)) } }
+                    { property_row(scene.translate(Text::ArrivalRow), format_time(task.arrival)) }
+                    { property_row(scene.translate(Text::WorkRow), format_duration(task.work)) }
+                    { property_row(scene.translate(Text::RemainingRow), format_duration(task.remaining)) }
+                    if task.predicted != task.work { { property_row(scene.translate(Text::PredictedRow), format_duration(task.predicted)) } }
+                    { property_row(scene.translate(Text::NeedsRow), demands.join(", ")) }
+                    { property_row(scene.translate(Text::PriorityRow), task.priority.to_string()) }
+                    if let Some(key) = &detail.key { { property_row(scene.translate(Text::KeyRow), key.clone()) } }
+                    if task.deadline != Time::NEVER { { property_row(scene.translate(Text::DeadlineRow), format_time(task.deadline)) } }
+                    { property_row(scene.translate(Text::AttemptRow), task.attempt.to_string()) }
+                    if let Some(at) = detail.first_run { { property_row(scene.translate(Text::FirstRunRow), format_time(at)) } }
+                    if let Some(until) = detail.blocked { { property_row(scene.translate(Text::IoUntilRow), format_time(until)) } }
                     if let Some(at) = detail.completed {
-                        { fact(scene.translate(Text::DoneRow), format_time(at)) }
-                        { fact(scene.translate(Text::TurnaroundRow), format_duration(at.since(task.arrival))) }
+                        { property_row(scene.translate(Text::DoneRow), format_time(at)) }
+                        { property_row(scene.translate(Text::TurnaroundRow), format_duration(at.since(task.arrival))) }
                     }
                 </dl>
             </section>
@@ -108,12 +108,12 @@ fn summary(scene: &Scene, name: &str, detail: &TaskDetail) -> Html {
 }
 
 /// Renders the most recent past decisions among `events`, newest first.
-/*>>recent_decision_cards*/ pub(super) fn reasons(scene: &Scene, events: &[Seq]) -> Html {
+pub(super) fn recent_decision_cards(scene: &Scene, events: &[Seq]) -> Html {
     let past: Vec<_> = events.iter().copied().filter(|seq| is_decision(scene, *seq)).collect();
     if past.is_empty() {
-        return html! { <p class="soft">{ scene.translate(Text::NoWhyYet) }</p> };
+        return html! { <p class="soft">{ scene.translate(Text::NoDecisionYet) }</p> };
     }
-    html! { { for past.into_iter().rev().take(DECISIONS).map(|seq| decision_card::card(scene, seq)) } }
+    html! { { for past.into_iter().rev().take(DECISIONS_MAX).map(|seq| decision_card::card(scene, seq)) } }
 }
 
 /// Returns whether the event `seq` is a decision that has already happened.
@@ -123,7 +123,7 @@ fn is_decision(scene: &Scene, seq: Seq) -> bool {
     event.is_some_and(|event| decision::decision_reason(&event.kind).is_some())
 }
 
-/*>>event_history*/ pub(super) fn history(scene: &Scene, events: &[Seq]) -> Html {
+pub(super) fn event_history(scene: &Scene, events: &[Seq]) -> Html {
     let session = scene.frame.session();
     let lines = events.iter().filter_map(|seq| session.trace().get(*seq)).take(HISTORY_LINES_MAX);
     html! {
@@ -133,7 +133,7 @@ fn is_decision(scene: &Scene, seq: Seq) -> bool {
                 let is_selected = scene.ui.selected_event == Some(event.seq);
                 html! {
                     <li key={event.seq.0} class={classes!(is_future.then_some("future"), is_selected.then_some("picked"))}>
-                        <button onclick={scene.on(Command::ExplainEvent(event.seq))}>
+                        <button onclick={scene.command_callback(Command::ExplainEvent(event.seq))}>
                             <time>{ format_time(event.at) }</time>
                             <span>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>
                         </button>

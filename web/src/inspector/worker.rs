@@ -2,7 +2,7 @@
 
 use super::container::container_rows;
 use super::decision_card;
-use super::parts::{action_buttons, fact, heading, node_actions, tasks};
+use super::parts::{action_buttons, heading, node_actions, property_row, task_list};
 use crate::state::Scene;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::trace::EventKind;
@@ -12,9 +12,9 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Number of recent events that are searched for decisions about the worker.
-/*>>SEARCHED_EVENTS_MAX*/ const LOOK_BACK: u64 = 3_000;
+const SEARCHED_EVENTS_MAX: u64 = 3_000;
 /// Maximum number of decisions shown.
-/*>>DECISIONS_MAX*/ const DECISIONS: usize = 2;
+const DECISIONS_MAX: usize = 2;
 /// Maximum number of actions shown outside the collapsed section.
 const MAIN_ACTIONS_MAX: usize = 3;
 
@@ -55,7 +55,7 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
         <>
             { heading(&worker.name, &health) }
             { node_actions(scene, main, (!others.is_empty()).then(|| action_buttons(scene, others))) }
-            { facts(scene, worker) }
+            { status_section(scene, worker) }
             if !blocked_evictions.is_empty() {
                 <section>
                     <h3>{ scene.translate(Text::DrainWaits) }</h3>
@@ -75,17 +75,17 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
             if !scene.frame.view.classes.is_empty() {
                 <section>
                     <h3>{ scene.translate(Text::RunningNow) }</h3>
-                    { tasks(scene, &worker.running, worker.running.len()) }
+                    { task_list(scene, &worker.running, worker.running.len()) }
                 </section>
                 <section>
                     <h3>{ scene.translate(Text::WaitingHere) }</h3>
-                    { tasks(scene, &worker.queue.tasks, worker.queue.length) }
+                    { task_list(scene, &worker.queue.tasks, worker.queue.length) }
                 </section>
             }
             if !worker.queue.blocked.is_empty() {
                 <section>
                     <h3>{ scene.translate(Text::DoingIo) }</h3>
-                    { tasks(scene, &blocked(worker), worker.queue.blocked.len()) }
+                    { task_list(scene, &tasks_in_io(worker), worker.queue.blocked.len()) }
                 </section>
             }
             <section>
@@ -96,11 +96,11 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
     }
 }
 
-/*>>tasks_in_io*/ fn blocked(worker: &WorkerView) -> Vec<TaskView> {
+fn tasks_in_io(worker: &WorkerView) -> Vec<TaskView> {
     worker.queue.blocked.iter().map(|blocked| blocked.task.clone()).collect()
 }
 
-/*>>status_section*/ fn facts(scene: &Scene, worker: &WorkerView) -> Html {
+fn status_section(scene: &Scene, worker: &WorkerView) -> Html {
     // The resource indices are 0 for CPU, 1 for memory and 2 for disk.
     let amount = |resource: usize| {
         format!(
@@ -113,21 +113,21 @@ pub(super) fn worker(scene: &Scene, id: NodeId) -> Html {
         <section>
             <h3>{ scene.translate(Text::State) }</h3>
             <dl class="facts">
-                { fact(scene.translate(Text::Utilisation), format!("{} %", format_percent(worker.utilisation))) }
-                { fact(scene.translate(Text::Cpu), amount(0)) }
-                if worker.capacity[1] > 0.0 { { fact(scene.translate(Text::Memory), amount(1)) } }
-                if worker.capacity[2] > 0.0 { { fact(scene.translate(Text::Disk), amount(2)) } }
-                { fact(scene.translate(Text::SpeedRow), format!("{}×", format_trimmed(worker.speed, 2))) }
+                { property_row(scene.translate(Text::Utilisation), format!("{} %", format_percent(worker.utilisation))) }
+                { property_row(scene.translate(Text::Cpu), amount(0)) }
+                if worker.capacity[1] > 0.0 { { property_row(scene.translate(Text::Memory), amount(1)) } }
+                if worker.capacity[2] > 0.0 { { property_row(scene.translate(Text::Disk), amount(2)) } }
+                { property_row(scene.translate(Text::SpeedRow), format!("{}×", format_trimmed(worker.speed, 2))) }
                 if worker.part < 1.0 {
-                    { fact(scene.translate(Text::EachRow), format!("{} %", format_percent(worker.part))) }
+                    { property_row(scene.translate(Text::SpeedPerTaskRow), format!("{} %", format_percent(worker.part))) }
                 }
-                { fact(scene.translate(Text::Weight), worker.weight.to_string()) }
-                if !worker.taints.is_empty() { { fact(scene.translate(Text::TaintsRow), worker.taints.join(", ")) } }
-                if !worker.region_name.is_empty() { { fact(scene.translate(Text::Region), worker.region_name.clone()) } }
-                { fact(scene.translate(Text::Finished), worker.finished.to_string()) }
-                if worker.results > 0 { { fact(scene.translate(Text::ResultsOnDisk), worker.results.to_string()) } }
+                { property_row(scene.translate(Text::Weight), worker.weight.to_string()) }
+                if !worker.taints.is_empty() { { property_row(scene.translate(Text::TaintsRow), worker.taints.join(", ")) } }
+                if !worker.region_name.is_empty() { { property_row(scene.translate(Text::Region), worker.region_name.clone()) } }
+                { property_row(scene.translate(Text::Finished), worker.finished.to_string()) }
+                if worker.results > 0 { { property_row(scene.translate(Text::ResultsOnDisk), worker.results.to_string()) } }
                 if worker.results_corrupted > 0 {
-                    { fact(scene.translate(Text::CorruptedResults), worker.results_corrupted.to_string()) }
+                    { property_row(scene.translate(Text::CorruptedResults), worker.results_corrupted.to_string()) }
                 }
             </dl>
         </section>
@@ -140,12 +140,12 @@ fn decisions(scene: &Scene, id: NodeId) -> Vec<Seq> {
     let next = scene.frame.view.next;
     let recent = session
         .trace()
-        .since(Seq(next.0.saturating_sub(LOOK_BACK)))
+        .since(Seq(next.0.saturating_sub(SEARCHED_EVENTS_MAX)))
         .take_while(|event| event.seq < next);
     let node_decisions = recent.filter(|event| {
         matches!(event.kind, EventKind::TaskAssigned { node, .. } | EventKind::TaskStarted { node, .. }
             | EventKind::TaskPreempted { node, .. } | EventKind::ContainerPlaced { node, .. } if node == id)
     });
     let seqs: Vec<_> = node_decisions.map(|event| event.seq).collect();
-    seqs.into_iter().rev().take(DECISIONS).collect()
+    seqs.into_iter().rev().take(DECISIONS_MAX).collect()
 }

@@ -10,7 +10,7 @@ mod tier;
 
 pub use faults::{FaultBars, fault_menu};
 
-use crate::dialogs::editor::Editor;
+use crate::dialogs::editor::ScenarioEditor;
 use crate::state::builder::{BuildRequest, BuilderState};
 use crate::state::{Command, Scene};
 use crate::widgets::stylesheet::Stylesheet;
@@ -36,11 +36,11 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
     let tab = |is_yaml: bool, id: &'static str, name: &'static str| {
         html! {
             <button data-testid={id} aria-pressed={(state.shows_yaml == is_yaml).to_string()}
-                onclick={scene.on(Command::Build(BuildRequest::ShowYaml(is_yaml)))}>{ name }</button>
+                onclick={scene.command_callback(Command::Build(BuildRequest::ShowYaml(is_yaml)))}>{ name }</button>
         }
     };
     html! {
-        <div class="builder" id="stage" tabindex="-1" data-testid="builder" data-sheet={state.has_sheet.then_some("")}>
+        <div class="builder" id="stage" tabindex="-1" data-testid="builder" data-sheet={state.is_sheet_open.then_some("")}>
             <Stylesheet text={include_str!("builder/style.css")} />
             <div class="builder-main">
                 <header>
@@ -48,10 +48,10 @@ pub fn builder(scene: &Scene, state: &BuilderState) -> Html {
                     <div class="builder-tabs">
                         { tab(false, "build-diagram", scene.translate(Text::BuildDiagram)) }{ tab(true, "build-yaml", "YAML") }
                     </div>
-                    <button class="plain" data-testid="build-close" onclick={scene.on(Command::Build(BuildRequest::Close))}>{ scene.translate(Text::BuildWatch) }</button>
+                    <button class="plain" data-testid="build-close" onclick={scene.command_callback(Command::Build(BuildRequest::Close))}>{ scene.translate(Text::BuildWatch) }</button>
                 </header>
                 if state.shows_yaml {
-                    <div class="builder-yaml"><Editor key={format!("{}/{}", state.run_id, state.inputs.len())} ..scene.clone() /></div>
+                    <div class="builder-yaml"><ScenarioEditor key={format!("{}/{}", state.run_id, state.inputs.len())} ..scene.clone() /></div>
                 } else {
                     { diagram::diagram(scene, state, load) }
                     { goal::goal(scene, state) }

@@ -3,16 +3,16 @@
 //!
 //! The view replaces the stage and the panels. The playback controls move both branches.
 
-use crate::dialogs::branches::{input_label, name_of, seek_on};
-use crate::shell::marks::{group_marks, sign};
-use crate::shell::transport::density;
-use crate::stage::scene_view;
-use crate::state::{Command, Scene, Selected, about_attribute};
+use crate::dialogs::branches::{branch_name_by_id, input_label, seek_to_pointer_callback};
+use crate::shell::playback_bar::density_path;
+use crate::shell::timeline_marks::{group_marks, mark_class_and_symbol};
+use crate::stage::cluster_diagram;
+use crate::state::{Command, Scene, SelectedItem, data_about_token};
 use crate::widgets::icons::icon;
 use crate::widgets::plot;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
-use switchyard::session::{BranchPoint, Contrast, Differs};
+use switchyard::session::{BranchPoint, MetricDiff, ViewDiff};
 use switchyard::trace::Event;
 use switchyard_picture::chart::gantt::Window;
 use switchyard_picture::frame::{ComparedBranch, StageSide};
@@ -24,7 +24,7 @@ use yew::{Html, html};
 /// Maximum number of names in a list.
 const NAMES_MAX: usize = 24;
 /// Maximum number of differing tasks highlighted on the stages.
-/*>>HIGHLIGHTED_TASKS_MAX*/ const TASKS_MARKED: usize = 200;
+const HIGHLIGHTED_TASKS_MAX: usize = 200;
 /// Number of columns in the event density chart.
 const COLUMNS: usize = 120;
 
@@ -32,16 +32,16 @@ const COLUMNS: usize = 120;
 pub fn compare(scene: &Scene, compared: &ComparedBranch) -> Html {
     let compared_scene = Scene { frame: compared.frame.clone(), ..scene.clone() };
     let names = [scene.frame.branch, compared.frame.branch]
-        .map(|id| name_of(&scene.frame, scene.ui.lang, id));
+        .map(|id| branch_name_by_id(&scene.frame, scene.ui.lang, id));
     html! {
         <section class="race compare" id="stage" data-testid="compare-view" aria-label={scene.translate(Text::CompareTitle)} tabindex="-1">
             <Stylesheet text={include_str!("compare/style.css")} />
-            <Stylesheet text={task_style(&scene.frame.contrast)} />
+            <Stylesheet text={task_style(&scene.frame.branch_differences)} />
             <header class="strip">
                 <h2>{ scene.translate(Text::CompareTitle) }</h2>
                 { divergence(scene, compared, &names) }
                 <button class="plain boxed" data-testid="close-compare" title={format!("{} (m)", scene.translate(Text::CompareClose))}
-                    onclick={scene.on(Command::Compare(None))}>{ icon("close") }<span class="word">{ scene.translate(Text::CompareClose) }</span></button>
+                    onclick={scene.command_callback(Command::Compare(None))}>{ icon("close") }<span class="word">{ scene.translate(Text::CompareClose) }</span></button>
             </header>
             <div class="compare-body">
                 <div class="futures">
@@ -56,12 +56,12 @@ pub fn compare(scene: &Scene, compared: &ComparedBranch) -> Html {
 
 /// Returns CSS that outlines the tasks whose location or running state differs between the
 /// branches.
-fn task_style(contrast: &Contrast) -> String {
+fn task_style(contrast: &ViewDiff) -> String {
     let marks = contrast
         .tasks
         .iter()
-        .take(TASKS_MARKED)
-        .filter_map(|task| about_attribute(Selected::Task(*task)));
+        .take(HIGHLIGHTED_TASKS_MAX)
+        .filter_map(|task| data_about_token(SelectedItem::Task(*task)));
     let selectors = marks.flat_map(|subject_key| {
         [".run", ".chip"].map(|mark| format!(".compare {mark}[data-about~=\"{subject_key}\"]"))
     });
@@ -79,35 +79,38 @@ fn side_badge(index: usize) -> Html {
 /// Renders the point where the branches diverge: the input that causes it, and the first event that
 /// differs.
 fn divergence(scene: &Scene, compared: &ComparedBranch, names: &[String; 2]) -> Html {
-    let input_labels =
-        compared.inputs.each_ref().map(|step| step.as_ref().map(|step| input_label(&step.input)));
+    let input_labels = compared
+        .differing_inputs
+        .each_ref()
+        .map(|step| step.as_ref().map(|step| input_label(&step.input)));
     let cause = match &input_labels {
         [Some(left), Some(right)] => {
-            Some(scene.fill(Text::PartsByBoth, &[&names[0], left, &names[1], right]))
+            Some(scene.fill(Text::DivergenceByBothActions, &[&names[0], left, &names[1], right]))
         }
-        [Some(left), None] => Some(scene.fill(Text::PartsBy, &[&names[0], left])),
-        [None, Some(right)] => Some(scene.fill(Text::PartsBy, &[&names[1], right])),
+        [Some(left), None] => Some(scene.fill(Text::DivergenceByAction, &[&names[0], left])),
+        [None, Some(right)] => Some(scene.fill(Text::DivergenceByAction, &[&names[1], right])),
         [None, None] => None,
     };
     let Some(cause) = cause else {
-        return html! { <p class="parting soft" data-testid="parting">{ scene.translate(Text::PartsNever) }</p> };
+        return html! { <p class="parting soft" data-testid="parting">{ scene.translate(Text::DivergenceNever) }</p> };
     };
-    let at = compared.inputs.iter().flatten().map(|step| step.at).min().unwrap_or_default();
+    let at =
+        compared.differing_inputs.iter().flatten().map(|step| step.at).min().unwrap_or_default();
     let events =
         compared.branch_point.iter().flat_map(|branch_point| branch_point.events.iter().flatten());
     let seq = events.map(|event| event.seq.0).min();
     html! {
         <div class="parting" data-testid="parting" data-seq={seq.map(|seq| seq.to_string())} data-at={at.0.to_string()}>
-            <p><button class="link" title={scene.translate(Text::PartsHint)} onclick={scene.on(Command::Seek(at))}>{ scene.fill(Text::PartsAt, &[&format_time(at)]) }</button>
+            <p><button class="link" title={scene.translate(Text::DivergenceHint)} onclick={scene.command_callback(Command::Seek(at))}>{ scene.fill(Text::DivergenceAt, &[&format_time(at)]) }</button>
                 { " " }{ cause }</p>
             if let Some(BranchPoint { events, at: diverged_at, .. }) = &compared.branch_point {
-                <p class="firsts"><span class="soft">{ scene.fill(Text::PartsFirst, &[&seq.unwrap_or_default().to_string()]) }</span>
+                <p class="firsts"><span class="soft">{ scene.fill(Text::DivergenceFirstEvent, &[&seq.unwrap_or_default().to_string()]) }</span>
                     { for events.iter().enumerate().map(|(index, event)| html! {
                         <span class="first-event">{ side_badge(index) }<span class="unseen">{ format!("{}: ", names[index]) }</span>{ describe_event(scene, event.as_ref(), *diverged_at) }</span>
                     }) }
                 </p>
             } else {
-                <p class="soft">{ scene.translate(Text::PartsNot) }</p>
+                <p class="soft">{ scene.translate(Text::DivergenceNoneYet) }</p>
             }
         </div>
     }
@@ -115,12 +118,14 @@ fn divergence(scene: &Scene, compared: &ComparedBranch, names: &[String; 2]) -> 
 
 /// Describes `event`, including its time if that differs from `diverged_at`.
 fn describe_event(scene: &Scene, event: Option<&Event>, diverged_at: Time) -> String {
-    let Some(event) = event else { return scene.translate(Text::PartsNothing).to_owned() };
+    let Some(event) = event else {
+        return scene.translate(Text::DivergenceNotSimulated).to_owned();
+    };
     let sentence = wording::sentence(&scene.frame, scene.ui.lang, event);
     if event.at == diverged_at {
         sentence
     } else {
-        scene.fill(Text::PartsLater, &[&sentence, &format_time(event.at)])
+        scene.fill(Text::DivergenceEventAt, &[&sentence, &format_time(event.at)])
     }
 }
 
@@ -136,11 +141,11 @@ fn branch_view(scene: &Scene, compared: &ComparedBranch, name: &str) -> Html {
         <section class="future-column" data-testid={format!("column-{}", ["a", "b"][index])} data-now={view.now.0.to_string()} aria-label={label}>
             <h3>{ side_badge(index) }<span class="future-name">{ name }</span>
                 if index == 1 {
-                    <button class="plain boxed" data-testid="swap" onclick={scene.on(Command::SwitchBranch(scene.frame.branch))}>{ scene.translate(Text::CompareSwap) }</button>
+                    <button class="plain boxed" data-testid="swap" onclick={scene.command_callback(Command::SwitchBranch(scene.frame.branch))}>{ scene.translate(Text::CompareSwap) }</button>
                 }
             </h3>
-            { strip(scene, compared) }
-            { scene_view(scene) }
+            { branch_timeline(scene, compared) }
+            { cluster_diagram(scene) }
             <p class="narration" data-testid="narration">{ wording::narrate(&scene.frame, scene.ui.lang).text }</p>
         </section>
     }
@@ -148,31 +153,31 @@ fn branch_view(scene: &Scene, compared: &ComparedBranch, name: &str) -> Html {
 
 /// Renders the timeline of one branch: event density, markers, the divergence point and the
 /// playhead.
-/*>>branch_timeline*/ fn strip(scene: &Scene, compared: &ComparedBranch) -> Html {
+fn branch_timeline(scene: &Scene, compared: &ComparedBranch) -> Html {
     let end_time = scene.frame.timeline_end;
     let timeline = &scene.frame.timeline;
     let position_style =
         |at: Time| plot::left_style(Window { from: Time::ZERO, to: end_time }.percent(at));
-    let seek = seek_on(scene, ".compare-strip", end_time);
+    let seek = seek_to_pointer_callback(scene, ".compare-strip", end_time);
     let diverged_at = compared.branch_point.as_ref().map(|branch_point| branch_point.at);
     html! {
         <div class="compare-strip" onpointerdown={seek.clone()} onpointermove={seek}>
             <svg class="density" viewBox={format!("0 0 {COLUMNS} 20")} preserveAspectRatio="none" aria-hidden="true">
-                <path d={density(&timeline.density_heights(end_time, COLUMNS))} />
+                <path d={density_path(&timeline.density_heights(end_time, COLUMNS))} />
             </svg>
             <div class="rail"></div>
             { for group_marks(timeline.marks(), end_time.0 as f64 / 30.0).map(|group| {
-                let (class, sign) = sign(group);
+                let (class, sign) = mark_class_and_symbol(group);
                 html! { <span key={group[0].seq.0} {class} ~style={position_style(group[0].at)} aria-hidden="true">{ sign }</span> }
             }) }
-            if let Some(at) = diverged_at { <span class="parted-line" ~style={position_style(at)} title={scene.fill(Text::PartsAt, &[&format_time(at)])}></span> }
+            if let Some(at) = diverged_at { <span class="parted-line" ~style={position_style(at)} title={scene.fill(Text::DivergenceAt, &[&format_time(at)])}></span> }
             <span class="compare-now" ~style={position_style(scene.frame.view.now)} aria-hidden="true"></span>
         </div>
     }
 }
 
 fn differences(scene: &Scene, names: &[String; 2]) -> Html {
-    let contrast = &scene.frame.contrast;
+    let contrast = &scene.frame.branch_differences;
     if contrast.is_empty() {
         return html! { <p class="soft" data-testid="no-difference">{ scene.translate(Text::CompareNone) }</p> };
     }
@@ -184,8 +189,8 @@ fn differences(scene: &Scene, names: &[String; 2]) -> Html {
     let tasks =
         contrast.tasks.iter().take(NAMES_MAX).map(|task| scene.frame.task_name(*task)).collect();
     html! {
-        <section class="differences" aria-label={scene.translate(Text::CompareFigures)}>
-            <h3>{ scene.translate(Text::CompareFigures) }</h3>
+        <section class="differences" aria-label={scene.translate(Text::CompareMetrics)}>
+            <h3>{ scene.translate(Text::CompareMetrics) }</h3>
             <ul class="gaps">{ for contrast.figures.iter().map(|metric| metric_difference(scene, metric, names)) }</ul>
             { name_list(scene, Text::CompareNodes, nodes, contrast.control.len() + contrast.workers.len()) }
             { name_list(scene, Text::CompareTasks, tasks, contrast.tasks.len()) }
@@ -209,7 +214,7 @@ fn name_list(scene: &Scene, label: Text, names: Vec<String>, count: usize) -> Ht
 
 /// Renders a metric's value in both branches, and the signed difference of the second from the
 /// first.
-fn metric_difference(scene: &Scene, metric: &Differs, names: &[String; 2]) -> Html {
+fn metric_difference(scene: &Scene, metric: &MetricDiff, names: &[String; 2]) -> Html {
     let value = |value: f64| {
         if value.fract() == 0.0 { format_decimal(value, 0) } else { format_decimal(value, 3) }
     };
@@ -233,21 +238,21 @@ fn metric_difference(scene: &Scene, metric: &Differs, names: &[String; 2]) -> Ht
 /// translation.
 fn metric_name(scene: &Scene, metric: &'static str) -> Html {
     let text = match metric {
-        "control.term" => Text::FigTerm,
-        "control.offices" => Text::FigOffices,
-        "control.entries" => Text::FigEntries,
-        "tally.arrived" => Text::FigArrived,
-        "tally.waiting" => Text::FigWaiting,
-        "tally.running" => Text::FigRunning,
-        "tally.completed" => Text::FigCompleted,
-        "tally.rejected" => Text::FigRejected,
-        "tally.requeued" => Text::FigRequeued,
-        "all.wait.mean" => Text::FigWaitMean,
-        "all.turnaround.mean" => Text::FigTurnaroundMean,
-        "all.turnaround.p99" => Text::FigTurnaroundP99,
-        "throughput" => Text::FigThroughput,
-        "utilisation" => Text::FigUtilisation,
-        "missed" => Text::FigMissed,
+        "control.term" => Text::CompareTerm,
+        "control.offices" => Text::CompareLeadersElected,
+        "control.entries" => Text::CompareEntries,
+        "tally.arrived" => Text::CompareArrived,
+        "tally.waiting" => Text::CompareWaiting,
+        "tally.running" => Text::CompareRunning,
+        "tally.completed" => Text::CompareCompleted,
+        "tally.rejected" => Text::CompareRejected,
+        "tally.requeued" => Text::CompareRequeued,
+        "all.wait.mean" => Text::CompareWaitMean,
+        "all.turnaround.mean" => Text::CompareTurnaroundMean,
+        "all.turnaround.p99" => Text::CompareTurnaroundP99,
+        "throughput" => Text::CompareThroughput,
+        "utilisation" => Text::CompareUtilisation,
+        "missed" => Text::CompareMissed,
         _ => return html! { <code>{ metric }</code> },
     };
     html! { { scene.translate(text) } }

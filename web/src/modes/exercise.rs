@@ -10,15 +10,15 @@ mod prediction;
 
 use crate::state::exercise::{ActiveExercise, GoalStatus};
 use crate::state::{Command, Scene};
-use crate::widgets::draft::DraftInput;
-use crate::{address, browser};
+use crate::widgets::draft_input::DraftInput;
+use crate::{browser, page_url};
 use prediction::Prediction;
-use switchyard::exercise::{Goal, RuleViolation, Words};
+use switchyard::exercise::{Goal, LocalisedText, RuleViolation};
 use switchyard::expect;
 use switchyard::predicate::Predicate;
 use switchyard_picture::numbers::{format_seconds, format_time, format_trimmed};
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::exercise::label;
+use switchyard_picture::wording::exercise::allowed_input_label;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast as _, classes, html};
@@ -32,34 +32,35 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
     }
     let tag = scene.ui.lang.tag();
     let frame = &scene.frame;
-    let goals = active.goals(frame.view.now, frame.at_end());
+    let goals = active.goal_statuses(frame.view.now, frame.at_end());
     let predicates = exercise.reach.iter().chain(&exercise.never).chain(&exercise.end);
     let violation = match &active.outcome {
         Some(Err(RuleViolation::TooMany(max))) => {
-            Some(scene.fill(Text::TaskTooMany, &[&max.to_string()]))
+            Some(scene.fill(Text::ExerciseTooManyActions, &[&max.to_string()]))
         }
-        Some(Err(RuleViolation::MayNot(name))) => Some(
-            scene.fill(Text::TaskMayNot, &[label(name).map_or(name, |text| scene.translate(text))]),
-        ),
+        Some(Err(RuleViolation::MayNot(name))) => Some(scene.fill(
+            Text::ExerciseActionForbidden,
+            &[allowed_input_label(name).map_or(name, |text| scene.translate(text))],
+        )),
         Some(Err(RuleViolation::Wrong(problem))) => Some(problem.to_string()),
         _ => None,
     };
     html! {
-        <section class="task" data-testid="exercise" aria-label={scene.translate(Text::TaskTitle)}>
+        <section class="task" data-testid="exercise" aria-label={scene.translate(Text::ExerciseTitle)}>
             <header>
-                <h2>{ scene.translate(Text::TaskTitle) }</h2>
-                { hints(scene, &file.hints) }
-                <button class="plain" data-testid="task-again" onclick={scene.on(Command::Reset)}>{ scene.translate(Text::TaskAgain) }</button>
+                <h2>{ scene.translate(Text::ExerciseTitle) }</h2>
+                { nested_hints(scene, &file.hints) }
+                <button class="plain" data-testid="task-again" onclick={scene.command_callback(Command::Reset)}>{ scene.translate(Text::ExerciseRestart) }</button>
             </header>
             <div class="say">
                 <p>{ file.task.translate(tag) }</p>
                 { student(scene, active) }
-                if let Some(code) = active.earlier_code().filter(|_| active.inputs.is_empty()) { { solved_notice(scene, Text::SolvedEarlier, &code) } }
+                if let Some(code) = active.stored_completion_code().filter(|_| active.inputs.is_empty()) { { solved_notice(scene, Text::SolvedEarlier, &code) } }
             </div>
             <ol class="goals">
                 { for goals.iter().zip(file.goals()).zip(predicates).map(|((status, spec), predicate)| goal(scene, *status, spec, predicate)) }
             </ol>
-            if let Some(code) = active.code() {
+            if let Some(code) = active.completion_code() {
                 { solved_notice(scene, Text::Solved, code) }
             } else {
                 if let Some(violation) = violation { <p class="bad" role="status" data-testid="task-foul">{ violation }</p> }
@@ -70,19 +71,20 @@ pub fn sidebar(scene: &Scene, active: &ActiveExercise) -> Html {
 }
 
 /// Renders `hints` as nested collapsed sections, so that each hint reveals the next.
-/*>>nested_hints*/ pub fn hints(scene: &Scene, hints: &[Words]) -> Html {
+pub fn nested_hints(scene: &Scene, hints: &[LocalisedText]) -> Html {
     hints.iter().enumerate().rev().fold(html! {}, |next, (index, hint)| {
-        let label = scene.translate(if index == 0 { Text::TaskHint } else { Text::TaskNextHint });
+        let label = scene.translate(if index == 0 { Text::ExerciseHint } else { Text::ExerciseNextHint });
         html! { <details class="hints"><summary>{ label }</summary><div><p>{ hint.translate(scene.ui.lang.tag()) }</p>{ next }</div></details> }
     })
 }
 
-/// Returns the current value of the metric in `goal`, if the goal is a single comparison with a number other than 0 or 1 and the value is finite.
+/// Returns the current value of the metric in `goal`, if the goal is a single comparison with a
+/// number other than 0 or 1 and the value is finite.
 fn current_value(scene: &Scene, goal: &Predicate) -> Option<String> {
     // A bound of 0 or 1 only tests whether something happened, which the goal's tick already shows.
     let (metric, _) = goal.metric_and_bound().filter(|(_, bound)| ![0.0, 1.0].contains(bound))?;
-    let value = expect::measured(&scene.frame.view, scene.frame.session().world(), metric)?;
-    let is_time = expect::unit(metric) == Some(expect::Unit::Seconds);
+    let value = expect::measured_value(&scene.frame.view, scene.frame.session().world(), metric)?;
+    let is_time = expect::metric_unit(metric) == Some(expect::Unit::Seconds);
     value
         .is_finite()
         .then(|| if is_time { format_seconds(value) } else { format_trimmed(value, 2) })
@@ -90,7 +92,7 @@ fn current_value(scene: &Scene, goal: &Predicate) -> Option<String> {
 
 fn goal(scene: &Scene, status: GoalStatus, goal: &Goal, predicate: &Predicate) -> Html {
     let (class, status_label) = match status {
-        GoalStatus::Open => ("open", Text::GoalOpen),
+        GoalStatus::Open => ("open", Text::GoalPending),
         GoalStatus::Reached(_) => ("reached", Text::GoalReached),
         GoalStatus::Missed => ("missed", Text::GoalMissed),
     };
@@ -109,15 +111,15 @@ fn goal(scene: &Scene, status: GoalStatus, goal: &Goal, predicate: &Predicate) -
 /// Renders the student's ID, as an editable field if the URL requires the student to enter one.
 fn student(scene: &Scene, active: &ActiveExercise) -> Html {
     let id = active.assignment.student().unwrap_or_default().to_owned();
-    if !address::asks_for_student() {
-        return html! { if !id.is_empty() { <small data-testid="student">{ scene.fill(Text::TaskFor, &[&id]) }</small> } };
+    if !page_url::prompts_for_student_id() {
+        return html! { if !id.is_empty() { <small data-testid="student">{ scene.fill(Text::ExerciseForStudent, &[&id]) }</small> } };
     }
     let onchange = scene.emit.reform(|event: Event| {
         Command::SetStudent(event.target_unchecked_into::<HtmlInputElement>().value())
     });
     html! {
         <label class="field">
-            <span>{ scene.translate(Text::TaskStudent) }</span>
+            <span>{ scene.translate(Text::ExerciseStudent) }</span>
             <DraftInput value={id}><input type="text" maxlength="100" spellcheck="false" autocapitalize="off" data-testid="student" {onchange} /></DraftInput>
         </label>
     }
@@ -129,13 +131,13 @@ fn solved_notice(scene: &Scene, heading: Text, code: &str) -> Html {
     let text = code.to_owned();
     let copy = move |_| {
         let emit = emit.clone();
-        let is_copied = browser::copy(&text);
+        let is_copied = browser::copy_to_clipboard(&text);
         spawn_local(async move {
             let is_copied = is_copied.await || browser::select_and_copy(".solved code").is_some();
             emit.emit(Command::ShowNote(lang.translate(if is_copied {
                 Text::EmbedDialogCopied
             } else {
-                Text::TaskNotCopied
+                Text::ExerciseNotCopied
             })));
         });
     };
@@ -143,7 +145,7 @@ fn solved_notice(scene: &Scene, heading: Text, code: &str) -> Html {
         <div class="solved" role="status">
             <p><strong>{ scene.translate(heading) }</strong></p>
             <code data-testid={if heading == Text::Solved { "code" } else { "earlier-code" }}>{ code }</code>
-            <button class="plain boxed" data-testid="copy-code" onclick={copy}>{ scene.translate(Text::TaskCopy) }</button>
+            <button class="plain boxed" data-testid="copy-code" onclick={copy}>{ scene.translate(Text::ExerciseCopy) }</button>
         </div>
     }
 }

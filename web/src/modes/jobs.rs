@@ -16,9 +16,10 @@ use crate::widgets::icons::icon;
 use crate::widgets::stylesheet;
 use chart::Axis;
 use switchyard::clock::Duration;
-use switchyard::jobs::table::{self, Fault, number};
+use switchyard::jobs::table::{self, CellError, format_micros};
 use switchyard::jobs::{
-    Discipline, JobSet, Level, Method, Rules, Schedule, Settings, Solution, Times,
+    Discipline, FeedbackLevel, JobSet, JobTimes, Schedule, SchedulingMethod, SchedulingRules,
+    Settings, Solution,
 };
 use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::{Lang, Text};
@@ -26,10 +27,10 @@ use switchyard_places::SiteSection;
 use yew::{Html, classes, html};
 
 /// Returns the textbook's short name for `method`, followed by its full name.
-/*>>short_and_full_name*/ pub fn names(method: Method) -> [Text; 2] {
-    match method.discipline() {
-        _ if method == Method::Hrrn => [Text::JobsHrrn, Text::JobsHrrnLong],
-        _ if method == Method::Feedback => [Text::JobsMlfq, Text::JobsMlfqLong],
+pub fn short_and_full_name(method: SchedulingMethod) -> [Text; 2] {
+    match method.closest_discipline() {
+        _ if method == SchedulingMethod::Hrrn => [Text::JobsHrrn, Text::JobsHrrnLong],
+        _ if method == SchedulingMethod::Feedback => [Text::JobsMlfq, Text::JobsMlfqLong],
         Discipline::Fcfs => [Text::JobsFcfs, Text::JobsFcfsLong],
         Discipline::Sjf => [Text::JobsSjf, Text::JobsSjfLong],
         Discipline::Srtf => [Text::JobsSrtf, Text::JobsSrtfLong],
@@ -41,16 +42,20 @@ use yew::{Html, classes, html};
 }
 
 /// Returns the subtitle for `method`: the setting that determines its chart, such as the quantum.
-pub fn setting_summary(lang: Lang, method: Method, settings: &Settings) -> String {
+pub fn setting_summary(lang: Lang, method: SchedulingMethod, settings: &Settings) -> String {
     let rules = &settings.rules;
-    match method.discipline() {
-        _ if method == Method::Feedback => {
-            lang.fill(Text::JobsLevelsOf, &[&Level::format_all(&settings.levels)])
+    match method.closest_discipline() {
+        _ if method == SchedulingMethod::Feedback => {
+            lang.translate_with(Text::JobsLevelsOf, &[&FeedbackLevel::format_all(&settings.levels)])
         }
-        Discipline::Sjf | Discipline::Srtf if settings.next_burst && method != Method::Hrrn => {
+        Discipline::Sjf | Discipline::Srtf
+            if settings.next_burst && method != SchedulingMethod::Hrrn =>
+        {
             lang.translate(Text::JobsByNextBurst).to_owned()
         }
-        Discipline::RoundRobin => lang.fill(Text::JobsQuantumOf, &[&number(rules.quantum.0)]),
+        Discipline::RoundRobin => {
+            lang.translate_with(Text::JobsQuantumOf, &[&format_micros(rules.quantum.0)])
+        }
         Discipline::Priority | Discipline::PreemptivePriority => lang
             .translate(if rules.larger_first {
                 Text::JobsLargerFirst
@@ -63,7 +68,7 @@ pub fn setting_summary(lang: Lang, method: Method, settings: &Settings) -> Strin
 }
 
 /// Formats `time` in seconds for the table, with at most two decimals.
-/*>>format_table_seconds*/ pub fn format_time(time: Duration) -> String {
+pub fn format_table_seconds(time: Duration) -> String {
     format_trimmed(time.as_secs_f64(), 2)
 }
 
@@ -71,7 +76,7 @@ pub fn setting_summary(lang: Lang, method: Method, settings: &Settings) -> Strin
 fn restore_button(scene: &Scene, jobs: &JobTable) -> Html {
     html! {
         if jobs.rows_before_practice.is_some() {
-            <button class="plain boxed" data-testid="jobs-restore" onclick={scene.on(Command::Jobs(JobsRequest::Restore))}>{ scene.translate(Text::JobsRestore) }</button>
+            <button class="plain boxed" data-testid="jobs-restore" onclick={scene.command_callback(Command::Jobs(JobsRequest::Restore))}>{ scene.translate(Text::JobsRestore) }</button>
         }
     }
 }
@@ -92,7 +97,9 @@ pub fn jobs(scene: &Scene, jobs: &JobTable) -> Html {
 
 fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
     let (set, row_indices) = jobs.job_set();
-    let methods = Method::ALL.into_iter().filter(|method| method.discipline().suits(&set.jobs));
+    let methods = SchedulingMethod::ALL
+        .into_iter()
+        .filter(|method| method.closest_discipline().applies_to(&set.jobs));
     let solutions: Vec<_> =
         methods.map(|method| (method, set.solve(method).ok().flatten())).collect();
     let chosen = solutions
@@ -110,7 +117,7 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
             <div class="jobs-given">
                 <h2>{ scene.translate(Text::JobsTitle) }</h2>
                 { grid::grid(scene, jobs) }
-                { settings::settings(scene, jobs, &set, &Method::ALL) }
+                { settings::settings(scene, jobs, &set, &SchedulingMethod::ALL) }
                 { action_buttons(scene, jobs) }
             </div>
             if set.jobs.is_empty() {
@@ -123,7 +130,7 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
                     } else {
                         <p class="jobs-none" role="status">{ scene.translate(Text::JobsQuantumTooSmall) }</p>
                     }
-                    { compare(scene, jobs, &set, &row_indices, &solutions, &axis) }
+                    { comparison_table(scene, jobs, &set, &row_indices, &solutions, &axis) }
                 </div>
             }
         </>
@@ -132,41 +139,41 @@ fn solution_view(scene: &Scene, jobs: &JobTable) -> Html {
 
 fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
     let button = |key: &'static str, label: Text, command: Command| {
-        html! { <button class="plain boxed" data-testid={key} onclick={scene.on(command)}>{ scene.translate(label) }</button> }
+        html! { <button class="plain boxed" data-testid={key} onclick={scene.command_callback(command)}>{ scene.translate(label) }</button> }
     };
     html! {
         <div class="jobs-files">
             { button("jobs-link", Text::JobsLink, Command::Share) }
             { button("jobs-picture", Text::JobsPicture, Command::ToggleDialog(state::Dialog::Export)) }
             { button("jobs-copy", Text::JobsCopy, Command::Jobs(JobsRequest::Copy)) }
-            <button class="plain boxed" data-testid="jobs-watch" onclick={scene.on(Command::Jobs(JobsRequest::Close))}>
+            <button class="plain boxed" data-testid="jobs-watch" onclick={scene.command_callback(Command::Jobs(JobsRequest::Close))}>
                 { icon("play") }{ scene.translate(Text::JobsWatch) }</button>
             { button("jobs-practice", Text::PracticeBegin, Command::Jobs(JobsRequest::Practice(PracticeRequest::Begin(1, false)))) }
             { restore_button(scene, jobs) }
-            <a data-testid="jobs-homework" href={homework(scene.ui.lang, jobs)} target="_blank">{ scene.translate(Text::JobsHomework) }</a>
+            <a data-testid="jobs-homework" href={homework_url(scene.ui.lang, jobs)} target="_blank">{ scene.translate(Text::JobsHomework) }</a>
         </div>
     }
 }
 
 /// Returns the URL of the teachers' homework page with this table filled in. See
 /// `static/teach/homework.js`.
-/*>>homework_url*/ fn homework(lang: Lang, jobs: &JobTable) -> String {
-    let rows: Vec<_> = table::rows_of(&jobs.job_set().0)
+fn homework_url(lang: Lang, jobs: &JobTable) -> String {
+    let rows: Vec<_> = table::job_set_rows(&jobs.job_set().0)
         .iter()
         .map(|row| row.join("\t").trim_end().to_owned())
         .collect();
     let rows: String = rows.join("\n").bytes().map(|byte| format!("%{byte:02X}")).collect();
-    let page = SiteSection::Guide.address(lang).replace("index.html", "homework.html");
+    let page = SiteSection::Guide.relative_url(lang).replace("index.html", "homework.html");
     let Settings {
-        rules: Rules { quantum, arrival_first, larger_first },
+        rules: SchedulingRules { quantum, arrival_first, larger_first },
         next_burst,
         preempted_to_back,
         ..
     } = jobs.settings;
     let policy = jobs.method.key();
-    let quantum = number(quantum.0);
-    let switch = number(jobs.settings.context_switch.0);
-    let levels = Level::format_all(&jobs.settings.levels).replace(' ', "+");
+    let quantum = format_micros(quantum.0);
+    let switch = format_micros(jobs.settings.context_switch.0);
+    let levels = FeedbackLevel::format_all(&jobs.settings.levels).replace(' ', "+");
     format!(
         "../{page}#table={rows}&policies={policy}&quantum={quantum}&preemptedFirst={}&largerFirst={larger_first}\
          &contextSwitch={switch}&nextBurst={next_burst}&preemptedToBack={preempted_to_back}&levels={levels}",
@@ -176,12 +183,12 @@ fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
 
 /// Renders a row for each discipline, with its schedule as a strip and its averages. Clicking a row
 /// shows its full chart.
-/*>>comparison_table*/ fn compare(
+fn comparison_table(
     scene: &Scene,
     jobs: &JobTable,
     set: &JobSet,
     row_indices: &[usize],
-    solutions: &[(Method, Option<Solution>)],
+    solutions: &[(SchedulingMethod, Option<Solution>)],
     axis: &Axis,
 ) -> Html {
     let schedules: Vec<_> = solutions
@@ -192,10 +199,10 @@ fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
         .iter()
         .filter_map(|(_, schedule)| Some(schedule.as_ref()?.mean(|job| job.waiting)))
         .fold(f64::MAX, f64::min);
-    let row = |(method, schedule): &(Method, Option<&Schedule>)| {
-        let [name, full_name] = names(*method);
+    let row = |(method, schedule): &(SchedulingMethod, Option<&Schedule>)| {
+        let [name, full_name] = short_and_full_name(*method);
         let current = *method == jobs.method;
-        let mean = |metric: fn(&Times) -> Duration| {
+        let mean = |metric: fn(&JobTimes) -> Duration| {
             schedule
                 .as_ref()
                 .map_or("–".to_owned(), |schedule| format_trimmed(schedule.mean(metric), 2))
@@ -203,7 +210,7 @@ fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
         let best = schedule
             .as_ref()
             .is_some_and(|schedule| schedule.mean(|job| job.waiting) <= min_waiting + 1e-9);
-        let choose = scene.on(Command::Jobs(JobsRequest::Choose(*method)));
+        let choose = scene.command_callback(Command::Jobs(JobsRequest::ChooseMethod(*method)));
         let key = method.key();
         html! {
             <tr {key} class={classes!(current.then_some("chosen"))} data-testid={format!("jobs-{key}")}>
@@ -214,7 +221,7 @@ fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
                 <td class="jobs-strip" onclick={choose}>
                     if let Some(schedule) = schedule { { chart::strip(set, row_indices, schedule, axis) } }
                 </td>
-                <td data-label={scene.translate(Text::JobsEnd)}>{ schedule.map(|schedule| number(schedule.end().0)) }</td>
+                <td data-label={scene.translate(Text::JobsEnd)}>{ schedule.map(|schedule| format_micros(schedule.end().0)) }</td>
                 <td class={classes!("main", best.then_some("least"))} data-label={scene.translate(Text::JobsWaiting)}>{ mean(|job| job.waiting) }</td>
                 <td data-label={scene.translate(Text::JobsTurnaround)}>{ mean(|job| job.turnaround) }</td>
                 <td data-label={scene.translate(Text::JobsResponse)}>{ mean(|job| job.response) }</td>
@@ -224,19 +231,19 @@ fn action_buttons(scene: &Scene, jobs: &JobTable) -> Html {
     html! {
         <table class="jobs-table jobs-compare">
             <caption><strong>{ scene.translate(Text::JobsCompare) }</strong><span class="soft">{ scene.translate(Text::JobsCompareHint) }</span></caption>
-            { chart::head(scene, set, None) }
+            { chart::table_head(scene, set, None) }
             <tbody>{ for schedules.iter().map(row) }</tbody>
         </table>
     }
 }
 
 /// Returns the error message for an invalid cell.
-/*>>cell_error_message*/ fn fault(lang: Lang, fault: Fault) -> &'static str {
+fn cell_error_message(lang: Lang, fault: CellError) -> &'static str {
     lang.translate(match fault {
-        Fault::NoNumber => Text::JobsNoNumber,
-        Fault::NoBurst => Text::JobsNoBurst,
-        Fault::NotWhole => Text::JobsNotWhole,
-        Fault::TooEarly => Text::JobsTooEarly,
+        CellError::NoNumber => Text::JobsNoNumber,
+        CellError::NoBurst => Text::JobsNoBurst,
+        CellError::NotWhole => Text::JobsNotWhole,
+        CellError::TooEarly => Text::JobsTooEarly,
     })
 }
 
@@ -264,7 +271,7 @@ pub fn results_tsv(lang: Lang, jobs: &JobTable) -> Option<String> {
             times.turnaround.0,
             times.response.0,
         ];
-        lines.push(format!("{}\t{}", job.name, values.map(number).join("\t")));
+        lines.push(format!("{}\t{}", job.name, values.map(format_micros).join("\t")));
     }
     let means = [
         schedule.mean(|job| job.waiting),

@@ -4,36 +4,38 @@
 //! Before an outcome is shown, the caption poses it as a question, which remains until the run has
 //! answered it. Both question and answer depend only on the simulated time.
 
-use super::protocols::rings;
+use super::protocols::replica_rings;
 use crate::browser;
 use crate::panels::gantt::Gantt;
-use crate::shell::marks::{group_marks, sign};
+use crate::shell::timeline_marks::{group_marks, mark_class_and_symbol};
 use crate::shell::topbar::title;
 use crate::stage::caption::Caption;
+use crate::stage::cluster_diagram;
 use crate::stage::picture::picture;
-use crate::stage::scene_view;
 use crate::state::action::ActionContext;
 use crate::state::present::{PresentRequest, Presentation};
 use crate::state::{Command, Scene};
-use crate::widgets::headline::summary;
+use crate::widgets::headline::scenario_headline_text;
 use crate::widgets::icons::icon;
-use crate::widgets::knob::knob;
+use crate::widgets::knob::parameter_knob;
 use crate::widgets::stylesheet::Stylesheet;
 use std::collections::BTreeSet;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
-use switchyard::order::Gather as _;
+use switchyard::order::CollectOrdered as _;
 use switchyard::trace::{CandidateId, Event, EventKind};
-use switchyard_picture::actions::{self, key_label};
+use switchyard_picture::actions::{self, shortcut_label};
 use switchyard_picture::cue::CueTopic;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::layout::protocols;
-use switchyard_picture::layout::ring::term_class;
+use switchyard_picture::layout::ring::term_css_class;
 use switchyard_picture::layout::stage::FEW_WORKERS;
 use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording;
-use switchyard_picture::wording::caption::{StageCaption, caption, election_caption, voters_for};
+use switchyard_picture::wording::caption::{
+    StageCaption, caption, election_caption, format_voters,
+};
 use switchyard_picture::wording::decision;
 use yew::{Callback, Html, html};
 
@@ -60,16 +62,16 @@ pub fn present(scene: &Scene, present: Presentation) -> Html {
             <main class="parts">
                 <div class="said" aria-live="polite">{ caption_html }</div>
                 <section class="stage" id="stage" data-testid="stage" aria-label={scene.translate(Text::Stage)} tabindex="-1">
-                    if has_picture { { picture(scene) } } else if scene.frame.protocol_frames.is_empty() { { scene_view(scene) } } else { { rings(scene) } }
+                    if has_picture { { picture(scene) } } else if scene.frame.protocol_frames.is_empty() { { cluster_diagram(scene) } } else { { replica_rings(scene) } }
                     if !has_picture && view.control.is_empty() && !view.classes.is_empty() && view.workers.len() < FEW_WORKERS {
                         // In a small run without a control plane, the schedule is the main point of
                         // interest.
-                        <div class="chart-wide" ~style={format!("zoom:{}", format_decimal(browser::width() / CHART_WIDTH, 3))}><Gantt ..scene.clone() /></div>
+                        <div class="chart-wide" ~style={format!("zoom:{}", format_decimal(browser::window_width() / CHART_WIDTH, 3))}><Gantt ..scene.clone() /></div>
                     }
                 </section>
             </main>
             { footer(scene) }
-            if present.blank { <button class="blank" data-testid="blank" aria-label={scene.translate(Text::PresentBlank)} onclick={scene.on(Command::Present(PresentRequest::Blank))}></button> }
+            if present.blank { <button class="blank" data-testid="blank" aria-label={scene.translate(Text::PresentBlank)} onclick={scene.command_callback(Command::Present(PresentRequest::Blank))}></button> }
         </>
     }
 }
@@ -78,21 +80,24 @@ pub fn present(scene: &Scene, present: Presentation) -> Html {
 /// Questions about leaders and workers only appear with the cluster stage.
 fn stage_caption(scene: &Scene) -> Option<StageCaption> {
     let frame = &scene.frame;
-    let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now)).map(|cue| &cue.topic);
+    let cue =
+        frame.cues.as_ref().and_then(|cues| cues.latest_at(frame.view.now)).map(|cue| &cue.topic);
     match cue {
-        _ if !scene.ui.shows_picture(frame) => Some(question(scene)),
-        Some(CueTopic::Next(_) | CueTopic::Stop(_) | CueTopic::StopHit(..)) if !frame.view.over => {
-            Some(question(scene))
+        _ if !scene.ui.shows_picture(frame) => Some(cue_caption(scene)),
+        Some(CueTopic::NextTaskQuestion(_) | CueTopic::StopQuestion(_) | CueTopic::StopHit(..))
+            if !frame.view.over =>
+        {
+            Some(cue_caption(scene))
         }
         _ if frame.view.now == Time::ZERO => {
-            Some(StageCaption { text: title(scene), detail: summary(scene) })
+            Some(StageCaption { text: title(scene), detail: scenario_headline_text(scene) })
         }
         _ => None,
     }
 }
 
 /// Returns a caption with the open question or the most recent outcome.
-/*>>cue_caption*/ fn question(scene: &Scene) -> StageCaption {
+fn cue_caption(scene: &Scene) -> StageCaption {
     let frame = &scene.frame;
     let lang = scene.ui.lang;
     if !frame.protocol_frames.is_empty() {
@@ -101,7 +106,7 @@ fn stage_caption(scene: &Scene) -> Option<StageCaption> {
         return StageCaption { text, detail: String::new() };
     }
     let trace = frame.trace();
-    let cue = frame.cues.as_ref().and_then(|cues| cues.last(frame.view.now));
+    let cue = frame.cues.as_ref().and_then(|cues| cues.latest_at(frame.view.now));
     // Events that lead up to the answer appear below the question.
     let ask = |text: String| {
         let since = cue.map_or(Time::ZERO, |cue| cue.at);
@@ -114,49 +119,58 @@ fn stage_caption(scene: &Scene) -> Option<StageCaption> {
     };
     let kind = |seq: Seq| trace.get(seq).map(|event| &event.kind);
     match cue.map(|cue| &cue.topic) {
-        Some(CueTopic::Leader(seq)) => ask(lang
+        Some(CueTopic::LeaderQuestion(seq)) => ask(lang
             .translate(match kind(*seq) {
-                Some(EventKind::NetworkCut { .. }) => Text::AskCut,
-                Some(EventKind::ReplicaPaused) => Text::AskFrozen,
-                _ => Text::LeadWho,
+                Some(EventKind::NetworkCut { .. }) => Text::AskPartitioned,
+                Some(EventKind::ReplicaPaused) => Text::AskLeaderPaused,
+                _ => Text::HeadlineLeaderCrashed,
             })
             .to_owned()),
-        Some(CueTopic::Vote(seq)) => ask(lang.fill(Text::AskVote, &[&name(*seq)])),
-        Some(CueTopic::Tasks(seq)) => {
-            let frozen = matches!(kind(*seq), Some(EventKind::NodePaused { .. }));
-            ask(lang
-                .fill(if frozen { Text::AskTasksFrozen } else { Text::AskTasks }, &[&name(*seq)]))
+        Some(CueTopic::ElectionQuestion(seq)) => {
+            ask(lang.translate_with(Text::AskVote, &[&name(*seq)]))
         }
-        Some(CueTopic::Next(seq)) => {
+        Some(CueTopic::LostTasksQuestion(seq)) => {
+            let frozen = matches!(kind(*seq), Some(EventKind::NodePaused { .. }));
+            ask(lang.translate_with(
+                if frozen { Text::AskTasksPaused } else { Text::AskTasks },
+                &[&name(*seq)],
+            ))
+        }
+        Some(CueTopic::NextTaskQuestion(seq)) => {
             let waiting = trace.candidates(*seq).filter_map(|candidate| match candidate.who {
                 CandidateId::Task(task) => Some(task),
                 _ => None,
             });
             // Sort by task ID, because the order of the candidates would give the answer away.
-            let waiting: BTreeSet<_> = waiting.gather();
+            let waiting: BTreeSet<_> = waiting.collect_ordered();
             let names: Vec<_> = waiting.into_iter().map(|task| frame.task_name(task)).collect();
             StageCaption {
-                text: lang.fill(Text::AskNext, &[&names.join(lang.translate(Text::ListComma))]),
+                text: lang.translate_with(
+                    Text::AskNextTask,
+                    &[&names.join(lang.translate(Text::ListComma))],
+                ),
                 detail: String::new(),
             }
         }
-        Some(CueTopic::Invariants) => ask(lang.translate(Text::AskPromises).to_owned()),
-        Some(CueTopic::Stop(condition)) => ask(lang.fill(Text::AskStop, &[condition])),
+        Some(CueTopic::InvariantsQuestion) => ask(lang.translate(Text::AskSafety).to_owned()),
+        Some(CueTopic::StopQuestion(condition)) => {
+            ask(lang.translate_with(Text::AskBreakpoint, &[condition]))
+        }
         Some(CueTopic::StopHit(condition, seq)) => {
             let detail = trace
                 .get(*seq)
-                .map_or_else(String::new, |event| wording::headline(frame, lang, event));
-            StageCaption { text: lang.fill(Text::CameStop, &[condition]), detail }
+                .map_or_else(String::new, |event| wording::event_headline(frame, lang, event));
+            StageCaption { text: lang.translate_with(Text::AnswerBreakpoint, &[condition]), detail }
         }
         Some(CueTopic::Event(seq)) => trace
             .get(*seq)
             .map_or_else(|| caption(frame, lang), |event| decision_caption(scene, event)),
         None if frame.view.control.len() > 1 && frame.leader().is_none() => {
-            ask(lang.translate(Text::AskFirst).to_owned())
+            ask(lang.translate(Text::AskFirstLeader).to_owned())
         }
         None if frame.view.control.len() > 1 || frame.view.over => caption(frame, lang),
         // With no question or outcome to show, describe the scenario.
-        None => StageCaption { text: title(scene), detail: summary(scene) },
+        None => StageCaption { text: title(scene), detail: scenario_headline_text(scene) },
     }
 }
 
@@ -170,7 +184,7 @@ fn leadership_changes(frame: &Frame, lang: Lang) -> String {
         .view
         .control
         .iter()
-        .any(|node| text == lang.fill(Text::CaptionCrashed, &[&node.name]));
+        .any(|node| text == lang.translate_with(Text::CaptionCrashed, &[&node.name]));
     if crashed { detail } else { text }
 }
 
@@ -182,23 +196,23 @@ fn decision_caption(scene: &Scene, event: &Event) -> StageCaption {
     let name = wording::site_name(frame, lang, event.site);
     match &event.kind {
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => StageCaption {
-            text: lang.fill(Text::CaptionLeadsAlone, &[&name]),
-            detail: match voters_for(frame, lang, event) {
+            text: lang.translate_with(Text::CaptionLeadsAlone, &[&name]),
+            detail: match format_voters(frame, lang, event) {
                 voters if voters.is_empty() => wording::task_summary(frame, lang),
-                voters => lang.fill(Text::CaptionWon, &[&voters]),
+                voters => lang.translate_with(Text::CaptionWon, &[&voters]),
             },
         },
         EventKind::TaskStarted { task, .. } => StageCaption {
-            text: lang.fill(Text::ToldNext, &[&frame.task_name(*task)]),
+            text: lang.translate_with(Text::AnswerNextTask, &[&frame.task_name(*task)]),
             detail: decision::brief_explanation(&scene.frame, scene.ui.lang, event.seq)
                 .map_or_else(String::new, |(_, rule)| rule),
         },
         EventKind::ReplicaCrashed { .. } => {
-            let detail = wording::status::after_crash(frame, lang);
-            StageCaption { text: lang.fill(Text::CaptionCrashed, &[&name]), detail }
+            let detail = wording::status::describe_crash_effect(frame, lang);
+            StageCaption { text: lang.translate_with(Text::CaptionCrashed, &[&name]), detail }
         }
         _ => StageCaption {
-            text: wording::headline(frame, lang, event),
+            text: wording::event_headline(frame, lang, event),
             detail: wording::task_summary(frame, lang),
         },
     }
@@ -212,24 +226,28 @@ fn footer(scene: &Scene) -> Html {
     // Hide future markers, which would give answers away.
     let past = frame.timeline.marks().partition_point(|marker| marker.seq < frame.view.next);
     let now = frame.view.now;
-    let leaders =
-        frame.timeline.term_history().leaders().into_iter().filter(|(_, from, _)| *from <= now);
+    let leaders = frame
+        .timeline
+        .term_history()
+        .leader_spans()
+        .into_iter()
+        .filter(|(_, from, _)| *from <= now);
     html! {
-        <footer class="cues" aria-label={scene.translate(Text::Transport)}>
+        <footer class="cues" aria-label={scene.translate(Text::PlaybackControls)}>
             <output class="clock" id="clock" data-testid="time" aria-label={scene.translate(Text::Time)}></output>
             <span class="pace" data-testid="speed">{ frame.speed.label() }</span>
             <div class="cue-course" aria-hidden="true">
                 { for leaders.rev().map(|(term, from, end)| {
                     let end = end.unwrap_or(now).min(now);
-                    html! { <i class={term_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", percent(from), percent(end) - percent(from))}></i> }
+                    html! { <i class={term_css_class(term)} ~style={format!("left:{:.2}%;width:{:.2}%", percent(from), percent(end) - percent(from))}></i> }
                 }) }
                 { for group_marks(&frame.timeline.marks()[..past], end_micros * MERGE_DISTANCE).map(|group| {
-                    let (class, sign) = sign(group);
+                    let (class, sign) = mark_class_and_symbol(group);
                     html! { <span {class} ~style={format!("left:{:.2}%", percent(group[0].at))}>{ sign }</span> }
                 }) }
                 <span class="playhead" id="playhead"></span>
             </div>
-            { knob(scene) }
+            { parameter_knob(scene) }
             if scene.ui.has_picture(frame) { { button(scene, "switch-stage") } }
             { for ["cue-back", "cue-on", "room", "present"].map(|key| button(scene, key)) }
         </footer>
@@ -237,7 +255,7 @@ fn footer(scene: &Scene) -> Html {
 }
 
 fn button(scene: &Scene, key: &'static str) -> Html {
-    let Some(action) = actions::action(key) else { return html! {} };
+    let Some(action) = actions::find_action(key) else { return html! {} };
     let command = ActionContext::new(&scene.frame, &scene.ui).command(action);
     let icon_name = match key {
         "cue-back" => "step-back",
@@ -247,13 +265,14 @@ fn button(scene: &Scene, key: &'static str) -> Html {
         _ => "close",
     };
     let label = if key == "present" { Text::PresentEnd } else { action.label };
-    let keys = if key == "present" { Some("Escape") } else { action.keys.first().copied() };
+    let keys = if key == "present" { Some("Escape") } else { action.shortcuts.first().copied() };
     let title = format!(
         "{}{}",
         scene.translate(label),
-        keys.map_or(String::new(), |key| format!(" ({})", key_label(key)))
+        keys.map_or(String::new(), |key| format!(" ({})", shortcut_label(key)))
     );
-    let onclick = command.map_or_else(|_| Callback::noop(), |command| scene.on(command));
+    let onclick =
+        command.map_or_else(|_| Callback::noop(), |command| scene.command_callback(command));
     html! {
         <button class="round" data-testid={key} {title} aria-label={scene.translate(label)} {onclick}>{ icon(icon_name) }</button>
     }

@@ -10,11 +10,11 @@ mod chooser;
 mod lane;
 mod notice;
 
-pub use chooser::Chooser;
-pub use notice::notice;
+pub use chooser::ProtocolChooser;
+pub use notice::broken_rule_notice;
 
 use crate::state::action::input_command;
-use crate::state::{Command, Dialog, Scene, Selected};
+use crate::state::{Command, Dialog, Scene, SelectedItem};
 use crate::widgets::headline;
 use crate::widgets::stylesheet::Stylesheet;
 use switchyard::clock::Time;
@@ -32,7 +32,7 @@ pub fn protocols(scene: &Scene) -> Html {
     let lanes = &scene.frame.protocol_frames;
     let lang = scene.ui.lang;
     let headline_text =
-        protocols::headline(lanes, lang).unwrap_or_else(|| headline::summary(scene));
+        protocols::headline(lanes, lang).unwrap_or_else(|| headline::scenario_headline_text(scene));
     let node = selected(scene);
     let log_label = node.map_or_else(
         || scene.translate(Text::LeadersLog).to_owned(),
@@ -42,7 +42,10 @@ pub fn protocols(scene: &Scene) -> Html {
         lane::log(
             lane,
             lang,
-            node.map_or_else(|| protocols::most_advanced(lane), |node| lane.replica(node.id)),
+            node.map_or_else(
+                || protocols::most_up_to_date_node(lane),
+                |node| lane.replica(node.id),
+            ),
         )
     };
     let logs = html! { <tr><th scope="row">{ log_label }</th>{ for lanes.iter().map(log) }</tr> };
@@ -54,17 +57,17 @@ pub fn protocols(scene: &Scene) -> Html {
                 <p data-testid="lead">{ headline_text }</p>
                 { headline::button(scene, primary_action(scene)) }
             </header>
-            { rings(scene) }
-            { table(scene, Text::SameThing, &protocols::live_rows(lanes, lang), logs) }
+            { replica_rings(scene) }
+            { table(scene, Text::Terminology, &protocols::live_rows(lanes, lang), logs) }
             if !costs.is_empty() { { table(scene, Text::WhatItCosts, &costs, html! {}) } }
             <details>
                 <summary>{ scene.translate(Text::MoreRows) }</summary>
-                { table(scene, Text::MoreRows, &protocols::other_rows(lanes, lang), html! {}) }
+                { table(scene, Text::MoreRows, &protocols::static_rows(lanes, lang), html! {}) }
             </details>
             <aside>
                 <p>{ headline::description(scene) }</p>
                 if scene.ui.embed.is_none() {
-                    <button class="plain boxed" data-testid="other-protocols" onclick={scene.on(Command::ToggleDialog(Dialog::Protocols))}>
+                    <button class="plain boxed" data-testid="other-protocols" onclick={scene.command_callback(Command::ToggleDialog(Dialog::Protocols))}>
                         { scene.translate(Text::ProtocolsOther) }</button>
                 }
             </aside>
@@ -74,7 +77,7 @@ pub fn protocols(scene: &Scene) -> Html {
 }
 
 /// Renders each protocol's ring of replicas, without the table.
-/*>>replica_rings*/ pub fn rings(scene: &Scene) -> Html {
+pub fn replica_rings(scene: &Scene) -> Html {
     let names = protocols::lane_names(&scene.frame.protocol_frames, scene.ui.lang);
     let lanes = scene.frame.protocol_frames.iter().zip(names).enumerate();
     let cards = lanes.map(|(index, (lane, name))| lane::card(scene, index, lane, name));
@@ -82,7 +85,7 @@ pub fn protocols(scene: &Scene) -> Html {
 }
 
 fn selected(scene: &Scene) -> Option<&ControlView> {
-    if let Selected::Replica(id) = scene.ui.selected { scene.frame.replica(id) } else { None }
+    if let SelectedItem::Replica(id) = scene.ui.selected { scene.frame.replica(id) } else { None }
 }
 
 /// Returns the label and command of the main button, which usually acts on the selected node, a
@@ -96,7 +99,7 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
     if let Some((lane, name)) =
         lanes.find(|(lane, _)| lane.view.broken.is_some() && scene.ui.embed.is_none())
     {
-        return (scene.translate(Text::LookCloser).to_owned(), Some(lane::open_lane(lane, &name)));
+        return (scene.translate(Text::MoreDetail).to_owned(), Some(lane::open_lane(lane, &name)));
     }
     let act = |text, name: &str, input: fn(String) -> Input| {
         (
@@ -110,12 +113,12 @@ fn primary_action(scene: &Scene) -> (String, Option<Command>) {
             (scene.translate(Text::ToStart).to_owned(), Some(Command::Seek(Time::ZERO)))
         }
         _ if !frame.playing && frame.view.now == Time::ZERO => {
-            (scene.translate(Text::LeadRun).to_owned(), Some(Command::Play(true)))
+            (scene.translate(Text::HeadlineRun).to_owned(), Some(Command::Play(true)))
         }
-        Some(node) if is_down(&node) => act(Text::LeadBack, &node.name, Input::Restart),
-        Some(node) => act(Text::LeadCrashWorker, &node.name, Input::Crash),
+        Some(node) if is_down(&node) => act(Text::HeadlineRestartNode, &node.name, Input::Restart),
+        Some(node) => act(Text::HeadlineCrashWorker, &node.name, Input::Crash),
         None => {
-            let (label, command) = act(Text::LeadCrash, LEADER, Input::Crash);
+            let (label, command) = act(Text::HeadlineCrash, LEADER, Input::Crash);
             (
                 label,
                 command

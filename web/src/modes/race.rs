@@ -18,10 +18,10 @@ use crate::widgets::icons::icon;
 use crate::widgets::{notes, plot};
 use std::rc::Rc;
 use switchyard::clock::Time;
-use switchyard::race::{Work, shortfalls};
+use switchyard::race::{WorkCounts, shortfalls};
 use switchyard_picture::chart::gantt::{Row, Window, rows};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::race::{LANES_MAX, LANES_MIN, LaneState};
+use switchyard_picture::race::{LANES_MAX, LANES_MIN, LaneSnapshot};
 use switchyard_picture::text::Text;
 use switchyard_picture::ticks;
 use yew::{Callback, Html, KeyboardEvent, classes, html};
@@ -33,7 +33,11 @@ pub fn race(scene: &Scene, race: &Race) -> Html {
         RaceTab::Sweep => sweep::sweep(scene, race),
     };
     let full = race.lane_choices.len() == LANES_MAX;
-    let add = if full { Callback::noop() } else { scene.on(Command::Lanes(LaneRequest::Add)) };
+    let add = if full {
+        Callback::noop()
+    } else {
+        scene.command_callback(Command::Lanes(LaneRequest::Add))
+    };
     html! {
         <section class="race" id="stage" data-testid="race-view" aria-label={scene.translate(Text::Race)} tabindex="-1">
             <header class="strip">
@@ -44,7 +48,7 @@ pub fn race(scene: &Scene, race: &Race) -> Html {
                 <span class="fill"></span>
                 <button class="plain boxed" data-testid="add-lane" aria-disabled={full.to_string()} onclick={add}
                     title={scene.translate(if full { Text::LanesFull } else { Text::AddLane })}>{ icon("faster") }{ scene.translate(Text::AddLane) }</button>
-                <button class="plain boxed" data-testid="close-race" onclick={scene.on(Command::Race(false))}
+                <button class="plain boxed" data-testid="close-race" onclick={scene.command_callback(Command::Race(false))}
                     title={format!("{} (v)", scene.translate(Text::CloseRace))}>{ icon("close") }<span class="word">{ scene.translate(Text::CloseRace) }</span></button>
             </header>
             <div class="race-body" role="tabpanel" id="race-body" aria-labelledby={format!("race-{}", race.tab.key())}>{ body }</div>
@@ -66,7 +70,7 @@ fn tab_button(scene: &Scene, active_tab: RaceTab, tab: RaceTab) -> Html {
     html! {
         <button key={tab.key()} class={classes!("tab", current.then_some("current"))} role="tab" id={format!("race-{}", tab.key())}
             data-testid={format!("race-{}", tab.key())} aria-selected={current.to_string()} aria-controls="race-body"
-            tabindex={if current { "0" } else { "-1" }} onclick={scene.on(Command::ShowRaceTab(tab))} {onkeydown}>
+            tabindex={if current { "0" } else { "-1" }} onclick={scene.command_callback(Command::ShowRaceTab(tab))} {onkeydown}>
             { scene.translate(tab.label()) }
         </button>
     }
@@ -83,9 +87,9 @@ struct SharedAxes {
 }
 
 impl SharedAxes {
-    fn new(frame: &Frame, lanes: &[LaneState]) -> Self {
+    fn new(frame: &Frame, lanes: &[LaneSnapshot]) -> Self {
         let simulated_until =
-            lanes.iter().map(|lane| lane.session().known_until()).max().unwrap_or_default();
+            lanes.iter().map(|lane| lane.session().simulated_until()).max().unwrap_or_default();
         let max_spans = lanes.iter().map(|lane| lane.session().spans().len()).max().unwrap_or(0);
         let now = lanes.first().map_or(Time::ZERO, |lane| lane.view.now);
         let window = Window::around(
@@ -95,7 +99,8 @@ impl SharedAxes {
         );
         let waiting = lanes.iter().flat_map(|lane| &lane.view.metrics.series.waiting);
         let longest_queue = waiting.copied().fold(0.0, f32::max);
-        let spans: Vec<_> = lanes.iter().flat_map(|lane| bars::running(lane, window)).collect();
+        let spans: Vec<_> =
+            lanes.iter().flat_map(|lane| bars::running_spans(lane, window)).collect();
         let workers =
             lanes.iter().map(|lane| &lane.view.workers[..]).max_by_key(|workers| workers.len());
         let rows = rows(workers.unwrap_or_default(), &spans.iter().collect::<Vec<_>>());
@@ -104,11 +109,11 @@ impl SharedAxes {
 }
 
 fn lanes(scene: &Scene, race: &Race) -> Html {
-    let lanes: Rc<[LaneState]> = scene.frame.race_lanes.clone().unwrap_or_else(|| Rc::new([]));
+    let lanes: Rc<[LaneSnapshot]> = scene.frame.race_lanes.clone().unwrap_or_else(|| Rc::new([]));
     let axes = SharedAxes::new(&scene.frame, &lanes);
     let shortfalls =
-        shortfalls(&lanes.iter().map(|lane| Work::from_view(&lane.view)).collect::<Vec<_>>());
-    let table = metrics::table(scene, &lanes, &shortfalls);
+        shortfalls(&lanes.iter().map(|lane| WorkCounts::from_view(&lane.view)).collect::<Vec<_>>());
+    let table = metrics::metric_rows(scene, &lanes, &shortfalls);
     let is_removable = race.lane_choices.len() > LANES_MIN;
     html! {
         <>
@@ -121,7 +126,7 @@ fn lanes(scene: &Scene, race: &Race) -> Html {
             <ol class="racers">
                 { for (0..race.lane_choices.len()).map(|index| html! {
                     <li key={index} class="racer" data-testid={format!("lane-{index}")}>
-                        { lane::head(scene, index, &race.lane_choices, is_removable) }
+                        { lane::header(scene, index, &race.lane_choices, is_removable) }
                         if let Some(lane_state) = lanes.get(index) {
                             if let Some(chart) = resilience::lane_chart(scene, &lane_state.view.metrics, lanes.iter().map(|lane| &lane.view.metrics)) {
                                 { chart }

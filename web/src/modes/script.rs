@@ -2,18 +2,18 @@
 //! comparison against built-in policies or an exercise's tests below.
 
 mod code;
-mod names;
-mod rivals;
+mod reference;
+mod comparison;
 mod exercise;
 
 use crate::browser::{self, save};
 use crate::stage::stage;
-use crate::state::script::{EditorState, ScriptRequest, Status};
+use crate::state::script::{EditorState, ScriptRequest, ScriptStatus};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
 use code::CodeField;
-use rivals::Comparison;
+use comparison::Comparison;
 use std::rc::Rc;
 use switchyard::script::{self, Role, Script, Slider};
 use switchyard_picture::numbers::format_time;
@@ -26,7 +26,7 @@ use yew::{Event, Html, Properties, TargetCast, component, html, use_effect_with,
 const STYLESHEET: &str = include_str!("script/style.css");
 
 /// Maximum number of lines of script output that the editor shows.
-/*>>PRINTED_LINES_MAX*/ const PRINTED_LINES: usize = 50;
+const PRINTED_LINES_MAX: usize = 50;
 
 /// Renders the script workspace.
 pub fn editor(scene: &Scene, state: &EditorState) -> Html {
@@ -44,7 +44,10 @@ fn Editor(Props { scene, state }: &Props) -> Html {
     let role = state.role;
     let script = scene.frame.session().scenario().policies.script(role).cloned();
     let sliders = use_memo((role, script.clone()), |(role, script)| {
-        script.as_ref().and_then(|script| script::sliders(*role, script).ok()).unwrap_or_default()
+        script
+            .as_ref()
+            .and_then(|script| script::compile_sliders(*role, script).ok())
+            .unwrap_or_default()
     });
     let active_exercise = scene.ui.exercise.as_ref();
     html! {
@@ -57,16 +60,16 @@ fn Editor(Props { scene, state }: &Props) -> Html {
                     <h2 data-testid="lead">{ scene.translate(role_texts(role)[1]) }</h2>
                     { roles(scene, role) }
                     <button class="plain square" data-testid="close-script" title={scene.translate(Text::ScriptClose)} aria-label={scene.translate(Text::ScriptClose)}
-                        onclick={scene.on(Command::Script(ScriptRequest::Close))}>{ icon("close") }</button>
+                        onclick={scene.command_callback(Command::Script(ScriptRequest::Close))}>{ icon("close") }</button>
                 }
             </header>
             <div class="desk-side">
                 { code_editor(scene, state, script.as_ref(), &sliders) }
-                { names::names(scene, role, &sliders) }
+                { reference::reference_table(scene, role, &sliders) }
             </div>
             { stage(scene) }
             if let Some(active_exercise) = active_exercise {
-                <exercise::Tests scene={scene.clone()} exercise={Rc::clone(active_exercise)} script={script.filter(|_| state.status == Status::Running)} />
+                <exercise::Tests scene={scene.clone()} exercise={Rc::clone(active_exercise)} script={script.filter(|_| state.status == ScriptStatus::Running)} />
             } else {
                 <Comparison scene={scene.clone()} {role} />
             }
@@ -88,28 +91,30 @@ fn code_editor(
         .filter(|halt| halt.role == state.role)
         .cloned();
     let (fault, stopped) = match &state.status {
-        Status::Faulty(fault) => (Some(fault.clone()), None),
-        Status::Running => halt.map(|halt| (halt.fault, halt.at)).unzip(),
-        Status::Untried => (None, None),
+        ScriptStatus::Faulty(fault) => (Some(fault.clone()), None),
+        ScriptStatus::Running => halt.map(|halt| (halt.fault, halt.at)).unzip(),
+        ScriptStatus::Untried => (None, None),
     };
     let note = match &state.status {
-        Status::Untried => html! { <Loading scene={scene.clone()} state={state.clone()} /> },
-        Status::Faulty(_) if script.is_some() => html! { scene.translate(Text::ScriptKept) },
+        ScriptStatus::Untried => html! { <Loading scene={scene.clone()} state={state.clone()} /> },
+        ScriptStatus::Faulty(_) if script.is_some() => {
+            html! { scene.translate(Text::ScriptLastValidShown) }
+        }
         _ => html! { scene.translate(Text::ScriptRuns) },
     };
-    let ontry = scene.emit.reform(|source| Command::Script(ScriptRequest::Try(source)));
+    let ontry = scene.emit.reform(|source| Command::Script(ScriptRequest::TrySource(source)));
     html! {
         <section class="desk-editor" aria-labelledby="desk-title">
             <header>
                 <h3 id="desk-title">{ scene.translate(Text::ScriptYours) }</h3>
                 // An example may be the solution of an exercise.
                 if scene.ui.exercise.is_none() { { examples(scene, state) } } else { { exercise::start_over_button(scene) } }
-                { download(scene, state) }
+                { download_button(scene, state) }
             </header>
             <CodeField key={state.role.key()} source={Rc::clone(&state.source)} {fault} {stopped} lang={scene.ui.lang} {ontry} />
             <p class="desk-note" role="status" data-testid="script-status">{ note }</p>
             { printed_output(scene, state.role) }
-            { names::sliders(scene, sliders) }
+            { reference::sliders(scene, sliders) }
         </section>
     }
 }
@@ -119,11 +124,11 @@ fn printed_output(scene: &Scene, role: Role) -> Html {
     let session = scene.frame.session();
     let world = session.world();
     let output: Vec<_> = world.script_output().iter().filter(|line| line.role == role).collect();
-    let last = &output[output.len().saturating_sub(PRINTED_LINES)..];
+    let last = &output[output.len().saturating_sub(PRINTED_LINES_MAX)..];
     let lines: Vec<_> =
         last.iter().map(|line| format!("{}  {}", format_time(line.at), line.text)).collect();
     let is_empty = lines.is_empty();
-    let is_truncated = world.is_script_output_cut();
+    let is_truncated = world.is_script_output_truncated();
     let text = lines.join("\n");
     html! {
         if !is_empty {
@@ -146,7 +151,7 @@ fn Loading(Props { scene, state }: &Props) -> Html {
         spawn_local(async move {
             switchyard_interpreter::preload().await;
             if weak_alive.upgrade().is_some() {
-                emit.emit(Command::Script(ScriptRequest::Try(source)));
+                emit.emit(Command::Script(ScriptRequest::TrySource(source)));
             }
         });
         move || drop(alive)
@@ -156,7 +161,7 @@ fn Loading(Props { scene, state }: &Props) -> Html {
 
 fn roles(scene: &Scene, current: Role) -> Html {
     let onchange = filter_callback(&scene.emit, |event: Event| {
-        Some(Command::Script(ScriptRequest::Sample(Role::from_key(&browser::selected_value(
+        Some(Command::Script(ScriptRequest::OpenSample(Role::from_key(&browser::selected_value(
             &event,
         )?)?)))
     });
@@ -179,7 +184,7 @@ fn examples(scene: &Scene, state: &EditorState) -> Html {
         .map_or("", |example| example.key);
     let onchange = filter_callback(&scene.emit, move |event: Event| {
         let key = event.target_dyn_into::<HtmlSelectElement>()?.value();
-        Some(Command::Script(ScriptRequest::Try(
+        Some(Command::Script(ScriptRequest::TrySource(
             role.examples().find(|example| example.key == key)?.source.into(),
         )))
     });
@@ -195,7 +200,7 @@ fn examples(scene: &Scene, state: &EditorState) -> Html {
     }
 }
 
-/*>>download_button*/ fn download(scene: &Scene, state: &EditorState) -> Html {
+fn download_button(scene: &Scene, state: &EditorState) -> Html {
     let name = format!(
         "{}.rhai",
         scene

@@ -5,9 +5,9 @@
 //! user scrolls back to the current event.
 
 use crate::browser;
-use crate::state::{Command, Scene, Selection, about_event};
+use crate::state::{Command, Scene, Selection, data_about_for_event};
 use switchyard::ids::Seq;
-use switchyard::trace::{Adjustment, DiskEvent, Event, EventKind, Incident, Site};
+use switchyard::trace::{DiskEvent, Event, EventKind, ResilienceEvent, ScalingEvent, Site};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::scan::EventScan;
 use switchyard_picture::text::Text;
@@ -62,14 +62,16 @@ impl Kind {
             EventKind::MessageSent { .. }
             | EventKind::MessageDelivered { .. }
             | EventKind::MessageDropped { .. } => Self::Messages,
-            EventKind::Resilience(incident) if let Incident::Elastic(adjustment) = **incident => {
+            EventKind::Resilience(incident)
+                if let ResilienceEvent::Elastic(adjustment) = **incident =>
+            {
                 match adjustment {
-                    Adjustment::ReplicasDecided { .. } => Self::Containers,
-                    Adjustment::ReadMisdirected { .. } => Self::Tasks,
+                    ScalingEvent::ReplicasDecided { .. } => Self::Containers,
+                    ScalingEvent::ReadMisdirected { .. } => Self::Tasks,
                     _ => Self::Nodes,
                 }
             }
-            EventKind::Resilience(incident) if matches!(**incident, Incident::Batch(_)) => {
+            EventKind::Resilience(incident) if matches!(**incident, ResilienceEvent::Batch(_)) => {
                 Self::Tasks
             }
             EventKind::Resilience(_) => Self::Resilience,
@@ -132,8 +134,8 @@ impl Scope {
     fn matches(self, event: &Event) -> bool {
         match self {
             Self::Anywhere => true,
-            Self::Selected(selection) => selection.matches_about(&about_event(event)),
-            Self::At(Site::Worker(node)) => timeline::node_of(event) == Some(node),
+            Self::Selected(selection) => selection.matches_about(&data_about_for_event(event)),
+            Self::At(Site::Worker(node)) => timeline::affected_worker(event) == Some(node),
             Self::At(site) => event.site == site,
         }
     }
@@ -347,8 +349,8 @@ impl Events {
     fn lines(&self, cx: &Context<Self>, scene: &Scene) -> Html {
         let hidden = self.hidden_count();
         let (first_visible, visible_count) = self.visible_range;
-let first = first_visible.saturating_sub(OVERSCAN);
-let last = first_visible + visible_count + OVERSCAN;
+        let first = first_visible.saturating_sub(OVERSCAN);
+        let last = first_visible + visible_count + OVERSCAN;
         let session = scene.frame.session();
         let lines: Vec<(usize, Seq)> = self
             .scan
@@ -365,8 +367,8 @@ let last = first_visible + visible_count + OVERSCAN;
                         let picked = scene.ui.selected_event == Some(event.seq);
                         html! {
                             <div key={event.seq.0} role="listitem" class={classes!("event", future.then_some("future"), picked.then_some("picked"))}
-                                ~style={format!("top:{}px", line * self.line_height)} data-testid="event" data-about={about_event(event)}>
-                                <button onclick={scene.on(Command::ExplainEvent(event.seq))}>
+                                ~style={format!("top:{}px", line * self.line_height)} data-testid="event" data-about={data_about_for_event(event)}>
+                                <button onclick={scene.command_callback(Command::ExplainEvent(event.seq))}>
                                     <time>{ format_time(event.at) }</time>
                                     <span class="at">{ wording::site_name(&scene.frame, scene.ui.lang, event.site) }</span>
                                     <span>{ wording::sentence(&scene.frame, scene.ui.lang, event) }</span>

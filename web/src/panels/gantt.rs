@@ -4,9 +4,9 @@
 //! Enter seeks to the start of the focused bar.
 
 use crate::browser;
-use crate::state::{Command, Scene, Selected, about_attribute, filter_callback};
-use crate::widgets::arrows::FocusMove;
+use crate::state::{Command, Scene, SelectedItem, data_about_token, filter_callback};
 use crate::widgets::drawing::drawing;
+use crate::widgets::focus_move::FocusMove;
 use std::cmp::Reverse;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
@@ -74,7 +74,8 @@ impl FocusMove {
 /// The Gantt chart component.
 #[derive(Default)]
 pub struct Gantt {
-    /// Start event of the most recently focused bar, which holds the tab stop. If it is `None` or out of view, the last bar to have started by the current time holds it.
+    /// Start event of the most recently focused bar, which holds the tab stop. If it is `None` or
+    /// out of view, the last bar to have started by the current time holds it.
     focused: Option<Seq>,
     /// Whether a key press has changed `focused` and the DOM focus has yet to follow.
     moved: bool,
@@ -124,7 +125,7 @@ impl Component for Gantt {
         let in_percent = chart(frame, &rows, window, Area::new(0.0, 0.0, 100.0, total_height));
         let tab_stop = self
             .focused_span(scene, &shown)
-            .and_then(|span| Some((span, in_percent.area(span, (Time::ZERO, Time::NEVER))?)));
+            .and_then(|span| Some((span, in_percent.span_area(span, (Time::ZERO, Time::NEVER))?)));
         let drawing = drawing(None, Some(total_height + AXIS_HEIGHT), {
             let frame = frame.clone();
             let rows = rows.clone();
@@ -144,8 +145,8 @@ impl Component for Gantt {
                     { for rows.iter().map(|row| html! {
                         // Not focusable, to avoid a tab stop per row. Keyboard users select a
                         // worker through its card.
-                        <span key={row.node.0} ~style={format!("height:{}px", row.lanes * height)} data-about={about_attribute(Selected::Worker(row.node))}
-                            onclick={scene.on(Command::Select(Selected::Worker(row.node)))}>{ &row.name }</span>
+                        <span key={row.node.0} ~style={format!("height:{}px", row.lanes * height)} data-about={data_about_token(SelectedItem::Worker(row.node))}
+                            onclick={scene.command_callback(Command::Select(SelectedItem::Worker(row.node)))}>{ &row.name }</span>
                     }) }
                 </div>
                 <div class="gantt-chart">
@@ -176,7 +177,7 @@ impl Gantt {
     fn tab_stop(&self, cx: &Context<Self>, span: &Span, area: Area) -> Html {
         let scene = cx.props();
         let link = cx.link().clone();
-        let explain = scene.on(Command::ExplainEvent(span.started));
+        let explain = scene.command_callback(Command::ExplainEvent(span.started));
         let started = span.started;
         let onfocus = link.callback(move |_| Msg::Focus(started));
         let onkeydown = move |event: KeyboardEvent| {
@@ -192,8 +193,8 @@ impl Gantt {
         };
         html! {
             <span id={TAB_STOP_ID} class="span-stop" data-testid="span" data-about={subjects(span)} tabindex="0" role="button"
-                ~style={format!("left:{}%;width:{}%;top:{}px;height:{}px", svg::number(area.x), svg::number(area.width), area.y, area.height)}
-                aria-label={label(scene, span)} onclick={scene.on(Command::ExplainEvent(span.started))} {onfocus} {onkeydown} />
+                ~style={format!("left:{}%;width:{}%;top:{}px;height:{}px", svg::svg_number(area.x), svg::svg_number(area.width), area.y, area.height)}
+                aria-label={label(scene, span)} onclick={scene.command_callback(Command::ExplainEvent(span.started))} {onfocus} {onkeydown} />
         }
     }
 }
@@ -203,9 +204,9 @@ fn chart<'a>(frame: &Frame, rows: &'a [Row], window: Window, area: Area) -> gant
         scale: Scale::new(area, (window.from, window.to)),
         rows,
         now: frame.view.now,
-        known_until: frame.known_until,
+        known_until: frame.simulated_until,
         caption: &|_| String::new(),
-        group: Some(|span| {
+        wrap_bar: Some(|span| {
             svg::Element::new("g").with("class", "span").with("data-about", subjects(span))
         }),
     }

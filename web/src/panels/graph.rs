@@ -9,7 +9,7 @@ mod boxes;
 mod squares;
 
 use crate::browser;
-use crate::state::{Command, Scene, Selected};
+use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::stylesheet::Stylesheet;
 use boxes::Boxes;
 use squares::Squares;
@@ -17,7 +17,7 @@ use std::rc::Rc;
 use switchyard::clock::Duration;
 use switchyard::ids::{NodeId, TaskId};
 use switchyard::view::{TaskStatus, VertexProgress, VertexView};
-use switchyard_picture::layout::layers::{Item, Layers};
+use switchyard_picture::layout::layers::{GraphItem, LayeredLayout};
 use switchyard_picture::numbers::format_duration;
 use switchyard_picture::text::{Lang, Text};
 use yew::{Callback, Html, Properties, classes, component, html, use_mut_ref};
@@ -36,7 +36,7 @@ pub fn panel(scene: &Scene) -> Html {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum State {
     /// The task has not arrived, or is waiting for its dependencies.
-    /*>>Blocked*/ Held,
+    Blocked,
     /// The task is waiting only for a node.
     Ready,
     /// The task is running.
@@ -54,14 +54,14 @@ impl State {
             Some(TaskStatus::Rejected) => Self::Rejected,
             _ if progress.running => Self::Running,
             Some(_) if progress.free => Self::Ready,
-            _ => Self::Held,
+            _ => Self::Blocked,
         }
     }
 
     /// Returns the state's CSS class, symbol and label.
     fn appearance(self) -> (&'static str, &'static str, Text) {
         match self {
-            Self::Held => ("held", "", Text::GraphHeld),
+            Self::Blocked => ("held", "", Text::GraphAwaitingDependencies),
             Self::Ready => ("ready", "○", Text::GraphReady),
             Self::Running => ("runs", "▶", Text::GraphRuns),
             Self::Done => ("done", "✓", Text::GraphDone),
@@ -72,7 +72,7 @@ impl State {
 
 /// The displayed properties of a task that change during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>VertexStatus*/ pub(super) struct VertexMark {
+pub(super) struct VertexStatus {
     pub state: State,
     /// The task's ID, once it has arrived.
     pub task: Option<TaskId>,
@@ -103,12 +103,12 @@ impl PartialEq for GraphModel {
 
 impl GraphModel {
     fn new(vertices: Vec<VertexView>, narrow: bool) -> Self {
-        let item = |vertex: &VertexView| Item {
+        let item = |vertex: &VertexView| GraphItem {
             layer: vertex.level as usize,
             dependencies: vertex.after.iter().map(|index| *index as usize).collect(),
         };
-        let items: Vec<Item> = vertices.iter().map(item).collect();
-        let small = items.len() <= TASKS_MAX && Layers::slot_count(&items) <= SLOTS_MAX;
+        let items: Vec<GraphItem> = vertices.iter().map(item).collect();
+        let small = items.len() <= TASKS_MAX && LayeredLayout::slot_count(&items) <= SLOTS_MAX;
         let picture = if small {
             GraphLayout::Boxes(Boxes::new(&vertices, &items, narrow))
         } else {
@@ -139,16 +139,16 @@ pub fn Graph(scene: &Scene) -> Html {
         *cache = Some((run, narrow, Rc::new(GraphModel::new(session.graph(), narrow))));
     }
     let Some((.., model)) = &*cache else { return html! {} };
-    let mark = |progress: &VertexProgress| VertexMark {
+    let mark = |progress: &VertexProgress| VertexStatus {
         state: State::from_progress(progress),
         task: progress.task,
         node: progress.node,
     };
-    let marks: Rc<[VertexMark]> = session.graph_progress().iter().map(mark).collect();
+    let marks: Rc<[VertexStatus]> = session.graph_progress().iter().map(mark).collect();
     let nodes: Rc<[String]> =
         scene.frame.view.workers.iter().map(|worker| worker.name.clone()).collect();
     let chosen = match scene.ui.selected {
-        Selected::Task(id) => marks.iter().position(|mark| mark.task == Some(id)),
+        SelectedItem::Task(id) => marks.iter().position(|mark| mark.task == Some(id)),
         _ => None,
     };
     html! {
@@ -161,7 +161,7 @@ pub fn Graph(scene: &Scene) -> Html {
 }
 
 /// Renders the task and level counts, the count for each state and the length of the critical path.
-fn summary(scene: &Scene, model: &GraphModel, marks: &[VertexMark]) -> Html {
+fn summary(scene: &Scene, model: &GraphModel, marks: &[VertexStatus]) -> Html {
     let counter = |number: String, text: Text| html! { <span><b>{ number }</b>{ " " }{ scene.translate(text) }</span> };
     let state = |state: State| {
         let (class, sign, text) = state.appearance();
@@ -175,7 +175,7 @@ fn summary(scene: &Scene, model: &GraphModel, marks: &[VertexMark]) -> Html {
         <>
             { counter(marks.len().to_string(), Text::GraphTasks) }
             { counter(model.levels.to_string(), Text::GraphLevels) }
-            { for [State::Held, State::Ready, State::Running, State::Done].map(state) }
+            { for [State::Blocked, State::Ready, State::Running, State::Done].map(state) }
             if has_rejected { { state(State::Rejected) } }
             <span><i class="graph-look way" aria-hidden="true"></i>{ scene.fill(Text::GraphCritical, &[&format_duration(model.critical_path_work)]) }</span>
         </>
@@ -186,7 +186,7 @@ fn summary(scene: &Scene, model: &GraphModel, marks: &[VertexMark]) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub(super) struct Props {
     pub model: Rc<GraphModel>,
-    pub marks: Rc<[VertexMark]>,
+    pub marks: Rc<[VertexStatus]>,
     /// Names of nodes, by their ids.
     pub nodes: Rc<[String]>,
     /// Vertex index of the selected task.
@@ -199,7 +199,7 @@ impl Props {
     /// Selects the task at vertex `index`, if it has arrived.
     fn on_select(&self, index: usize) {
         if let Some(task) = self.marks.get(index).and_then(|mark| mark.task) {
-            self.emit.emit(Command::Select(Selected::Task(task)));
+            self.emit.emit(Command::Select(SelectedItem::Task(task)));
         }
     }
 
@@ -208,15 +208,15 @@ impl Props {
         let name = &self.model.vertices[index].name;
         let mark = &self.marks[index];
         let (_, _, state_label) = mark.state.appearance();
-let state = self.lang.translate(state_label);
-        match self.node(mark) {
-            Some(node) => self.lang.fill(Text::GraphLabelOn, &[name, state, node]),
-            None => self.lang.fill(Text::GraphLabel, &[name, state]),
+        let state = self.lang.translate(state_label);
+        match self.node_name(mark) {
+            Some(node) => self.lang.translate_with(Text::GraphLabelOn, &[name, state, node]),
+            None => self.lang.translate_with(Text::GraphLabel, &[name, state]),
         }
     }
 
-    /*>>node_name*/ fn node(&self, mark: &VertexMark) -> Option<&str> {
-        let node = mark.node.filter(|_| mark.state != State::Held)?;
+    fn node_name(&self, mark: &VertexStatus) -> Option<&str> {
+        let node = mark.node.filter(|_| mark.state != State::Blocked)?;
         self.nodes.get(node.index()).map(String::as_str)
     }
 }
@@ -267,10 +267,10 @@ mod tests {
         assert_eq!(State::from_progress(&free), State::Ready);
         assert_eq!(
             State::from_progress(&VertexProgress { status: None, ..free }),
-            State::Held,
+            State::Blocked,
             "it has not arrived"
         );
-        assert_eq!(State::from_progress(&VertexProgress { free: false, ..free }), State::Held);
+        assert_eq!(State::from_progress(&VertexProgress { free: false, ..free }), State::Blocked);
         assert_eq!(State::from_progress(&VertexProgress { running: true, ..free }), State::Running);
         assert_eq!(
             State::from_progress(&VertexProgress { status: Some(TaskStatus::Completed), ..free }),

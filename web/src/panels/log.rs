@@ -7,11 +7,12 @@
 //! Cells have no Yew keys, so their elements are reused when another part of a long log is shown.
 
 use crate::state::{
-    Command, Scene, Selected, about_attribute, about_entry, filter_callback, parse_about,
+    Command, Scene, SelectedItem, data_about_for_log_entry, data_about_token, filter_callback,
+    parse_data_about_token,
 };
 use switchyard::view::{ControlView, Health};
-use switchyard_picture::layout::log::{LogCell, entry};
-use switchyard_picture::layout::ring::term_class;
+use switchyard_picture::layout::log::{LogCell, log_cell_at};
+use switchyard_picture::layout::ring::term_css_class;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::vocabulary::Vocabulary;
 use web_sys::Element;
@@ -51,7 +52,9 @@ pub fn panel(scene: &Scene) -> Html {
 fn on_select(scene: &Scene) -> Callback<MouseEvent> {
     filter_callback(&scene.emit, |event: MouseEvent| {
         let cell = event.target_dyn_into::<Element>()?.closest(".cell[data-about]").ok()??;
-        Some(Command::Select(parse_about(cell.get_attribute("data-about")?.split(' ').next()?)?))
+        Some(Command::Select(parse_data_about_token(
+            cell.get_attribute("data-about")?.split(' ').next()?,
+        )?))
     })
 }
 
@@ -70,9 +73,9 @@ fn row(
     html! {
         <tr key={node.id.0} class={classes!((node.health == Health::Crashed).then_some("off"))}>
             <th scope="row">
-                <span class={classes!("who", term_class(vocabulary.ordinal(replica.current_term)))} data-about={about_attribute(Selected::Replica(node.id))}>
+                <span class={classes!("who", term_css_class(vocabulary.term_ordinal(replica.current_term)))} data-about={data_about_token(SelectedItem::Replica(node.id))}>
                     <i class={is_leader.then_some("leads")}></i>
-                    <button class="link" onclick={scene.on(Command::Select(Selected::Replica(node.id)))}>{ &node.name }</button>
+                    <button class="link" onclick={scene.command_callback(Command::Select(SelectedItem::Replica(node.id)))}>{ &node.name }</button>
                     // This node's log ends before the first column, so show its last index.
                     if replica.last_index.0 < start { <small>{ "‹ " }{ replica.last_index.0 }</small> }
                 </span>
@@ -91,19 +94,19 @@ fn cell(node: &ControlView, vocabulary: Vocabulary, index: u64, matched: bool, n
     // `data-about` makes the entry's subject clickable. Keyboard users reach it through the event
     // list.
     let log_entry = node.log.iter().find(|entry| entry.index.0 == index);
-    let about = log_entry.map(|entry| format!("{} entry-{index}", about_entry(entry)));
+    let about = log_entry.map(|entry| format!("{} entry-{index}", data_about_for_log_entry(entry)));
     let matched = matched.then_some("match");
-    match entry(node, vocabulary, index) {
+    match log_cell_at(node, vocabulary, index) {
         LogCell::Hole => html! { <td class="cell gap hole">{ "○" }</td> },
         LogCell::Entry { term, text, is_uncommitted } => {
             let is_uncommitted = is_uncommitted.then_some("open");
             let applied = (index <= replica.last_applied.0).then_some("applied");
-            html! { <td class={classes!("cell", term_class(term), is_uncommitted, applied, matched)} data-about={about}>{ text }</td> }
+            html! { <td class={classes!("cell", term_css_class(term), is_uncommitted, applied, matched)} data-about={about}>{ text }</td> }
         }
         LogCell::Snapshot { term } => {
-            html! { <td class={classes!("cell", "snap", term_class(term), matched)}></td> }
+            html! { <td class={classes!("cell", "snap", term_css_class(term), matched)}></td> }
         }
-        LogCell::Nothing => {
+        LogCell::Empty => {
             html! { <td class={classes!("cell", if next { "next" } else { "gap" })}>{ if next { "↑" } else { "" } }</td> }
         }
     }

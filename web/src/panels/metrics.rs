@@ -3,16 +3,16 @@
 //! The charts cover the furthest time reached on this branch. After rewinding, the part after the
 //! current time is dimmed.
 
-mod bars;
+mod histogram;
 
 use crate::boards::{batch, elastic};
 use crate::state::{Command, Scene};
-use crate::widgets::glossary::term;
+use crate::widgets::glossary::glossary_term;
 use crate::widgets::plot::plot;
 use std::rc::Rc;
 use switchyard::clock::Time;
 use switchyard::session::BranchId;
-use switchyard::view::{Health, Series, Summary};
+use switchyard::view::{Health, Series, TaskSummary};
 use switchyard_picture::chart::metrics::metrics_charts;
 use switchyard_picture::numbers::{format_decimal, format_percent, format_rate, format_seconds};
 use switchyard_picture::text::Text;
@@ -63,12 +63,12 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
     let view = &scene.frame.view;
     let metrics = &view.metrics;
     let axis_end = ticks::timeline_end(until).min(scene.frame.timeline_end);
-    let key_metric = |name: Text, value: String| html! { <div><dt>{ term(scene, name) }</dt><dd>{ value }</dd></div> };
+    let key_metric = |name: Text, value: String| html! { <div><dt>{ glossary_term(scene, name) }</dt><dd>{ value }</dd></div> };
     let reserves = scene.frame.session().scenario().reserves_cpu();
     html! {
         <div class="metrics" tabindex="0">
-            { batch::section(scene) }
-            { elastic::section(scene) }
+            { batch::dashboard_content(scene) }
+            { elastic::dashboard_content(scene) }
             <dl class="bigs">
                 { key_metric(Text::Throughput, format_rate(metrics.throughput)) }
                 { key_metric(Text::Turnaround, format_seconds(metrics.all.turnaround.mean)) }
@@ -77,7 +77,7 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
                 { key_metric(if reserves { Text::ReservedShort } else { Text::Utilisation }, format!("{} %", format_percent(metrics.utilisation))) }
                 { key_metric(Text::MeanInSystem, format_decimal(metrics.mean_in_system, 2)) }
                 { key_metric(Text::Fairness, format_decimal(metrics.all.fairness, 2)) }
-                { key_metric(Text::BalanceFigure, format_decimal(metrics.balance, 2)) }
+                { key_metric(Text::BalanceMetric, format_decimal(metrics.balance, 2)) }
                 { key_metric(Text::Makespan, format_seconds(metrics.makespan)) }
                 if metrics.all.due > 0 {
                     { key_metric(Text::Missed, metrics.missed.to_string()) }
@@ -87,13 +87,13 @@ fn metrics(scene: &Scene, series: &Series, until: Time) -> Html {
             </dl>
             if metrics.prediction_error > 0.0 {
                 <p class="soft">
-                    { scene.translate(Text::TruthNote) }{ " " }
-                    <button class="link" data-testid="metrics-race-truth" onclick={scene.on(Command::RaceExactPredictor)}>{ scene.translate(Text::RaceTruth) }</button>
+                    { scene.translate(Text::ExactLengthsNote) }{ " " }
+                    <button class="link" data-testid="metrics-race-truth" onclick={scene.command_callback(Command::RaceExactPredictor)}>{ scene.translate(Text::RaceAgainstExactLengths) }</button>
                 </p>
             }
             <div class="charts">
                 { for metrics_charts(series, axis_end).map(|chart| plot(scene, chart, Some(view.now))) }
-                { bars::bars(scene, &metrics.series.latency.bars, &metrics.all.turnaround) }
+                { histogram::histogram(scene, &metrics.series.latency.bars, &metrics.all.turnaround) }
                 { nodes(scene) }
             </div>
             { classes(scene) }
@@ -146,7 +146,7 @@ fn classes(scene: &Scene) -> Html {
         Text::Fairness,
         Text::Late,
     ];
-    let row = |name: Html, summary: &Summary| {
+    let row = |name: Html, summary: &TaskSummary| {
         let cell = |name: Text, value: String| html! { <td data-name={scene.translate(name)}><span>{ value }</span></td> };
         let mean_and_p90 = |name: Text, mean: f64, p90: f64| {
             html! { <td data-name={scene.translate(name)}><span>{ format_seconds(mean) }<small>{ " p90 " }{ format_seconds(p90) }</small></span></td> }
@@ -168,7 +168,7 @@ fn classes(scene: &Scene) -> Html {
         <table class="classes">
             <thead><tr>
                 <th scope="col">{ scene.translate(Text::Class) }</th>
-                { for headings.map(|text| html! { <th scope="col">{ term(scene, text) }</th> }) }
+                { for headings.map(|text| html! { <th scope="col">{ glossary_term(scene, text) }</th> }) }
             </tr></thead>
             <tbody>
                 { for view.classes.iter().map(|class| row(

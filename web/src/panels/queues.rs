@@ -1,9 +1,9 @@
 //! The queues panel: waiting tasks, in the order in which they would run.
 
-use crate::state::{Command, Scene, Selected, about_attribute};
+use crate::state::{Command, Scene, SelectedItem, data_about_token};
 use switchyard::scenario::Binding;
 use switchyard::view::{Health, QueueView};
-use switchyard_picture::layout::card::Chip;
+use switchyard_picture::layout::card::TaskChip;
 use switchyard_picture::numbers::format_duration;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
@@ -31,36 +31,36 @@ pub fn panel(scene: &Scene) -> Html {
                     <th scope="col">{ scene.translate(Text::NextUp) }</th>
                 </tr></thead>
                 <tbody>
-                    if is_late_binding { { row(scene, scene.translate(Text::Central), Selected::Control, &view.central) } }
-                    { for workers.map(|worker| row(scene, &worker.name, Selected::Worker(worker.id), &worker.queue)) }
+                    if is_late_binding { { row(scene, scene.translate(Text::Central), SelectedItem::Control, &view.central) } }
+                    { for workers.map(|worker| row(scene, &worker.name, SelectedItem::Worker(worker.id), &worker.queue)) }
                 </tbody>
             </table>
         </div>
     }
 }
 
-fn row(scene: &Scene, name: &str, subject: Selected, queue: &QueueView) -> Html {
+fn row(scene: &Scene, name: &str, subject: SelectedItem, queue: &QueueView) -> Html {
     let now = scene.frame.view.now;
     let limit = queue.limit.map_or(String::new(), |limit| format!(" / {limit}"));
     html! {
-        <tr key={name.to_owned()} data-about={about_attribute(subject)}>
-            <th scope="row"><button class="link" onclick={scene.on(Command::Select(subject))}>{ name }</button></th>
+        <tr key={name.to_owned()} data-about={data_about_token(subject)}>
+            <th scope="row"><button class="link" onclick={scene.command_callback(Command::Select(subject))}>{ name }</button></th>
             <td class="number">{ queue.length }{ limit }</td>
             <td><div class="waiting-line">
                 if let Some(first) = queue.tasks.first() {
-                    <button class="first" data-about={about_attribute(Selected::Task(first.id))} onclick={scene.on(Command::Select(Selected::Task(first.id)))}>
+                    <button class="first" data-about={data_about_token(SelectedItem::Task(first.id))} onclick={scene.command_callback(Command::Select(SelectedItem::Task(first.id)))}>
                         { &first.name }<span class="soft">{ " " }{ format_duration(first.remaining) }</span>
                     </button>
                 }
-                { for queue.tasks.iter().take(ROW_TASKS_MAX).map(|task| Chip::new(task, now)).map(|chip| html! {
-                    <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} tabindex="-1"
-                        data-about={about_attribute(Selected::Task(chip.id))} aria-label={chip.name.clone()}
-                        onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
+                { for queue.tasks.iter().take(ROW_TASKS_MAX).map(|task| TaskChip::new(task, now)).map(|chip| html! {
+                    <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.wait_level)} tabindex="-1"
+                        data-about={data_about_token(SelectedItem::Task(chip.id))} aria-label={chip.name.clone()}
+                        onclick={scene.command_callback(Command::Select(SelectedItem::Task(chip.id)))} />
                 }) }
-                { for queue.blocked.iter().take(ROW_TASKS_MAX).map(|blocked| Chip::new(&blocked.task, now)).map(|chip| html! {
+                { for queue.blocked.iter().take(ROW_TASKS_MAX).map(|blocked| TaskChip::new(&blocked.task, now)).map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} io", chip.class)} tabindex="-1"
-                        data-about={about_attribute(Selected::Task(chip.id))} aria-label={io_title(scene, &chip)}
-                        onclick={scene.on(Command::Select(Selected::Task(chip.id)))} />
+                        data-about={data_about_token(SelectedItem::Task(chip.id))} aria-label={io_title(scene, &chip)}
+                        onclick={scene.command_callback(Command::Select(SelectedItem::Task(chip.id)))} />
                 }) }
                 if queue.length > queue.tasks.len().min(ROW_TASKS_MAX) {
                     <span class="more">{ scene.fill(Text::MoreTasks, &[&(queue.length - queue.tasks.len().min(ROW_TASKS_MAX)).to_string()]) }</span>
@@ -70,6 +70,6 @@ fn row(scene: &Scene, name: &str, subject: Selected, queue: &QueueView) -> Html 
     }
 }
 
-fn io_title(scene: &Scene, chip: &Chip) -> String {
+fn io_title(scene: &Scene, chip: &TaskChip) -> String {
     format!("{} · {}", chip.name, scene.translate(Text::DoingIo))
 }

@@ -1,6 +1,6 @@
 //! The resilience panel: the resilience dashboard, followed by tables of client metrics.
 
-use crate::boards::resilience::{clients, parts, styles};
+use crate::boards::resilience::{clients, dashboard_content, styles};
 use crate::state::Scene;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
@@ -12,8 +12,8 @@ pub fn panel(scene: &Scene) -> Html {
         <div class="resilience" data-testid="resilience" role="group" aria-label={scene.translate(Text::Resilience)} tabindex="0">
             { styles() }
             if let Some(view) = view {
-                { parts(scene, view) }
-                { view.clients.as_ref().map(|metrics| clients::tables(scene, metrics)) }
+                { dashboard_content(scene, view) }
+                { view.clients.as_ref().map(|metrics| clients::layer_and_client_tables(scene, metrics)) }
             } else {
                 <p class="soft">{ scene.translate(Text::ResilienceNone) }</p>
             }

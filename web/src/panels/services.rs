@@ -5,12 +5,14 @@
 //! The boxes share a single tab stop. Arrow keys move between boxes, and Enter selects a service.
 
 use crate::browser;
-use crate::state::{Command, Scene, Selected};
+use crate::state::{Command, Scene, SelectedItem};
 use switchyard::ids::ServiceId;
 use switchyard::scenario::{Condition, ServiceKind};
 use switchyard::view::{ContainerStatus, ServiceView};
-use switchyard_picture::layout::card::container_class;
-use switchyard_picture::layout::layers::{Item, Layers, Line, Position, Sizes, truncate};
+use switchyard_picture::layout::card::container_css_class;
+use switchyard_picture::layout::layers::{
+    GraphEdge, GraphItem, LayerSizes, LayeredLayout, Position, truncate,
+};
 use switchyard_picture::text::Text;
 use yew::{Html, KeyboardEvent, classes, html};
 
@@ -18,18 +20,19 @@ use yew::{Html, KeyboardEvent, classes, html};
 const BOX_SIZE: (u32, u32) = (164, 58);
 
 /// Sizes for a graph with edges, leaving space for the edge labels.
-const WITH_EDGES: Sizes =
-    Sizes { cell: BOX_SIZE, layer_gap: 112, gap: 14, lane: 24, rows: 2, is_vertical: false };
+const WITH_EDGES: LayerSizes =
+    LayerSizes { cell: BOX_SIZE, layer_gap: 112, gap: 14, lane: 24, rows: 2, is_vertical: false };
 
 /// Sizes for a graph with edges on a phone, laid out from top to bottom.
-const WITH_EDGES_VERTICAL: Sizes =
-    Sizes { layer_gap: 40, gap: 10, lane: 16, is_vertical: true, ..WITH_EDGES };
+const WITH_EDGES_VERTICAL: LayerSizes =
+    LayerSizes { layer_gap: 40, gap: 10, lane: 16, is_vertical: true, ..WITH_EDGES };
 
 /// Compact sizes for services without dependencies.
-const WITHOUT_EDGES: Sizes = Sizes { layer_gap: 14, ..WITH_EDGES };
+const WITHOUT_EDGES: LayerSizes = LayerSizes { layer_gap: 14, ..WITH_EDGES };
 
 /// Sizes for services without dependencies on a phone, two per row.
-const WITHOUT_EDGES_VERTICAL: Sizes = Sizes { gap: 10, is_vertical: true, ..WITHOUT_EDGES };
+const WITHOUT_EDGES_VERTICAL: LayerSizes =
+    LayerSizes { gap: 10, is_vertical: true, ..WITHOUT_EDGES };
 
 /// The overall status of a service.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -86,12 +89,12 @@ impl ServiceHealth {
     /// Returns the CSS class, symbol and label of this status.
     pub fn appearance(self) -> (&'static str, &'static str, Text) {
         match self {
-            Self::Waiting => ("waits", "○", Text::SvWaits),
-            Self::Empty => ("waits", "○", Text::SvEmpty),
-            Self::Starting => ("starts", "◐", Text::SvStarts),
-            Self::Ready => ("ready", "✓", Text::SvReady),
-            Self::Failing => ("fails", "✕", Text::SvFails),
-            Self::Stopping => ("stops", "◑", Text::SvStops),
+            Self::Waiting => ("waits", "○", Text::ServiceStateWaits),
+            Self::Empty => ("waits", "○", Text::ServiceStateEmpty),
+            Self::Starting => ("starts", "◐", Text::ServiceStateStarts),
+            Self::Ready => ("ready", "✓", Text::ServiceStateReady),
+            Self::Failing => ("fails", "✕", Text::ServiceStateFails),
+            Self::Stopping => ("stops", "◑", Text::ServiceStateStops),
         }
     }
 }
@@ -102,7 +105,7 @@ pub fn panel(scene: &Scene) -> Html {
     if services.is_empty() {
         return html! { <p class="soft empty">{ scene.translate(Text::NoServices) }</p> };
     }
-    let item = |service: &ServiceView| Item {
+    let item = |service: &ServiceView| GraphItem {
         layer: usize::from(service.wave),
         dependencies: service
             .depends_on
@@ -110,7 +113,7 @@ pub fn panel(scene: &Scene) -> Html {
             .map(|dependency| dependency.service.index())
             .collect(),
     };
-    let items: Vec<Item> = services.iter().map(item).collect();
+    let items: Vec<GraphItem> = services.iter().map(item).collect();
     let has_edges = items.iter().any(|item| !item.dependencies.is_empty());
     let sizes = match (has_edges, browser::is_narrow()) {
         (true, false) => WITH_EDGES,
@@ -118,10 +121,10 @@ pub fn panel(scene: &Scene) -> Html {
         (false, false) => WITHOUT_EDGES,
         (false, true) => WITHOUT_EDGES_VERTICAL,
     };
-    let layout = Layers::new(&items, sizes);
+    let layout = LayeredLayout::new(&items, sizes);
     let tab_stop = match scene.ui.selected {
-        Selected::Service(id) => id,
-        Selected::Container(id) => {
+        SelectedItem::Service(id) => id,
+        SelectedItem::Container(id) => {
             scene.frame.container(id).map_or(ServiceId(0), |container| container.service)
         }
         _ => ServiceId(0),
@@ -130,7 +133,7 @@ pub fn panel(scene: &Scene) -> Html {
         <div class="services">
             <div class="waves" role="group" aria-label={scene.translate(Text::ServicesHint)} data-testid="services">
                 <svg width={layout.width.to_string()} height={layout.height.to_string()}>
-                    { for layout.lines().map(|line| edge(scene, line, &services[line.to])) }
+                    { for layout.edges().map(|line| edge(scene, line, &services[line.to])) }
                     { for services.iter().map(|service| service_box(scene, &layout, service, tab_stop)) }
                 </svg>
             </div>
@@ -142,18 +145,18 @@ pub fn panel(scene: &Scene) -> Html {
 /// Returns the label of a dependency condition.
 pub fn condition_text(condition: Condition) -> Text {
     match condition {
-        Condition::Started => Text::CondStarted,
-        Condition::Healthy => Text::CondHealthy,
-        Condition::Completed => Text::CondCompleted,
+        Condition::Started => Text::ConditionStarted,
+        Condition::Healthy => Text::ConditionHealthy,
+        Condition::Completed => Text::ConditionCompleted,
     }
 }
 
-fn edge(scene: &Scene, line: &Line, service: &ServiceView) -> Html {
+fn edge(scene: &Scene, line: &GraphEdge, service: &ServiceView) -> Html {
     let dependency =
         service.depends_on.iter().find(|dependency| dependency.service.index() == line.from);
     let Some(dependency) = dependency else { return html! {} };
     let met = if dependency.met { "met" } else { "open" };
-    let (x, y) = line.label;
+    let (x, y) = line.label_position;
     html! {
         <g key={format!("{}-{}", line.from, line.to)} class={classes!("needs", met)} aria-hidden="true">
             <path d={line.path.clone()} />
@@ -162,7 +165,12 @@ fn edge(scene: &Scene, line: &Line, service: &ServiceView) -> Html {
     }
 }
 
-fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, tab_stop: ServiceId) -> Html {
+fn service_box(
+    scene: &Scene,
+    layout: &LayeredLayout,
+    service: &ServiceView,
+    tab_stop: ServiceId,
+) -> Html {
     let Some(Position { x, y }) = layout.position(service.id.index()) else { return html! {} };
     let (class, symbol, status_text) = ServiceHealth::from_service(scene, service).appearance();
     let done = if service.kind == ServiceKind::Job { service.completed } else { service.ready };
@@ -176,11 +184,11 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, tab_stop: 
             &format!(" · {}", scene.fill(Text::UpdatedShort, &[&service.updated.to_string()]));
     }
     let ready_fraction = f64::from(done.min(service.desired)) / f64::from(service.desired.max(1));
-    let is_selected = scene.ui.selected == Selected::Service(service.id);
+    let is_selected = scene.ui.selected == SelectedItem::Service(service.id);
     let label =
         scene.fill(Text::ServiceLabel, &[&service.name, scene.translate(status_text), &counts]);
     let id = service.id;
-    let select = scene.on(Command::Select(Selected::Service(id)));
+    let select = scene.command_callback(Command::Select(SelectedItem::Service(id)));
     let emit = scene.emit.clone();
     let [left, right, up, down] = layout.neighbours(id.index());
     let onkeydown = move |event: KeyboardEvent| {
@@ -192,7 +200,7 @@ fn service_box(scene: &Scene, layout: &Layers, service: &ServiceView, tab_stop: 
             "Enter" | " " => {
                 event.prevent_default();
                 event.stop_propagation();
-                emit.emit(Command::Select(Selected::Service(id)));
+                emit.emit(Command::Select(SelectedItem::Service(id)));
                 return;
             }
             _ => return,
@@ -226,7 +234,7 @@ fn container_squares(scene: &Scene, service: &ServiceView) -> Vec<Html> {
     let containers =
         scene.frame.view.containers.iter().filter(|container| container.service == service.id);
     let shown = containers.take(CONTAINERS_MAX).enumerate().map(|(index, container)| {
-        let class = classes!("pip", container_class(container.status));
+        let class = classes!("pip", container_css_class(container.status));
         html! { <rect key={container.id.0} {class} x={(30 + 9 * index).to_string()} y="41" width="7" height="7" rx="1" /> }
     });
     shown.collect()

@@ -10,7 +10,7 @@ mod paint;
 mod hit_test;
 
 use crate::browser::{self, ResizeWatcher};
-use crate::state::{Command, Scene, Selected, about_attribute};
+use crate::state::{Command, Scene, SelectedItem, data_about_token};
 use crate::widgets::animation_frame::AnimationFrame;
 use crate::widgets::colour::Colours;
 use hit_test::ArrowTarget;
@@ -18,9 +18,11 @@ use paint::{AXIS_HEIGHT, Canvas, Picture};
 use switchyard::causality::{Chain, Cone, chain, cone};
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
+use switchyard_picture::layout::space_time::axes::{
+    self, Participant, ParticipantRows, WINDOW_LENGTHS_US, Window,
+};
 use switchyard_picture::layout::space_time::backdrop::{self, Interval, TaskClasses};
-use switchyard_picture::layout::space_time::marks::Marks;
-use switchyard_picture::layout::space_time::plan::{self, Owner, Rows, SPANS, Window};
+use switchyard_picture::layout::space_time::marks::DiagramContents;
 use switchyard_picture::numbers::{format_duration, format_time};
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::theme::Theme;
@@ -43,7 +45,7 @@ pub enum Msg {
     /// The diagram's container was resized.
     Resized,
     /// The pointer moved to the given x and y on the canvas.
-    /*>>PointerMoved*/ Point(f64, f64),
+    PointerMoved(f64, f64),
     /// The pointer left the canvas.
     Leave,
     /// An arrow key was pressed.
@@ -70,11 +72,11 @@ pub struct SpaceTime {
     /// Height available for the lanes and the time axis, in pixels.
     available_height: f64,
     colours: Option<(Theme, Lang, Colours)>,
-    rows: Rows,
-    marks: Marks,
+    rows: ParticipantRows,
+    marks: DiagramContents,
     intervals: Vec<Interval>,
     classes: TaskClasses,
-    /// Zoom level, as an index into [`SPANS`].
+    /// Zoom level, as an index into [`WINDOW_LENGTHS_US`].
     zoom: usize,
     target: Option<PointerTarget>,
     has_focus: bool,
@@ -87,7 +89,7 @@ impl Component for SpaceTime {
 
     fn create(cx: &Context<Self>) -> Self {
         let frame = &cx.props().frame;
-        let zoom = plan::best_span_index(frame.session().trace());
+        let zoom = axes::default_zoom_index(frame.session().trace());
         let mut diagram = Self {
             body: NodeRef::default(),
             canvas: NodeRef::default(),
@@ -95,8 +97,8 @@ impl Component for SpaceTime {
             resize_watcher: None,
             available_height: 0.0,
             colours: None,
-            rows: Rows::default(),
-            marks: Marks::default(),
+            rows: ParticipantRows::default(),
+            marks: DiagramContents::default(),
             intervals: Vec::new(),
             classes: TaskClasses::default(),
             zoom,
@@ -116,7 +118,7 @@ impl Component for SpaceTime {
                 return false;
             }
             Msg::Resized => return self.measure() || self.paint(cx),
-            Msg::Point(x, y) => {
+            Msg::PointerMoved(x, y) => {
                 let found = self.event_at(cx, x, y);
                 return self.set_target(cx, found);
             }
@@ -131,7 +133,10 @@ impl Component for SpaceTime {
                 return self.set_target(cx, seq);
             }
             Msg::Zoom(steps) => {
-                self.zoom = self.zoom.saturating_add_signed(steps as isize).min(SPANS.len() - 1);
+                self.zoom = self
+                    .zoom
+                    .saturating_add_signed(steps as isize)
+                    .min(WINDOW_LENGTHS_US.len() - 1);
                 self.update_lanes(cx.props());
             }
         }
@@ -144,7 +149,7 @@ impl Component for SpaceTime {
             self.target = None;
         }
         if old.frame.run_id != frame.run_id {
-            self.zoom = plan::best_span_index(frame.session().trace());
+            self.zoom = axes::default_zoom_index(frame.session().trace());
         }
         if old.frame.run_id != frame.run_id || (!frame.playing && old.frame.playing) {
             self.colours = None;
@@ -155,13 +160,13 @@ impl Component for SpaceTime {
 
     fn view(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let lane_height = self.rows.height(self.available_height - AXIS_HEIGHT);
+        let lane_height = self.rows.row_height(self.available_height - AXIS_HEIGHT);
         let link = cx.link();
         let pointer_position =
             |event: &PointerEvent| (f64::from(event.offset_x()), f64::from(event.offset_y()));
         let onpointermove = link.callback(move |event: PointerEvent| {
             let (x, y) = pointer_position(&event);
-            Msg::Point(x, y)
+            Msg::PointerMoved(x, y)
         });
         let target_seq = self.target.as_ref().map(|target| target.seq);
         let emit = scene.emit.clone();
@@ -175,13 +180,13 @@ impl Component for SpaceTime {
                 { self.header(cx) }
                 <div class="spacetime-body" id="spacetime" ref={self.body.clone()}>
                     <div class="spacetime-names" aria-hidden="true" ~style={format!("padding-top:{AXIS_HEIGHT}px")}>
-                        { for self.rows.owners.iter().map(|owner| lane_label(scene, *owner, lane_height)) }
+                        { for self.rows.participants.iter().map(|owner| lane_label(scene, *owner, lane_height)) }
                     </div>
                     <div class="spacetime-plot" tabindex="0" role="application" data-testid="spacetime" data-aim={target_seq.map(|seq| seq.0.to_string())}
-                        aria-label={scene.fill(Text::LanesLabel, &[&self.rows.owners.len().to_string()])} aria-describedby="spacetime-said"
+                        aria-label={scene.fill(Text::SpaceTimeLabel, &[&self.rows.participants.len().to_string()])} aria-describedby="spacetime-said"
                         onfocus={link.callback(|_| Msg::Focus(true))} onblur={link.callback(|_| Msg::Focus(false))} onkeydown={self.key_handler(cx)}>
-                        <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (lane_height * self.rows.owners.len() as f64 + AXIS_HEIGHT) as u32)}
-                            aria-hidden="true" {onpointermove} onpointerdown={link.callback(move |event: PointerEvent| { let (x, y) = pointer_position(&event); Msg::Point(x, y) })}
+                        <canvas ref={self.canvas.clone()} ~style={format!("height:{}px", (lane_height * self.rows.participants.len() as f64 + AXIS_HEIGHT) as u32)}
+                            aria-hidden="true" {onpointermove} onpointerdown={link.callback(move |event: PointerEvent| { let (x, y) = pointer_position(&event); Msg::PointerMoved(x, y) })}
                             onpointerleave={link.callback(|_| Msg::Leave)} {onclick} class={classes!(target_seq.map(|_| "aimed"))} />
                     </div>
                 </div>
@@ -215,17 +220,17 @@ impl SpaceTime {
     fn update_lanes(&mut self, scene: &Scene) {
         let frame = &scene.frame;
         let selected_worker = match scene.ui.selected {
-            Selected::Worker(id) => Some(id),
+            SelectedItem::Worker(id) => Some(id),
             _ => None,
         };
-        self.rows = Rows::new(frame, selected_worker);
+        self.rows = ParticipantRows::new(frame, selected_worker);
         self.classes.update(frame);
         let window = self.window(frame.view.now);
         self.intervals = backdrop::intervals(frame, &self.rows, window);
     }
 
     fn window(&self, now: Time) -> Window {
-        Window::around(now, Duration(SPANS[self.zoom]), self.reduced_motion)
+        Window::around(now, Duration(WINDOW_LENGTHS_US[self.zoom]), self.reduced_motion)
     }
 
     /// Measures the container's height. Returns whether it changed.
@@ -255,7 +260,7 @@ impl SpaceTime {
         let session = scene.frame.session();
         let now = session.now();
         let window = self.window(now);
-        self.marks = Marks::read(session.trace(), &window, &self.rows);
+        self.marks = DiagramContents::from_trace(session.trace(), &window, &self.rows);
         let cause_chain: Vec<Seq> =
             match self.target.as_ref().and_then(|target| target.chain.as_ref()) {
                 Some(chain) => chain.links.iter().map(|link| link.seq).take(CHAIN_MAX).collect(),
@@ -264,19 +269,19 @@ impl SpaceTime {
         let picture = Picture {
             window,
             now,
-            known_until: scene.frame.known_until,
+            known_until: scene.frame.simulated_until,
             rows: &self.rows,
             marks: &self.marks,
             intervals: &self.intervals,
             trace: session.trace(),
             classes: &self.classes.by_task,
-            task: match scene.ui.selected {
-                Selected::Task(task) => Some(task),
+            selected_task: match scene.ui.selected {
+                SelectedItem::Task(task) => Some(task),
                 _ => None,
             },
-            row: self
+            selected_row: self
                 .rows
-                .owners
+                .participants
                 .iter()
                 .position(|owner| subject_of(*owner) == Some(scene.ui.selected)),
             selected_event: scene.ui.selected_event,
@@ -327,11 +332,11 @@ impl SpaceTime {
                     None => format!("{at} · {description}"),
                 }
             }
-            None if self.marks.is_truncated => scene.translate(Text::LanesCut).to_owned(),
-            None if frame.view.workers.len() > plan::WORKERS_MAX => {
-                scene.fill(Text::LanesFirst, &[&plan::WORKERS_MAX.to_string()])
+            None if self.marks.is_truncated => scene.translate(Text::SpaceTimeTruncated).to_owned(),
+            None if frame.view.workers.len() > axes::WORKERS_MAX => {
+                scene.fill(Text::SpaceTimeFirstWorkers, &[&axes::WORKERS_MAX.to_string()])
             }
-            None => scene.translate(Text::LanesHint).to_owned(),
+            None => scene.translate(Text::SpaceTimeHint).to_owned(),
         };
         let button = |symbol: &'static str, steps: i32, text: Text, at_end: bool| {
             html! {
@@ -342,9 +347,9 @@ impl SpaceTime {
         html! {
             <div class="spacetime-head">
                 <p id="spacetime-said" class={classes!(self.target.is_none().then_some("soft"))} role="status" data-testid="lanes-said">{ status }</p>
-                <span class="soft span">{ format_duration(Duration(SPANS[self.zoom])) }</span>
-                { button("−", 1, Text::LanesWider, self.zoom + 1 == SPANS.len()) }
-                { button("+", -1, Text::LanesCloser, self.zoom == 0) }
+                <span class="soft span">{ format_duration(Duration(WINDOW_LENGTHS_US[self.zoom])) }</span>
+                { button("−", 1, Text::SpaceTimeZoomOut, self.zoom + 1 == WINDOW_LENGTHS_US.len()) }
+                { button("+", -1, Text::SpaceTimeZoomIn, self.zoom == 0) }
             </div>
         }
     }
@@ -368,31 +373,33 @@ impl SpaceTime {
 }
 
 /// Returns the selection that corresponds to a lane, or `None` for the clients' lane.
-fn subject_of(owner: Owner) -> Option<Selected> {
+fn subject_of(owner: Participant) -> Option<SelectedItem> {
     Some(match owner {
-        Owner::Clients => return None,
-        Owner::Gateway => Selected::Gateway,
-        Owner::Control(id) => Selected::Replica(id),
-        Owner::Worker(id) => Selected::Worker(id),
+        Participant::Clients => return None,
+        Participant::Gateway => SelectedItem::Gateway,
+        Participant::Control(id) => SelectedItem::Replica(id),
+        Participant::Worker(id) => SelectedItem::Worker(id),
     })
 }
 
 /// Renders a lane's clickable label. The label is not focusable, since keyboard users can use the
 /// owner's card on the stage.
-fn lane_label(scene: &Scene, owner: Owner, lane_height: f64) -> Html {
+fn lane_label(scene: &Scene, owner: Participant, lane_height: f64) -> Html {
     let frame = &scene.frame;
     let is_unreplicated = frame.view.control.is_empty();
     let (subject, name) = match owner {
-        Owner::Clients => (Selected::System, scene.translate(Text::LaneClients).to_owned()),
-        Owner::Gateway => (Selected::Gateway, scene.translate(Text::Gateway).to_owned()),
-        Owner::Control(_) if is_unreplicated => {
-            (Selected::Control, scene.translate(Text::LaneControl).to_owned())
+        Participant::Clients => {
+            (SelectedItem::System, scene.translate(Text::LaneClients).to_owned())
         }
-        Owner::Control(id) => (Selected::Replica(id), frame.replica_name(id)),
-        Owner::Worker(id) => (Selected::Worker(id), frame.node_name(id)),
+        Participant::Gateway => (SelectedItem::Gateway, scene.translate(Text::Gateway).to_owned()),
+        Participant::Control(_) if is_unreplicated => {
+            (SelectedItem::Control, scene.translate(Text::LaneControl).to_owned())
+        }
+        Participant::Control(id) => (SelectedItem::Replica(id), frame.replica_name(id)),
+        Participant::Worker(id) => (SelectedItem::Worker(id), frame.node_name(id)),
     };
     html! {
         <span ~style={format!("height:{lane_height}px")}
-            data-about={about_attribute(subject)} onclick={scene.on(Command::Select(subject))}>{ name }</span>
+            data-about={data_about_token(subject)} onclick={scene.command_callback(Command::Select(subject))}>{ name }</span>
     }
 }

@@ -18,7 +18,7 @@ pub fn height_splitter(scene: &Scene) -> Html {
     let layout = scene.ui.layout;
     let move_to = move |event: &PointerEvent| {
         let bottom = splitter_parent(event)?.get_bounding_client_rect().bottom();
-        Some(layout.with_height(bottom - f64::from(event.client_y()), browser::height()))
+        Some(layout.with_height(bottom - f64::from(event.client_y()), browser::window_height()))
     };
     let step = move |event: &KeyboardEvent| {
         let direction = match event.key().as_str() {
@@ -28,7 +28,7 @@ pub fn height_splitter(scene: &Scene) -> Html {
         };
         let target: Element = event.target()?.dyn_into().ok()?;
         let current_height = target.parent_element()?.get_bounding_client_rect().height();
-        Some(layout.with_height(current_height + direction * HEIGHT_STEP, browser::height()))
+        Some(layout.with_height(current_height + direction * HEIGHT_STEP, browser::window_height()))
     };
     let default = Layout { panel_height: None, ..layout };
     splitter(
@@ -37,7 +37,7 @@ pub fn height_splitter(scene: &Scene) -> Html {
         Text::PanelsHeight,
         layout
             .panel_height
-            .map_or(29, |height| (f64::from(height) / browser::height() * 100.0) as u32),
+            .map_or(29, |height| (f64::from(height) / browser::window_height() * 100.0) as u32),
         move_to,
         step,
         default,
@@ -106,6 +106,6 @@ fn splitter(
     html! {
         <div class={format!("splitter {name}")} role="separator" tabindex="0" data-testid={format!("splitter-{name}")}
             aria-orientation={orientation} aria-label={scene.translate(label)} title={scene.translate(label)} aria-valuenow={position_percent.to_string()}
-            {onpointerdown} {onpointermove} {onkeydown} ondblclick={scene.on::<MouseEvent>(Command::SetLayout(default))} />
+            {onpointerdown} {onpointermove} {onkeydown} ondblclick={scene.command_callback::<MouseEvent>(Command::SetLayout(default))} />
     }
 }

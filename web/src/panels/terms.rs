@@ -1,12 +1,12 @@
 //! A timeline of consensus terms, with a lane per control node, coloured by term. Candidates are
 //! striped, leaders solid and crashed nodes dotted. Clicking a span seeks to its start.
 
-use crate::state::{Command, Scene, Selected, about_attribute};
+use crate::state::{Command, Scene, SelectedItem, data_about_token};
 use crate::widgets::plot;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::view::ControlView;
-use switchyard_picture::layout::ring::term_class;
+use switchyard_picture::layout::ring::term_css_class;
 use switchyard_picture::numbers::{format_decimal, format_time};
 use switchyard_picture::term_history::RoleSpan;
 use switchyard_picture::text::Text;
@@ -16,7 +16,7 @@ use yew::{Html, classes, html};
 /// Renders the terms panel.
 pub fn panel(scene: &Scene) -> Html {
     let frame = &scene.frame;
-    let axis_end = ticks::timeline_end(frame.known_until).min(frame.timeline_end);
+    let axis_end = ticks::timeline_end(frame.simulated_until).min(frame.timeline_end);
     html! {
         <div class="lanes" data-testid="terms">
             { for frame.view.control.iter().map(|node| lane(scene, node, axis_end)) }
@@ -31,8 +31,8 @@ pub fn panel(scene: &Scene) -> Html {
 
 fn lane(scene: &Scene, node: &ControlView, axis_end: Time) -> Html {
     html! {
-        <div class="lane" key={node.id.0} data-about={about_attribute(Selected::Replica(node.id))}>
-            <button class="link" onclick={scene.on(Command::Select(Selected::Replica(node.id)))}>{ &node.name }</button>
+        <div class="lane" key={node.id.0} data-about={data_about_token(SelectedItem::Replica(node.id))}>
+            <button class="link" onclick={scene.command_callback(Command::Select(SelectedItem::Replica(node.id)))}>{ &node.name }</button>
             <div class="line">
                 { for scene.frame.timeline.term_history().spans_of(node.id).map(|(span, end)| role_span(scene, node, span, end, axis_end)) }
             </div>
@@ -47,7 +47,7 @@ fn role_span(
     end: Option<Time>,
     axis_end: Time,
 ) -> Html {
-    let end = end.unwrap_or(scene.frame.known_until).min(axis_end);
+    let end = end.unwrap_or(scene.frame.simulated_until).min(axis_end);
     let percent = |at: Time| at.0 as f64 / axis_end.0.max(1) as f64 * 100.0;
     let style = format!(
         "left:{}%;width:{}%",
@@ -73,8 +73,8 @@ fn role_span(
     // Only leader spans are tab stops. The other spans can still be clicked.
     let tabindex = if class == "leader" { "0" } else { "-1" };
     html! {
-        <button key={span.seq.0} class={classes!("reign", class, term_class(span.term))} ~style={style} data-about={format!("event-{}", span.seq.0)}
+        <button key={span.seq.0} class={classes!("reign", class, term_css_class(span.term_ordinal))} ~style={style} data-about={format!("event-{}", span.seq.0)}
             aria-label={title} {tabindex} data-term={term_label} data-role={class}
-            onclick={scene.on(Command::ExplainEvent(span.seq))}>{ caption }</button>
+            onclick={scene.command_callback(Command::ExplainEvent(span.seq))}>{ caption }</button>
     }
 }

@@ -56,7 +56,7 @@ impl Announcer {
         };
         if let Some(event) = chosen.and_then(|seq| session.trace().get(seq)) {
             self.message =
-                wording::news_sentence(frame, lang, event) + lang.translate(Text::FullStop);
+                wording::caption_sentence(frame, lang, event) + lang.translate(Text::FullStop);
         } else if was_playing && !frame.playing && view.over {
             self.message = wording::narrate(frame, lang).text;
         }
@@ -66,7 +66,9 @@ impl Announcer {
     /// pending one.
     fn on_event(&mut self, event: &Event) {
         let event_priority = priority(&event.kind);
-        if event_priority > 0 && self.best.is_none_or(|(best_priority, _)| event_priority >= best_priority) {
+        if event_priority > 0
+            && self.best.is_none_or(|(best_priority, _)| event_priority >= best_priority)
+        {
             self.best = Some((event_priority, event.seq));
         }
     }
@@ -143,7 +145,7 @@ mod tests {
     const CRASH: EventKind = EventKind::NodeCrashed { node: NodeId(1), lost: 0 };
     const LEADER_ELECTED: EventKind = EventKind::TookOffice { term: 2, open: 0 };
 
-    /*>>dropped_message*/ fn drop(reason: DropReason) -> EventKind {
+    fn dropped_message(reason: DropReason) -> EventKind {
         EventKind::MessageDropped { message: Seq(0), what: MessageKind::Order, reason }
     }
 
@@ -160,7 +162,7 @@ mod tests {
 
     #[test]
     fn highest_priority_event_is_announced_and_ties_go_to_the_newest() {
-        let lost = drop(DropReason::Lost);
+        let lost = dropped_message(DropReason::Lost);
         let rejected = EventKind::TaskRejected {
             task: TaskId(0),
             reason: switchyard::trace::RejectReason::QueueFull,
@@ -183,10 +185,10 @@ mod tests {
     #[test]
     fn consequences_of_a_crash_are_not_announced() {
         let quiet = [
-            drop(DropReason::ReceiverDown),
-            drop(DropReason::Duplicate),
+            dropped_message(DropReason::ReceiverDown),
+            dropped_message(DropReason::Duplicate),
             EventKind::TaskSubmitted { task: TaskId(0) },
         ];
-        assert_eq!(announcements(&[&quiet, &[], &[drop(DropReason::Cut)]]), [(200, 3)]);
+        assert_eq!(announcements(&[&quiet, &[], &[dropped_message(DropReason::Cut)]]), [(200, 3)]);
     }
 }

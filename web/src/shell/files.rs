@@ -8,16 +8,16 @@ mod folder;
 
 use crate::browser::read::{self, bytes};
 use crate::state::Command;
-use crate::state::cluster::{ClusterDump, Source};
+use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::database::{OpenedDatabase, Refusal, Request, WAL_SUFFIX};
 use js_sys::{Array, Function, Reflect};
 use std::rc::Rc;
 use switchyard::cluster::{is_dump, is_manifest_name};
-use switchyard::import::ForeignFile;
+use switchyard::import::UnsupportedFormat;
 use switchyard::order::Sort as _;
 use switchyard_browser::workbook;
-use switchyard_database::Contents;
-use switchyard_database::sqlite::{is_database, is_log};
+use switchyard_database::DatabaseContents;
+use switchyard_database::sqlite::{is_database, is_wal};
 use switchyard_picture::library;
 use switchyard_places::SiteSection;
 use wasm_bindgen::{JsCast, JsValue};
@@ -43,10 +43,10 @@ pub fn take_picked_files(event: &Event) -> Vec<File> {
 pub fn open_dropped(event: &DragEvent, emit: Callback<Command>) {
     let Some(data) = event.data_transfer() else { return };
     let files = file_vec(data.files());
-    let Some(entries) = folder::entries(&data) else { return open(files, emit) };
+    let Some(entries) = folder::entries_if_folder_dropped(&data) else { return open(files, emit) };
     let name = files.first().map(File::name).unwrap_or_default();
     spawn_local(async move {
-        emit.emit(folder::files(entries).await.map_or_else(|| too_many(name), as_cluster));
+        emit.emit(folder::manifest_files(entries).await.map_or_else(|| too_many(name), as_cluster));
     });
 }
 
@@ -61,7 +61,7 @@ pub fn open(files: Vec<File>, emit: Callback<Command>) {
             }
             // A database's write-ahead log may contain the text of a dump, as may the database
             // itself.
-            if !is_log(&head) && is_dump(&head) {
+            if !is_wal(&head) && is_dump(&head) {
                 return emit.emit(as_cluster(files.clone()));
             }
             if index == 0 {
@@ -88,19 +88,19 @@ async fn open_single(file: File, head: &[u8], emit: Callback<Command>) {
     }
     // A file that may be a table is rejected later, where the user can still map its columns by
     // hand.
-    let foreign = ForeignFile::refuse(head)
+    let foreign = UnsupportedFormat::reject_if_detected(head)
         .err()
         .filter(|kind| !kind.may_be_table() || file.size() > read::FILE_BYTES_MAX);
     match foreign.map_or(sheet, |kind| Err(kind.to_string())) {
         Ok(Some(sheet)) => emit.emit(Command::OpenSheet(name, sheet)),
-        Ok(None) => read(file, emit),
+        Ok(None) => open_as_run(file, emit),
         Err(message) => emit.emit(Command::ReadFailed(name, message)),
     }
 }
 
 /// Navigates to the laboratory page, which opens `file`. Returns `None` if that is not possible.
 async fn redirect_to_lab(file: &File) -> Option<JsValue> {
-    JsFuture::from(switchyard_browser::hand_over(
+    JsFuture::from(switchyard_browser::open_files_in_app(
         &Array::of1(file),
         SiteSection::Laboratory.folder(),
     )?)
@@ -111,7 +111,7 @@ async fn redirect_to_lab(file: &File) -> Option<JsValue> {
 /// Opens the YAML and JSON files of a picked folder as a cluster. Hidden files are left out.
 pub fn open_folder(mut files: Vec<File>, emit: &Callback<Command>) {
     let is_hidden = |file: &File| {
-        get(file, "webkitRelativePath").as_string().is_some_and(|path| path.contains("/."))
+        js_property(file, "webkitRelativePath").as_string().is_some_and(|path| path.contains("/."))
     };
     files.retain(|file| is_manifest_name(&file.name()) && !is_hidden(file));
     emit.emit(as_cluster(files));
@@ -124,7 +124,7 @@ fn as_cluster(mut files: Vec<File>) -> Command {
         return too_many(files[0].name());
     }
     files.order_by_key(File::name);
-    Command::Cluster(Some(ClusterDump::new(Source::Files(files))))
+    Command::Cluster(Some(ClusterDump::new(DumpSource::Files(files))))
 }
 
 fn too_many(name: String) -> Command {
@@ -132,25 +132,32 @@ fn too_many(name: String) -> Command {
 }
 
 async fn read_head(file: &File) -> Option<Vec<u8>> {
-    bytes(call(file, "slice", &0.0.into(), &HEAD_BYTES.into())?.unchecked_into()).await.ok()
+    bytes(call_js_method(file, "slice", &0.0.into(), &HEAD_BYTES.into())?.unchecked_into())
+        .await
+        .ok()
 }
 
 fn file_vec(list: Option<FileList>) -> Vec<File> {
     (0..).map_while(|index| list.as_ref()?.get(index)).collect()
 }
 
-/*>>js_property*/ fn get(object: &JsValue, property: &str) -> JsValue {
+fn js_property(object: &JsValue, property: &str) -> JsValue {
     Reflect::get(object, &property.into()).unwrap_or_default()
 }
 
 /// Calls a JavaScript method with up to two arguments. Returns `None` if the method is missing or
 /// throws.
-/*>>call_js_method*/ fn call(object: &JsValue, method: &str, first: &JsValue, second: &JsValue) -> Option<JsValue> {
-    get(object, method).dyn_into::<Function>().ok()?.call2(object, first, second).ok()
+fn call_js_method(
+    object: &JsValue,
+    method: &str,
+    first: &JsValue,
+    second: &JsValue,
+) -> Option<JsValue> {
+    js_property(object, method).dyn_into::<Function>().ok()?.call2(object, first, second).ok()
 }
 
 /// Reads `file` and emits the command that opens it as a run.
-/*>>open_as_run*/ pub fn read(file: File, emit: Callback<Command>) {
+pub fn open_as_run(file: File, emit: Callback<Command>) {
     let name = file.name();
     spawn_local(async move {
         emit.emit(match bytes(file).await {
@@ -182,7 +189,7 @@ pub fn has_files(event: &DragEvent) -> bool {
 /// first bytes.
 pub async fn open_database(file: &File, head: &[u8], all_files: &[File]) -> Option<Command> {
     let name = file.name();
-    if is_log(head) && !all_files.iter().any(|other| other.name() + WAL_SUFFIX == name) {
+    if is_wal(head) && !all_files.iter().any(|other| other.name() + WAL_SUFFIX == name) {
         return Some(Command::Database(Request::Refuse(name, Refusal::WalWithoutDatabase)));
     }
     if !is_database(head) {
@@ -196,7 +203,7 @@ pub async fn open_database(file: &File, head: &[u8], all_files: &[File]) -> Opti
             Err(error) => return Some(Command::ReadFailed(file.name(), error)),
         }
     }
-    Some(Command::Database(match Contents::read(&bytes[0], &bytes[1]) {
+    Some(Command::Database(match DatabaseContents::read(&bytes[0], &bytes[1]) {
         Ok(contents) => Request::Show(OpenedDatabase {
             name: name.into(),
             contents: Rc::new(contents),

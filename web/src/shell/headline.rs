@@ -7,7 +7,7 @@
 use crate::boards::resilience;
 use crate::state::action::input_command;
 use crate::state::{Command, Scene};
-use crate::widgets::headline::{line, race, summary};
+use crate::widgets::headline::{headline_bar, race_suggestion, scenario_headline_text};
 use switchyard::consensus::{Invariant, Role};
 use switchyard::ids::Seq;
 use switchyard::scenario::Input;
@@ -15,7 +15,7 @@ use switchyard::trace::Violation;
 use switchyard::view::{ControlView, Health, WorkerView};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::describe_violation;
-use switchyard_picture::wording::vocabulary::{mistake_question, profile};
+use switchyard_picture::wording::vocabulary::{broken_rule_question, protocol_profile};
 use yew::Html;
 
 /// A headline's text and suggested action.
@@ -23,7 +23,7 @@ use yew::Html;
 struct Headline {
     message: String,
     /// The button's label and command. The command is `None` while the action is unavailable.
-    /*>>suggested_action*/ offer: Option<(String, Option<Command>)>,
+    suggested_action: Option<(String, Option<Command>)>,
 }
 
 /// Renders the headline and its button.
@@ -34,24 +34,24 @@ pub fn headline(scene: &Scene) -> Html {
     {
         return resilience::headline(scene);
     }
-    let Headline { message, offer } = Headline::from_scene(scene);
-    line(scene, message, offer)
+    let Headline { message, suggested_action: offer } = Headline::from_scene(scene);
+    headline_bar(scene, message, offer)
 }
 
 impl Headline {
     fn from_scene(scene: &Scene) -> Self {
         let headline = Self::for_current_state(scene);
         let view = &scene.frame.view;
-        let awaits_leader = [Text::LeadWho, Text::LeadVacant]
+        let awaits_leader = [Text::HeadlineLeaderCrashed, Text::HeadlineNoLeader]
             .iter()
             .any(|text| headline.message == scene.translate(*text));
         if scene.frame.playing || scene.frame.at_end() || !(awaits_leader || view.next == Seq(0)) {
             return headline;
         }
         // Playback is paused at the start or before a leader is elected, so offer to play.
-        let label = if awaits_leader { Text::LeadRunOn } else { Text::LeadRun };
+        let label = if awaits_leader { Text::HeadlineRunOn } else { Text::HeadlineRun };
         Self {
-            offer: Some((scene.translate(label).to_owned(), Some(Command::Play(true)))),
+            suggested_action: Some((scene.translate(label).to_owned(), Some(Command::Play(true)))),
             ..headline
         }
     }
@@ -62,20 +62,23 @@ impl Headline {
             return Self::for_violation(scene, violation);
         }
         if let Some(question) =
-            mistake_question(view, scene.ui.lang).filter(|_| view.classes.is_empty())
+            broken_rule_question(view, scene.ui.lang).filter(|_| view.classes.is_empty())
         {
-            return Self { message: question.to_owned(), offer: None };
+            return Self { message: question.to_owned(), suggested_action: None };
         }
         if scene.ui.shows_picture(&scene.frame) {
             // The picture explains itself and has its own parameter control, so no action is
             // offered.
-            Self { message: summary(scene), offer: None }
+            Self { message: scenario_headline_text(scene), suggested_action: None }
         } else if view.control.len() > 1 {
             Self::for_control_nodes(scene)
         } else if view.workers.len() > 1 && !view.classes.is_empty() {
             Self::for_workers(scene)
         } else {
-            Self { message: summary(scene), offer: race(scene) }
+            Self {
+                message: scenario_headline_text(scene),
+                suggested_action: race_suggestion(scene),
+            }
         }
     }
 
@@ -86,7 +89,7 @@ impl Headline {
             + scene.translate(Text::FullStop);
         Self {
             message,
-            offer: Some((
+            suggested_action: Some((
                 scene.translate(Text::SeeWhy).to_owned(),
                 view.broken_at.map(Command::ExplainEvent),
             )),
@@ -104,35 +107,43 @@ impl Headline {
         let up = members.len() - down.len();
         let majority = members.len() / 2 + 1;
         let is_leased = || {
-            profile(&frame.view)
+            protocol_profile(&frame.view)
                 .is_some_and(|profile| profile.promises.contains(&Invariant::OneLease))
         };
         let restart = |node: &ControlView| {
-            let message = lang.fill(Text::LeadBack, &[&node.name]);
+            let message = lang.translate_with(Text::HeadlineRestartNode, &[&node.name]);
             Some((message, input_command(frame, lang, Input::Restart(node.name.clone())).ok()))
         };
         let crash = |node: Option<&ControlView>, text: Text| {
             let name = node.map_or("", |node| node.name.as_str());
             Some((
-                lang.fill(text, &[name]),
+                lang.translate_with(text, &[name]),
                 node.and_then(|node| {
                     input_command(frame, lang, Input::Crash(node.name.clone())).ok()
                 }),
             ))
         };
         match (frame.leader(), down.first()) {
-            (leader, None) => {
-                Self { message: summary(scene), offer: crash(leader, Text::LeadCrash) }
-            }
+            (leader, None) => Self {
+                message: scenario_headline_text(scene),
+                suggested_action: crash(leader, Text::HeadlineCrash),
+            },
             (Some(leader), Some(first)) => {
-                let text =
-                    if frame.view.classes.is_empty() { Text::LeadNew } else { Text::LeadNewWhole };
-                Self { message: lang.fill(text, &[&leader.name]), offer: restart(first) }
+                let text = if frame.view.classes.is_empty() {
+                    Text::HeadlineNewLeader
+                } else {
+                    Text::HeadlineNewLeaderNoLoss
+                };
+                Self {
+                    message: lang.translate_with(text, &[&leader.name]),
+                    suggested_action: restart(first),
+                }
             }
             (None, Some(first)) if up < majority && !is_leased() => {
                 let counts = [up, members.len(), majority].map(|count| count.to_string());
-                let message = lang.fill(Text::LeadNone, &counts.each_ref().map(String::as_str));
-                Self { message, offer: restart(first) }
+                let message = lang
+                    .translate_with(Text::HeadlineNoQuorum, &counts.each_ref().map(String::as_str));
+                Self { message, suggested_action: restart(first) }
             }
             (None, Some(first)) => {
                 // Offer to crash the candidate too, provided that a majority would remain up.
@@ -140,12 +151,18 @@ impl Headline {
                     .iter()
                     .find(|node| node.replica.role == Role::Candidate && node.health == Health::Up);
                 let next = candidate.filter(|_| up > majority);
-                let offer =
-                    if next.is_some() { crash(next, Text::LeadCrashToo) } else { restart(first) };
+                let offer = if next.is_some() {
+                    crash(next, Text::HeadlineCrashToo)
+                } else {
+                    restart(first)
+                };
                 // A partitioned leader steps down, so the crashed node may have been a follower.
-                let text =
-                    if frame.view.cuts.is_empty() { Text::LeadWho } else { Text::LeadVacant };
-                Self { message: lang.translate(text).to_owned(), offer }
+                let text = if frame.view.cuts.is_empty() {
+                    Text::HeadlineLeaderCrashed
+                } else {
+                    Text::HeadlineNoLeader
+                };
+                Self { message: lang.translate(text).to_owned(), suggested_action: offer }
             }
         }
     }
@@ -159,14 +176,18 @@ impl Headline {
         let workers = &frame.view.workers;
         let has_failure_detector = frame.session().scenario().policies.detect.is_some();
         if let Some(down) = workers.iter().find(|worker| worker.health == Health::Crashed) {
-            let message = lang.fill(
-                if has_failure_detector { Text::LeadWorkerDown } else { Text::LeadWorkerUnwatched },
+            let message = lang.translate_with(
+                if has_failure_detector {
+                    Text::HeadlineWorkerDown
+                } else {
+                    Text::HeadlineWorkerDownUndetected
+                },
                 &[&down.name],
             );
-            let restart_label = lang.fill(Text::LeadBack, &[&down.name]);
+            let restart_label = lang.translate_with(Text::HeadlineRestartNode, &[&down.name]);
             return Self {
                 message,
-                offer: Some((
+                suggested_action: Some((
                     restart_label,
                     input_command(frame, lang, Input::Restart(down.name.clone())).ok(),
                 )),
@@ -179,8 +200,11 @@ impl Headline {
             .max_by_key(load);
         let offer = busiest.map(|worker| {
             let command = input_command(frame, lang, Input::Crash(worker.name.clone())).ok();
-            (lang.fill(Text::LeadCrashWorker, &[&worker.name]), command)
+            (lang.translate_with(Text::HeadlineCrashWorker, &[&worker.name]), command)
         });
-        Self { message: summary(scene), offer: offer.or_else(|| race(scene)) }
+        Self {
+            message: scenario_headline_text(scene),
+            suggested_action: offer.or_else(|| race_suggestion(scene)),
+        }
     }
 }

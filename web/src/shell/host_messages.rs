@@ -20,7 +20,7 @@ pub fn parse_request(event: &MessageEvent) -> Option<(f64, Result<HostCommand, S
     let data = event.data();
     let field = |name: &str| Reflect::get(&data, &name.into()).ok();
     // The `switchyard` field holds the protocol version.
-if !data.is_object() || field("switchyard")?.as_f64() != Some(1.0) {
+    if !data.is_object() || field("switchyard")?.as_f64() != Some(1.0) {
         return None;
     }
     let text = |name: &str| field(name).and_then(|value| value.as_string()).unwrap_or_default();
@@ -41,7 +41,7 @@ pub fn post(fields: &[(&str, JsValue)]) {
 }
 
 /// Posts the result of request `id` to the host page.
-/*>>post_result*/ pub fn answer(id: f64, result: Result<String, String>) {
+pub fn post_result(id: f64, result: Result<String, String>) {
     let fields = match result {
         Ok(state) => [("ok", true.into()), ("state", state.into())],
         Err(error) => [("ok", false.into()), ("error", error.into())],

@@ -6,7 +6,7 @@
 use super::host_messages;
 use crate::browser;
 use gloo_events::{EventListener, EventListenerOptions, EventListenerPhase};
-use switchyard_picture::actions::{ACTIONS, Action, action};
+use switchyard_picture::actions::{ACTIONS, Action, find_action};
 use wasm_bindgen::JsCast;
 use web_sys::{Document, Element, KeyboardEvent};
 
@@ -23,7 +23,7 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
             if event.shift_key() { "Shift+" } else { "" },
             key.to_ascii_lowercase()
         );
-        let bound_action = ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()));
+        let bound_action = ACTIONS.iter().find(|action| action.shortcuts.contains(&name.as_str()));
         return bound_action.filter(|action| {
             (matches!(action.key, "palette" | "save") || !is_key_consumed(event, &key))
                 && !in_dialog(event)
@@ -34,9 +34,9 @@ pub fn action_for(event: &KeyboardEvent) -> Option<&'static Action> {
     }
     let name = key_name(&key, event.shift_key());
     if let Some(action_key) = remote_control_action(&name) {
-        return browser::is_presenting().then(|| action(action_key)).flatten();
+        return browser::is_presenting().then(|| find_action(action_key)).flatten();
     }
-    ACTIONS.iter().find(|action| action.keys.contains(&name.as_str()))
+    ACTIONS.iter().find(|action| action.shortcuts.contains(&name.as_str()))
 }
 
 /// Forwards slide navigation keys to the embedding page before any control receives them. Arrow
@@ -67,7 +67,8 @@ fn remote_control_action(name: &str) -> Option<&'static str> {
     }
 }
 
-/// Returns the key's name as written in `ACTIONS`. `Shift+` is added only for keys that are not characters.
+/// Returns the key's name as written in `ACTIONS`. `Shift+` is added only for keys that are not
+/// characters.
 pub fn key_name(key: &str, shift: bool) -> String {
     if key.chars().count() == 1 {
         return key.to_ascii_lowercase();
@@ -114,15 +115,18 @@ fn is_key_consumed(event: &KeyboardEvent, key: &str) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_picture::actions::key_label;
+    use switchyard_picture::actions::shortcut_label;
 
     #[test]
     fn keys_are_spelled_as_in_the_table() {
         assert_eq!(key_name("ArrowLeft", true), "Shift+ArrowLeft");
         assert_eq!(key_name("?", true), "?");
         assert_eq!(key_name("C", true), "c");
-        assert_eq!(key_label(" "), "␣");
-        assert_eq!([key_label("Ctrl+k"), key_label("Ctrl+Shift+z")], ["Ctrl K", "Ctrl ⇧ Z"]);
-        assert_eq!(key_label("Shift+ArrowRight"), "⇧ →");
+        assert_eq!(shortcut_label(" "), "␣");
+        assert_eq!(
+            [shortcut_label("Ctrl+k"), shortcut_label("Ctrl+Shift+z")],
+            ["Ctrl K", "Ctrl ⇧ Z"]
+        );
+        assert_eq!(shortcut_label("Shift+ArrowRight"), "⇧ →");
     }
 }

@@ -8,21 +8,21 @@ use switchyard_picture::text::Text;
 use yew::{Html, html};
 
 /// Renders the notice bar, or nothing if there is no offer.
-/*>>offer_bar*/ pub fn offer(scene: &Scene) -> Html {
+pub fn offer_bar(scene: &Scene) -> Html {
     scene.ui.offer.as_ref().map(|offer| bar(scene, offer)).unwrap_or_default()
 }
 
 fn bar(scene: &Scene, offer: &Offer) -> Html {
     let (request, label) = match offer {
         Offer::Continue(entry) => (SaveCommand::Fetch(entry.clone()), Text::Continue),
-        Offer::File(_) => (SaveCommand::File, Text::SaveFile),
+        Offer::File(_) => (SaveCommand::SaveAsFile, Text::SaveFile),
     };
     html! {
         <div class="offer" role="status" data-testid="offer">
             <p>{ offer.sentence(scene.ui.lang) }</p>
-            <button class="plain main" data-testid="take-offer" onclick={scene.on(Command::Saved(request))}>{ scene.translate(label) }</button>
+            <button class="plain main" data-testid="take-offer" onclick={scene.command_callback(Command::Saved(request))}>{ scene.translate(label) }</button>
             <button class="plain square" data-testid="decline-offer" title={scene.translate(Text::Decline)} aria-label={scene.translate(Text::Decline)}
-                onclick={scene.on(Command::Saved(SaveCommand::Decline))}>{ icon("close") }</button>
+                onclick={scene.command_callback(Command::Saved(SaveCommand::Decline))}>{ icon("close") }</button>
         </div>
     }
 }

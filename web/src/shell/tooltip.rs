@@ -5,8 +5,8 @@
 //! next click. It never receives pointer events.
 
 use crate::browser;
-use crate::state::{Scene, Selected, parse_about};
-use crate::widgets::glossary::TERM;
+use crate::state::{Scene, SelectedItem, parse_data_about_token};
+use crate::widgets::glossary::CONSENSUS_TERM_TOKEN;
 use gloo_events::EventListener;
 use gloo_timers::callback::Timeout;
 use switchyard::causality::cause;
@@ -15,7 +15,7 @@ use switchyard::trace::{Event, Site};
 use switchyard::view::{Health, TaskStatus};
 use switchyard_picture::frame::StageSide;
 use switchyard_picture::numbers::format_time;
-use switchyard_picture::text::{Text, meaning};
+use switchyard_picture::text::{Text, glossary_definition};
 use switchyard_picture::wording;
 use switchyard_picture::wording::decision;
 use switchyard_picture::wording::vocabulary::role_text;
@@ -37,7 +37,7 @@ pub enum Msg {
     /// The pointer or the focus entered an element that has a tooltip.
     Over(HoverTarget),
     /// The hover delay elapsed.
-    /*>>HoverDelayElapsed*/ Dwell,
+    HoverDelayElapsed,
     /// The pointer or the focus left, or other input dismissed the tooltip.
     Out,
 }
@@ -80,11 +80,11 @@ impl Component for Tooltip {
                 }
                 let link = cx.link().clone();
                 self.hover_timer =
-                    Some(Timeout::new(HOVER_MS, move || link.send_message(Msg::Dwell)));
+                    Some(Timeout::new(HOVER_MS, move || link.send_message(Msg::HoverDelayElapsed)));
                 self.target = Some(target);
                 std::mem::take(&mut self.shown)
             }
-            Msg::Dwell => {
+            Msg::HoverDelayElapsed => {
                 self.shown = true;
                 true
             }
@@ -159,13 +159,17 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
     let simple_card = |title: Text, line: &str| {
         Some(Card { title: scene.translate(title).to_owned(), lines: vec![line.to_owned()] })
     };
-    if token == TERM {
-        let lines =
-            vec![scene.vocabulary().reword(meaning(scene.ui.lang, Text::FigTerm)?).into_owned()];
-        return Some(Card { title: scene.vocabulary().translate(Text::FigTerm), lines });
+    if token == CONSENSUS_TERM_TOKEN {
+        let lines = vec![
+            scene
+                .vocabulary()
+                .substitute_term_word(glossary_definition(scene.ui.lang, Text::CompareTerm)?)
+                .into_owned(),
+        ];
+        return Some(Card { title: scene.vocabulary().translate(Text::CompareTerm), lines });
     }
     let frame = &scene.frame;
-    let subject = parse_about(token)?;
+    let subject = parse_data_about_token(token)?;
     let session = frame.session();
     let card = |title: String, state: String| {
         // Explanations are available only for the displayed branch, not for the compared one.
@@ -192,8 +196,8 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
         Some(Card { title, lines })
     };
     match subject {
-        Selected::Task(_) if frame.side == StageSide::Compared => None,
-        Selected::Task(id) => {
+        SelectedItem::Task(_) if frame.side == StageSide::Compared => None,
+        SelectedItem::Task(id) => {
             let detail = session.task(id)?;
             let status = match detail.status {
                 TaskStatus::Waiting => Text::StatusWaiting,
@@ -209,7 +213,7 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
             );
             card(frame.task_name(id), state)
         }
-        Selected::Worker(id) => {
+        SelectedItem::Worker(id) => {
             let worker = frame.worker(id)?;
             let health = match worker.health {
                 Health::Crashed => Text::Crashed,
@@ -222,10 +226,10 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
                 [worker.running.len(), worker.queue.length].map(|count| count.to_string());
             card(
                 worker.name.clone(),
-                scene.fill(Text::PeekWorker, &[scene.translate(health), &running, &waiting]),
+                scene.fill(Text::WorkerTooltip, &[scene.translate(health), &running, &waiting]),
             )
         }
-        Selected::Replica(id) => {
+        SelectedItem::Replica(id) => {
             let node = frame.replica(id)?;
             let learner = node.replica.membership.learners.contains(id);
             let role = match node.health {
@@ -239,17 +243,21 @@ fn card_of(scene: &Scene, token: &str) -> Option<Card> {
             )?;
             let label = role_text(node.replica.role, learner);
             card.lines.extend(
-                meaning(scene.ui.lang, label)
+                glossary_definition(scene.ui.lang, label)
                     .filter(|_| node.health != Health::Crashed && node.details.is_none())
                     .map(str::to_owned),
             );
             Some(card)
         }
-        Selected::Container(id) => card(frame.container_name(id), String::new()),
-        Selected::Service(id) => card(frame.service_name(id), String::new()),
-        Selected::Gateway => simple_card(Text::GatewayTitle, scene.translate(Text::GatewayHint)),
-        Selected::Control => simple_card(Text::Ledger, meaning(scene.ui.lang, Text::Ledger)?),
-        Selected::System => None,
+        SelectedItem::Container(id) => card(frame.container_name(id), String::new()),
+        SelectedItem::Service(id) => card(frame.service_name(id), String::new()),
+        SelectedItem::Gateway => {
+            simple_card(Text::GatewayTitle, scene.translate(Text::GatewayHint))
+        }
+        SelectedItem::Control => {
+            simple_card(Text::Ledger, glossary_definition(scene.ui.lang, Text::Ledger)?)
+        }
+        SelectedItem::System => None,
     }
 }
 
@@ -266,12 +274,12 @@ fn event_card(scene: &Scene, seq: Seq) -> Option<Card> {
     Some(Card { title, lines: rule.into_iter().chain(cause).collect() })
 }
 
-fn is_about(event: &Event, subject: Selected) -> bool {
+fn is_about(event: &Event, subject: SelectedItem) -> bool {
     match subject {
-        Selected::Task(id) => event.kind.task() == Some(id),
-        Selected::Worker(id) => event.site == Site::Worker(id),
-        Selected::Replica(id) => event.site == Site::Control(id),
-        Selected::Container(id) => event.kind.container() == Some(id),
+        SelectedItem::Task(id) => event.kind.task() == Some(id),
+        SelectedItem::Worker(id) => event.site == Site::Worker(id),
+        SelectedItem::Replica(id) => event.site == Site::Control(id),
+        SelectedItem::Container(id) => event.kind.container() == Some(id),
         _ => false,
     }
 }
@@ -330,8 +338,8 @@ fn hover_message(event: &web_sys::Event, at: Option<(f64, f64)>) -> Msg {
         content,
         term,
         side: lane.map_or(
-            if is_compared { StageSide::Compared } else { StageSide::Shown },
-            StageSide::Lane,
+            if is_compared { StageSide::Compared } else { StageSide::Current },
+            StageSide::Protocol,
         ),
         x,
         y,

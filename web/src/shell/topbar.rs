@@ -7,7 +7,7 @@ use crate::state::jobs::JobsRequest;
 use crate::state::{Command, Dialog, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use switchyard_picture::library;
-use switchyard_picture::text::{GROUPS, Text, scenario_group, scenario_title};
+use switchyard_picture::text::{SCENARIO_GROUPS, Text, scenario_group, scenario_title};
 use switchyard_places::{SiteSection, header};
 use yew::{Event, Html, html};
 
@@ -28,13 +28,13 @@ pub fn top_bar(scene: &Scene) -> Html {
                 browser::focus_first("[data-member][tabindex='0'], #at-ledger, #field");
             }}>{ scene.translate(Text::SkipToStage) }</a>
             <h1 class="unseen">{ "Switchyard" }</h1>
-            { header::navigation("../", lang, Some(SiteSection::Playground)).view() }
+            { header::navigation("../", lang, Some(SiteSection::Playground)).into_yew_html() }
             { scenario_selector(scene) }
-            <button class="plain" data-testid="new" aria-haspopup="dialog" title={scene.translate(Text::BuildTitle)} onclick={scene.on(Command::ToggleDialog(Dialog::Templates))}>
+            <button class="plain" data-testid="new" aria-haspopup="dialog" title={scene.translate(Text::BuildTitle)} onclick={scene.command_callback(Command::ToggleDialog(Dialog::Templates))}>
                 { icon("new") }{ scene.translate(Text::BuildNew) }
             </button>
-            { header::search(lang).view() }
-            <button class="plain" data-testid="share" title={scene.translate(Text::ShareHint)} aria-label={scene.translate(Text::Share)} onclick={scene.on(Command::Share)}>
+            { header::search_button(lang).into_yew_html() }
+            <button class="plain" data-testid="share" title={scene.translate(Text::ShareHint)} aria-label={scene.translate(Text::Share)} onclick={scene.command_callback(Command::Share)}>
                 { icon("share") }<span class="word">{ scene.translate(Text::Share) }</span>
             </button>
             { menu::menu_button(scene) }
@@ -71,7 +71,7 @@ fn scenario_selector(scene: &Scene) -> Html {
                 <option value={CUSTOM} selected=true>{ title(scene) }</option>
             }
             <option value={JOBS} selected={is_editing_jobs}>{ scene.translate(Text::JobsTitle) }</option>
-            { for GROUPS.map(group) }
+            { for SCENARIO_GROUPS.map(group) }
         </select>
     }
 }

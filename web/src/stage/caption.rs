@@ -6,9 +6,9 @@
 use crate::browser;
 use crate::state::{Command, Layout, Scene};
 use crate::widgets::icons::icon;
-use crate::widgets::next::next_button;
+use crate::widgets::next_suggestion::next_button;
 use crate::widgets::script::editor_button;
-use switchyard_picture::script::role_of;
+use switchyard_picture::script::role_for_picture;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::caption::{self, StageCaption};
@@ -43,11 +43,11 @@ fn picture_buttons(scene: &Scene) -> Html {
     let is_shown = scene.ui.shows_picture(&scene.frame);
     let (label, icon_name) =
         if is_shown { (Text::ShowCluster, "protocols") } else { (Text::Picture, "export") };
-    let role = role_of(scene.frame.picture_kind).filter(|_| scene.ui.editor.is_none());
+    let role = role_for_picture(scene.frame.picture_kind).filter(|_| scene.ui.editor.is_none());
     html! {
         <>
             { role.map(|role| editor_button(scene, role, "picture-write")) }
-            <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.translate(label)} onclick={scene.on(Command::ShowPicture(!is_shown))}>
+            <button class="plain boxed switch" data-testid="switch-stage" aria-label={scene.translate(label)} onclick={scene.command_callback(Command::ShowPicture(!is_shown))}>
                 { icon(icon_name) }<span class="word">{ scene.translate(label) }</span>
             </button>
         </>
@@ -97,13 +97,13 @@ impl Component for Caption {
         }
         let layout = scene.ui.layout;
         let toggled_layout = Layout { shows_details: !layout.shows_details, ..layout };
-        let label = if layout.shows_details { Text::LessClose } else { Text::LookCloser };
+        let label = if layout.shows_details { Text::LessDetail } else { Text::MoreDetail };
         html! {
             <div class="caption">
                 <p data-testid="narration"><strong>{ text }</strong>if !detail.is_empty() { { " " }<span>{ detail }</span> }</p>
                 if scene.ui.has_picture(&scene.frame) { { picture_buttons(scene) } }
                 if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && scene.ui.editor.is_none() {
-                    <button class="plain boxed" data-testid="closer" aria-pressed={layout.shows_details.to_string()} onclick={scene.on(Command::SetLayout(toggled_layout))}>
+                    <button class="plain boxed" data-testid="closer" aria-pressed={layout.shows_details.to_string()} onclick={scene.command_callback(Command::SetLayout(toggled_layout))}>
                         { scene.translate(label) }{ icon(if layout.shows_details { "down" } else { "up" }) }
                     </button>
                     if scene.frame.at_end() { { next_button(scene) } }

@@ -3,7 +3,7 @@
 
 use super::style::MessageStyle;
 use switchyard_picture::layout::geometry::Point;
-use switchyard_picture::layout::message::{MINUS, PLUS};
+use switchyard_picture::layout::message::{MINUS_SIGN_PATH, PLUS_SIGN_PATH};
 use switchyard_picture::numbers;
 use web_sys::{Document, Element};
 
@@ -29,7 +29,7 @@ impl Dot {
     }
 
     /// Returns whether the circle is still in the document. Re-creating the layer detaches it.
-    /*>>is_in_document*/ pub(super) fn is_drawn(&self) -> bool {
+    pub(super) fn is_in_document(&self) -> bool {
         self.circle.is_connected()
     }
 
@@ -41,25 +41,20 @@ impl Dot {
     /// Hides the dot while no message uses it.
     pub(super) fn hide(&mut self, document: &Document, layer: &Element) {
         if self.style.take().is_some() {
-            write(&self.circle, "class", "off");
+            set_attribute(&self.circle, "class", "off");
         }
-        self.set_label(document, layer, None);
+        self.set_sign(document, layer, None);
     }
 
     pub(super) fn set_style(&mut self, style: MessageStyle) {
         if self.style != Some(style) {
-            write(&self.circle, "class", &style.class());
+            set_attribute(&self.circle, "class", &style.class());
             self.style = Some(style);
         }
     }
 
     /// Shows a plus if `granted` is true, a minus if it is false, and no sign for `None`.
-    /*>>set_sign*/ pub(super) fn set_label(
-        &mut self,
-        document: &Document,
-        layer: &Element,
-        granted: Option<bool>,
-    ) {
+    pub(super) fn set_sign(&mut self, document: &Document, layer: &Element, granted: Option<bool>) {
         if self.granted == granted {
             return;
         }
@@ -68,33 +63,37 @@ impl Dot {
             self.sign = path.filter(|path| layer.append_child(path).is_ok());
         }
         let Some(sign) = &self.sign else { return };
-        write(sign, "class", if granted.is_some() { "sign" } else { "off" });
-        write(sign, "d", if granted == Some(true) { PLUS } else { MINUS });
+        set_attribute(sign, "class", if granted.is_some() { "sign" } else { "off" });
+        set_attribute(
+            sign,
+            "d",
+            if granted == Some(true) { PLUS_SIGN_PATH } else { MINUS_SIGN_PATH },
+        );
         self.granted = granted;
         self.at = None;
     }
 
     pub(super) fn move_to(&mut self, point: Point) {
         if self.at != Some(point) {
-            let x = coordinate(point.x, 1);
-            let y = coordinate(point.y, 1);
+            let x = format_coordinate(point.x, 1);
+            let y = format_coordinate(point.y, 1);
             if let Some(sign) = self.sign.as_ref().filter(|_| self.granted.is_some()) {
-                write(sign, "transform", &format!("translate({x} {y})"));
+                set_attribute(sign, "transform", &format!("translate({x} {y})"));
             }
-            write(&self.circle, "cx", &x);
-            write(&self.circle, "cy", &y);
+            set_attribute(&self.circle, "cx", &x);
+            set_attribute(&self.circle, "cy", &y);
             self.at = Some(point);
         }
     }
 }
 
-/*>>set_attribute*/ pub(super) fn write(element: &Element, name: &str, value: &str) {
+pub(super) fn set_attribute(element: &Element, name: &str, value: &str) {
     // `set_attribute` fails only on malformed input, which the callers never pass.
     let _ = element.set_attribute(name, value);
 }
 
 /// Formats a coordinate with an ASCII minus, since browsers cannot parse the typographic one.
-/*>>format_coordinate*/ pub(crate) fn coordinate(value: f64, decimals: u32) -> String {
+pub(crate) fn format_coordinate(value: f64, decimals: u32) -> String {
     let text = numbers::format_decimal(value, decimals);
     text.strip_prefix('−').map_or_else(|| text.clone(), |digits| format!("-{digits}"))
 }
@@ -105,7 +104,7 @@ mod tests {
 
     #[test]
     fn coordinates_use_an_ascii_minus() {
-        assert_eq!(coordinate(-7.0, 1), "-7.0");
-        assert_eq!(coordinate(12.34, 1), "12.3");
+        assert_eq!(format_coordinate(-7.0, 1), "-7.0");
+        assert_eq!(format_coordinate(12.34, 1), "12.3");
     }
 }

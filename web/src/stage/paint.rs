@@ -2,19 +2,19 @@
 //!
 //! Messages, task progress, the clock and the playheads are written directly to the DOM, and only
 //! when they change. Yew owns all other attributes and never touches these. Over a tile map of many
-//! workers, messages are drawn by a [`MessageSwarm`] instead. The data is read from the `World`,
+//! workers, messages are drawn by a [`MessageCanvas`] instead. The data is read from the `World`,
 //! because building a full view would cost much more. A paused page is not painted.
 
-use super::dot::{Dot, write};
+use super::dot::{Dot, set_attribute};
+use super::message_canvas::MessageCanvas;
 use super::style::MessageStyle;
-use super::swarm::MessageSwarm;
 use crate::browser;
 use crate::state::tiles::Tiles;
 use std::collections::BTreeMap;
 use std::collections::btree_map::Entry;
 use switchyard::clock::Time;
 use switchyard::ids::{NodeId, ReplicaId, TaskId};
-use switchyard::order::Gather as _;
+use switchyard::order::CollectOrdered as _;
 use switchyard::trace::Site;
 use switchyard::view::MessageView;
 use switchyard::world::World;
@@ -64,7 +64,8 @@ fn map_endpoints(
         _ => return None,
     };
     let tile = tiles.centre(side, node, viewport)?;
-    let other_end = layout.rects.get(&other).copied().unwrap_or(layout.hub).disc_border(tile);
+    let other_end =
+        layout.rects.get(&other).copied().unwrap_or(layout.control_plane).disc_border_point(tile);
     Some(if is_to_worker { [other_end, tile] } else { [tile, other_end] })
 }
 
@@ -77,7 +78,7 @@ pub struct Painter {
     layout: StageLayout,
     /// Cached message paths, keyed by sender and receiver.
     tracks: BTreeMap<(Site, Site), Track>,
-    swarm: Option<MessageSwarm>,
+    swarm: Option<MessageCanvas>,
     reduced_motion: bool,
 }
 
@@ -129,7 +130,7 @@ impl Painter {
 
     /// Returns the element called `name` on this painter's stage.
     fn element(&self, document: &Document, name: &str) -> Option<Element> {
-        document.get_element_by_id(&self.side.id(name))
+        document.get_element_by_id(&self.side.element_id(name))
     }
 
     fn collect_arcs(&mut self, scene_view: &Element) {
@@ -161,7 +162,7 @@ impl Painter {
         };
         let is_gateway_shown = gateway.width > 0.0;
         // `collect` would add a sort and the bulk builder of `BTreeMap` to the wasm binary.
-        let mut rects: BTreeMap<_, _> = sites(&scene_view).into_iter().gather();
+        let mut rects: BTreeMap<_, _> = sites(&scene_view).into_iter().collect_ordered();
         let mut clients = rects
             .iter()
             .filter(|(site, _)| matches!(site, Site::Client(_)))
@@ -173,27 +174,27 @@ impl Painter {
         }
         self.layout = StageLayout {
             rects,
-            hub,
-            grid: rect(&scene_view, "grid").unwrap_or_default(),
+            control_plane: hub,
+            worker_grid: rect(&scene_view, "grid").unwrap_or_default(),
             clients_in_column,
         };
         if let Some(path) = self.element(document, "rails") {
-            write(&path, "d", &self.layout.rails());
+            set_attribute(&path, "d", &self.layout.static_tracks_path());
         }
         if let Some(path) = self.element(document, "edge") {
             // If there are too many workers for a track each, draw one edge whose width reflects
             // the traffic.
             let has_worker_cards =
                 self.layout.rects.keys().any(|site| matches!(site, Site::Worker(_)));
-            let edge = (!has_worker_cards && self.layout.grid.width > 0.0)
-                .then(|| geometry::straight(hub, self.layout.grid).path());
-            write(&path, "d", &edge.unwrap_or_default());
+            let edge = (!has_worker_cards && self.layout.worker_grid.width > 0.0)
+                .then(|| geometry::straight_track(hub, self.layout.worker_grid).svg_path());
+            set_attribute(&path, "d", &edge.unwrap_or_default());
         }
         self.swarm = scene_view
             .query_selector(".map-frame")
             .ok()
             .flatten()
-            .and_then(|map| MessageSwarm::new(&scene_view, relative_rect(&scene_view, &map)));
+            .and_then(|map| MessageCanvas::new(&scene_view, relative_rect(&scene_view, &map)));
         self.dots.iter_mut().for_each(Dot::clear_position);
     }
 
@@ -220,7 +221,7 @@ impl Painter {
 
     fn paint_progress(&mut self, world: &World) {
         for progress_bar in &mut self.bars {
-            let done = world.done(progress_bar.node, progress_bar.task).unwrap_or(1.0);
+            let done = world.task_progress(progress_bar.node, progress_bar.task).unwrap_or(1.0);
             let done =
                 quantise((done.clamp(0.0, 1.0) * STEPS) as u32, STEPS as u32, self.reduced_motion);
             if progress_bar.done != Some(done) {
@@ -242,14 +243,14 @@ impl Painter {
             let remaining = quantise(remaining, 1_000, self.reduced_motion);
             if arc.remaining != Some(remaining) {
                 arc.remaining = Some(remaining);
-                write(&arc.circle, "stroke-dasharray", &format!("{remaining} 1000"));
+                set_attribute(&arc.circle, "stroke-dasharray", &format!("{remaining} 1000"));
             }
         }
     }
 
     fn paint_messages(&mut self, document: &Document, world: &World, tiles: &Tiles) {
         let Some(layer) = self.element(document, "marks") else { return };
-        if self.dots.first().is_some_and(|dot| !dot.is_drawn()) {
+        if self.dots.first().is_some_and(|dot| !dot.is_in_document()) {
             self.dots.clear();
         }
         let now = world.now();
@@ -284,7 +285,7 @@ impl Painter {
             }
             let dot = &mut self.dots[used];
             dot.set_style(MessageStyle::from_message(&message, world));
-            dot.set_label(document, &layer, message.granted);
+            dot.set_sign(document, &layer, message.granted);
             dot.move_to(point);
             used += 1;
         }
@@ -312,15 +313,16 @@ impl Painter {
             Entry::Occupied(entry) => entry.into_mut(),
             Entry::Vacant(entry) => entry.insert(self.layout.track(message.from, message.to)?),
         };
-        Some(track.at(fraction))
+        Some(track.point_at(fraction))
     }
 }
 
 /// Returns a fixed fraction near the middle of the track, scattered by message ID so that messages
 /// rarely overlap.
 fn resting_progress(message: u64) -> f64 {
-    // The Fibonacci ratio 377/610 approximates the golden section, which spreads consecutive IDs evenly.
-0.3 + 0.4 * (message * 377 % 610) as f64 / 610.0
+    // The Fibonacci ratio 377/610 approximates the golden section, which spreads consecutive IDs
+    // evenly.
+    0.3 + 0.4 * (message * 377 % 610) as f64 / 610.0
 }
 
 /// Rounds `value`, which is at most `max`, down to a coarse step if `reduced_motion` is set.
@@ -337,7 +339,7 @@ fn move_marker(marker: Option<Element>, fraction: f64) {
     let left = format!("{}%", numbers::format_decimal(fraction.clamp(0.0, 1.0) * 100.0, 3));
     if marker.get_attribute("data-at").as_deref() != Some(&left) {
         // Browsers normalise percentages, so keep the written value in `data-at` for comparison.
-        write(&marker, "data-at", &left);
+        set_attribute(&marker, "data-at", &left);
         let _ = marker.style().set_property("left", &left);
     }
 }

@@ -3,10 +3,10 @@
 
 use super::roving_focus;
 use crate::browser;
-use crate::state::{Command, Scene, Selected, Ui, about_attribute};
-use crate::widgets::reconcile::{Mirrored, mirror};
+use crate::state::{Command, Scene, SelectedItem, Ui, data_about_token};
+use crate::widgets::reconcile::{RenderedElement, reconcile_children};
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard_diagram::svg::{Colour, Element, FONT_FAMILY, SvgBuilder, number};
+use switchyard_diagram::svg::{Colour, Element, FONT_FAMILY, SvgBuilder, svg_number};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::subject::{Canvas, ClickAction, Picture};
 use switchyard_picture::text::Text;
@@ -45,7 +45,7 @@ pub fn picture(scene: &Scene) -> Html {
     };
     html! {
         <div class="picture" id="yard" data-testid="picture" data-subject={scene.frame.picture_kind.key()} data-group="" {onclick} {onkeydown}
-            onfocusin={|event: FocusEvent| roving_focus::note_focus(&event)}>
+            onfocusin={|event: FocusEvent| roving_focus::record_keyboard_focus(&event)}>
             <Stylesheet text={STYLESHEET} />
             <svg id="drawing" role="group" aria-label={scene.translate(Text::Picture)} font-family={FONT_FAMILY} />
             <p class="unseen" id="description" data-testid="description"></p>
@@ -62,12 +62,12 @@ fn command(event: &Event) -> Option<Command> {
     })
 }
 
-fn selected(action: ClickAction) -> Option<Selected> {
+fn selected(action: ClickAction) -> Option<SelectedItem> {
     Some(match action {
-        ClickAction::Worker(id) => Selected::Worker(id),
-        ClickAction::Replica(id) => Selected::Replica(id),
-        ClickAction::Task(id) => Selected::Task(id),
-        ClickAction::Container(id) => Selected::Container(id),
+        ClickAction::Worker(id) => SelectedItem::Worker(id),
+        ClickAction::Replica(id) => SelectedItem::Replica(id),
+        ClickAction::Task(id) => SelectedItem::Task(id),
+        ClickAction::Container(id) => SelectedItem::Container(id),
         ClickAction::Seek(_) => return None,
     })
 }
@@ -77,7 +77,7 @@ fn selected(action: ClickAction) -> Option<Selected> {
 pub struct PicturePainter {
     /// The `svg` element that holds `content`.
     drawing: Option<Dom>,
-    content: Vec<Mirrored>,
+    content: Vec<RenderedElement>,
     size: [f64; 2],
     described_ms: f64,
 }
@@ -106,13 +106,14 @@ impl PicturePainter {
         let mut svg = SvgBuilder::with_palette(Colour::variable);
         let picture = picture.main_only_if(ui.embed.is_some_and(|embed| embed.main_only));
         let height = (picture.draw)(&mut svg, &canvas).max(canvas.area.height);
-        let view_box = format!("0 0 {} {}", number(canvas.area.width), number(height));
+        let view_box = format!("0 0 {} {}", svg_number(canvas.area.width), svg_number(height));
         if drawing.get_attribute("viewBox").as_ref() != Some(&view_box) {
             let _ = drawing.set_attribute("viewBox", &view_box);
         }
-        let mut elements = svg.take();
+        let mut elements = svg.take_elements();
         annotate(&mut elements, ui.selected, &mut true);
-        self.content = mirror(document, &drawing, std::mem::take(&mut self.content), elements);
+        self.content =
+            reconcile_children(document, &drawing, std::mem::take(&mut self.content), elements);
         if !frame.playing || browser::now_ms() - self.described_ms > DESCRIPTION_INTERVAL_MS {
             self.described_ms = browser::now_ms();
             let text = (picture.describe)(frame, ui.lang).join(" ");
@@ -126,7 +127,7 @@ impl PicturePainter {
 
 /// Gives clickable elements the button role and makes the first one the tab stop. Other text is
 /// hidden from screen readers, which get the description instead.
-fn annotate(elements: &mut [Element], chosen: Selected, is_first: &mut bool) {
+fn annotate(elements: &mut [Element], chosen: SelectedItem, is_first: &mut bool) {
     for element in elements {
         let action = element.attribute("data-touch").and_then(ClickAction::parse);
         let mut add = |name, value: &str| element.attributes.push((name, value.to_owned()));
@@ -141,7 +142,7 @@ fn annotate(elements: &mut [Element], chosen: Selected, is_first: &mut bool) {
         add("data-member", "");
         add("tabindex", roving_focus::tabindex(std::mem::take(is_first)));
         if let Some(subject) = selected(action) {
-            add("data-about", &about_attribute(subject).unwrap_or_default());
+            add("data-about", &data_about_token(subject).unwrap_or_default());
             add("aria-pressed", if subject == chosen { "true" } else { "false" });
         }
         let text = visible_text(&mut element.children);

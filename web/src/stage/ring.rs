@@ -5,18 +5,19 @@
 //! gives the health. A candidate shows its votes, arranged like the voters in the ring. A leader
 //! superseded by a newer term has a hollow crown.
 
-use super::dot::coordinate;
-use super::parts::inspect;
+use super::dot::format_coordinate;
+use super::parts::inspect_on_click;
 use super::roving_focus;
-use crate::state::{Command, Scene, Selected, about_attribute};
-use crate::widgets::glossary::TERM;
+use crate::state::{Command, Scene, SelectedItem, data_about_token};
+use crate::widgets::glossary::CONSENSUS_TERM_TOKEN;
 use switchyard::consensus::Role;
 use switchyard::trace::Site;
 use switchyard::view::{Health, View};
 use switchyard_picture::frame::StageSide;
 use switchyard_picture::layout::partitions;
 use switchyard_picture::layout::ring::{
-    Ballot, CROWN, ControlNodeModel, ballot_at, centre_label, seat_at, side_of, term_class,
+    CROWN_PATH, ControlNodeModel, VoteMarker, centre_label, label_side, ring_position,
+    term_css_class, vote_marker_position,
 };
 use switchyard_picture::numbers;
 use switchyard_picture::text::Text;
@@ -24,14 +25,14 @@ use switchyard_picture::wording::vocabulary::Vocabulary;
 use yew::{Callback, Html, Properties, classes, component, html};
 
 /// Renders the ring of control nodes with a status summary in its centre.
-/*>>control_ring*/ pub fn ring(scene: &Scene) -> Html {
+pub fn control_ring(scene: &Scene) -> Html {
     let nodes = &scene.frame.view.control;
     let count = nodes.len();
     let vocabulary = scene.vocabulary();
-    let leader = scene.frame.leader().map(|leader| Selected::Replica(leader.id));
+    let leader = scene.frame.leader().map(|leader| SelectedItem::Replica(leader.id));
     let tab_stop = roving_focus::tab_stop(
         &scene.ui,
-        nodes.iter().map(|node| Selected::Replica(node.id)),
+        nodes.iter().map(|node| SelectedItem::Replica(node.id)),
         leader,
     );
     html! {
@@ -41,8 +42,8 @@ use yew::{Callback, Html, Properties, classes, component, html};
             <div class="middle">{ centre_summary(scene) }</div>
             { for nodes.iter().enumerate().map(|(index, node)| html! {
                 <Glyph key={node.id.0} model={ControlNodeModel::new(node, nodes, vocabulary)} {index} {count} {vocabulary}
-                    differs={scene.frame.contrast.control.contains(&node.id)} side={scene.frame.side}
-                    chosen={scene.ui.selected == Selected::Replica(node.id)} is_tab_stop={tab_stop == Some(Selected::Replica(node.id))} emit={scene.emit.clone()} />
+                    differs={scene.frame.branch_differences.control.contains(&node.id)} side={scene.frame.side}
+                    chosen={scene.ui.selected == SelectedItem::Replica(node.id)} is_tab_stop={tab_stop == Some(SelectedItem::Replica(node.id))} emit={scene.emit.clone()} />
             }) }
         </div>
     }
@@ -54,14 +55,14 @@ fn mesh(view: &View) -> Html {
     let nodes = &view.control;
     let count = nodes.len();
     let pairs = (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b)));
-    let groups = partitions::groups(view);
+    let groups = partitions::connected_components(view);
     let line = |(a, b): (usize, usize)| {
         // Links between partitions are omitted, since the boundary line already shows the cut.
         if groups[a] != groups[b] {
             return html! {};
         }
-        let [x1, y1] = seat_at(a, count);
-        let [x2, y2] = seat_at(b, count);
+        let [x1, y1] = ring_position(a, count);
+        let [x2, y2] = ring_position(b, count);
         let is_cut = |from: usize, to: usize| {
             view.cuts.contains(&(Site::Control(nodes[from].id), Site::Control(nodes[to].id)))
         };
@@ -73,15 +74,15 @@ fn mesh(view: &View) -> Html {
         };
         let arrow = open_direction.map(|line| {
             let (x, y, angle) = partitions::midpoint_and_angle(line);
-            let [x, y, angle] = [x, y, angle].map(|value| coordinate(value, 2));
+            let [x, y, angle] = [x, y, angle].map(|value| format_coordinate(value, 2));
             html! { <path class="way" transform={format!("translate({x} {y}) rotate({angle})")} d="M-1.8 -1.7L1.9 0L-1.8 1.7z" /> }
         });
-        let [x1, y1, x2, y2] = [x1, y1, x2, y2].map(|value| coordinate(value, 2));
+        let [x1, y1, x2, y2] = [x1, y1, x2, y2].map(|value| format_coordinate(value, 2));
         html! { <g key={a * 16 + b}><line {class} {x1} {y1} {x2} {y2} />{ arrow }</g> }
     };
     let partition_line = |line: [f64; 4]| {
         let part = |part: [f64; 4]| {
-            let [x1, y1, x2, y2] = part.map(|value| coordinate(value, 2));
+            let [x1, y1, x2, y2] = part.map(|value| format_coordinate(value, 2));
             format!("M{x1} {y1}L{x2} {y2}")
         };
         let parts = if count < 3 { vec![line] } else { partitions::clip_centre(line) };
@@ -99,7 +100,7 @@ fn centre_summary(scene: &Scene) -> Html {
     let Some([term, status, committed]) = centre_label(&scene.frame, scene.ui.lang) else {
         return html! {};
     };
-    html! { <><strong data-about={TERM}>{ term }</strong><span>{ status }</span><span>{ committed }</span></> }
+    html! { <><strong data-about={CONSENSUS_TERM_TOKEN}>{ term }</strong><span>{ status }</span><span>{ committed }</span></> }
 }
 
 #[derive(PartialEq, Properties)]
@@ -121,9 +122,9 @@ struct Props {
 fn Glyph(props: &Props) -> Html {
     let Props { model, index, count, vocabulary, chosen, is_tab_stop, differs, side: stage, emit } =
         props;
-    let [x, y] = seat_at(*index, *count);
+    let [x, y] = ring_position(*index, *count);
     let id = model.id;
-    let subject = Selected::Replica(id);
+    let subject = SelectedItem::Replica(id);
     let on_focus = roving_focus::on_focus(emit, subject);
     let lang = vocabulary.lang;
     let role = model.role_label;
@@ -131,13 +132,13 @@ fn Glyph(props: &Props) -> Html {
     let state = condition.map_or(role, |text| lang.translate(text));
     let detail = if condition.is_some() { role } else { lang.translate(Text::Up) };
     let hidden_label = vocabulary.fill(Text::ReplicaLabel, &[&model.term_label, detail]);
-    let side = side_of([x, y]);
+    let side = label_side([x, y]);
     html! {
-        <button class={classes!("seat", side, model.shape_class(), health, term_class(model.term), model.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
+        <button class={classes!("seat", side, model.shape_class(), health, term_css_class(model.term), model.leased.then_some("leased"), chosen.then_some("chosen"), differs.then_some("differs"))}
             ~style={format!("left:{}%;top:{}%", numbers::format_decimal(x, 2), numbers::format_decimal(y, 2))}
             data-site={format!("control-{}", id.0)} data-testid={format!("control-{}", model.name)} data-role={model.shape_class()}
-            data-health={health} data-term={model.term_label.clone()} id={stage.id(&format!("at-control-{}", id.0))} data-member="" data-about={about_attribute(subject)}
-            tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={on_focus} aria-pressed={chosen.to_string()} onclick={inspect(emit, subject)}>
+            data-health={health} data-term={model.term_label.clone()} id={stage.element_id(&format!("at-control-{}", id.0))} data-member="" data-about={data_about_token(subject)}
+            tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={on_focus} aria-pressed={chosen.to_string()} onclick={inspect_on_click(emit, subject)}>
             <svg viewBox="0 0 80 80" aria-hidden="true">
                 <circle class="rim" cx="40" cy="40" r="36" />
                 if model.has_timer {
@@ -148,7 +149,7 @@ fn Glyph(props: &Props) -> Html {
                 { for model.ballots.iter().map(|ballot| dot(ballot, *index, *count)) }
                 <text x="40" y="41">{ &model.term_label }</text>
                 if model.role == Role::Leader && model.health != Health::Crashed {
-                    <path class="crown" d={CROWN} />
+                    <path class="crown" d={CROWN_PATH} />
                 }
                 if model.health == Health::Crashed {
                     <g class="badge"><circle cx="64" cy="16" r="10" /><path d="M60 12l8 8M68 12l-8 8" /></g>
@@ -170,7 +171,7 @@ pub fn legend(scene: &Scene) -> Html {
     let timer = if scene.frame.view.control.iter().any(|node| node.lease.is_some()) {
         Text::Lease
     } else {
-        Text::ElectionIn
+        Text::ElectionTimer
     };
     let crown = html! { <path class="body" d="M8 66l6-40 16 16 10-26 10 26 16-16 6 40z" /> };
     let votes = html! {
@@ -195,8 +196,8 @@ fn body(model: &ControlNodeModel) -> Html {
 }
 
 /// Renders one vote inside a candidate's glyph.
-fn dot(ballot: &Ballot, candidate_index: usize, count: usize) -> Html {
-    let [x, y] = ballot_at(ballot, candidate_index, count);
+fn dot(ballot: &VoteMarker, candidate_index: usize, count: usize) -> Html {
+    let [x, y] = vote_marker_position(ballot, candidate_index, count);
     let transform =
         format!("translate({} {})", numbers::format_decimal(x, 1), numbers::format_decimal(y, 1));
     html! {

@@ -4,8 +4,8 @@
 //! arrow key moves to the nearest node in its direction, and Home and End to the first and last.
 //! This applies only to keyboard focus: after a click, arrow keys remain page shortcuts.
 
-use crate::state::{Command, Selected, Ui};
-use crate::widgets::arrows::FocusMove;
+use crate::state::{Command, SelectedItem, Ui};
+use crate::widgets::focus_move::FocusMove;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::{Callback, FocusEvent, KeyboardEvent, TargetCast};
@@ -40,12 +40,13 @@ impl FocusMove {
     }
 }
 
-/// Returns the group's tab stop: the member focused last, or else the selected one, or else `preferred`, or else the first member.
+/// Returns the group's tab stop: the member focused last, or else the selected one, or else
+/// `preferred`, or else the first member.
 pub fn tab_stop(
     ui: &Ui,
-    mut members: impl Iterator<Item = Selected>,
-    preferred: Option<Selected>,
-) -> Option<Selected> {
+    mut members: impl Iterator<Item = SelectedItem>,
+    preferred: Option<SelectedItem>,
+) -> Option<SelectedItem> {
     let mut chosen = None;
     let mut first_member = None;
     for member in &mut members {
@@ -70,15 +71,15 @@ pub fn tabindex(is_stop: bool) -> &'static str {
 const KEYBOARD_FOCUS_ATTRIBUTE: &str = "data-keys";
 
 /// Returns a focus handler that records `subject` as the last focused member.
-pub fn on_focus(emit: &Callback<Command>, subject: Selected) -> Callback<FocusEvent> {
+pub fn on_focus(emit: &Callback<Command>, subject: SelectedItem) -> Callback<FocusEvent> {
     emit.reform(move |event: FocusEvent| {
-        note_focus(&event);
+        record_keyboard_focus(&event);
         Command::Focus(subject)
     })
 }
 
 /// Records on the event's target whether it was focused by keyboard.
-/*>>record_keyboard_focus*/ pub fn note_focus(event: &FocusEvent) {
+pub fn record_keyboard_focus(event: &FocusEvent) {
     if let Some(member) = event.target_dyn_into::<Element>() {
         // The call fails only for a malformed attribute name.
         let _ = member.toggle_attribute_with_force(
@@ -191,20 +192,20 @@ mod tests {
 
     #[test]
     fn tab_stop_prefers_last_focused_then_selected_then_leader() {
-        let ring = || (0..3).map(|n| Selected::Replica(ReplicaId(n)));
-        let leader = Some(Selected::Replica(ReplicaId(2)));
+        let ring = || (0..3).map(|n| SelectedItem::Replica(ReplicaId(n)));
+        let leader = Some(SelectedItem::Replica(ReplicaId(2)));
         let mut ui = Ui::default();
         assert_eq!(tab_stop(&ui, ring(), leader), leader);
-        assert_eq!(tab_stop(&ui, ring(), None), Some(Selected::Replica(ReplicaId(0))));
-        ui.selected = Selected::Replica(ReplicaId(1));
+        assert_eq!(tab_stop(&ui, ring(), None), Some(SelectedItem::Replica(ReplicaId(0))));
+        ui.selected = SelectedItem::Replica(ReplicaId(1));
         assert_eq!(tab_stop(&ui, ring(), leader), Some(ui.selected));
-        ui.last_focused[1] = Some(Selected::Worker(NodeId(0)));
+        ui.last_focused[1] = Some(SelectedItem::Worker(NodeId(0)));
         assert_eq!(
             tab_stop(&ui, ring(), leader),
             Some(ui.selected),
             "what had the focus is in another group"
         );
-        ui.last_focused[0] = Some(Selected::Replica(ReplicaId(0)));
+        ui.last_focused[0] = Some(SelectedItem::Replica(ReplicaId(0)));
         assert_eq!(tab_stop(&ui, ring(), leader), ui.last_focused[0]);
     }
 }

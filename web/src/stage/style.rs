@@ -1,7 +1,8 @@
-//! The style of a message: the shape shows its kind, and the colour its task's class or its sender's term.
+//! The style of a message: the shape shows its kind, and the colour its task's class or its
+//! sender's term.
 
 use crate::widgets::colour::Colours;
-use switchyard::consensus::Purpose;
+use switchyard::consensus::MessagePurpose;
 use switchyard::trace::{MessageKind, ResilienceMessage, Site};
 use switchyard::view::MessageView;
 use switchyard::world::World;
@@ -63,11 +64,15 @@ impl MessageStyle {
                 Shape::Ack
             }
             MessageKind::Protocol(name) => match name.purpose() {
-                Purpose::Ask => Shape::Vote,
-                Purpose::Vote => Shape::VoteReply,
-                Purpose::Beat => Shape::Heartbeat,
-                Purpose::Replicate | Purpose::State | Purpose::Read => Shape::Append,
-                Purpose::Acknowledge | Purpose::StateReply | Purpose::ReadReply => Shape::Ack,
+                MessagePurpose::Ask => Shape::Vote,
+                MessagePurpose::Vote => Shape::VoteReply,
+                MessagePurpose::Beat => Shape::Heartbeat,
+                MessagePurpose::Replicate | MessagePurpose::State | MessagePurpose::Read => {
+                    Shape::Append
+                }
+                MessagePurpose::Acknowledge
+                | MessagePurpose::StateReply
+                | MessagePurpose::ReadReply => Shape::Ack,
             },
         };
         let colour_index = match (message.from, message.to, message.task) {
@@ -96,7 +101,10 @@ impl MessageStyle {
         match usize::from(self.colour_index) {
             class @ 0..CLASSES => format!("{shape}{lost_class} c-{class}"),
             term @ CLASSES.. if term < CLASSES + TERMS => {
-                format!("{shape}{lost_class} of-term {}", ring::term_class((term - CLASSES) as u64))
+                format!(
+                    "{shape}{lost_class} of-term {}",
+                    ring::term_css_class((term - CLASSES) as u64)
+                )
             }
             _ => format!("{shape}{lost_class}"),
         }
@@ -129,7 +137,7 @@ impl MessageStyle {
 
     /// Returns the style for bulk drawing on a canvas: radius, colour, whether the disc is filled,
     /// and opacity.
-    /*>>canvas_style*/ pub(super) fn swarm_style(self, colours: &Colours) -> (f64, &str, bool, f64) {
+    pub(super) fn canvas_style(self, colours: &Colours) -> (f64, &str, bool, f64) {
         let radius = match self.shape {
             Shape::Heartbeat => 1.6,
             Shape::Ack => 2.2,

@@ -1,15 +1,19 @@
 //! The map of workers, for clusters too large for cards: a tile for each, grouped by region.
 //!
-//! Up to `TILES_MAX` workers, a tile shows processor load and queue length; above that, only a heat map colour. On a new frame, only the tiles that changed are repainted on the canvas. The map is zoomed with buttons, a pinch or Ctrl and the wheel, and panned by scrolling. It is a single tab stop, with arrow keys moving between tiles. Tile positions are published in [`Tiles`](crate::state::tiles::Tiles) for the painter that draws messages above them.
+//! Up to `TILES_MAX` workers, a tile shows processor load and queue length; above that, only a heat
+//! map colour. On a new frame, only the tiles that changed are repainted on the canvas. The map is
+//! zoomed with buttons, a pinch or Ctrl and the wheel, and panned by scrolling. It is a single tab
+//! stop, with arrow keys moving between tiles. Tile positions are published in
+//! [`Tiles`](crate::state::tiles::Tiles) for the painter that draws messages above them.
 
-use super::batch::{self, DrawBatch};
+use super::draw_batch::{self, DrawBatch};
 use crate::browser::{self, ResizeWatcher};
-use crate::state::{Command, Scene, Selected};
+use crate::state::{Command, Scene, SelectedItem};
 use crate::widgets::colour::Colours;
 use js_sys::Array;
 use switchyard::ids::{NodeId, RegionId};
 use switchyard::view::{Health, WorkerView};
-use switchyard_picture::layout::map::{Heat, MapLayout};
+use switchyard_picture::layout::heat_map::{LoadLevel, MapLayout};
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::theme::Theme;
 use wasm_bindgen::JsValue;
@@ -32,7 +36,7 @@ pub enum Msg {
     /// The map's container was resized.
     Resized,
     /// The pointer moved to the given x and y on the canvas.
-    /*>>PointerMoved*/ Point(f64, f64),
+    PointerMoved(f64, f64),
     /// The map was scrolled.
     Scrolled,
     /// A touch began, moved or ended. Holds the pointer ID and its position, which is `None` at the
@@ -57,14 +61,17 @@ struct LayoutKey {
 /// The appearance of a tile.
 #[derive(Clone, Copy, PartialEq)]
 struct TileStyle {
-    heat: Heat,
+    heat: LoadLevel,
     /// Queue length, capped at `FULL_QUEUE`.
     waiting: u8,
 }
 
 impl TileStyle {
     fn from_worker(worker: &WorkerView) -> Self {
-        Self { heat: Heat::from_worker(worker), waiting: worker.queue.length.min(FULL_QUEUE) as u8 }
+        Self {
+            heat: LoadLevel::from_worker(worker),
+            waiting: worker.queue.length.min(FULL_QUEUE) as u8,
+        }
     }
 }
 
@@ -132,15 +139,15 @@ impl Component for TileMap {
                 self.publish_layout(cx);
                 return false;
             }
-            Msg::Point(x, y) => {
-                let found = self.layout.at(x, y);
+            Msg::PointerMoved(x, y) => {
+                let found = self.layout.worker_at(x, y);
                 return std::mem::replace(&mut self.target, found) != found;
             }
             Msg::Finger(id, position) => return self.pinch(id, position),
             Msg::Leave => return self.target.take().is_some(),
             Msg::MoveFocus(columns, rows) => {
                 let current = self.target.or(match cx.props().ui.selected {
-                    Selected::Worker(id) => Some(id),
+                    SelectedItem::Worker(id) => Some(id),
                     _ => None,
                 });
                 self.target = self.layout.neighbour(current, columns, rows);
@@ -173,7 +180,7 @@ impl Component for TileMap {
         let width = self.available_size.0 * self.zoom;
         let height = self.available_size.1 * self.zoom;
         let chosen = match scene.ui.selected {
-            Selected::Worker(id) => Some(id),
+            SelectedItem::Worker(id) => Some(id),
             _ => None,
         };
         let position =
@@ -182,7 +189,7 @@ impl Component for TileMap {
         let emit = scene.emit.clone();
         let onclick = move |_| {
             if let Some(id) = target {
-                emit.emit(Command::Select(Selected::Worker(id)));
+                emit.emit(Command::Select(SelectedItem::Worker(id)));
             }
         };
         let finger = |down: bool| {
@@ -199,7 +206,7 @@ impl Component for TileMap {
                     link.send_message(Msg::Finger(event.pointer_id(), Some(at)));
                 } else {
                     let (x, y) = position(&event);
-                    link.send_message(Msg::Point(x, y));
+                    link.send_message(Msg::PointerMoved(x, y));
                 }
             }
         };
@@ -225,8 +232,8 @@ impl Component for TileMap {
         };
         html! {
             <div class="map" data-site="grid" data-testid="field" data-count={count.to_string()}>
-                <div class="map-frame" id={scene.frame.side.id("field")} ref={self.container.clone()} tabindex="0" role="application" data-testid="field-map"
-                    data-aim={target.map(|id| id.0.to_string())} aria-label={scene.fill(Text::FieldLabel, &[&count.to_string()])} aria-describedby={scene.frame.side.id("field-said")}
+                <div class="map-frame" id={scene.frame.side.element_id("field")} ref={self.container.clone()} tabindex="0" role="application" data-testid="field-map"
+                    data-aim={target.map(|id| id.0.to_string())} aria-label={scene.fill(Text::WorkerMapLabel, &[&count.to_string()])} aria-describedby={scene.frame.side.element_id("field-said")}
                     onscroll={link.callback(|_| Msg::Scrolled)} onkeydown={self.key_handler(cx)} onblur={link.callback(|_| Msg::Leave)} {onwheel}>
                     <canvas ref={self.canvas.clone()} aria-hidden="true" ~style={format!("width:{width}px;height:{height}px")}
                         {onpointermove} onpointerdown={finger(true)} onpointerup={finger(false)} onpointercancel={finger(false)}
@@ -235,10 +242,10 @@ impl Component for TileMap {
                     { self.tile_outline(target, "map-aim") }
                 </div>
                 <div class="map-foot">
-                    <p id={scene.frame.side.id("field-said")} role="status" data-testid="field-said">{ self.status_text(scene, count) }</p>
-                    { button("−", Some(1.0 / ZOOM_STEP), Text::Smaller, "field-smaller") }
-                    { button("+", Some(ZOOM_STEP), Text::Larger, "field-larger") }
-                    { button("⤢", None, Text::Fit, "field-fit") }
+                    <p id={scene.frame.side.element_id("field-said")} role="status" data-testid="field-said">{ self.status_text(scene, count) }</p>
+                    { button("−", Some(1.0 / ZOOM_STEP), Text::ZoomOut, "field-smaller") }
+                    { button("+", Some(ZOOM_STEP), Text::ZoomIn, "field-larger") }
+                    { button("⤢", None, Text::ZoomToFit, "field-fit") }
                 </div>
             </div>
         }
@@ -247,7 +254,7 @@ impl Component for TileMap {
     fn rendered(&mut self, cx: &Context<Self>, first: bool) {
         if first {
             self.resize_watcher = browser::watch_size(
-                &cx.props().frame.side.id("field"),
+                &cx.props().frame.side.element_id("field"),
                 cx.link().callback(|()| Msg::Resized),
             );
             if self.measure() {
@@ -296,7 +303,7 @@ impl TileMap {
                 ("ArrowRight", _) => link.send_message(Msg::MoveFocus(1, 0)),
                 ("ArrowUp", _) => link.send_message(Msg::MoveFocus(0, -1)),
                 ("ArrowDown", _) => link.send_message(Msg::MoveFocus(0, 1)),
-                ("Enter", Some(id)) => emit.emit(Command::Select(Selected::Worker(id))),
+                ("Enter", Some(id)) => emit.emit(Command::Select(SelectedItem::Worker(id))),
                 _ => return,
             }
             event.prevent_default();
@@ -313,7 +320,7 @@ impl TileMap {
             format!(
                 "{} · {}",
                 worker.name,
-                scene.fill(Text::PeekWorker, &[scene.translate(health), &running, &waiting])
+                scene.fill(Text::WorkerTooltip, &[scene.translate(health), &running, &waiting])
             )
         };
         if let Some(worker) = self.target.and_then(|id| scene.frame.worker(id)) {
@@ -321,7 +328,10 @@ impl TileMap {
         }
         let down = view.workers.iter().filter(|worker| worker.health == Health::Crashed).count();
         let busy = view.workers.iter().filter(|worker| !worker.running.is_empty()).count();
-        scene.fill(Text::FieldSaid, &[&count.to_string(), &busy.to_string(), &down.to_string()])
+        scene.fill(
+            Text::WorkerMapSummary,
+            &[&count.to_string(), &busy.to_string(), &down.to_string()],
+        )
     }
 
     fn paint(&mut self, cx: &Context<Self>) {
@@ -342,7 +352,8 @@ impl TileMap {
         }
         self.publish_layout(cx);
         let Some(canvas) = self.canvas.cast::<HtmlCanvasElement>() else { return };
-        let Some((context, was_cleared)) = batch::prepare_context(&canvas, width, height) else {
+        let Some((context, was_cleared)) = draw_batch::prepare_context(&canvas, width, height)
+        else {
             return;
         };
         let are_colours_current = self
@@ -355,7 +366,7 @@ impl TileMap {
         let Some((_, _, colours)) = &self.colours else { return };
         let tile_styles: Vec<_> =
             shown.iter().map(|worker| TileStyle::from_worker(worker)).collect();
-        let differing = &scene.frame.contrast.workers;
+        let differing = &scene.frame.branch_differences.workers;
         // Outlines extend beyond their tiles, so drawing or removing them needs a full repaint.
         let has_outlines =
             std::mem::replace(&mut self.has_outlines, !differing.is_empty()) || self.has_outlines;
@@ -398,7 +409,7 @@ impl TileMap {
         context.set_global_alpha(1.0);
         context.set_fill_style_str(&colours.soft);
         context.set_font(&format!("11px {}", colours.font_family));
-        for (name, x, y) in &self.layout.names {
+        for (name, x, y) in &self.layout.region_labels {
             // If drawing a name fails, the grouping of tiles still shows the region.
             let _ = context.fill_text(name, *x, *y);
         }
@@ -452,14 +463,14 @@ const ERASE_STYLE: usize = 0;
 /// Index in `styles` of the first heat level.
 const FIRST_HEAT_STYLE: usize = 1;
 /// Index in `styles` of the queue bar.
-const QUEUE_BAR_STYLE: usize = FIRST_HEAT_STYLE + Heat::ALL.len();
+const QUEUE_BAR_STYLE: usize = FIRST_HEAT_STYLE + LoadLevel::ALL.len();
 
 /// Returns the rectangle styles as the colour and opacity pairs that `static/scripts/painter.js`
 /// expects.
 fn styles(colours: &Colours) -> Array {
     let erase = [("", 1.0)].into_iter();
     let all = erase
-        .chain(Heat::ALL.iter().map(|heat| heat_style(*heat, colours)))
+        .chain(LoadLevel::ALL.iter().map(|heat| heat_style(*heat, colours)))
         .chain([(colours.text.as_str(), 0.75)]);
     all.map(|(colour, opacity)| Array::of2(&JsValue::from_str(colour), &JsValue::from_f64(opacity)))
         .collect()
@@ -468,25 +479,25 @@ fn styles(colours: &Colours) -> Array {
 /// Renders the legend entries for the heat levels.
 pub fn legend(scene: &Scene) -> Html {
     let shades = [
-        (Heat::Idle, Text::Idle),
-        (Heat::Busy, Text::HeatBusy),
-        (Heat::Warm, Text::HeatWarm),
-        (Heat::Hot, Text::HeatHot),
+        (LoadLevel::Idle, Text::Idle),
+        (LoadLevel::Busy, Text::WorkerBusy),
+        (LoadLevel::Warm, Text::WorkerSomeWaiting),
+        (LoadLevel::Hot, Text::WorkerManyWaiting),
     ];
-    let item = |(heat, text): (Heat, Text)| {
-        let class = format!("heat {}", heat.class());
+    let item = |(heat, text): (LoadLevel, Text)| {
+        let class = format!("heat {}", heat.css_class());
         html! { <li><span {class}></span>{ scene.translate(text) }</li> }
     };
     html! { <>{ for shades.into_iter().map(item) }</> }
 }
 
 /// Returns the colour and opacity of a heat level.
-fn heat_style(heat: Heat, colours: &Colours) -> (&str, f64) {
+fn heat_style(heat: LoadLevel, colours: &Colours) -> (&str, f64) {
     match heat {
-        Heat::Down => (&colours.bad, 0.85),
-        Heat::Idle => (&colours.soft, 0.18),
-        Heat::Busy => (&colours.accent, 0.42),
-        Heat::Warm => (colours.class(1), 0.75),
-        Heat::Hot => (colours.class(1), 1.0),
+        LoadLevel::Down => (&colours.bad, 0.85),
+        LoadLevel::Idle => (&colours.soft, 0.18),
+        LoadLevel::Busy => (&colours.accent, 0.42),
+        LoadLevel::Warm => (colours.class(1), 0.75),
+        LoadLevel::Hot => (colours.class(1), 1.0),
     }
 }

@@ -3,11 +3,11 @@
 //! The card renders a [`WorkerModel`], which holds only visible data, rounded to distinguishable
 //! steps. Most frames therefore produce an unchanged model and skip rendering.
 
-use super::parts::{cut_mark, inspect};
+use super::parts::{inspect_on_click, partition_icon};
 use super::roving_focus;
-use crate::state::{Command, Selected, about_attribute};
+use crate::state::{Command, SelectedItem, data_about_token};
 use switchyard_picture::frame::StageSide;
-use switchyard_picture::layout::card::{WorkerModel, container_class};
+use switchyard_picture::layout::card::{WorkerModel, container_css_class};
 use switchyard_picture::numbers;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording::container::status_text;
@@ -31,9 +31,9 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
     let Props { model, lang, chosen, is_tab_stop, differs, side, emit } = props;
     let (condition, condition_text) = model.health_label();
     let select = |subject| emit.reform(move |_: MouseEvent| Command::Select(subject));
-    let subject = Selected::Worker(model.id);
+    let subject = SelectedItem::Worker(model.id);
     let on_focus = roving_focus::on_focus(emit, subject);
-    let mut label = lang.fill(
+    let mut label = lang.translate_with(
         Text::WorkerLabel,
         &[
             &model.name,
@@ -49,35 +49,35 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
     let state = model.state_label(*lang);
     html! {
         <article class={classes!("card", condition, chosen.then_some("chosen"), differs.then_some("differs"))} data-testid="card" data-site={format!("worker-{}", model.id.0)}
-            data-about={about_attribute(Selected::Worker(model.id))}
+            data-about={data_about_token(SelectedItem::Worker(model.id))}
             ~style={format!("--busy:{}%", model.busy_percent)}>
             <button class="card-name" aria-label={label} aria-pressed={chosen.to_string()}
-                data-testid={format!("worker-{}", model.name)} data-health={condition} id={side.id(&format!("at-worker-{}", model.id.0))} data-member=""
-                tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={on_focus} onclick={inspect(emit, subject)}>
+                data-testid={format!("worker-{}", model.name)} data-health={condition} id={side.element_id(&format!("at-worker-{}", model.id.0))} data-member=""
+                tabindex={roving_focus::tabindex(*is_tab_stop)} onfocus={on_focus} onclick={inspect_on_click(emit, subject)}>
                 { &model.name }
             </button>
-            <span class="card-state">{ state }{ cut_mark(model.unreachable_label.as_deref()) }</span>
+            <span class="card-state">{ state }{ partition_icon(model.unreachable_label.as_deref()) }</span>
             <div class={classes!("runs", (model.running_count > 1).then_some("many"))}>
                 { for model.running.iter().map(|chip| html! {
-                    <div key={chip.id.0} class={format!("run c-{} age-{}", chip.class, chip.age)} data-testid="run" data-name={chip.name.clone()}
-                        data-about={about_attribute(Selected::Task(chip.id))} onclick={select(Selected::Task(chip.id))}>
+                    <div key={chip.id.0} class={format!("run c-{} age-{}", chip.class, chip.wait_level)} data-testid="run" data-name={chip.name.clone()}
+                        data-about={data_about_token(SelectedItem::Task(chip.id))} onclick={select(SelectedItem::Task(chip.id))}>
                         <div class="run-done" data-run={format!("{}:{}", model.id.0, chip.id.0)}></div>
                     </div>
                 }) }
             </div>
             <div class="slots">
                 { for model.waiting.iter().map(|chip| html! {
-                    <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.age)} data-testid="slot" tabindex="-1"
-                        data-name={chip.name.clone()} data-about={about_attribute(Selected::Task(chip.id))} aria-label={chip.name.clone()} onclick={select(Selected::Task(chip.id))} />
+                    <button key={chip.id.0} class={format!("chip c-{} age-{}", chip.class, chip.wait_level)} data-testid="slot" tabindex="-1"
+                        data-name={chip.name.clone()} data-about={data_about_token(SelectedItem::Task(chip.id))} aria-label={chip.name.clone()} onclick={select(SelectedItem::Task(chip.id))} />
                 }) }
                 { for model.blocked.iter().map(|chip| html! {
                     <button key={chip.id.0} class={format!("chip c-{} io", chip.class)} data-testid="io" tabindex="-1"
-                        data-name={chip.name.clone()} data-about={about_attribute(Selected::Task(chip.id))} aria-label={format!("{} · {}", chip.name, lang.translate(Text::DoingIo))} onclick={select(Selected::Task(chip.id))} />
+                        data-name={chip.name.clone()} data-about={data_about_token(SelectedItem::Task(chip.id))} aria-label={format!("{} · {}", chip.name, lang.translate(Text::DoingIo))} onclick={select(SelectedItem::Task(chip.id))} />
                 }) }
                 { for (model.waiting.len() + model.blocked.len()..model.slots).map(|_| html! { <span class="chip vacant" /> }) }
                 if model.waiting_count > model.waiting.len() {
                     <span class="more">
-                        { lang.fill(Text::MoreTasks, &[&(model.waiting_count - model.waiting.len()).to_string()]) }
+                        { lang.translate_with(Text::MoreTasks, &[&(model.waiting_count - model.waiting.len()).to_string()]) }
                     </span>
                 }
             </div>
@@ -86,24 +86,24 @@ pub(super) fn WorkerCard(props: &Props) -> Html {
                     { for model.containers.iter().map(|container| {
                         let status = lang.translate(status_text(container.status));
                         let title = format!("{}: {status}", container.name);
-                        let select_container = select(Selected::Container(container.id));
+                        let select_container = select(SelectedItem::Container(container.id));
                         if model.shows_names {
                             return html! {
                                 <button key={container.id.0} class="pod" data-testid="crate" tabindex="-1" data-name={title.clone()}
-                                    data-about={about_attribute(Selected::Container(container.id))} aria-label={title} onclick={select_container}>
-                                    <span class={format!("crate c-{} {}", container.service, container_class(container.status))}></span>
+                                    data-about={data_about_token(SelectedItem::Container(container.id))} aria-label={title} onclick={select_container}>
+                                    <span class={format!("crate c-{} {}", container.service, container_css_class(container.status))}></span>
                                     { &container.name }
                                 </button>
                             };
                         }
                         html! {
-                            <button key={container.id.0} class={format!("crate c-{} {}", container.service, container_class(container.status))}
-                                data-testid="crate" tabindex="-1" data-name={title.clone()} data-about={about_attribute(Selected::Container(container.id))} aria-label={title}
+                            <button key={container.id.0} class={format!("crate c-{} {}", container.service, container_css_class(container.status))}
+                                data-testid="crate" tabindex="-1" data-name={title.clone()} data-about={data_about_token(SelectedItem::Container(container.id))} aria-label={title}
                                 onclick={select_container} />
                         }
                     }) }
                     if count > model.containers.len() {
-                        <span class="more">{ lang.fill(Text::MoreTasks, &[&(count - model.containers.len()).to_string()]) }</span>
+                        <span class="more">{ lang.translate_with(Text::MoreTasks, &[&(count - model.containers.len()).to_string()]) }</span>
                     }
                 </div>
             }

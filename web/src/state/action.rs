@@ -11,30 +11,31 @@ mod service;
 pub use node::input_command;
 
 use super::builder::BuildRequest;
-use super::cluster::{ClusterDump, Source};
+use super::cluster::{ClusterDump, DumpSource};
 use super::command::Command;
 use super::direction::Direction;
 use super::jobs::JobsRequest;
 use super::offer::SaveCommand;
 use super::present::PresentRequest;
 use super::script::ScriptRequest;
-use super::selection::Selected;
+use super::selection::SelectedItem;
 use super::ui::{Dialog, Ui};
 use history::{compare, jump, redo, undo};
 use node::{
-    UNSYNCED_WRITES, add_control, add_worker, allowed_command, crash_leader, full_speed, impair,
-    isolate, joint_change, lying_disk, on_node, on_replica, on_worker, partition_halves, slow,
+    UNSYNCED_WRITES, add_control_node, add_worker, allowed_command, apply_to_selected_node,
+    apply_to_selected_replica, apply_to_selected_worker, crash_leader, impair, isolate,
+    joint_change, lying_disk, partition_halves, restore_full_speed, slow_down_selected,
 };
 use service::{roll_out, scale};
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::predicate::EventCategory;
-use switchyard::scenario::{All, Input, ReadWay};
+use switchyard::scenario::{All, ControlReadMode, Input};
 use switchyard::script::Role;
 use switchyard_picture::actions::Action;
 use switchyard_picture::actions::Verb;
 use switchyard_picture::frame::Frame;
-use switchyard_picture::script::{role_of, scripted_role};
+use switchyard_picture::script::{role_for_picture, scripted_role};
 use switchyard_picture::text::{Lang, Text};
 
 /// The page state that determines an action's availability and effect.
@@ -42,7 +43,7 @@ pub struct ActionContext<'a> {
     /// The simulation state being displayed.
     pub frame: &'a Frame,
     /// The item selected in the inspector.
-    pub selected: Selected,
+    pub selected: SelectedItem,
     /// The language in which to explain why an action is unavailable.
     pub lang: Lang,
     /// The category of events that the jump actions seek to.
@@ -54,7 +55,7 @@ pub struct ActionContext<'a> {
     /// Whether presentation mode is on.
     pub is_presenting: bool,
     /// Whether the stage shows the scenario's picture, or `None` if no picture is available.
-    /*>>shows_picture*/ pub picture: Option<bool>,
+    pub shows_picture: Option<bool>,
 }
 
 impl<'a> ActionContext<'a> {
@@ -63,7 +64,7 @@ impl<'a> ActionContext<'a> {
         Self {
             frame,
             selected: ui.selected,
-            picture: ui.has_picture(frame).then(|| ui.shows_picture(frame)),
+            shows_picture: ui.has_picture(frame).then(|| ui.shows_picture(frame)),
             lang: ui.lang,
             jump_target: ui.jump_target,
             embedded: ui.embed.is_some(),
@@ -94,9 +95,9 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::JumpForward => jump_forward(context),
         Verb::JumpBefore => jump(context, Direction::Back),
         Verb::JumpAfter => jump(context, Direction::Forward),
-        Verb::Stops => Ok(Command::ToggleDialog(Dialog::Breakpoints)),
-        Verb::CueOn => when_presenting(context, PresentRequest::Cue(Direction::Forward)),
-        Verb::CueBack => when_presenting(context, PresentRequest::Cue(Direction::Back)),
+        Verb::Breakpoints => Ok(Command::ToggleDialog(Dialog::Breakpoints)),
+        Verb::NextCue => when_presenting(context, PresentRequest::Cue(Direction::Forward)),
+        Verb::PreviousCue => when_presenting(context, PresentRequest::Cue(Direction::Back)),
         Verb::Undo => undo(context),
         Verb::Redo => redo(context),
         Verb::Fork => Ok(Command::Fork),
@@ -104,15 +105,15 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::Compare => compare(context),
         Verb::Slower => slower(context),
         Verb::Faster => faster(context),
-        Verb::Crash => on_node(context, Input::Crash),
-        Verb::Restart => on_node(context, Input::Restart),
-        Verb::Freeze => on_node(context, Input::Pause),
-        Verb::Resume => on_node(context, Input::Resume),
-        Verb::Slow => slow(context),
-        Verb::FullSpeed => full_speed(context),
-        Verb::Remove => on_worker(context, Input::RemoveNode),
-        Verb::Drain => on_worker(context, Input::Drain),
-        Verb::Uncordon => on_worker(context, Input::Uncordon),
+        Verb::Crash => apply_to_selected_node(context, Input::Crash),
+        Verb::Restart => apply_to_selected_node(context, Input::Restart),
+        Verb::Freeze => apply_to_selected_node(context, Input::Pause),
+        Verb::Resume => apply_to_selected_node(context, Input::Resume),
+        Verb::Slow => slow_down_selected(context),
+        Verb::FullSpeed => restore_full_speed(context),
+        Verb::Remove => apply_to_selected_worker(context, Input::RemoveNode),
+        Verb::Drain => apply_to_selected_worker(context, Input::Drain),
+        Verb::Uncordon => apply_to_selected_worker(context, Input::Uncordon),
         Verb::ScaleUp => scale(context, 1),
         Verb::ScaleDown => scale(context, -1),
         Verb::Rollout => roll_out(context),
@@ -120,29 +121,42 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::ServicesUp => allowed_command(context, Input::Up(All::All)),
         Verb::Isolate => isolate(context),
         Verb::Impair => impair(context),
-        Verb::TimeOut => on_replica(context, Input::Timeout),
-        Verb::Transfer => on_replica(context, Input::Transfer),
-        Verb::Snapshot => on_replica(context, Input::Snapshot),
-        Verb::FastClock => on_replica(context, |node| Input::Drift { node, rate: 1.25 }),
-        Verb::RightClock => on_replica(context, |node| Input::Drift { node, rate: 1.0 }),
-        Verb::FillDisk => on_replica(context, Input::FillDisk),
-        Verb::FreeDisk => on_replica(context, Input::FreeDisk),
-        Verb::LieDisk => lying_disk(context, UNSYNCED_WRITES),
-        Verb::HonestDisk => lying_disk(context, 0),
-        Verb::CorruptDisk => on_replica(context, |node| Input::CorruptDisk { node, back: 0 }),
-        Verb::CorruptResults => on_worker(context, Input::CorruptResults),
-        Verb::AddLearner => on_replica(context, Input::AddLearner),
-        Verb::Promote => on_replica(context, Input::Promote),
-        Verb::RemoveMember => on_replica(context, Input::RemoveMember),
+        Verb::TimeOut => apply_to_selected_replica(context, Input::Timeout),
+        Verb::Transfer => apply_to_selected_replica(context, Input::Transfer),
+        Verb::Snapshot => apply_to_selected_replica(context, Input::Snapshot),
+        Verb::FastClock => {
+            apply_to_selected_replica(context, |node| Input::Drift { node, rate: 1.25 })
+        }
+        Verb::CorrectClock => {
+            apply_to_selected_replica(context, |node| Input::Drift { node, rate: 1.0 })
+        }
+        Verb::FillDisk => apply_to_selected_replica(context, Input::FillDisk),
+        Verb::FreeDisk => apply_to_selected_replica(context, Input::FreeDisk),
+        Verb::MakeDiskLie => lying_disk(context, UNSYNCED_WRITES),
+        Verb::MakeDiskHonest => lying_disk(context, 0),
+        Verb::CorruptDisk => {
+            apply_to_selected_replica(context, |node| Input::CorruptDisk { node, back: 0 })
+        }
+        Verb::CorruptResults => apply_to_selected_worker(context, Input::CorruptResults),
+        Verb::AddLearner => apply_to_selected_replica(context, Input::AddLearner),
+        Verb::Promote => apply_to_selected_replica(context, Input::Promote),
+        Verb::RemoveMember => apply_to_selected_replica(context, Input::RemoveMember),
         Verb::PromoteJointly => joint_change(context, |voters, node| voters.with(node.id)),
         Verb::RemoveJointly => joint_change(context, |voters, node| voters.without(node.id)),
-        Verb::ReadStale => on_replica(context, |node| Input::ReadAs { node, way: ReadWay::Stale }),
-        Verb::ReadIndex => {
-            on_replica(context, |node| Input::ReadAs { node, way: ReadWay::ReadIndex })
-        }
-        Verb::ReadLease => on_replica(context, |node| Input::ReadAs { node, way: ReadWay::Lease }),
-        Verb::AddControl => add_control(context),
-        Verb::Halves => partition_halves(context),
+        Verb::ReadStale => apply_to_selected_replica(context, |node| Input::ReadAs {
+            node,
+            way: ControlReadMode::Stale,
+        }),
+        Verb::ReadIndex => apply_to_selected_replica(context, |node| Input::ReadAs {
+            node,
+            way: ControlReadMode::ReadIndex,
+        }),
+        Verb::ReadLease => apply_to_selected_replica(context, |node| Input::ReadAs {
+            node,
+            way: ControlReadMode::Lease,
+        }),
+        Verb::AddControl => add_control_node(context),
+        Verb::PartitionInHalf => partition_halves(context),
         Verb::SplitVote => allowed_command(context, Input::SplitVote(All::All)),
         Verb::AlignTimers => allowed_command(context, Input::AlignTimers(All::All)),
         Verb::SpreadTimers => allowed_command(context, Input::SpreadTimers(All::All)),
@@ -151,22 +165,22 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
         Verb::AddWorker => add_worker(context),
         Verb::Race => race(context),
         Verb::Protocols => Ok(Command::ToggleDialog(Dialog::Protocols)),
-        Verb::RaceTruth => race_exact_predictor(context),
+        Verb::RaceAgainstExactLengths => race_exact_predictor(context),
         Verb::New | Verb::Build if context.embedded || context.is_presenting => {
-            refuse(context, Text::BuildNotHere)
+            unavailable(context, Text::BuildUnavailable)
         }
-        Verb::Build if context.has_exercise => refuse(context, Text::BuildNotHere),
+        Verb::Build if context.has_exercise => unavailable(context, Text::BuildUnavailable),
         Verb::New => Ok(Command::ToggleDialog(Dialog::Templates)),
         Verb::Build => Ok(Command::Build(BuildRequest::Open(None))),
         Verb::Jobs => jobs(context),
         Verb::Write => write_script(context),
         Verb::Cluster => cluster(context),
-        Verb::SwitchStage => context.picture.map_or_else(
-            || refuse(context, Text::NoPicture),
+        Verb::SwitchStage => context.shows_picture.map_or_else(
+            || unavailable(context, Text::NoPicture),
             |shown| Ok(Command::ShowPicture(!shown)),
         ),
         Verb::Present => present(context),
-        Verb::Room => when_presenting(context, PresentRequest::ToggleDark),
+        Verb::PresentToggleTheme => when_presenting(context, PresentRequest::ToggleDark),
         Verb::Blank => when_presenting(context, PresentRequest::Blank),
         Verb::Edit => Ok(Command::ToggleDialog(Dialog::Editor)),
         Verb::Open => Ok(Command::BrowseFiles),
@@ -188,14 +202,14 @@ fn command_for(context: &ActionContext, verb: Verb) -> Result<Command, String> {
 /// else for a sample queue policy.
 fn write_script(context: &ActionContext) -> Result<Command, String> {
     if context.embedded || context.is_presenting {
-        return refuse(context, Text::ScriptNotHere);
+        return unavailable(context, Text::ScriptEditorUnavailable);
     }
-    let role =
-        scripted_role(context.frame.session().scenario()).or(role_of(context.frame.picture_kind));
-    Ok(Command::Script(role.map_or(ScriptRequest::Sample(Role::Queue), ScriptRequest::Open)))
+    let role = scripted_role(context.frame.session().scenario())
+        .or(role_for_picture(context.frame.picture_kind));
+    Ok(Command::Script(role.map_or(ScriptRequest::OpenSample(Role::Queue), ScriptRequest::Open)))
 }
 
-/*>>unavailable*/ fn refuse(context: &ActionContext, text: Text) -> Result<Command, String> {
+fn unavailable(context: &ActionContext, text: Text) -> Result<Command, String> {
     Err(context.lang.translate(text).to_owned())
 }
 
@@ -209,7 +223,7 @@ fn play(context: &ActionContext) -> Command {
 
 fn to_start(context: &ActionContext) -> Result<Command, String> {
     if context.frame.view.next == Seq(0) {
-        refuse(context, Text::AtStart)
+        unavailable(context, Text::AtStart)
     } else {
         Ok(Command::Seek(Time::ZERO))
     }
@@ -219,20 +233,20 @@ fn to_start(context: &ActionContext) -> Result<Command, String> {
 /// Embedded figures and exercises cannot skip to the end, since they may be asking for the result.
 fn to_end(context: &ActionContext) -> Result<Command, String> {
     let may_skip = !context.embedded && !context.has_exercise;
-    match context.frame.known_until {
+    match context.frame.simulated_until {
         end if context.frame.view.now < end => Ok(Command::Seek(end)),
         _ if may_skip && !context.frame.at_end() => Ok(Command::SeekEnd),
-        _ => refuse(context, Text::AtEnd),
+        _ => unavailable(context, Text::AtEnd),
     }
 }
 
 fn step(context: &ActionContext) -> Result<Command, String> {
-    if context.frame.at_end() { refuse(context, Text::NothingLeft) } else { Ok(Command::Step) }
+    if context.frame.at_end() { unavailable(context, Text::NothingLeft) } else { Ok(Command::Step) }
 }
 
 fn step_back(context: &ActionContext) -> Result<Command, String> {
     if context.frame.view.next == Seq(0) {
-        refuse(context, Text::AtStart)
+        unavailable(context, Text::AtStart)
     } else {
         Ok(Command::StepBack)
     }
@@ -247,7 +261,7 @@ fn jump_distance(frame: &Frame) -> u64 {
 fn jump_back(context: &ActionContext) -> Result<Command, String> {
     let now = context.frame.view.now.0;
     if now == 0 {
-        refuse(context, Text::AtStart)
+        unavailable(context, Text::AtStart)
     } else {
         Ok(Command::Seek(Time(now.saturating_sub(jump_distance(context.frame)))))
     }
@@ -255,7 +269,7 @@ fn jump_back(context: &ActionContext) -> Result<Command, String> {
 
 fn jump_forward(context: &ActionContext) -> Result<Command, String> {
     if context.frame.at_end() {
-        return refuse(context, Text::NothingLeft);
+        return unavailable(context, Text::NothingLeft);
     }
     Ok(Command::Seek(
         Time(context.frame.view.now.0 + jump_distance(context.frame)).min(context.frame.view.until),
@@ -268,7 +282,7 @@ fn slower(context: &ActionContext) -> Result<Command, String> {
         .chosen_speed
         .slower()
         .map(Command::SetSpeed)
-        .map_or_else(|| refuse(context, Text::SlowestAlready), Ok)
+        .map_or_else(|| unavailable(context, Text::SlowestAlready), Ok)
 }
 
 fn faster(context: &ActionContext) -> Result<Command, String> {
@@ -277,13 +291,13 @@ fn faster(context: &ActionContext) -> Result<Command, String> {
         .chosen_speed
         .faster()
         .map(Command::SetSpeed)
-        .map_or_else(|| refuse(context, Text::FastestAlready), Ok)
+        .map_or_else(|| unavailable(context, Text::FastestAlready), Ok)
 }
 
 /// Opens the editable job table, unless the page is embedded.
 fn jobs(context: &ActionContext) -> Result<Command, String> {
     if context.embedded {
-        refuse(context, Text::QuotedAlready)
+        unavailable(context, Text::AlreadyEmbedded)
     } else {
         Ok(Command::Jobs(JobsRequest::Open))
     }
@@ -292,16 +306,16 @@ fn jobs(context: &ActionContext) -> Result<Command, String> {
 /// Shows the example Kubernetes cluster, which explains how to open one's own.
 fn cluster(context: &ActionContext) -> Result<Command, String> {
     if context.embedded {
-        refuse(context, Text::QuotedAlready)
+        unavailable(context, Text::AlreadyEmbedded)
     } else {
-        Ok(Command::Cluster(Some(ClusterDump::new(Source::Example))))
+        Ok(Command::Cluster(Some(ClusterDump::new(DumpSource::Example))))
     }
 }
 
 /// Toggles the dialog that turns the run into an exercise, unless the page is embedded.
 fn make_exercise(context: &ActionContext) -> Result<Command, String> {
     if context.embedded {
-        refuse(context, Text::QuotedAlready)
+        unavailable(context, Text::AlreadyEmbedded)
     } else {
         Ok(Command::ToggleDialog(Dialog::ExerciseMaker))
     }
@@ -310,7 +324,7 @@ fn make_exercise(context: &ActionContext) -> Result<Command, String> {
 /// Toggles the dialog with the embed code, unless the page is already embedded.
 fn embed(context: &ActionContext) -> Result<Command, String> {
     if context.embedded {
-        refuse(context, Text::QuotedAlready)
+        unavailable(context, Text::AlreadyEmbedded)
     } else {
         Ok(Command::ToggleDialog(Dialog::Embed))
     }
@@ -318,7 +332,7 @@ fn embed(context: &ActionContext) -> Result<Command, String> {
 
 fn present(context: &ActionContext) -> Result<Command, String> {
     if context.embedded {
-        refuse(context, Text::QuotedAlready)
+        unavailable(context, Text::AlreadyEmbedded)
     } else {
         Ok(Command::Present(if context.is_presenting {
             PresentRequest::End
@@ -332,7 +346,7 @@ fn when_presenting(context: &ActionContext, request: PresentRequest) -> Result<C
     if context.is_presenting {
         Ok(Command::Present(request))
     } else {
-        refuse(context, Text::PresentFirst)
+        unavailable(context, Text::PresentOnlyHint)
     }
 }
 
@@ -344,17 +358,18 @@ fn race(context: &ActionContext) -> Result<Command, String> {
     } else if context.frame.view.metrics.resilience.is_some() {
         Ok(Command::Race(true))
     } else if context.frame.view.classes.is_empty() || context.frame.view.workers.is_empty() {
-        refuse(context, Text::RaceNothing)
+        unavailable(context, Text::RaceNothing)
     } else {
         Ok(Command::Race(true))
     }
 }
 
-/// Opens a race between the current work predictor and the exact one, unless the predictor is already exact. If a race is already open, closes it instead.
+/// Opens a race between the current work predictor and the exact one, unless the predictor is
+/// already exact. If a race is already open, closes it instead.
 fn race_exact_predictor(context: &ActionContext) -> Result<Command, String> {
     match race(context)? {
         Command::Race(true) if context.frame.view.predict_policy.key == "exact" => {
-            refuse(context, Text::NothingPredicted)
+            unavailable(context, Text::NothingPredicted)
         }
         Command::Race(true) => Ok(Command::RaceExactPredictor),
         other => Ok(other),

@@ -2,17 +2,17 @@
 //! capacity search.
 
 use std::rc::Rc;
-use switchyard::race::Findings;
+use switchyard::race::MinimumSearchResults;
 use switchyard::scenario::Step;
 use switchyard::session::Session;
-use switchyard_picture::builder::{Edit, Outcome, System, Variable};
+use switchyard_picture::builder::{CapacityVariable, Edit, RunOutcome, TieredSystem};
 
 /// Number of seeds with which the search evaluates each value.
-/*>>SEARCH_SEED_COUNT*/ pub const SEEDS: u32 = 5;
+pub const SEARCH_SEED_COUNT: u32 = 5;
 
 /// The part of the system whose controls the side panel shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>SystemPart*/ pub enum Part {
+pub enum SystemPart {
     /// The load, and the run as a whole.
     Clients,
     /// The control plane.
@@ -31,7 +31,7 @@ pub enum BuildRequest {
     /// Shows the stage again.
     Close,
     /// Shows the controls of a part.
-    Select(Part),
+    Select(SystemPart),
     /// Hides the controls on narrow screens, where they cover the diagram.
     CloseSheet,
     /// Shows the scenario's text, or the diagram.
@@ -39,20 +39,20 @@ pub enum BuildRequest {
     /// Changes the scenario.
     Edit(Box<Edit>),
     /// Selects, by path, the variable that the search varies.
-    /*>>SetSearchVariable*/ Vary(String),
+    SetSearchVariable(String),
     /// Starts the search.
-    /*>>StartSearch*/ Find,
+    StartSearch,
     /// Cancels the search.
     Cancel,
     /// Applies the search result to the scenario.
-    /*>>ApplySearchResult*/ UseAnswer,
+    ApplySearchResult,
 }
 
 /// A search for the smallest sufficient value of a variable, such as a replica count.
 #[derive(Clone, Debug, PartialEq)]
-/*>>CapacitySearch*/ pub struct Search {
+pub struct CapacitySearch {
     /// The results so far.
-    pub findings: Rc<Findings>,
+    pub findings: Rc<MinimumSearchResults>,
     /// Progress from 0 to 1, or `None` once the search has ended.
     pub progress: Option<f64>,
 }
@@ -61,41 +61,45 @@ pub enum BuildRequest {
 #[derive(Clone, Debug, PartialEq)]
 pub struct BuilderState {
     /// The scenario, including the user's manual inputs.
-    pub system: Rc<System>,
+    pub system: Rc<TieredSystem>,
     /// The run that `system` was read from.
     pub run_id: u32,
     /// The manual inputs that the run had when `system` was read.
     pub inputs: Vec<Step>,
     /// The result of the run, once it has been computed ahead.
-    pub outcome: Option<Rc<Outcome>>,
+    pub outcome: Option<Rc<RunOutcome>>,
     /// The part whose controls are shown.
-    pub selected: Part,
+    pub selected: SystemPart,
     /// Whether the controls are shown on a narrow screen.
-    /*>>is_sheet_open*/ pub has_sheet: bool,
+    pub is_sheet_open: bool,
     /// Whether the scenario's YAML is shown instead of the diagram.
     pub shows_yaml: bool,
     /// Path of the variable chosen for the search.
-    /*>>search_variable_path*/ pub varied: Option<String>,
+    pub search_variable_path: Option<String>,
     /// Whether a link requested a search that has not started yet.
     pub is_search_due: bool,
     /// The search of this scenario.
-    pub search: Option<Search>,
+    pub search: Option<CapacitySearch>,
 }
 
 impl BuilderState {
     /// Creates the state for a run, with its first tier selected, or the control plane if it has no
     /// tiers.
     pub fn new(session: &Session, run_id: u32) -> Self {
-        let system = Rc::new(System::from_config(session.to_config()));
+        let system = Rc::new(TieredSystem::from_config(session.to_config()));
         Self {
-            selected: if system.tiers.is_empty() { Part::Control } else { Part::Tier(0) },
+            selected: if system.tiers.is_empty() {
+                SystemPart::Control
+            } else {
+                SystemPart::Tier(0)
+            },
             system,
             run_id,
             inputs: session.inputs().to_vec(),
             outcome: None,
-            has_sheet: false,
+            is_sheet_open: false,
             shows_yaml: false,
-            varied: None,
+            search_variable_path: None,
             is_search_due: false,
             search: None,
         }
@@ -111,12 +115,16 @@ impl BuilderState {
             .iter()
             .any(|variable| variable.path == token)
             .then(|| token.to_owned());
-        Self { is_search_due: varied.is_some(), varied, ..state }
+        Self { is_search_due: varied.is_some(), search_variable_path: varied, ..state }
     }
 
     /// Returns the token that represents this state in a link.
     pub fn link_token(&self) -> String {
-        self.varied.as_deref().filter(|_| self.search.is_some()).unwrap_or("open").to_owned()
+        self.search_variable_path
+            .as_deref()
+            .filter(|_| self.search.is_some())
+            .unwrap_or("open")
+            .to_owned()
     }
 
     /// Returns the state for another run, keeping the user's choices where they still apply.
@@ -124,27 +132,29 @@ impl BuilderState {
     pub fn carried_over(&self, session: &Session, run_id: u32) -> Self {
         let new = Self::new(session, run_id);
         let still_exists = match self.selected {
-            Part::Clients | Part::Control => true,
-            Part::Tier(index) => index < new.system.tiers.len(),
-            Part::Fault(index) => index < new.system.faults.len(),
+            SystemPart::Clients | SystemPart::Control => true,
+            SystemPart::Tier(index) => index < new.system.tiers.len(),
+            SystemPart::Fault(index) => index < new.system.faults.len(),
         };
         let (selected, has_sheet) =
-            if still_exists { (self.selected, self.has_sheet) } else { (new.selected, false) };
+            if still_exists { (self.selected, self.is_sheet_open) } else { (new.selected, false) };
         Self {
             selected,
-            has_sheet,
+            is_sheet_open: has_sheet,
             shows_yaml: self.shows_yaml,
-            varied: self.varied.clone(),
+            search_variable_path: self.search_variable_path.clone(),
             ..new
         }
     }
 
     /// Returns the variable to search over: the chosen one, or else the replicas of the busiest
     /// tier, or else the first.
-    /*>>search_variable*/ pub fn variable(&self) -> Option<&Variable> {
+    pub fn search_variable(&self) -> Option<&CapacityVariable> {
         let variables = &self.system.variables;
         let busiest = self.outcome.as_ref().and_then(|outcome| outcome.load.busiest);
-        let chosen = variables.iter().find(|variable| Some(&variable.path) == self.varied.as_ref());
+        let chosen = variables
+            .iter()
+            .find(|variable| Some(&variable.path) == self.search_variable_path.as_ref());
         chosen
             .or_else(|| variables.iter().find(|variable| Some(variable.tier) == busiest))
             .or(variables.first())

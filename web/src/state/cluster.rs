@@ -9,7 +9,7 @@ const EXAMPLE: &str = "cluster";
 
 /// The origin of a cluster dump.
 #[derive(Debug)]
-/*>>DumpSource*/ pub enum Source {
+pub enum DumpSource {
     /// The example that comes with the program.
     Example,
     /// The fragment of a link.
@@ -21,7 +21,7 @@ const EXAMPLE: &str = "cluster";
 /// An opened cluster dump. Dumps are compared by identity, because files opened a second time may
 /// have changed.
 #[derive(Clone, Debug)]
-pub struct ClusterDump(pub(crate) Rc<Source>);
+pub struct ClusterDump(pub(crate) Rc<DumpSource>);
 
 impl PartialEq for ClusterDump {
     fn eq(&self, other: &Self) -> bool {
@@ -31,17 +31,17 @@ impl PartialEq for ClusterDump {
 
 impl ClusterDump {
     /// Creates a dump that is read from `source`.
-    pub fn new(source: Source) -> Self {
+    pub fn new(source: DumpSource) -> Self {
         Self(Rc::new(source))
     }
 
     /// Returns the dump that a link or its fragment refers to, or `None` for a link to a run.
     pub fn from_link(link: &str) -> Option<Self> {
         match link.trim().rsplit('#').next()? {
-            EXAMPLE => Some(Self::new(Source::Example)),
+            EXAMPLE => Some(Self::new(DumpSource::Example)),
             fragment => fragment
                 .starts_with(LINK_PREFIX)
-                .then(|| Self::new(Source::Link(fragment.to_owned()))),
+                .then(|| Self::new(DumpSource::Link(fragment.to_owned()))),
         }
     }
 
@@ -49,16 +49,16 @@ impl ClusterDump {
     /// their history to other machines.
     pub fn fragment(&self) -> String {
         match &*self.0 {
-            Source::Example => EXAMPLE.to_owned(),
-            Source::Link(fragment) => fragment.clone(),
-            Source::Files(_) => String::new(),
+            DumpSource::Example => EXAMPLE.to_owned(),
+            DumpSource::Link(fragment) => fragment.clone(),
+            DumpSource::Files(_) => String::new(),
         }
     }
 
     /// Returns the dump's file if it has exactly one. Such a file can also be run as a scenario.
     pub fn only_file(&self) -> Option<&File> {
         match &*self.0 {
-            Source::Files(files) if files.len() == 1 => files.first(),
+            DumpSource::Files(files) if files.len() == 1 => files.first(),
             _ => None,
         }
     }

@@ -2,7 +2,7 @@
 
 use super::builder::BuildRequest;
 use super::cluster::ClusterDump;
-use super::columns;
+use super::column_mapping;
 use super::database;
 use super::direction::Direction;
 use super::jobs::JobsRequest;
@@ -11,7 +11,7 @@ use super::offer::SaveCommand;
 use super::present::PresentRequest;
 use super::race::{LaneRequest, RaceTab, SweepRequest};
 use super::script::ScriptRequest;
-use super::selection::Selected;
+use super::selection::SelectedItem;
 use super::ui::{Dialog, Pane};
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
@@ -29,7 +29,7 @@ pub enum Command {
     /// Starts (`true`) or pauses playback.
     Play(bool),
     /// Starts a scenario, either playing or paused at the given time.
-    /*>>StartScenario*/ Begin(Box<RunConfig>, Option<Time>),
+    StartScenario(Box<RunConfig>, Option<Time>),
     /// Steps forward by one event.
     Step,
     /// Steps back by one event.
@@ -71,12 +71,13 @@ pub enum Command {
     AddBreakpoint(String),
     /// Removes the breakpoint at the given index.
     RemoveBreakpoint(usize),
-    /// Applies a policy in an exercise, first restarting the exercise if `ActiveExercise::starts_over_for_policy` requires it.
+    /// Applies a policy in an exercise, first restarting the exercise if
+    /// `ActiveExercise::starts_over_for_policy` requires it.
     TryPolicy(Input),
     /// Selects an item for the inspector.
-    Select(Selected),
+    Select(SelectedItem),
     /// Records which item on the stage has the focus, so that Tab returns to it.
-    Focus(Selected),
+    Focus(SelectedItem),
     /// Shows the scenario's picture on the stage, or the whole cluster.
     ShowPicture(bool),
     /// Sets the picture's knob (its adjustable parameter) to the value at the given index.
@@ -106,7 +107,7 @@ pub enum Command {
     /// Runs the table on a worksheet, given the workbook's name and the sheet.
     OpenSheet(String, switchyard_browser::workbook::Sheet),
     /// Maps the headings of an imported table to columns.
-    Columns(columns::Request),
+    Columns(column_mapping::Request),
     /// Reports that a file could not be read, given its name and the error message.
     ReadFailed(String, String),
     /// Copies the link.

@@ -2,7 +2,7 @@
 
 use std::fmt;
 use std::rc::Rc;
-use switchyard_database::{Contents, ReadFailure};
+use switchyard_database::{DatabaseContents, ReadFailure};
 use switchyard_picture::text::{Lang, Text};
 
 /// The suffix that SQLite appends to a database's file name for its write-ahead log.
@@ -35,7 +35,7 @@ pub struct OpenedDatabase {
     /// The file's name.
     pub name: Rc<str>,
     /// The runs and sweeps in the database.
-    pub contents: Rc<Contents>,
+    pub contents: Rc<DatabaseContents>,
     /// Whether the write-ahead log was opened together with the database.
     pub has_wal: bool,
 }
@@ -56,16 +56,23 @@ impl Refusal {
     /// Returns the localised error message for the file called `name`.
     pub fn describe(self, lang: Lang, name: &str) -> String {
         match self {
-            Self::Unreadable(ReadFailure::Empty) => lang.fill(Text::DatabaseEmpty, &[name]),
+            Self::Unreadable(ReadFailure::Empty) => {
+                lang.translate_with(Text::DatabaseEmpty, &[name])
+            }
             Self::Unreadable(ReadFailure::Foreign) => {
                 lang.translate(Text::DatabaseForeign).to_owned()
             }
-            Self::Unreadable(ReadFailure::Newer(version)) => lang
-                .fill(Text::DatabaseNewer, &[&version.to_string(), &Contents::VERSION.to_string()]),
-            Self::Unreadable(ReadFailure::Damaged) => lang.fill(Text::DatabaseDamaged, &[name]),
-            Self::WalWithoutDatabase => {
-                lang.fill(Text::DatabaseLogAlone, &[name.strip_suffix(WAL_SUFFIX).unwrap_or(name)])
+            Self::Unreadable(ReadFailure::Newer(version)) => lang.translate_with(
+                Text::DatabaseNewer,
+                &[&version.to_string(), &DatabaseContents::VERSION.to_string()],
+            ),
+            Self::Unreadable(ReadFailure::Damaged) => {
+                lang.translate_with(Text::DatabaseDamaged, &[name])
             }
+            Self::WalWithoutDatabase => lang.translate_with(
+                Text::DatabaseWalOnly,
+                &[name.strip_suffix(WAL_SUFFIX).unwrap_or(name)],
+            ),
         }
     }
 }

@@ -51,7 +51,7 @@ impl Draft {
         let mut drafts = read_all(key);
         drafts.retain(|draft| draft.base != base);
         if drafts.is_empty() {
-            browser::remove(&storage_key(key));
+            browser::remove_stored(&storage_key(key));
         } else {
             write_all(key, &drafts);
         }
@@ -60,7 +60,7 @@ impl Draft {
 
 fn read_all(key: &str) -> Vec<Draft> {
     let stored: Option<Vec<String>> =
-        browser::load(&storage_key(key)).and_then(|json| serde_json::from_str(&json).ok());
+        browser::load_stored(&storage_key(key)).and_then(|json| serde_json::from_str(&json).ok());
     let mut texts = stored.unwrap_or_default().into_iter();
     std::iter::from_fn(|| Some(Draft { base: texts.next()?, text: texts.next()? })).collect()
 }

@@ -1,7 +1,7 @@
 //! The exercise that a run is for, and its grade so far.
 
 use super::draft::Draft;
-use crate::{address, browser};
+use crate::{browser, page_url};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 use switchyard::clock::Time;
@@ -72,7 +72,7 @@ impl ActiveExercise {
 
     /// Creates an attempt at `assignment` for the student named in the page URL.
     pub fn for_student(assignment: Assignment) -> Self {
-        Self::new(assignment.for_student(&address::student()))
+        Self::new(assignment.for_student(&page_url::student_id()))
     }
 
     /// Returns the exercise that uses `config`, trying `current`, then the one in the page URL,
@@ -82,15 +82,16 @@ impl ActiveExercise {
         // The title distinguishes an exercise from a scenario whose parameter was adjusted to give
         // the same run.
         let has_same_scenario = |exercise: &Self| {
-            exercise.scenario().title == scenario.title && exercise.scenario().runs_like(scenario)
+            exercise.scenario().title == scenario.title
+                && exercise.scenario().eq_ignoring_description(scenario)
         };
         let matches_config = |exercise: &Self| {
             *exercise.assignment.additions() == config.additions && has_same_scenario(exercise)
                 || exercise.is_attempted_in(config)
         };
-        let from_url = || Self::parse(&address::exercise()?).ok().filter(matches_config);
+        let from_url = || Self::parse(&page_url::exercise_parameter()?).ok().filter(matches_config);
         let builtin = || {
-            Assignment::released(exercise::of_scenario(config.as_scenario()?)?)
+            Assignment::released(exercise::find_by_scenario(config.as_scenario()?)?)
                 .map(Self::for_student)
                 .filter(has_same_scenario)
         };
@@ -106,7 +107,7 @@ impl ActiveExercise {
             .and_then(|coding| Some((coding, scenario.policies.script(coding.role())?)));
         let expected = attempt.map(|(coding, script)| coding.config(script, scenario.seed));
         expected.is_some_and(|expected| {
-            expected.scenario.runs_like(scenario) && expected.additions == *additions
+            expected.scenario.eq_ignoring_description(scenario) && expected.additions == *additions
         })
     }
 
@@ -123,7 +124,8 @@ impl ActiveExercise {
     /// Makes a solution from another computer the latest draft. Does nothing if this browser has
     /// already seen it, so that later edits survive.
     pub fn adopt_solution(&self, source: &str) {
-        let is_new = browser::load(&self.storage_key(SOLUTION_KIND)).as_deref() != Some(source);
+        let is_new =
+            browser::load_stored(&self.storage_key(SOLUTION_KIND)).as_deref() != Some(source);
         if is_new && Draft::save(&self.draft_key(), source, source) {
             self.remember_solution(source);
         }
@@ -137,8 +139,8 @@ impl ActiveExercise {
     }
 
     /// Returns the last completion code that this student earned in this browser.
-    /*>>stored_completion_code*/ pub fn earlier_code(&self) -> Option<String> {
-        browser::load(&self.storage_key("code"))
+    pub fn stored_completion_code(&self) -> Option<String> {
+        browser::load_stored(&self.storage_key("code"))
     }
 
     /// Stores a completion code so that it survives a reload, even in an embedded figure, whose URL
@@ -176,7 +178,7 @@ impl ActiveExercise {
         let exercise = self.assignment.exercise();
         let outcome = (!inputs.is_empty()).then(|| self.assignment.grade(inputs));
         let solved = matches!(&outcome, Some(Ok(grade)) if grade.is_solved(exercise));
-        let code = solved.then(|| self.assignment.code(inputs).ok()).flatten();
+        let code = solved.then(|| self.assignment.completion_code(inputs).ok()).flatten();
         Self {
             assignment: Rc::clone(&self.assignment),
             inputs: inputs.to_vec(),
@@ -191,20 +193,21 @@ impl ActiveExercise {
         let is_due = self.code.is_some() && !self.is_revealed;
         let is_revealed = is_due
             && self
-                .goals(now, is_finished)
+                .goal_statuses(now, is_finished)
                 .iter()
                 .all(|status| matches!(status, GoalStatus::Reached(_)));
         is_revealed.then(|| Self { is_revealed, ..self.clone() })
     }
 
     /// Returns the completion code once playback has shown that the exercise is solved.
-    /*>>completion_code*/ pub fn code(&self) -> Option<&str> {
+    pub fn completion_code(&self) -> Option<&str> {
         self.code.as_deref().filter(|_| self.is_revealed)
     }
 
     /// Stores a completion code for the lesson pages to read.
     pub fn store_for_lessons(&self, code: &str) {
-        let stored = browser::load(STORAGE_KEY).and_then(|text| serde_json::from_str(&text).ok());
+        let stored =
+            browser::load_stored(STORAGE_KEY).and_then(|text| serde_json::from_str(&text).ok());
         let mut stored: BTreeMap<String, serde_json::Value> = stored.unwrap_or_default();
         let lesson = if self.assignment.is_custom() {
             self.assignment.name()
@@ -217,7 +220,7 @@ impl ActiveExercise {
 
     /// Returns the status of each goal in display order: conditions to reach, conditions to avoid,
     /// then conditions that must hold at the end.
-    /*>>goal_statuses*/ pub(crate) fn goals(&self, now: Time, is_finished: bool) -> Vec<GoalStatus> {
+    pub(crate) fn goal_statuses(&self, now: Time, is_finished: bool) -> Vec<GoalStatus> {
         let Exercise { reach, never, end, .. } = self.assignment.exercise();
         let Some(Ok(grade)) = &self.outcome else {
             return vec![GoalStatus::Open; reach.len() + never.len() + end.len()];
@@ -258,7 +261,7 @@ mod tests {
             GoalStatus::Reached(_) => '+',
             GoalStatus::Missed => 'x',
         };
-        exercise.goals(Time(now * 1_000_000), is_finished).iter().map(symbol).collect()
+        exercise.goal_statuses(Time(now * 1_000_000), is_finished).iter().map(symbol).collect()
     }
 
     #[test]
@@ -284,11 +287,11 @@ mod tests {
             ["+--", "++-"],
             "nothing is told ahead"
         );
-        assert!(done.code().is_none());
+        assert!(done.completion_code().is_none());
         assert!(done.reveal_solved(Time(59_000_000), false).is_none());
         let done = done.reveal_solved(Time(60_000_000), true).unwrap();
         assert_eq!(goal_symbols(&done, 0, false), "+++", "what was seen stays");
-        assert!(done.code().is_some_and(|code| code.starts_with("SY1.queues.")));
+        assert!(done.completion_code().is_some_and(|code| code.starts_with("SY1.queues.")));
         assert!(!exercise.is_graded_for(&done.inputs));
         assert!(done != late);
     }

@@ -3,7 +3,9 @@
 use super::practice::{Practice, PracticeRequest};
 use switchyard::clock::Duration;
 use switchyard::jobs::table::{self, Column, PastedTable, Row, TimeUnit};
-use switchyard::jobs::{Discipline, JobSet, Level, Method, Rules, Settings, practice};
+use switchyard::jobs::{
+    Discipline, FeedbackLevel, JobSet, SchedulingMethod, SchedulingRules, Settings, practice,
+};
 use switchyard::scenario::RunConfig;
 
 /// The editable job table and its scheduling settings.
@@ -11,10 +13,10 @@ use switchyard::scenario::RunConfig;
 pub struct JobTable {
     /// The cells.
     pub rows: Vec<Row>,
-    /// The raw text of each setting, indexed by [`Field`].
+    /// The raw text of each setting, indexed by [`SettingField`].
     pub setting_texts: [String; 3],
     /// The scheduling method whose Gantt chart is shown.
-    pub method: Method,
+    pub method: SchedulingMethod,
     /// The scheduling conventions on which textbooks differ.
     pub settings: Settings,
     /// The state of practice mode, in which the table is generated from a seed and the student
@@ -26,7 +28,7 @@ pub struct JobTable {
 
 /// A setting that is entered as text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>SettingField*/ pub enum Field {
+pub enum SettingField {
     /// The round-robin quantum.
     Quantum,
     /// The levels of the multilevel feedback queue.
@@ -35,15 +37,15 @@ pub struct JobTable {
     ContextSwitch,
 }
 
-impl Field {
+impl SettingField {
     /// Parses `text` into this field of `settings`. Returns `None` if it is invalid.
     pub fn parse_into(self, text: &str, settings: &mut Settings) -> Option<()> {
-        let time = || table::micros(text).map(Duration);
+        let time = || table::parse_micros(text).map(Duration);
         match self {
             Self::Quantum => {
                 settings.rules.quantum = time().filter(|quantum| !quantum.is_zero())?
             }
-            Self::Levels => settings.levels = Level::parse_all(text)?,
+            Self::Levels => settings.levels = FeedbackLevel::parse_all(text)?,
             Self::ContextSwitch => settings.context_switch = time()?,
         }
         Some(())
@@ -58,7 +60,7 @@ pub enum JobsRequest {
     /// Shows the run of the jobs on the stage.
     Close,
     /// Sets the text of the cell at the given row and column.
-    /*>>SetCell*/ Type(usize, Column, String),
+    SetCell(usize, Column, String),
     /// Replaces the rows from the given index onwards with pasted text.
     Paste(usize, String),
     /// Removes the row at the given index.
@@ -66,9 +68,9 @@ pub enum JobsRequest {
     /// Removes all rows.
     Clear,
     /// Shows the chart of another discipline.
-    /*>>ChooseMethod*/ Choose(Method),
+    ChooseMethod(SchedulingMethod),
     /// Sets the text of a setting.
-    Set(Field, String),
+    Set(SettingField, String),
     /// Whether an arriving job is queued ahead of a job preempted at the same time.
     ArrivalFirst(bool),
     /// Whether the larger priority goes first.
@@ -86,12 +88,12 @@ pub enum JobsRequest {
 }
 
 impl JobTable {
-    fn new(rows: Vec<Row>, method: Method, settings: Settings) -> Self {
-        let [quantum, switch] =
-            [settings.rules.quantum, settings.context_switch].map(|time| table::number(time.0));
+    fn new(rows: Vec<Row>, method: SchedulingMethod, settings: Settings) -> Self {
+        let [quantum, switch] = [settings.rules.quantum, settings.context_switch]
+            .map(|time| table::format_micros(time.0));
         Self {
             rows,
-            setting_texts: [quantum, Level::format_all(&settings.levels), switch],
+            setting_texts: [quantum, FeedbackLevel::format_all(&settings.levels), switch],
             method,
             settings,
             practice: None,
@@ -102,12 +104,12 @@ impl JobTable {
     /// Reconstructs the table from a configuration that it generated, and from the `settings` and
     /// `practice` parameters of its link.
     pub fn from_config(config: &RunConfig, settings: &str, practice: Option<&str>) -> Option<Self> {
-        let (set, method) = JobSet::from_config(config, Settings::from_link_word(settings))?;
-        let mut jobs = Self::new(table::rows_of(&set), method, set.settings.clone());
+        let (set, method) = JobSet::from_config(config, Settings::from_link_value(settings))?;
+        let mut jobs = Self::new(table::job_set_rows(&set), method, set.settings.clone());
         // Links are untrusted, so accept the seed only if it generates this table.
         let seed = practice.and_then(|seed| seed.parse().ok());
         if let Some(seed) =
-            seed.filter(|seed| practice::table(*seed, set.has_io(), method) == jobs.rows)
+            seed.filter(|seed| practice::generate_table(*seed, set.has_io(), method) == jobs.rows)
         {
             jobs.begin_practice(seed, set.has_io());
         }
@@ -116,9 +118,10 @@ impl JobTable {
 
     /// Returns a table of five jobs that every discipline schedules differently.
     pub fn example() -> Self {
-        let rows = table::pasted("P1 0 8 3\nP2 1 4 1\nP3 2 9 4\nP4 3 5 2\nP5 4 2 5");
-        let rules = Rules { quantum: Duration::from_secs(3), ..Rules::default() };
-        Self::new(rows, Method::Basic(Discipline::Srtf), rules.into())
+        let rows = table::split_pasted_rows("P1 0 8 3\nP2 1 4 1\nP3 2 9 4\nP4 3 5 2\nP5 4 2 5");
+        let rules =
+            SchedulingRules { quantum: Duration::from_secs(3), ..SchedulingRules::default() };
+        Self::new(rows, SchedulingMethod::Basic(Discipline::Srtf), rules.into())
     }
 
     /// Returns the table for a URL fragment: `jobs`, `practice`, or practice with a method, such as
@@ -128,8 +131,8 @@ impl JobTable {
         if fragment != "jobs" {
             let key =
                 fragment.strip_prefix("practice=").or((fragment == "practice").then_some("sjf"))?;
-            jobs.method = Method::from_key(key)?;
-            jobs.change(JobsRequest::Set(Field::Quantum, "2".to_owned()));
+            jobs.method = SchedulingMethod::from_key(key)?;
+            jobs.change(JobsRequest::Set(SettingField::Quantum, "2".to_owned()));
             jobs.begin_practice(1, false);
         }
         Some(jobs)
@@ -137,7 +140,7 @@ impl JobTable {
 
     /// Returns the valid jobs and the row index of each.
     pub fn job_set(&self) -> (JobSet, Vec<usize>) {
-        let (parsed, io) = table::read_with_io(&self.rows);
+        let (parsed, io) = table::parse_jobs_with_io(&self.rows);
         let (rows, jobs) = parsed.jobs.into_iter().unzip();
         (JobSet { jobs, io, settings: self.settings.clone() }, rows)
     }
@@ -153,11 +156,11 @@ impl JobTable {
         let old_rows = self.rows.clone();
         let old_settings = self.settings.clone();
         let old_method = self.method;
-        if matches!(request, JobsRequest::Type(..) | JobsRequest::Paste(..)) {
+        if matches!(request, JobsRequest::SetCell(..) | JobsRequest::Paste(..)) {
             self.rows_before_practice = None;
         }
         match request {
-            JobsRequest::Type(index, column, text) => {
+            JobsRequest::SetCell(index, column, text) => {
                 self.ensure_row(index);
                 if let Some(row) = self.rows.get_mut(index) {
                     row[column.index()] = text;
@@ -172,7 +175,7 @@ impl JobTable {
                 self.rows.remove(index);
             }
             JobsRequest::Clear => self.rows.clear(),
-            JobsRequest::Choose(method) => self.method = method,
+            JobsRequest::ChooseMethod(method) => self.method = method,
             JobsRequest::Set(field, text) => {
                 field.parse_into(&text, &mut self.settings);
                 self.setting_texts[field as usize] = text;
@@ -211,7 +214,7 @@ impl JobTable {
     }
 
     fn begin_practice(&mut self, seed: u32, has_io: bool) {
-        self.rows = practice::table(seed, has_io, self.method);
+        self.rows = practice::generate_table(seed, has_io, self.method);
         let slots = self
             .job_set()
             .0
@@ -219,7 +222,7 @@ impl JobTable {
             .ok()
             .flatten()
             .as_ref()
-            .and_then(practice::Slots::from_solution);
+            .and_then(practice::GanttSlots::from_solution);
         self.practice = Some(Practice { seed, has_io, slots, ..Practice::default() });
     }
 
@@ -245,9 +248,9 @@ mod tests {
         {
             assert!(!jobs.change(practice(request)));
         }
-        assert!(!jobs.change(JobsRequest::Set(Field::Quantum, "3.0".to_owned())));
+        assert!(!jobs.change(JobsRequest::Set(SettingField::Quantum, "3.0".to_owned())));
         assert_eq!(jobs.practice.as_ref().map(|state| state.cursor), Some(1));
-        assert!(jobs.change(JobsRequest::Set(Field::ContextSwitch, "1".to_owned())));
+        assert!(jobs.change(JobsRequest::Set(SettingField::ContextSwitch, "1".to_owned())));
         assert!(jobs.practice.as_ref().unwrap().answer.is_empty());
         for request in [
             practice(PracticeRequest::Begin(2, true)),

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use switchyard::scenario::{RunConfig, Scenario, ScenarioError};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library;
-use switchyard_picture::subject::{Knob, Outcome, Picture};
+use switchyard_picture::subject::{FinalMetrics, Knob, Picture};
 use switchyard_picture::text::Lang;
 
 /// A knob setting chosen by the user. The available values always come from the original scenario.
@@ -19,7 +19,7 @@ pub struct KnobState {
     /// Index of the chosen value.
     pub choice: usize,
     /// The outcomes of the values that were tried before, by their indices.
-    /*>>tried_outcomes*/ pub tried: BTreeMap<usize, Rc<Outcome>>,
+    pub tried_outcomes: BTreeMap<usize, Rc<FinalMetrics>>,
 }
 
 // Compares scenarios by address, because one may have a million tasks and this runs on every frame.
@@ -36,7 +36,7 @@ impl KnobState {
             base_scenario: Rc::new(base_scenario),
             builtin_index,
             choice,
-            tried: BTreeMap::new(),
+            tried_outcomes: BTreeMap::new(),
         }
     }
 
@@ -65,7 +65,7 @@ impl KnobState {
         state
             .chosen_scenario(&state.knob(Lang::En)?)?
             .ok()?
-            .runs_like(config.as_scenario()?)
+            .eq_ignoring_description(config.as_scenario()?)
             .then_some(state)
     }
 }
@@ -82,7 +82,7 @@ pub struct KnobComparison {
     /// if it is not known yet, the knob is untouched, or manual inputs also affect the result.
     final_frames: [Option<Frame>; 2],
     /// The outcomes of this run and of the baseline run, in that order.
-    pub outcomes: [Option<Rc<Outcome>>; 2],
+    pub outcomes: [Option<Rc<FinalMetrics>>; 2],
 }
 
 impl PartialEq for KnobComparison {
@@ -109,8 +109,8 @@ impl KnobComparison {
             let final_frame = final_frame.as_ref().filter(|_| is_compared);
             if self.final_frames[index].as_ref() != final_frame {
                 self.final_frames[index] = final_frame.cloned();
-                self.outcomes[index] =
-                    final_frame.map(|final_frame| Rc::new(Outcome::from_final_frame(final_frame)));
+                self.outcomes[index] = final_frame
+                    .map(|final_frame| Rc::new(FinalMetrics::from_final_frame(final_frame)));
             }
         }
     }

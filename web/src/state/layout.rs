@@ -24,13 +24,13 @@ pub struct Layout {
     /// The share of the width that the first panel has, in thousandths.
     pub split: u32,
     /// Whether the window is wide enough for two panels side by side.
-    /*>>fits_two_panels*/ pub wide: bool,
+    pub fits_two_panels: bool,
     /// Whether the panels and inspector are shown. Otherwise the stage fills the page.
     pub shows_details: bool,
     /// Whether playback slows down automatically around elections.
     pub auto_slowdown: bool,
     /// Whether scenarios open with the whole cluster instead of their picture.
-    /*>>prefers_cluster_view*/ pub cluster_first: bool,
+    pub prefers_cluster_view: bool,
 }
 
 impl Default for Layout {
@@ -39,10 +39,10 @@ impl Default for Layout {
             pinned_tab: None,
             panel_height: None,
             split: 500,
-            wide: true,
+            fits_two_panels: true,
             shows_details: false,
             auto_slowdown: true,
-            cluster_first: false,
+            prefers_cluster_view: false,
         }
     }
 }
@@ -50,20 +50,20 @@ impl Default for Layout {
 impl Layout {
     /// Loads the layout from local storage, using defaults for missing values.
     pub fn load() -> Self {
-        let number = |key: &str| browser::load(key).and_then(|text| text.parse().ok());
-        let pinned_tab = browser::load("pinned").and_then(|key| Tab::from_key(&key));
+        let number = |key: &str| browser::load_stored(key).and_then(|text| text.parse().ok());
+        let pinned_tab = browser::load_stored("pinned").and_then(|key| Tab::from_key(&key));
         let split = number("split").unwrap_or(500).clamp(SPLIT_MIN, SPLIT_MAX);
-        let shows_details = browser::load("closer").is_some_and(|value| value == "yes");
-        let auto_slowdown = browser::load("eased").is_none_or(|value| value == "yes");
-        let cluster_first = browser::load("cluster").is_some_and(|value| value == "yes");
+        let shows_details = browser::load_stored("closer").is_some_and(|value| value == "yes");
+        let auto_slowdown = browser::load_stored("eased").is_none_or(|value| value == "yes");
+        let cluster_first = browser::load_stored("cluster").is_some_and(|value| value == "yes");
         Self {
             pinned_tab,
             panel_height: number("panels"),
             split,
-            wide: browser::is_wide(),
+            fits_two_panels: browser::is_wide(),
             shows_details,
             auto_slowdown,
-            cluster_first,
+            prefers_cluster_view: cluster_first,
         }
     }
 
@@ -78,7 +78,7 @@ impl Layout {
         for (key, value) in [
             ("closer", self.shows_details),
             ("eased", self.auto_slowdown),
-            ("cluster", self.cluster_first),
+            ("cluster", self.prefers_cluster_view),
         ] {
             browser::store(key, if value { "yes" } else { "no" });
         }
@@ -103,7 +103,7 @@ impl Layout {
 
     /// Returns the pinned tab if it differs from `selected` and the window is wide enough.
     pub fn visible_pinned_tab(&self, selected: Tab) -> Option<Tab> {
-        self.pinned_tab.filter(|pinned| self.wide && *pinned != selected)
+        self.pinned_tab.filter(|pinned| self.fits_two_panels && *pinned != selected)
     }
 
     /// Returns the CSS custom properties that apply this layout.
@@ -135,6 +135,9 @@ mod tests {
         let layout = Layout { pinned_tab: Some(Tab::Gantt), ..Layout::default() };
         assert_eq!(layout.visible_pinned_tab(Tab::Lanes), Some(Tab::Gantt));
         assert_eq!(layout.visible_pinned_tab(Tab::Gantt), None);
-        assert_eq!(Layout { wide: false, ..layout }.visible_pinned_tab(Tab::Lanes), None);
+        assert_eq!(
+            Layout { fits_two_panels: false, ..layout }.visible_pinned_tab(Tab::Lanes),
+            None
+        );
     }
 }

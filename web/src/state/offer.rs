@@ -12,7 +12,7 @@ pub enum SaveCommand {
     /// Reports the name under which the run was saved, or why saving failed.
     Saved(Result<String, store::StorageError>),
     /// Saves the run as a file.
-    /*>>SaveAsFile*/ File,
+    SaveAsFile,
     /// Shows an offer at the foot of the page.
     Offer(Offer),
     /// Dismisses the offer.
@@ -23,7 +23,7 @@ pub enum SaveCommand {
     Open(Box<SavedRun>, String),
     /// Takes over the autosave of the closed tab with the given ID, whose state the page already
     /// shows.
-    /*>>AdoptAutosave*/ Adopt(String),
+    AdoptAutosave(String),
     /// Imports a file's runs into the saved runs, given its name and bytes.
     Import(String, Vec<u8>),
     /// Shows a notification.
@@ -45,8 +45,10 @@ impl Offer {
     /// Returns the text of the offer.
     pub fn sentence(&self, lang: Lang) -> String {
         match self {
-            Self::Continue(entry) => lang
-                .fill(Text::ContinueOffer, &[&entry.localised_title(lang), &format_time(entry.at)]),
+            Self::Continue(entry) => lang.translate_with(
+                Text::ContinueOffer,
+                &[&entry.localised_title(lang), &format_time(entry.at)],
+            ),
             Self::File(reason) => reason.clone(),
         }
     }

@@ -1,6 +1,6 @@
 //! A Gantt chart that a student draws.
 
-use switchyard::jobs::practice::Slots;
+use switchyard::jobs::practice::GanttSlots;
 
 /// A practice problem and the student's answer so far.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -10,7 +10,7 @@ pub struct Practice {
     /// Whether the generated jobs do I/O.
     pub has_io: bool,
     /// The correct chart, or `None` if it has too many time slots to draw.
-    pub slots: Option<Slots>,
+    pub slots: Option<GanttSlots>,
     /// The job index entered in each time slot. `Some(None)` means idle, and `None` means not
     /// filled in.
     pub answer: Vec<Option<Option<usize>>>,
@@ -46,7 +46,7 @@ impl Practice {
     pub fn first_unsolved_slot(&self) -> Option<usize> {
         let slots = self.slots.as_ref()?;
         let is_blank = |slot: &usize| self.answer.get(*slot).is_none_or(Option::is_none);
-        slots.first_wrong(&self.answer).or_else(|| (0..slots.jobs.len()).find(is_blank))
+        slots.first_wrong_slot(&self.answer).or_else(|| (0..slots.jobs.len()).find(is_blank))
     }
 
     pub(super) fn change(&mut self, request: PracticeRequest) {

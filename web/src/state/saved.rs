@@ -28,7 +28,7 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::link::RunLink;
 use switchyard::order::Sort as _;
-use switchyard::session::Tree;
+use switchyard::session::BranchTree;
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text, scenario_title};
 
@@ -60,7 +60,8 @@ pub struct SavedRun {
     /// The key of the run's scenario, if it is built in.
     pub builtin: Option<String>,
     /// Time of saving, in milliseconds since the Unix epoch.
-    /*>>saved_at_ms*/ pub kept_ms: u64,
+    #[serde(rename = "kept_ms")]
+    pub saved_at_ms: u64,
     /// The simulated time that was displayed.
     pub at: Time,
     /// The furthest simulated time in any branch.
@@ -105,7 +106,7 @@ impl SavedRun {
             name: truncate(name, NAME_MAX),
             title: truncate(&link.scenario.title, TITLE_MAX),
             builtin: builtin_key(run_link).map(str::to_owned),
-            kept_ms: now_ms,
+            saved_at_ms: now_ms,
             at: link.at,
             length: branch_ends.fold(link.at, Time::max),
             action_count: link.inputs().len(),
@@ -134,7 +135,7 @@ impl SavedRun {
     pub fn localised_title(&self, lang: Lang) -> String {
         let builtin_title = self.builtin.as_deref().and_then(|key| scenario_title(lang, key));
         match builtin_title.unwrap_or(&self.title) {
-            "" => lang.translate(Text::OwnScenario).to_owned(),
+            "" => lang.translate(Text::CustomScenario).to_owned(),
             title => title.to_owned(),
         }
     }
@@ -142,16 +143,20 @@ impl SavedRun {
     /// Returns the parts of a one-line summary: the time, length, branch count and number of manual
     /// inputs.
     pub fn describe(&self, lang: Lang) -> Vec<String> {
-        let mut parts = vec![lang.fill(Text::SavedAt, &[&format_time(self.at)])];
+        let mut parts = vec![lang.translate_with(Text::SavedAt, &[&format_time(self.at)])];
         if self.length > self.at {
-            parts.push(lang.fill(Text::BranchKnown, &[&format_time(self.length)]));
+            parts.push(
+                lang.translate_with(Text::BranchSimulatedUntil, &[&format_time(self.length)]),
+            );
         }
         if self.branches > 1 {
-            parts.push(lang.fill(Text::SavedBranches, &[&self.branches.to_string()]));
+            parts.push(lang.translate_with(Text::SavedBranches, &[&self.branches.to_string()]));
         }
         parts.push(match self.action_count {
-            0 => lang.translate(Text::BranchNothing).to_owned(),
-            action_count => lang.count(action_count as u64, Text::SavedDeed, Text::SavedActions),
+            0 => lang.translate(Text::BranchNoActions).to_owned(),
+            action_count => {
+                lang.translate_count(action_count as u64, Text::SavedActionsOne, Text::SavedActions)
+            }
         });
         parts
     }
@@ -164,7 +169,7 @@ pub fn fresh_id(now_ms: u64, random: f64) -> String {
 }
 
 /// Returns `requested`, with a number appended if a saved run already has that name.
-/*>>unique_name*/ pub fn free_name(requested: &str, existing: &[SavedRun]) -> String {
+pub fn unique_name(requested: &str, existing: &[SavedRun]) -> String {
     // Leave space for a blank and a number of up to five digits.
     let requested = truncate(requested.trim(), NAME_MAX - 6);
     let is_free = |name: &String| {
@@ -188,10 +193,10 @@ pub fn fresh_id(now_ms: u64, random: f64) -> String {
 
 /// Returns whether the run has state that cannot be found elsewhere: manual changes, a custom
 /// scenario or race lanes.
-/*>>has_user_changes*/ pub fn is_worth_keeping(run_link: &RunLink) -> bool {
+pub fn has_user_changes(run_link: &RunLink) -> bool {
     let link = &run_link.link;
     let is_untouched =
-        link.tree.branches.len() == 1 && link.tree == Tree::single_branch(Vec::new());
+        link.tree.branches.len() == 1 && link.tree == BranchTree::single_branch(Vec::new());
     !is_untouched || !link.lanes.is_empty() || builtin_key(run_link).is_none()
 }
 
@@ -223,8 +228,8 @@ pub fn find_closed_tabs(
         .filter(|entry| !open_tabs.contains(&entry.id))
         .filter_map(|entry| Some((entry, entry.closed_tab.as_ref()?)))
         .collect();
-    closed.order_by_key(|(entry, _)| std::cmp::Reverse(entry.kept_ms));
-    let age = |entry: &SavedRun| now_ms.saturating_sub(entry.kept_ms);
+    closed.order_by_key(|(entry, _)| std::cmp::Reverse(entry.saved_at_ms));
+    let age = |entry: &SavedRun| now_ms.saturating_sub(entry.saved_at_ms);
     let retained_count = closed
         .iter()
         .take(CLOSED_TABS_MAX)
@@ -260,7 +265,7 @@ mod tests {
 
     fn entry(id: &str, name: &str, kept_ms: u64) -> SavedRun {
         SavedRun::new(
-            &RunLink::to(library::builtin(0).unwrap().into()),
+            &RunLink::from_config(library::builtin(0).unwrap().into()),
             id.to_owned(),
             name,
             kept_ms,
@@ -276,7 +281,7 @@ mod tests {
         let mut session = Session::new(library::builtin(0).unwrap()).unwrap();
         session.seek(Time(9_000_000));
         session.seek(Time(3_000_000));
-        session.act(Input::Crash("w1".to_owned())).unwrap();
+        session.apply_input(Input::Crash("w1".to_owned())).unwrap();
         let link = RunLink::from_session(&session);
         let entry = SavedRun::new(&link, "1".to_owned(), "Mine", 5);
         assert_eq!(
@@ -303,22 +308,22 @@ mod tests {
     fn a_name_that_is_taken_gets_a_number() {
         let existing =
             [entry("1", "Run", 0), entry("2", "Run 2", 0), autosave("3", 0, ClosedTab::default())];
-        assert_eq!(free_name(" Run ", &existing), "Run 3");
-        assert_eq!(free_name("Run 2", &existing), "Run 3");
-        assert_eq!(free_name("Other", &existing), "Other");
-        assert_eq!(free_name("2.5", &existing), "2.5");
+        assert_eq!(unique_name(" Run ", &existing), "Run 3");
+        assert_eq!(unique_name("Run 2", &existing), "Run 3");
+        assert_eq!(unique_name("Other", &existing), "Other");
+        assert_eq!(unique_name("2.5", &existing), "2.5");
     }
 
     #[test]
     fn only_modified_or_custom_runs_are_worth_keeping() {
         let mut session = Session::new(library::builtin(0).unwrap()).unwrap();
         session.seek(Time(3_000_000));
-        assert!(!is_worth_keeping(&RunLink::from_session(&session)));
-        session.act(Input::Crash("w1".to_owned())).unwrap();
-        assert!(is_worth_keeping(&RunLink::from_session(&session)));
-        let mut custom = RunLink::to(library::builtin(0).unwrap().into());
+        assert!(!has_user_changes(&RunLink::from_session(&session)));
+        session.apply_input(Input::Crash("w1".to_owned())).unwrap();
+        assert!(has_user_changes(&RunLink::from_session(&session)));
+        let mut custom = RunLink::from_config(library::builtin(0).unwrap().into());
         custom.link.scenario.seed += 1;
-        assert!(is_worth_keeping(&custom));
+        assert!(has_user_changes(&custom));
     }
 
     #[test]

@@ -33,7 +33,7 @@ impl Scene {
 
     /// Returns the translation of `text` with its placeholders replaced by `values`.
     pub fn fill(&self, text: Text, values: &[&str]) -> String {
-        self.ui.lang.fill(text, values)
+        self.ui.lang.translate_with(text, values)
     }
 
     /// Returns the terminology of the running consensus protocol.
@@ -42,7 +42,7 @@ impl Scene {
     }
 
     /// Returns a callback that ignores its event and sends `command`.
-    /*>>command_callback*/ pub fn on<E>(&self, command: Command) -> Callback<E> {
+    pub fn command_callback<E>(&self, command: Command) -> Callback<E> {
         self.emit.reform(move |_| command.clone())
     }
 

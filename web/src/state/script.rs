@@ -6,10 +6,10 @@
 
 use super::draft::Draft;
 use super::exercise::ActiveExercise;
-use crate::{address, browser};
+use crate::{browser, page_url};
 use std::rc::Rc;
 use switchyard::scenario::Scenario;
-use switchyard::script::{Fault, Role};
+use switchyard::script::{Role, ScriptError};
 use switchyard_picture::script::scripted_role;
 
 /// The state of the open script editor.
@@ -20,18 +20,18 @@ pub struct EditorState {
     /// The text at the last pause in typing.
     pub source: Rc<str>,
     /// The result of trying `source`.
-    pub status: Status,
+    pub status: ScriptStatus,
 }
 
 /// The result of trying a script's source.
 #[derive(Clone, Debug, PartialEq)]
-/*>>ScriptStatus*/ pub enum Status {
+pub enum ScriptStatus {
     /// The source will be tried once the interpreter has loaded.
     Untried,
     /// The source is the active script.
     Running,
     /// The source has an error, and the previous version remains active.
-    Faulty(Fault),
+    Faulty(ScriptError),
 }
 
 impl EditorState {
@@ -43,7 +43,9 @@ impl EditorState {
         }
     }
 
-    /// Returns the editor state with the newest draft for `role`. If the scenario has a script, only a draft that is based on it and differs from it counts. Falls back to that script, and then to the role's first example.
+    /// Returns the editor state with the newest draft for `role`. If the scenario has a script,
+    /// only a draft that is based on it and differs from it counts. Falls back to that script, and
+    /// then to the role's first example.
     pub fn for_role(scenario: &Scenario, role: Role) -> Self {
         let script = scenario.policies.script(role).map(|script| script.source());
         let is_applicable = |draft: &Draft| {
@@ -51,7 +53,9 @@ impl EditorState {
         };
         match (Draft::find(role.key(), is_applicable), script) {
             (Some(draft), _) => Self::untried(role, &draft.text),
-            (None, Some(script)) => Self { role, source: script.into(), status: Status::Running },
+            (None, Some(script)) => {
+                Self { role, source: script.into(), status: ScriptStatus::Running }
+            }
             (None, None) => {
                 Self::untried(role, role.examples().next().map_or("", |example| example.source))
             }
@@ -60,7 +64,7 @@ impl EditorState {
 
     /// Returns the editor state for a source that has not been applied yet.
     pub fn untried(role: Role, source: &str) -> Self {
-        Self { role, source: source.into(), status: Status::Untried }
+        Self { role, source: source.into(), status: ScriptStatus::Untried }
     }
 
     /// Returns the editor state for a coding exercise. At its start, the student's stored source is
@@ -73,9 +77,9 @@ impl EditorState {
         // Released versions kept the bare text under the key itself.
         let stored = Draft::find(&exercise.draft_key(), |_| true)
             .map(|draft| draft.text)
-            .or_else(|| browser::load(&exercise.draft_key()))
-            .or_else(address::solution);
-        let source = stored.unwrap_or_else(|| coding.start().source().to_owned());
+            .or_else(|| browser::load_stored(&exercise.draft_key()))
+            .or_else(page_url::solution_parameter);
+        let source = stored.unwrap_or_else(|| coding.starter_script().source().to_owned());
         Some(Self::untried(coding.role(), &source))
     }
 }
@@ -86,15 +90,15 @@ pub enum ScriptRequest {
     /// Opens the editor on this run, or on a sample scenario if the role has no effect in this run.
     Open(Role),
     /// Opens the editor on the role's sample.
-    /*>>OpenSample*/ Sample(Role),
+    OpenSample(Role),
     /// Closes the editor. The script remains active.
     Close,
     /// Applies the given source if it has no errors.
-    /*>>TrySource*/ Try(Rc<str>),
+    TrySource(Rc<str>),
     /// Gives a parameter a value.
     SetParam(String, f64),
     /// Shows the exercise's run with this seed.
-    /*>>ShowSeed*/ Seed(u64),
+    ShowSeed(u64),
     /// Every test of the exercise has passed.
     Solved,
 }

@@ -1,7 +1,7 @@
 //! The selection, which all views share.
 //!
 //! Each element lists its subjects in a `data-about` attribute, with one token per subject as
-//! returned by [`about_attribute`]. The selection is applied as CSS rules that match these tokens.
+//! returned by [`data_about_token`]. The selection is applied as CSS rules that match these tokens.
 //! Views therefore highlight it without re-rendering, and a new view only needs to set the
 //! attribute.
 
@@ -15,7 +15,7 @@ use switchyard_picture::wording::container::service_of;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Selection {
     /// The item shown in the inspector.
-    pub selected: Selected,
+    pub selected: SelectedItem,
     /// The event that was picked.
     pub event: Option<Seq>,
 }
@@ -63,56 +63,56 @@ impl Selection {
 }
 
 /// Returns the `data-about` token for `subject`, or `None` for the whole system.
-/*>>data_about_token*/ pub fn about_attribute(subject: Selected) -> Option<String> {
+pub fn data_about_token(subject: SelectedItem) -> Option<String> {
     subject_token(subject)
 }
 
-fn subject_token(subject: Selected) -> Option<String> {
+fn subject_token(subject: SelectedItem) -> Option<String> {
     Some(match subject {
-        Selected::System => return None,
-        Selected::Gateway => "gateway".to_owned(),
-        Selected::Control => "ledger".to_owned(),
-        Selected::Replica(id) => format!("control-{}", id.0),
-        Selected::Worker(id) => format!("worker-{}", id.0),
-        Selected::Task(id) => format!("task-{}", id.0),
-        Selected::Service(id) => format!("service-{}", id.0),
-        Selected::Container(id) => format!("container-{}", id.0),
+        SelectedItem::System => return None,
+        SelectedItem::Gateway => "gateway".to_owned(),
+        SelectedItem::Control => "ledger".to_owned(),
+        SelectedItem::Replica(id) => format!("control-{}", id.0),
+        SelectedItem::Worker(id) => format!("worker-{}", id.0),
+        SelectedItem::Task(id) => format!("task-{}", id.0),
+        SelectedItem::Service(id) => format!("service-{}", id.0),
+        SelectedItem::Container(id) => format!("container-{}", id.0),
     })
 }
 
 /// Parses a `data-about` token into its subject.
-/*>>parse_data_about_token*/ pub fn parse_about(token: &str) -> Option<Selected> {
+pub fn parse_data_about_token(token: &str) -> Option<SelectedItem> {
     let Some((kind, number)) = token.split_once('-') else {
         return match token {
-            "gateway" => Some(Selected::Gateway),
-            "ledger" => Some(Selected::Control),
+            "gateway" => Some(SelectedItem::Gateway),
+            "ledger" => Some(SelectedItem::Control),
             _ => None,
         };
     };
     let number: u32 = number.parse().ok()?;
     Some(match kind {
-        "control" => Selected::Replica(ReplicaId(number as u8)),
-        "worker" => Selected::Worker(NodeId(number as u16)),
-        "task" => Selected::Task(TaskId(number)),
-        "service" => Selected::Service(ServiceId(number as u16)),
-        "container" => Selected::Container(ContainerId(number)),
+        "control" => SelectedItem::Replica(ReplicaId(number as u8)),
+        "worker" => SelectedItem::Worker(NodeId(number as u16)),
+        "task" => SelectedItem::Task(TaskId(number)),
+        "service" => SelectedItem::Service(ServiceId(number as u16)),
+        "container" => SelectedItem::Container(ContainerId(number)),
         _ => return None,
     })
 }
 
 /// Returns the `data-about` value that lists `event` and all its subjects.
-/*>>data_about_for_event*/ pub fn about_event(event: &Event) -> String {
+pub fn data_about_for_event(event: &Event) -> String {
     let site = match event.site {
         Site::Client(_) => None,
-        Site::Gateway => Some(Selected::Gateway),
-        Site::Control(id) => Some(Selected::Replica(id)),
-        Site::Worker(id) => Some(Selected::Worker(id)),
+        Site::Gateway => Some(SelectedItem::Gateway),
+        Site::Control(id) => Some(SelectedItem::Replica(id)),
+        Site::Worker(id) => Some(SelectedItem::Worker(id)),
     };
-    let node = timeline::node_of(event).map(Selected::Worker);
+    let node = timeline::affected_worker(event).map(SelectedItem::Worker);
     let subjects = [
-        event.kind.task().map(Selected::Task),
-        event.kind.container().map(Selected::Container),
-        service_of(&event.kind).map(Selected::Service),
+        event.kind.task().map(SelectedItem::Task),
+        event.kind.container().map(SelectedItem::Container),
+        service_of(&event.kind).map(SelectedItem::Service),
         node,
         site.filter(|site| Some(*site) != node),
     ];
@@ -122,19 +122,19 @@ fn subject_token(subject: Selected) -> Option<String> {
 }
 
 /// Returns the `data-about` value that lists a log entry's subjects, most relevant first.
-/*>>data_about_for_log_entry*/ pub fn about_entry(entry: &EntryView) -> String {
+pub fn data_about_for_log_entry(entry: &EntryView) -> String {
     let subjects = [
-        entry.task.map(Selected::Task),
-        entry.container.map(Selected::Container),
-        entry.service.map(Selected::Service),
-        entry.node.map(Selected::Worker),
+        entry.task.map(SelectedItem::Task),
+        entry.container.map(SelectedItem::Container),
+        entry.service.map(SelectedItem::Service),
+        entry.node.map(SelectedItem::Worker),
     ];
     subjects.into_iter().flatten().filter_map(subject_token).collect::<Vec<_>>().join(" ")
 }
 
 /// An item that the inspector can show.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-/*>>SelectedItem*/ pub enum Selected {
+pub enum SelectedItem {
     /// The system as a whole.
     #[default]
     System,
@@ -162,24 +162,24 @@ mod tests {
     #[test]
     fn about_tokens_round_trip() {
         for subject in [
-            Selected::Gateway,
-            Selected::Control,
-            Selected::Worker(NodeId(12)),
-            Selected::Task(TaskId(7)),
+            SelectedItem::Gateway,
+            SelectedItem::Control,
+            SelectedItem::Worker(NodeId(12)),
+            SelectedItem::Task(TaskId(7)),
         ] {
             assert_eq!(
-                about_attribute(subject).and_then(|token| parse_about(&token)),
+                data_about_token(subject).and_then(|token| parse_data_about_token(&token)),
                 Some(subject)
             );
         }
-        assert_eq!(parse_about("event-3"), None);
-        assert_eq!(parse_about("nothing"), None);
-        assert_eq!(about_attribute(Selected::System), None);
+        assert_eq!(parse_data_about_token("event-3"), None);
+        assert_eq!(parse_data_about_token("nothing"), None);
+        assert_eq!(data_about_token(SelectedItem::System), None);
     }
 
     #[test]
     fn selection_matches_whole_tokens_only() {
-        let selection = Selection { selected: Selected::Task(TaskId(1)), event: Some(Seq(4)) };
+        let selection = Selection { selected: SelectedItem::Task(TaskId(1)), event: Some(Seq(4)) };
         assert!(selection.matches_about("event-9 task-1"));
         assert!(selection.matches_about("event-4"));
         assert!(!selection.matches_about("task-12 worker-1 event-40"));

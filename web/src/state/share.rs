@@ -5,14 +5,14 @@ use super::jobs::JobTable;
 use super::knob::KnobState;
 use super::present::Presentation;
 use super::race::Race;
-use super::selection::{about_attribute, parse_about};
+use super::selection::{data_about_token, parse_data_about_token};
 use super::ui::{Banner, Ui};
 use switchyard::ids::Seq;
 use switchyard::link::RunLink;
-use switchyard::session::{Departure, Session};
+use switchyard::session::{ReplayDivergence, Session};
 use switchyard_picture::panel::{self, Tab};
 use switchyard_picture::player::Player;
-use switchyard_picture::share::{OpenedLink, ViewRequest, encode, read};
+use switchyard_picture::share::{OpenedLink, ViewRequest, encode, open_link};
 use switchyard_picture::text::{Lang, Text};
 
 /// Returns the URL fragment that reproduces the run with its branches, current time, race and view.
@@ -38,12 +38,12 @@ pub fn link_of(session: &Session, ui: &Ui) -> RunLink {
             ui.prefers_picture
                 .map(|picture| if picture { "subject" } else { "cluster" }.to_owned()),
         ),
-        ("on", about_attribute(ui.selected)),
+        ("on", data_about_token(ui.selected)),
         ("event", ui.selected_event.map(|event| event.0.to_string())),
         ("present", ui.presentation.map(|present| present.link_token().to_owned())),
         ("knob", ui.knob.as_ref().and_then(KnobState::link_token)),
         ("build", ui.builder.as_ref().map(BuilderState::link_token)),
-        ("jobs", ui.jobs.as_ref().map(|jobs| jobs.settings.to_link_word())),
+        ("jobs", ui.jobs.as_ref().map(|jobs| jobs.settings.to_link_value())),
         (
             "practice",
             ui.jobs.as_ref().and_then(|jobs| Some(jobs.practice.as_ref()?.seed.to_string())),
@@ -60,7 +60,7 @@ pub struct LoadedLink {
     pub player: Player,
     /// The point at which the replay diverged from the shared run, if it did, and the engine
     /// version that made the link.
-    pub divergence: Option<(Departure, String)>,
+    pub divergence: Option<(ReplayDivergence, String)>,
     /// The UI state stored in the link, with defaults for everything else.
     pub ui: Ui,
 }
@@ -73,13 +73,13 @@ impl LoadedLink {
 }
 
 /// Returns the banner for a replay that diverged from the shared run.
-pub fn divergence_banner(lang: Lang, (divergence, engine): &(Departure, String)) -> Banner {
+pub fn divergence_banner(lang: Lang, (divergence, engine): &(ReplayDivergence, String)) -> Banner {
     let matching_events = divergence.equal.to_string();
     let until =
         divergence.until.map_or_else(|| format!("#{matching_events}"), |until| until.to_string());
     Banner::error(
-        lang.translate(Text::LinkOther).to_owned(),
-        lang.fill(Text::LinkParts, &[&until, &matching_events, engine]),
+        lang.translate(Text::LinkRunDiffers).to_owned(),
+        lang.translate_with(Text::LinkDivergesAt, &[&until, &matching_events, engine]),
     )
 }
 
@@ -88,7 +88,7 @@ pub fn divergence_banner(lang: Lang, (divergence, engine): &(Departure, String))
 /// # Errors
 /// Returns an error message if the link cannot be decoded or opened.
 pub fn open_fragment(fragment: &str) -> Result<LoadedLink, String> {
-    let OpenedLink { player, divergence, view_request } = read(fragment)?;
+    let OpenedLink { player, divergence, view_request } = open_link(fragment)?;
     Ok(LoadedLink { ui: ui_for(view_request, &player), player, divergence })
 }
 
@@ -100,7 +100,7 @@ pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
     let tab = param("tab").and_then(Tab::from_key);
     let mut ui = Ui {
         tab: tab.unwrap_or_else(|| panel::initial_tab(Tab::default(), &session)),
-        selected: param("on").and_then(parse_about).unwrap_or_default(),
+        selected: param("on").and_then(parse_data_about_token).unwrap_or_default(),
         prefers_picture: param("stage")
             .filter(|_| request.embed.is_none())
             .map(|value| value == "subject"),
@@ -128,7 +128,7 @@ pub fn ui_for(request: ViewRequest, player: &Player) -> Ui {
 mod tests {
     use super::*;
     use crate::state::jobs;
-    use crate::state::selection::Selected;
+    use crate::state::selection::SelectedItem;
     use switchyard::clock::Time;
     use switchyard::ids::NodeId;
     use switchyard::link;
@@ -143,11 +143,11 @@ mod tests {
         let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
         player.seek(Time(4_000_000));
         let node = player.view().workers[0].name.clone();
-        player.act(Input::Crash(node)).unwrap();
+        player.apply_input(Input::Crash(node)).unwrap();
         player.seek(Time(9_500_000));
         let ui = Ui {
             tab: Tab::Events,
-            selected: Selected::Worker(NodeId(2)),
+            selected: SelectedItem::Worker(NodeId(2)),
             selected_event: Some(Seq(40)),
             ..Ui::default()
         };
@@ -161,8 +161,8 @@ mod tests {
     fn a_link_opens_the_same_table_of_jobs() {
         let mut jobs = JobTable::example();
         jobs.change(jobs::JobsRequest::LargerFirst(true));
-        jobs.change(jobs::JobsRequest::Set(jobs::Field::Levels, "1 SJF".to_owned()));
-        jobs.change(jobs::JobsRequest::Set(jobs::Field::ContextSwitch, "0.5".to_owned()));
+        jobs.change(jobs::JobsRequest::Set(jobs::SettingField::Levels, "1 SJF".to_owned()));
+        jobs.change(jobs::JobsRequest::Set(jobs::SettingField::ContextSwitch, "0.5".to_owned()));
         jobs.change(jobs::JobsRequest::Practice(crate::state::practice::PracticeRequest::Begin(
             7, true,
         )));
@@ -183,7 +183,7 @@ mod tests {
         let (player, request) = options.open().unwrap();
         let ui = ui_for(request, &player);
         assert_eq!(ui.tab, Tab::Lanes);
-        assert_eq!(ui.embed, Some(options.embed));
+        assert_eq!(ui.embed, Some(options.layout));
     }
 
     #[test]
@@ -206,9 +206,9 @@ mod tests {
         for condition in ["two leaders", "queue of w1 > 3"] {
             player.stop_when(condition).unwrap();
         }
-        player.set_speed(Speed::at(2));
+        player.set_speed(Speed::from_index(2));
         let mut loaded = open_fragment(&fragment_of(&player, &Ui::default())).unwrap();
-        assert_eq!(loaded.player.frame().chosen_speed, Speed::at(2));
+        assert_eq!(loaded.player.frame().chosen_speed, Speed::from_index(2));
         assert_eq!(loaded.player.frame().stop_conditions, ["two leaders", "queue of w1 > 3"]);
     }
 
@@ -238,7 +238,7 @@ mod tests {
         let fragment = fragment_of(&player, &Ui { race: race.clone(), ..Ui::default() });
         assert_eq!(open_fragment(&fragment).unwrap().ui.race, race);
         let link = link::decode(&fragment).unwrap();
-        let names: Vec<_> = switchyard::race::of_link(&link.lanes, &link.lane_sets)
+        let names: Vec<_> = switchyard::race::settings_from_link(&link.lanes, &link.lane_sets)
             .into_iter()
             .map(|lane| lane.name)
             .collect();

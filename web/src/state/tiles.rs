@@ -85,13 +85,14 @@ mod tests {
         let tiles = Tiles::default();
         let bounds = Rect { x: 100.0, y: 50.0, width: 202.0, height: 102.0 };
         tiles.set_layout(
-            StageSide::Shown,
+            StageSide::Current,
             [(NodeId(1), [10.0, 90.0]), (NodeId(2), [390.0, 10.0])].into_iter(),
             (200.0, 100.0),
             (0, 40),
         );
-        let at =
-            |id| tiles.centre(StageSide::Shown, NodeId(id), bounds).map(|point| (point.x, point.y));
+        let at = |id| {
+            tiles.centre(StageSide::Current, NodeId(id), bounds).map(|point| (point.x, point.y))
+        };
         assert_eq!(
             [at(0), at(1), at(2), at(3)],
             [None, Some((110.0, 100.0)), Some((300.0, 50.0)), None]
@@ -105,7 +106,7 @@ mod tests {
         let tiles = Tiles::new(Callback::from(move |()| *count.borrow_mut() += 1));
         let set_layout = |x, scroll_y| {
             tiles.set_layout(
-                StageSide::Shown,
+                StageSide::Current,
                 [(NodeId(0), [x, 1.0])].into_iter(),
                 (200.0, 100.0),
                 (0, scroll_y),

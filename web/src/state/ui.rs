@@ -2,7 +2,7 @@
 
 use super::builder::BuilderState;
 use super::cluster::ClusterDump;
-use super::columns::ColumnDialog;
+use super::column_mapping::ColumnDialog;
 use super::database::OpenedDatabase;
 use super::exercise::ActiveExercise;
 use super::jobs::JobTable;
@@ -12,16 +12,16 @@ use super::offer::Offer;
 use super::present::Presentation;
 use super::race::Race;
 use super::script::EditorState;
-use super::selection::{Selected, Selection};
+use super::selection::{SelectedItem, Selection};
 use std::rc::Rc;
 use switchyard::ids::Seq;
 use switchyard::predicate::{EventCategory, ParseError};
+use switchyard_picture::embed_layout::EmbedLayout;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::library;
 use switchyard_picture::panel::Tab;
 use switchyard_picture::text::{Lang, Text, scenario_title};
 use switchyard_picture::theme::Theme;
-use switchyard_picture::views::EmbedLayout;
 
 /// The part of the page shown on a phone, which fits only one at a time.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -120,9 +120,9 @@ pub struct Ui {
     /// The colour theme that the user chose.
     pub theme: Theme,
     /// The item shown in the inspector.
-    pub selected: Selected,
+    pub selected: SelectedItem,
     /// The last focused control node and the last focused worker on the stage, in that order.
-    pub last_focused: [Option<Selected>; 2],
+    pub last_focused: [Option<SelectedItem>; 2],
     /// The event that was picked.
     pub selected_event: Option<Seq>,
     /// The event whose causes are shown. It stays the same while the user visits those causes.
@@ -140,7 +140,7 @@ pub struct Ui {
     /// The suggested action shown at the foot of the page.
     pub offer: Option<Offer>,
     /// A short note that goes away by itself.
-    /*>>toast*/ pub note: Option<String>,
+    pub toast: Option<String>,
     /// Index of the running built-in scenario, or `None` for a custom one.
     pub builtin_index: Option<usize>,
     /// Number of workers if the default scenario is running, at its original or another size.
@@ -178,7 +178,7 @@ pub struct Ui {
     /// The category of events that the jump actions seek to.
     pub jump_target: EventCategory,
     /// A breakpoint condition that failed to parse, with the error.
-    /*>>breakpoint_parse_error*/ pub parse_error: Option<(String, ParseError)>,
+    pub breakpoint_parse_error: Option<(String, ParseError)>,
 }
 
 impl Ui {
@@ -206,7 +206,7 @@ impl Ui {
 
     /// Returns whether the run is computed ahead of playback. Timeline marks and the result would
     /// spoil the question posed by a figure, exercise or lecture.
-    /*>>precomputes_run*/ pub fn looks_ahead(&self) -> bool {
+    pub fn precomputes_run(&self) -> bool {
         let may_pose_question =
             self.embed.is_some() || self.exercise.is_some() || self.presentation.is_some();
         let is_hidden = self.cluster.is_some() || self.jobs.is_some();
@@ -238,7 +238,7 @@ impl Ui {
             .or_else(|| self.editor.as_ref().map(|_| lang.translate(Text::ScriptTitle)))
             .or_else(|| scenario_title(lang, self.base_builtin_key()?))
             .or(title)
-            .unwrap_or(lang.translate(Text::OwnScenario))
+            .unwrap_or(lang.translate(Text::CustomScenario))
             .to_owned()
     }
 
@@ -259,7 +259,9 @@ impl Ui {
     /// Returns whether the stage currently shows the topic-specific picture.
     pub fn shows_picture(&self, frame: &Frame) -> bool {
         self.has_picture(frame)
-            && self.prefers_picture.unwrap_or(self.embed.is_some() || !self.layout.cluster_first)
+            && self
+                .prefers_picture
+                .unwrap_or(self.embed.is_some() || !self.layout.prefers_cluster_view)
     }
 
     /// Returns the effective theme, which presentation mode overrides.
@@ -283,13 +285,13 @@ impl Ui {
     }
 
     /// Records the focused item on the stage, so that Tab returns to it.
-    pub fn remember_focus(&mut self, subject: Selected) {
-        self.last_focused[usize::from(matches!(subject, Selected::Worker(_)))] = Some(subject);
+    pub fn remember_focus(&mut self, subject: SelectedItem) {
+        self.last_focused[usize::from(matches!(subject, SelectedItem::Worker(_)))] = Some(subject);
     }
 
     /// Clears the selection and the remembered focus, which refer to a previous run.
     pub fn forget_selection(&mut self) {
-        self.selected = Selected::System;
+        self.selected = SelectedItem::System;
         self.last_focused = [None; 2];
         self.forget_event();
     }

@@ -27,7 +27,7 @@ impl Colours {
     /// Reads the style sheet.
     pub fn read() -> Self {
         let style = browser::window()
-            .zip(browser::root())
+            .zip(browser::root_element())
             .and_then(|(window, root)| window.get_computed_style(&root).ok()?);
         let Some(style) = style else { return Self::default() };
         let palette = |name: &str, count: usize| {
@@ -53,7 +53,8 @@ impl Colours {
         self.classes.get(usize::from(class % 8)).map_or("", String::as_str)
     }
 
-    /// Returns the term colour at the zero-based palette index `index`, which wraps around. Consensus term 1 has index 0.
+    /// Returns the term colour at the zero-based palette index `index`, which wraps around.
+    /// Consensus term 1 has index 0.
     pub fn term(&self, index: u64) -> &str {
         self.terms.get((index % 6) as usize).map_or("", String::as_str)
     }

@@ -38,7 +38,7 @@ pub fn Modal(props: &Props) -> Html {
             }
         }
     });
-    let close = scene.on::<yew::MouseEvent>(Command::CloseDialog);
+    let close = scene.command_callback::<yew::MouseEvent>(Command::CloseDialog);
     let oncancel = {
         let emit = scene.emit.clone();
         move |event: Event| {

@@ -1,7 +1,7 @@
 //! An SVG container whose content is drawn by a callback and redrawn on resize. The style sheet or
 //! the caller sets the size.
 
-use super::reconcile::{Mirrored, mirror};
+use super::reconcile::{RenderedElement, reconcile_children};
 use crate::browser;
 use std::rc::Rc;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder};
@@ -37,7 +37,7 @@ impl PartialEq for Props {
 #[derive(Default)]
 struct Drawing {
     node: NodeRef,
-    content: Vec<Mirrored>,
+    content: Vec<RenderedElement>,
     /// The drawing area, measured only after a resize because measuring forces a browser layout.
     area: Area,
     observer: Option<browser::ResizeWatcher>,
@@ -79,8 +79,12 @@ impl Component for Drawing {
         if let Some(svg) = node.first_element_child().filter(|_| self.area.width > 0.0) {
             let mut builder = SvgBuilder::with_palette(Colour::variable);
             (cx.props().draw)(&mut builder, self.area);
-            self.content =
-                mirror(&document, &svg, std::mem::take(&mut self.content), builder.take());
+            self.content = reconcile_children(
+                &document,
+                &svg,
+                std::mem::take(&mut self.content),
+                builder.take_elements(),
+            );
         }
     }
 }

@@ -9,7 +9,7 @@ use yew::{AttrValue, Callback, Event, Html, html};
 
 /// Renders a drop-down list of `(value, label)` options. `on_select` receives the index of the
 /// chosen one.
-/*>>labelled_select*/ pub(crate) fn chooser(
+pub(crate) fn labelled_select(
     scene: &Scene,
     label: Text,
     id: &'static str,

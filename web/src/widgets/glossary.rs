@@ -2,16 +2,16 @@
 //! hover. A metric's definition is its formula.
 
 use crate::state::Scene;
-use switchyard_picture::text::{Text, meaning};
+use switchyard_picture::text::{Text, glossary_definition};
 use yew::{Html, html};
 
 /// The `data-about` token for the number of a consensus term.
-/*>>CONSENSUS_TERM_TOKEN*/ pub const TERM: &str = "term";
+pub const CONSENSUS_TERM_TOKEN: &str = "term";
 
 /// Renders `label`, with its glossary definition as a tooltip if it has one.
-/*>>glossary_term*/ pub fn term(scene: &Scene, label: Text) -> Html {
+pub fn glossary_term(scene: &Scene, label: Text) -> Html {
     let word = scene.translate(label);
-    match meaning(scene.ui.lang, label) {
+    match glossary_definition(scene.ui.lang, label) {
         Some(meaning) => {
             html! { <span class="term" role="note" tabindex="0" data-meaning={meaning} aria-description={meaning}>{ word }</span> }
         }

@@ -1,6 +1,6 @@
 //! The parts of a headline: the summary of a scenario, and a line with one button.
 
-use super::knob::{has_policy_by_hand, knob};
+use super::knob::{has_manual_policy_change, parameter_knob};
 use crate::state::action::ActionContext;
 use crate::state::{Command, Scene};
 use switchyard_picture::text::{Lang, Text, scenario_headline, scenario_summary};
@@ -8,7 +8,11 @@ use switchyard_picture::{actions, library};
 use yew::{Callback, Html, html};
 
 /// Renders the headline: `message`, an optional button, and the picture's parameter control (knob).
-/*>>headline_bar*/ pub fn line(scene: &Scene, message: String, offer: Option<(String, Option<Command>)>) -> Html {
+pub fn headline_bar(
+    scene: &Scene,
+    message: String,
+    offer: Option<(String, Option<Command>)>,
+) -> Html {
     // The introductory scenario (index 0) is about the page itself and has no lesson.
     let has_links = scene.ui.base_builtin_index().is_some_and(|index| index > 0);
     // Each child keeps its position, so that Yew does not re-create the knob during a drag.
@@ -16,8 +20,8 @@ use yew::{Callback, Html, html};
         <div class="lead">
             { sentence(scene, message) }
             if let Some(offer) = offer { { button(scene, offer) } }
-            { knob(scene) }
-            if has_links { { related(scene) } }
+            { parameter_knob(scene) }
+            if has_links { { related_links(scene) } }
         </div>
     }
 }
@@ -37,7 +41,7 @@ fn sentence(scene: &Scene, message: String) -> Html {
     let [setting, baseline_setting] = [chosen, knob.chosen].map(|index| knob.setting_label(index));
     let [message, detail] = match outcomes {
         [Some(current), Some(baseline)] => {
-            current.sentences(baseline, scene.ui.lang, [&setting, &baseline_setting])
+            current.comparison_sentences(baseline, scene.ui.lang, [&setting, &baseline_setting])
         }
         _ => [
             scene.fill(Text::KnobComparing, &[&setting]),
@@ -49,7 +53,7 @@ fn sentence(scene: &Scene, message: String) -> Html {
 
 /// Links to the lesson and the reference page of a built-in scenario. `static/header/header.js`
 /// defines the element.
-/*>>related_links*/ pub fn related(scene: &Scene) -> Html {
+pub fn related_links(scene: &Scene) -> Html {
     let address = scene.ui.base_builtin_key().map(|key| format!("play/#{key}"));
     html! { <switchyard-related of={address} lang={scene.ui.lang.tag()} /> }
 }
@@ -58,41 +62,43 @@ fn sentence(scene: &Scene, message: String) -> Html {
 pub fn button(scene: &Scene, (label, command): (String, Option<Command>)) -> Html {
     let disabled = command.is_none();
     let is_minor = matches!(command, Some(Command::Play(true) | Command::Race(_))).then_some("");
-    let onclick = command.map_or_else(Callback::noop, |command| scene.on(command));
+    let onclick = command.map_or_else(Callback::noop, |command| scene.command_callback(command));
     html! { <button class="lead-do" data-testid="lead-do" data-minor={is_minor} aria-disabled={disabled.to_string()} {onclick}>{ label }</button> }
 }
 
 /// Returns the label and command for starting a policy race, which is offered when there is no node
 /// to crash.
-/*>>race_suggestion*/ pub(crate) fn race(scene: &Scene) -> Option<(String, Option<Command>)> {
+pub(crate) fn race_suggestion(scene: &Scene) -> Option<(String, Option<Command>)> {
     let command =
-        ActionContext::new(&scene.frame, &scene.ui).command(actions::action("race")?).ok()?;
-    Some((scene.translate(Text::LeadRace).to_owned(), Some(command)))
+        ActionContext::new(&scene.frame, &scene.ui).command(actions::find_action("race")?).ok()?;
+    Some((scene.translate(Text::HeadlineRace).to_owned(), Some(command)))
 }
 
-/// Returns the headline of a built-in scenario, or else the first sentence of the scenario's summary, or else its title. After a manual policy change, returns a notice of that change instead.
-/*>>scenario_headline_text*/ pub fn summary(scene: &Scene) -> String {
-    if has_policy_by_hand(&scene.frame) {
+/// Returns the headline of a built-in scenario, or else the first sentence of the scenario's
+/// summary, or else its title. After a manual policy change, returns a notice of that change
+/// instead.
+pub fn scenario_headline_text(scene: &Scene) -> String {
+    if has_manual_policy_change(&scene.frame) {
         return scene.fill(Text::PolicyByHand, &[&scene.ui.title(&scene.frame)]);
     }
     if let Some(headline) = builtin_key(scene).and_then(|key| scenario_headline(scene.ui.lang, key))
     {
         return headline.to_owned();
     }
-    let text = whole_summary(scene);
+    let text = full_scenario_summary(scene);
     let title = scene.frame.session().scenario().title.clone();
     if !text.is_empty() {
         first_sentence(scene.ui.lang, &text).to_owned()
     } else if !title.is_empty() {
         title
     } else {
-        scene.translate(Text::LeadOwn).to_owned()
+        scene.translate(Text::HeadlineCustomScenario).to_owned()
     }
 }
 
 /// Returns the part of the scenario's summary that the headline does not already show.
 pub fn description(scene: &Scene) -> String {
-    let text = whole_summary(scene);
+    let text = full_scenario_summary(scene);
     let headline_len = if scene.ui.builtin_index.is_some_and(|index| index > 0) {
         0
     } else {
@@ -102,7 +108,7 @@ pub fn description(scene: &Scene) -> String {
 }
 
 /// Returns the scenario's full summary, translated if the scenario is built in.
-/*>>full_scenario_summary*/ pub fn whole_summary(scene: &Scene) -> String {
+pub fn full_scenario_summary(scene: &Scene) -> String {
     let untranslated = || scene.frame.session().scenario().summary.clone();
     builtin_key(scene)
         .and_then(|key| scenario_summary(scene.ui.lang, key))

@@ -5,19 +5,20 @@ use crate::state::{Command, Scene, filter_callback};
 use std::rc::Rc;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::numbers::format_decimal;
-use switchyard_picture::subject::{Knob, Outcome};
+use switchyard_picture::subject::{FinalMetrics, Knob};
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
-/// Renders the knob if the stage shows a picture that has one, unless the user has changed a policy manually.
-/*>>parameter_knob*/ pub fn knob(scene: &Scene) -> Html {
-    html! { if scene.ui.shows_picture(&scene.frame) && !has_policy_by_hand(&scene.frame) { { control(scene) } } }
+/// Renders the knob if the stage shows a picture that has one, unless the user has changed a policy
+/// manually.
+pub fn parameter_knob(scene: &Scene) -> Html {
+    html! { if scene.ui.shows_picture(&scene.frame) && !has_manual_policy_change(&scene.frame) { { control(scene) } } }
 }
 
 /// Returns whether the user has changed a policy manually. The knob and headline must then stop
 /// naming the scenario's policy.
-/*>>has_manual_policy_change*/ pub fn has_policy_by_hand(frame: &Frame) -> bool {
+pub fn has_manual_policy_change(frame: &Frame) -> bool {
     frame
         .session()
         .inputs()
@@ -54,7 +55,8 @@ fn slider(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
 
 fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
     let outcomes = &scene.knob_comparison.outcomes;
-    let mut tried = scene.ui.knob.as_ref().map(|state| state.tried.clone()).unwrap_or_default();
+    let mut tried =
+        scene.ui.knob.as_ref().map(|state| state.tried_outcomes.clone()).unwrap_or_default();
     tried.extend(
         [chosen, knob.chosen]
             .into_iter()
@@ -62,8 +64,9 @@ fn segments(scene: &Scene, knob: &Knob, chosen: usize) -> Html {
             .filter_map(|(index, outcome)| Some((index, outcome.clone()?))),
     );
     // Each segment shows the headline's metric, or else a metric that differs for some tried value.
-    let first_difference =
-        |outcome: &Rc<Outcome>| Some(outcome.differences(tried.get(&knob.chosen)?).first()?.label);
+    let first_difference = |outcome: &Rc<FinalMetrics>| {
+        Some(outcome.differences(tried.get(&knob.chosen)?).first()?.label)
+    };
     let metric = tried.get(&chosen).into_iter().chain(tried.values()).find_map(first_difference);
     let value = |index| tried.get(&index)?.value(metric?);
     html! {

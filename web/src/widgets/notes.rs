@@ -7,9 +7,11 @@ use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use switchyard_text::capitalised;
 use yew::{Html, html};
 
-/// Renders the notes bar. The bar is hidden in a race, whose lanes show their own notes, in embedded figures, whose readers cannot act on them, and in the branch comparison, the job table and the cluster view.
+/// Renders the notes bar. The bar is hidden in a race, whose lanes show their own notes, in
+/// embedded figures, whose readers cannot act on them, and in the branch comparison, the job table
+/// and the cluster view.
 pub fn bar(scene: &Scene) -> Html {
-    let is_shown = !scene.frame.notes.is_empty()
+    let is_shown = !scene.frame.unused_setting_notes.is_empty()
         && scene.ui.embed.is_none()
         && matches!(
             Mode::current(&scene.frame, &scene.ui),
@@ -23,18 +25,22 @@ pub fn bar(scene: &Scene) -> Html {
 }
 
 fn collapsible_bar(scene: &Scene) -> Html {
-    let paths: Vec<_> = scene.frame.notes.iter().map(|note| note.path.as_str()).collect();
+    let paths: Vec<_> =
+        scene.frame.unused_setting_notes.iter().map(|note| note.path.as_str()).collect();
     // A note without a path is a warning about the whole scenario. The text before its colon names
     // the problem.
-    let (title, paths) = match scene.frame.notes.iter().find(|note| note.path.is_empty()) {
-        Some(warning) => (headline(&scene.ui.lang.translate_error(&warning.reason)), String::new()),
-        None => (scene.translate(Text::NoEffect).to_owned(), paths.join(", ")),
-    };
+    let (title, paths) =
+        match scene.frame.unused_setting_notes.iter().find(|note| note.path.is_empty()) {
+            Some(warning) => {
+                (headline(&scene.ui.lang.translate_error(&warning.reason)), String::new())
+            }
+            None => (scene.translate(Text::NoEffect).to_owned(), paths.join(", ")),
+        };
     html! {
         <aside class="notes-bar" aria-label={title.clone()}>
             <details>
                 <summary data-testid="notes-bar"><b>{ title }</b><code>{ paths }</code></summary>
-                { list(scene.ui.lang, &scene.frame.notes, "notes") }
+                { list(scene.ui.lang, &scene.frame.unused_setting_notes, "notes") }
             </details>
         </aside>
     }

@@ -5,23 +5,23 @@ use crate::state::Scene;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Colour, Element, Style};
 use switchyard_picture::chart::bars::bar_area;
-use switchyard_picture::chart::metrics::Chart;
+use switchyard_picture::chart::metrics::MetricChart;
 use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::ticks;
 use yew::{Html, html};
 
 /// Renders `chart`. If `playhead` is given, the part after it is dimmed.
-pub fn plot(scene: &Scene, chart: Chart, playhead: Option<Time>) -> Html {
+pub fn plot(scene: &Scene, chart: MetricChart, playhead: Option<Time>) -> Html {
     let lang = scene.ui.lang;
     let drawing =
         drawing(Some(chart.describe(lang, scene.frame.view.now)), None, move |svg, area| {
             let scale = chart.draw(svg, lang, area);
             let Some(now) = playhead else { return };
             let future_area = bar_area(scale, scale.area.inset(0.0, -1.0), (now, chart.axis_end));
-            svg.within(Element::new("g").with("class", "veil"), |svg| {
+            svg.with_parent(Element::new("g").with("class", "veil"), |svg| {
                 svg.rect(future_area, 0.0, Style::fill(Colour::Panel).fill_opacity(0.6))
             });
-            scale.draw_rule(svg, now, Style::line(Colour::Accent, 1.5).opacity(0.7));
+            scale.draw_vertical_line(svg, now, Style::line(Colour::Accent, 1.5).opacity(0.7));
         });
     html! { <div class="chart" data-testid="chart">{ drawing }</div> }
 }

@@ -10,11 +10,11 @@ use web_sys::{Document, Element as Dom};
 const SVG_NAMESPACE: Option<&str> = Some("http://www.w3.org/2000/svg");
 
 /// A DOM element and the content last written to it.
-/*>>RenderedElement*/ pub struct Mirrored {
+pub struct RenderedElement {
     /// The element as last written, without its children.
     drawn: Element,
     dom: Dom,
-    children: Vec<Mirrored>,
+    children: Vec<RenderedElement>,
 }
 
 fn key(element: &Element) -> Option<&str> {
@@ -25,14 +25,14 @@ fn key(element: &Element) -> Option<&str> {
 /// Updates the children of `parent` from `old` to `new`, and returns the state for the next call.
 /// DOM errors are ignored, because they require malformed names or values, which `SvgBuilder` does
 /// not produce.
-/*>>reconcile_children*/ pub fn mirror(
+pub fn reconcile_children(
     document: &Document,
     parent: &Dom,
-    old: Vec<Mirrored>,
+    old: Vec<RenderedElement>,
     new: Vec<Element>,
-) -> Vec<Mirrored> {
+) -> Vec<RenderedElement> {
     let mut old: Vec<_> = old.into_iter().map(Some).collect();
-    let mut updated: Vec<Mirrored> = Vec::with_capacity(new.len());
+    let mut updated: Vec<RenderedElement> = Vec::with_capacity(new.len());
     let mut next_unkeyed = 0;
     let mut next_in_order = 0;
     for mut element in new {
@@ -51,11 +51,14 @@ fn key(element: &Element) -> Option<&str> {
         let in_order = found.filter(|index| reused.is_some() && *index >= next_in_order);
         let create = || {
             let dom = document.create_element_ns(SVG_NAMESPACE, element.name).ok()?;
-            Some(Mirrored { drawn: Element::default(), dom, children: Vec::new() })
+            Some(RenderedElement { drawn: Element::default(), dom, children: Vec::new() })
         };
-        let Some(Mirrored { drawn, dom, children }) = reused.or_else(create) else { continue };
+        let Some(RenderedElement { drawn, dom, children }) = reused.or_else(create) else {
+            continue;
+        };
         write(&dom, &drawn, &element);
-        let children = mirror(document, &dom, children, std::mem::take(&mut element.children));
+        let children =
+            reconcile_children(document, &dom, children, std::mem::take(&mut element.children));
         match in_order {
             Some(index) => next_in_order = index + 1,
             None => {
@@ -68,7 +71,7 @@ fn key(element: &Element) -> Option<&str> {
                 )
             }
         }
-        updated.push(Mirrored { drawn: element, dom, children });
+        updated.push(RenderedElement { drawn: element, dom, children });
     }
     old.into_iter().flatten().for_each(|unused| unused.dom.remove());
     updated

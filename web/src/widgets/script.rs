@@ -5,11 +5,12 @@ use super::icons::icon;
 use crate::state::script::ScriptRequest;
 use crate::state::{Command, Mode, Scene};
 use switchyard::script::Role;
-use switchyard_picture::script::{halt_sentence, role_texts};
+use switchyard_picture::script::{describe_script_halt, role_texts};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
-/// Renders the button that opens the editor for `role`. Renders nothing in embedded figures and exercises, or while that editor is open.
+/// Renders the button that opens the editor for `role`. Renders nothing in embedded figures and
+/// exercises, or while that editor is open.
 pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
     let has_script = scene.frame.session().scenario().policies.script(role).is_some();
     let label = scene.translate(if has_script { Text::ScriptEdit } else { Text::ScriptWrite });
@@ -18,7 +19,7 @@ pub fn editor_button(scene: &Scene, role: Role, id: &str) -> Html {
     html! {
         if scene.ui.embed.is_none() && scene.ui.exercise.is_none() && !is_open {
             <button class="plain boxed write" data-testid={format!("{id}-{}", role.key())} title={name.clone()} aria-label={name}
-                onclick={scene.on(Command::Script(ScriptRequest::Open(role)))}>{ icon("write") }<span class="word">{ label }</span></button>
+                onclick={scene.command_callback(Command::Script(ScriptRequest::Open(role)))}>{ icon("write") }<span class="word">{ label }</span></button>
         }
     }
 }
@@ -37,9 +38,9 @@ fn notice(scene: &Scene, role: Role) -> Html {
     }
     html! {
         <div class="broken-rule" role="alert" data-testid="halt">
-            <p>{ halt_sentence(scene.ui.lang, &scene.frame.session()) }</p>
+            <p>{ describe_script_halt(scene.ui.lang, &scene.frame.session()) }</p>
             if scene.ui.embed.is_none() && scene.ui.presentation.is_none() {
-                <button class="link" onclick={scene.on(Command::Script(ScriptRequest::Open(role)))}>{ scene.translate(Text::ScriptEdit) }</button>
+                <button class="link" onclick={scene.command_callback(Command::Script(ScriptRequest::Open(role)))}>{ scene.translate(Text::ScriptEdit) }</button>
             }
         </div>
     }

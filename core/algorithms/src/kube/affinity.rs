@@ -4,7 +4,7 @@
 //! required term. **Score**: the total weight of the preferred terms that the node matches, both
 //! the pod's and those added by the scheduler profile.
 
-use super::Invalid;
+use super::ValidationError;
 use super::funnel::Reason;
 use super::label::{Labels, Selector};
 use super::node::Node;
@@ -43,7 +43,7 @@ pub struct NodeAffinity {
 }
 
 impl NodeAffinity {
-    pub(super) fn check(&self) -> Result<(), Invalid> {
+    pub(super) fn check(&self) -> Result<(), ValidationError> {
         let mut preferred = self.preferred.iter().enumerate();
         preferred.try_for_each(|(index, Weighted { weight, .. })| {
             check_weight(*weight)
@@ -67,7 +67,7 @@ pub(super) fn matches_required(pod: &PodTemplate, node: &Node) -> bool {
 
 /// Returns a rejection reason for the first entry of the pod's node selector that `node` does not
 /// match.
-/*>>node_selector_rejection*/ pub(super) fn missing_label(pod: &PodTemplate, node: &Node) -> Option<Reason> {
+pub(super) fn node_selector_rejection(pod: &PodTemplate, node: &Node) -> Option<Reason> {
     let (key, value) =
         pod.node_selector.iter().find(|(key, value)| node.labels.get(*key) != Some(value))?;
     Some(Reason::OtherLabel {
@@ -78,7 +78,7 @@ pub(super) fn matches_required(pod: &PodTemplate, node: &Node) -> bool {
 }
 
 /// Returns whether the pod has required node affinity and `node` matches none of its terms.
-/*>>fails_required_terms*/ pub(super) fn is_unmet(pod: &PodTemplate, node: &Node) -> bool {
+pub(super) fn fails_required_terms(pod: &PodTemplate, node: &Node) -> bool {
     let terms = pod.node_affinity.required.as_ref();
     terms.is_some_and(|terms| !terms.iter().any(|term| term.matches(node)))
 }

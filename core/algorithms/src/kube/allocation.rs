@@ -6,9 +6,9 @@
 //! storage) that the pod does not request. `NodeResourcesFit` assumes default requests for
 //! containers that specify no CPU or memory; balanced allocation does not.
 
-use super::cluster::{Cluster, NodeCapacity, NodeId, ResourceUsage, Template};
+use super::cluster::{Cluster, NodeCapacity, NodeId, PreparedTemplate, ResourceUsage};
 use super::demand::{CPU, EPHEMERAL_STORAGE, MEMORY, ResourceId};
-use super::{Invalid, SCORE_MAX};
+use super::{SCORE_MAX, ValidationError};
 
 /// The strategy with which `NodeResourcesFit` scores the requested fraction of a resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -37,20 +37,20 @@ impl BrokenLinear {
     ///
     /// Returns an error if `points` is empty, `x` is not strictly increasing, or a coordinate is
     /// beyond ±1,000,000.
-    pub fn new(points: Vec<(i64, i64)>) -> Result<Self, Invalid> {
+    pub fn new(points: Vec<(i64, i64)>) -> Result<Self, ValidationError> {
         if points.is_empty() {
-            return Err(Invalid::new("points", "expected at least one point, not 0"));
+            return Err(ValidationError::new("points", "expected at least one point, not 0"));
         }
         for (index, pair) in points.windows(2).enumerate() {
             if pair[0].0 >= pair[1].0 {
                 let message = format!("expected more than {}, not {}", pair[0].0, pair[1].0);
-                return Err(Invalid::new(format!("points[{}]", index + 1), message));
+                return Err(ValidationError::new(format!("points[{}]", index + 1), message));
             }
         }
         let is_out_of_range =
             |(x, y): &(i64, i64)| x.unsigned_abs() > 1_000_000 || y.unsigned_abs() > 1_000_000;
         match points.iter().position(is_out_of_range) {
-            Some(index) => Err(Invalid::new(
+            Some(index) => Err(ValidationError::new(
                 format!("points[{index}]"),
                 "expected numbers from -1000000 to 1000000",
             )),
@@ -65,13 +65,13 @@ impl BrokenLinear {
     ///
     /// Returns an error if `points` is empty, the percentages are not strictly increasing, or a
     /// number is out of range.
-    pub fn shape(points: &[(i64, i64)]) -> Result<Self, Invalid> {
+    pub fn shape(points: &[(i64, i64)]) -> Result<Self, ValidationError> {
         let is_out_of_range = |(percent, score): &(i64, i64)| {
             !(0..=100).contains(percent) || !(0..=10).contains(score)
         };
         if let Some(index) = points.iter().position(is_out_of_range) {
             let message = "expected a percentage from 0 to 100 and a score from 0 to 10";
-            return Err(Invalid::new(format!("points[{index}]"), message));
+            return Err(ValidationError::new(format!("points[{index}]"), message));
         }
         Self::new(
             points.iter().map(|(percent, score)| (*percent, score * SCORE_MAX / 10)).collect(),
@@ -151,7 +151,7 @@ pub(super) struct FitScorer<'a> {
 impl<'a> FitScorer<'a> {
     pub(super) fn new(
         cluster: &Cluster,
-        template: &Template,
+        template: &PreparedTemplate,
         strategy: &'a Strategy,
         resources: &[(String, i64)],
     ) -> Self {
@@ -182,7 +182,7 @@ impl<'a> FitScorer<'a> {
                     }
                 })
             }
-            Strategy::MostAllocated => self.mean(cluster, node, capacity, percentage),
+            Strategy::MostAllocated => self.mean(cluster, node, capacity, requested_percent),
             Strategy::RequestedToCapacityRatio(shape) => self.ratio(cluster, node, capacity, shape),
         }
     }
@@ -228,8 +228,10 @@ impl<'a> FitScorer<'a> {
         let mut weights = 0;
         self.resources.for_each(cluster, node, capacity, |scored, usage| {
             if usage.allocatable != 0 {
-                let score = shape
-                    .at(percentage(usage.allocatable, usage.nonzero_requested + scored.requested));
+                let score = shape.at(requested_percent(
+                    usage.allocatable,
+                    usage.nonzero_requested + scored.requested,
+                ));
                 if score > 0 {
                     sum += scored.weight * score;
                     weights += scored.weight;
@@ -241,7 +243,7 @@ impl<'a> FitScorer<'a> {
 }
 
 /// Returns `total_requested` as a percentage of `allocatable`, capped at 100.
-/*>>requested_percent*/ fn percentage(allocatable: i64, total_requested: i64) -> i64 {
+fn requested_percent(allocatable: i64, total_requested: i64) -> i64 {
     percent(total_requested.min(allocatable), allocatable)
 }
 
@@ -263,7 +265,7 @@ impl BalanceScorer {
     /// pods would all go to one node.
     pub(super) fn new(
         cluster: &Cluster,
-        template: &Template,
+        template: &PreparedTemplate,
         resources: &[String],
     ) -> Option<Self> {
         let to_scored = |name: &String| {
@@ -301,7 +303,7 @@ impl BalanceScorer {
             2 => ((previous - last) / 2.0_f64).abs(),
             count => self.deviation(cluster, node, capacity, f64::from(count)),
         };
-        score_of(deviation)
+        balance_score(deviation)
     }
 
     /// Returns the population standard deviation of the requested fractions of `count` resources,
@@ -395,19 +397,23 @@ impl FastScores {
         let fit = (least_allocated(&capacity.cpu, self.nonzero_requested[CPU])
             + least_allocated(&capacity.memory, self.nonzero_requested[MEMORY]))
             / 2;
-        Some(self.fit_weight * fit + self.balance_weight * score_of(deviation))
+        Some(self.fit_weight * fit + self.balance_weight * balance_score(deviation))
     }
 }
 
 /// Returns the balanced allocation score for a standard deviation from 0 to 1.
 #[inline]
-/*>>balance_score*/ fn score_of(deviation: f64) -> i64 {
+fn balance_score(deviation: f64) -> i64 {
     ((1.0 - deviation) * SCORE_MAX as f64) as i64
 }
 
 /// Returns the ID of resource `name`, or `None` if the cluster does not know it, or if it is an
 /// extended resource that the pod does not request.
-fn scored_resource(cluster: &Cluster, template: &Template, name: &str) -> Option<ResourceId> {
+fn scored_resource(
+    cluster: &Cluster,
+    template: &PreparedTemplate,
+    name: &str,
+) -> Option<ResourceId> {
     let resource = cluster.resource_id(name)?;
     (resource <= EPHEMERAL_STORAGE || template.demand.other_request(resource) > 0)
         .then_some(resource)

@@ -1,10 +1,12 @@
 //! A scheduling attempt for one pod: the feasible nodes, and each plugin's scores for them.
 
 use super::allocation::{BalanceScorer, FitScorer};
-use super::cluster::{Bound, Cluster, NodeCapacity, NodeId, NodeStatus, Template, TemplateId};
+use super::cluster::{
+    BoundPod, Cluster, NodeCapacity, NodeId, NodeStatus, PreparedTemplate, TemplateId,
+};
 use super::funnel::{PluginScore, Reason, Rejection};
 use super::image::ImageScorer;
-use super::interpod::{self, PodFilter};
+use super::interpod::{self, PodAffinityFilter};
 use super::profile::{Filter, Plugin, Profile};
 use super::spread::{self, SpreadFilter};
 use super::{SCORE_MAX, affinity, fit, taint};
@@ -13,16 +15,16 @@ use super::{SCORE_MAX, affinity, fit, taint};
 #[derive(Clone)]
 pub(super) struct Attempt<'a> {
     cluster: &'a Cluster,
-    template: &'a Template,
+    template: &'a PreparedTemplate,
     spread: Option<SpreadFilter<'a>>,
-    pod_affinity: Option<PodFilter<'a>>,
+    pod_affinity: Option<PodAffinityFilter<'a>>,
 }
 
 impl<'a> Attempt<'a> {
     pub(super) fn new(cluster: &'a Cluster, template: TemplateId) -> Self {
         let template = cluster.template(template);
         let spread = SpreadFilter::new(cluster, template);
-        let pod_affinity = PodFilter::new(cluster, template);
+        let pod_affinity = PodAffinityFilter::new(cluster, template);
         Self { cluster, template, spread, pod_affinity }
     }
 
@@ -34,7 +36,7 @@ impl<'a> Attempt<'a> {
     #[inline]
     fn admits_row(&self, node: NodeId, status: NodeStatus, capacity: &NodeCapacity) -> bool {
         let usage = |resource| self.cluster.usage(resource, node);
-        is_eligible_row(self.cluster, self.template, node, status)
+        row_passes_node_filters(self.cluster, self.template, node, status)
             && fit::fits(&self.template.demand, capacity, usage)
             && self.passes_pod_filters(node)
     }
@@ -52,7 +54,9 @@ impl<'a> Attempt<'a> {
         self.spread.is_none() && self.pod_affinity.is_none() && !self.template.selects_nodes
     }
 
-    /// Calls `visit` with each feasible node, starting at index `start` and wrapping around, until the profile's sampling has found enough. Returns the number of node IDs examined, including those of removed nodes.
+    /// Calls `visit` with each feasible node, starting at index `start` and wrapping around, until
+    /// the profile's sampling has found enough. Returns the number of node IDs examined, including
+    /// those of removed nodes.
     #[inline]
     pub(super) fn for_each_feasible(
         &self,
@@ -62,7 +66,7 @@ impl<'a> Attempt<'a> {
     ) -> usize {
         let id_count = self.cluster.node_id_count();
         let node_count = self.cluster.node_count();
-        let wanted_count = Some(profile.sampling.enough(node_count))
+        let wanted_count = Some(profile.sampling.feasible_nodes_to_find(node_count))
             .filter(|wanted_count| *wanted_count < node_count)
             .unwrap_or(usize::MAX);
         let mut feasible_count = 0;
@@ -97,9 +101,12 @@ impl<'a> Attempt<'a> {
             Filter::NodeName,
             required_name.map(|name| Reason::OtherNode { wanted: name.clone() }),
         );
-        reject(Filter::TaintToleration, taint::untolerated(pod, spec).map(Reason::from));
-        reject(Filter::NodeAffinity, affinity::missing_label(pod, spec));
-        reject(Filter::NodeAffinity, affinity::is_unmet(pod, spec).then_some(Reason::NoTermMet));
+        reject(Filter::TaintToleration, taint::first_untolerated(pod, spec).map(Reason::from));
+        reject(Filter::NodeAffinity, affinity::node_selector_rejection(pod, spec));
+        reject(
+            Filter::NodeAffinity,
+            affinity::fails_required_terms(pod, spec).then_some(Reason::NoTermMet),
+        );
         for reason in fit::shortages(self.cluster, &self.template.demand, node) {
             reject(Filter::NodeResourcesFit, Some(reason));
         }
@@ -133,34 +140,38 @@ impl<'a> Attempt<'a> {
 
     /// Adds (`sign` is 1) or removes (`sign` is -1) a bound pod in the filters that depend on other
     /// pods.
-    /*>>adjust_pod_counts*/ pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
+    pub(super) fn adjust_pod_counts(&mut self, bound: &BoundPod, sign: i64) {
         if let Some(spread) = &mut self.spread {
-            spread.update(self.cluster, bound, sign);
+            spread.adjust_pod_counts(self.cluster, bound, sign);
         }
         if let Some(pod_affinity) = &mut self.pod_affinity {
-            pod_affinity.update(bound, sign);
+            pod_affinity.adjust_pod_counts(bound, sign);
         }
     }
 }
 
 /// Returns whether `node` exists and its name, labels, taints and cordon allow pods of `template`.
-/*>>passes_node_filters*/ pub(super) fn is_eligible(cluster: &Cluster, template: &Template, node: NodeId) -> bool {
-    is_eligible_row(cluster, template, node, cluster.status(node))
+pub(super) fn passes_node_filters(
+    cluster: &Cluster,
+    template: &PreparedTemplate,
+    node: NodeId,
+) -> bool {
+    row_passes_node_filters(cluster, template, node, cluster.status(node))
 }
 
 #[inline]
-/*>>row_passes_node_filters*/ fn is_eligible_row(
+fn row_passes_node_filters(
     cluster: &Cluster,
-    template: &Template,
+    template: &PreparedTemplate,
     node: NodeId,
     status: NodeStatus,
 ) -> bool {
     match status {
-        NodeStatus::Gone => false,
-        NodeStatus::Plain if !template.selects_nodes => true,
+        NodeStatus::Removed => false,
+        NodeStatus::Unrestricted if !template.selects_nodes => true,
         NodeStatus::Unschedulable if template.avoids_unschedulable => false,
-        NodeStatus::Plain | NodeStatus::Tainted | NodeStatus::Unschedulable => {
-            cluster.existing_node(node).suits(&template.pod)
+        NodeStatus::Unrestricted | NodeStatus::Tainted | NodeStatus::Unschedulable => {
+            cluster.existing_node(node).is_eligible_for(&template.pod)
         }
     }
 }
@@ -179,12 +190,14 @@ enum RawScores {
 /// The scores for one pod.
 pub(super) struct Scorer<'a> {
     pub(super) cluster: &'a Cluster,
-    pub(super) template: &'a Template,
+    pub(super) template: &'a PreparedTemplate,
     pub(super) profile: &'a Profile,
 }
 
 impl Scorer<'_> {
-    /// Adds to `totals` the weighted scores that the plugins which are not node-local give `nodes`. Returns the weighted sum of the `RawScores::Same` results, which apply to every node and are left out of `totals`. `column` is a scratch buffer for one plugin's scores.
+    /// Adds to `totals` the weighted scores that the plugins which are not node-local give `nodes`.
+    /// Returns the weighted sum of the `RawScores::Same` results, which apply to every node and are
+    /// left out of `totals`. `column` is a scratch buffer for one plugin's scores.
     pub(super) fn add_relative_scores(
         &self,
         nodes: &[NodeId],
@@ -199,7 +212,7 @@ impl Scorer<'_> {
             match self.raw_scores(*plugin, nodes, column) {
                 RawScores::Skipped => {}
                 RawScores::Same(raw) => {
-                    score_of_every_node += weight * normalized(*plugin, raw, raw)
+                    score_of_every_node += weight * normalize_score(*plugin, raw, raw)
                 }
                 RawScores::PerNode => {
                     normalize(*plugin, column);
@@ -217,9 +230,9 @@ impl Scorer<'_> {
     /// from others.
     pub(super) fn has_relative_scores(&self) -> bool {
         self.cluster.has_soft_taints()
-            || self.prefers_nodes()
+            || self.has_preferred_node_affinity()
             || !self.template.pod.spread.is_empty()
-            || interpod::is_relevant(self.cluster, self.template, self.profile)
+            || interpod::affects_template(self.cluster, self.template, self.profile)
     }
 
     /// Returns, for each of `nodes` in order, the scores of all plugins that apply.
@@ -268,7 +281,9 @@ impl Scorer<'_> {
                     nodes.iter().map(|node| taint::raw_score(pod, cluster.existing_node(*node))),
                 );
             }
-            Plugin::NodeAffinity if !self.prefers_nodes() => return RawScores::Skipped,
+            Plugin::NodeAffinity if !self.has_preferred_node_affinity() => {
+                return RawScores::Skipped;
+            }
             Plugin::NodeAffinity => {
                 column.extend(nodes.iter().map(|node| self.node_affinity_score(*node)))
             }
@@ -311,7 +326,7 @@ impl Scorer<'_> {
         RawScores::PerNode
     }
 
-    /*>>has_preferred_node_affinity*/ pub(super) fn prefers_nodes(&self) -> bool {
+    pub(super) fn has_preferred_node_affinity(&self) -> bool {
         !self.template.pod.node_affinity.preferred.is_empty()
             || !self.profile.added_affinity.is_empty()
     }
@@ -329,10 +344,10 @@ impl Scorer<'_> {
 fn normalize(plugin: Plugin, scores: &mut [i64]) {
     match plugin {
         Plugin::TaintToleration => {
-            share_of_max(scores);
+            scale_to_max(scores);
             scores.iter_mut().for_each(|score| *score = SCORE_MAX - *score);
         }
-        Plugin::NodeAffinity => share_of_max(scores),
+        Plugin::NodeAffinity => scale_to_max(scores),
         Plugin::PodTopologySpread => spread::normalize(scores),
         Plugin::InterPodAffinity => interpod::normalize(scores),
         Plugin::NodeResourcesFit
@@ -342,14 +357,14 @@ fn normalize(plugin: Plugin, scores: &mut [i64]) {
 }
 
 /// Returns the normalised value of `raw`, where `max` is the plugin's largest raw score.
-/*>>normalize_score*/ pub(super) fn normalized(plugin: Plugin, raw: i64, max: i64) -> i64 {
+pub(super) fn normalize_score(plugin: Plugin, raw: i64, max: i64) -> i64 {
     let mut scores = [raw, max];
     normalize(plugin, &mut scores);
     scores[0]
 }
 
 /// Scales `scores` so that the largest becomes 100. If the largest is 0, all stay 0.
-/*>>scale_to_max*/ fn share_of_max(scores: &mut [i64]) {
+fn scale_to_max(scores: &mut [i64]) {
     let max = scores.iter().max().copied().unwrap_or(0);
     if max > 0 {
         scores.iter_mut().for_each(|score| *score = SCORE_MAX * *score / max);

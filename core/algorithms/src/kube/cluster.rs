@@ -9,18 +9,18 @@ mod label_index;
 
 pub(super) use rows::{NodeCapacity, NodeStatus, ResourceUsage};
 
-use super::demand::{CPU, Demand, MEMORY, RESOURCES, ResourceId};
+use super::demand::{BUILTIN_RESOURCES, CPU, Demand, MEMORY, ResourceId};
 use super::label::Labels;
 use super::node::Node;
 use super::pod::PodTemplate;
 use super::taint::{self, Effect};
 use super::topology::Domains;
-use super::{Invalid, image};
+use super::{ValidationError, image};
 use label_index::LabelIndex;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 
 /// The ID of a node. Nodes are numbered in the order in which they were added to the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -45,7 +45,7 @@ impl NodeId {
 
 /// The state of a pod that is bound to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>BoundPod*/ pub struct Bound {
+pub struct BoundPod {
     /// The pod's template.
     pub template: TemplateId,
     /// The node that the pod is bound to.
@@ -57,9 +57,12 @@ impl NodeId {
     pub terminating: bool,
 }
 
+/// The older name of [`BoundPod`].
+pub use self::BoundPod as Bound;
+
 /// A pod template with the values that are precomputed from it.
 #[derive(Clone, Debug)]
-/*>>PreparedTemplate*/ pub(super) struct Template {
+pub(super) struct PreparedTemplate {
     pub(super) pod: Arc<PodTemplate>,
     pub(super) demand: Demand,
     /// The tagged image names of all containers, including init containers.
@@ -81,7 +84,7 @@ pub struct Cluster {
     other_usage: Vec<Vec<ResourceUsage>>,
     pods_by_node: Vec<Vec<PodId>>,
     by_name: BTreeMap<String, NodeId>,
-    templates: Vec<Arc<Template>>,
+    templates: Vec<Arc<PreparedTemplate>>,
     by_template: BTreeMap<Arc<PodTemplate>, TemplateId>,
     by_label: Arc<LabelIndex>,
     /// The domains of each topology that a template names, computed on demand and kept until labels
@@ -91,7 +94,7 @@ pub struct Cluster {
     taint_classes: Arc<OnceLock<Vec<u32>>>,
     /// The bound pods of each template.
     pods_by_template: Vec<BTreeSet<PodId>>,
-    pods: Vec<Option<Bound>>,
+    pods: Vec<Option<BoundPod>>,
     free_pod_ids: Vec<PodId>,
     namespaces: BTreeMap<String, Labels>,
     /// The nodes that have each image, sorted by ID, with the image's size on each.
@@ -103,7 +106,7 @@ pub struct Cluster {
 impl Default for Cluster {
     fn default() -> Self {
         Self {
-            resources: RESOURCES.map(str::to_owned).to_vec(),
+            resources: BUILTIN_RESOURCES.map(str::to_owned).to_vec(),
             nodes: Vec::new(),
             statuses: Vec::new(),
             capacities: Vec::new(),
@@ -150,12 +153,12 @@ impl Cluster {
     }
 
     /// Returns the bound pod with this ID, if it exists.
-    pub fn pod(&self, pod: PodId) -> Option<&Bound> {
+    pub fn pod(&self, pod: PodId) -> Option<&BoundPod> {
         self.pods.get(pod.0 as usize)?.as_ref()
     }
 
     /// Returns all bound pods in ID order.
-    pub fn pods(&self) -> impl Iterator<Item = (PodId, &Bound)> {
+    pub fn pods(&self) -> impl Iterator<Item = (PodId, &BoundPod)> {
         self.pods
             .iter()
             .enumerate()
@@ -190,14 +193,17 @@ impl Cluster {
     /// # Errors
     ///
     /// Returns an error if the name is already in use, or a quantity is negative or exceeds 2⁵³.
-    pub(super) fn add_node(&mut self, node: Node) -> Result<NodeId, Invalid> {
+    pub(super) fn add_node(&mut self, node: Node) -> Result<NodeId, ValidationError> {
         node.check()?;
         if self.by_name.contains_key(&node.name) {
-            return Err(Invalid::new("name", format!("there is a node {:?} already", node.name)));
+            return Err(ValidationError::new(
+                "name",
+                format!("there is a node {:?} already", node.name),
+            ));
         }
         let id = NodeId(self.nodes.len() as u32);
         self.nodes.push(None);
-        self.statuses.push(NodeStatus::Gone);
+        self.statuses.push(NodeStatus::Removed);
         let unused = ResourceUsage::default();
         self.capacities.push(NodeCapacity { cpu: unused, memory: unused, pods: 0, pods_max: 0 });
         self.other_usage.iter_mut().for_each(|column| column.push(unused));
@@ -212,13 +218,16 @@ impl Cluster {
     ///
     /// Returns an error if the node does not exist, another node has the new name, or a quantity is
     /// negative or exceeds 2⁵³.
-    pub(super) fn update_node(&mut self, id: NodeId, node: Node) -> Result<(), Invalid> {
+    pub(super) fn update_node(&mut self, id: NodeId, node: Node) -> Result<(), ValidationError> {
         node.check()?;
         if self.node(id).is_none() {
-            return Err(Invalid::new("id", format!("there is no node {}", id.0)));
+            return Err(ValidationError::new("id", format!("there is no node {}", id.0)));
         }
         if self.node_named(&node.name).is_some_and(|other| other != id) {
-            return Err(Invalid::new("name", format!("there is a node {:?} already", node.name)));
+            return Err(ValidationError::new(
+                "name",
+                format!("there is a node {:?} already", node.name),
+            ));
         }
         self.set_node(id, Some(node));
         Ok(())
@@ -253,13 +262,13 @@ impl Cluster {
         }
         self.capacities[index].pods_max =
             node.as_ref().map_or(0, |node| node.pods_max.unwrap_or(u32::MAX));
-        self.statuses[index] = NodeStatus::Gone;
+        self.statuses[index] = NodeStatus::Removed;
         if let Some(mut node) = node {
             node.images = node
                 .images
                 .into_iter()
-                .map(|(image, size)| (image::with_tag(&image), size))
-                .gather();
+                .map(|(image, size)| (image::with_default_tag(&image), size))
+                .collect_ordered();
             self.statuses[index] = NodeStatus::from_node(&node);
             self.by_name.insert(node.name.clone(), id);
             self.soft_tainted_count += u32::from(has_soft_taint(&node));
@@ -276,28 +285,31 @@ impl Cluster {
     /// # Errors
     ///
     /// Returns an error with the field's path if a field of `pod` is invalid.
-    pub(super) fn add_template(&mut self, pod: PodTemplate) -> Result<TemplateId, Invalid> {
+    pub(super) fn add_template(&mut self, pod: PodTemplate) -> Result<TemplateId, ValidationError> {
         if let Some(existing) = self.by_template.get(&pod) {
             return Ok(*existing);
         }
         pod.check()?;
         let demand = Demand::new(&pod, |resource| self.intern_resource(resource))?;
         let containers = pod.init_containers.iter().chain(&pod.containers);
-        let images = containers.map(|container| image::with_tag(&container.image)).collect();
+        let images =
+            containers.map(|container| image::with_default_tag(&container.image)).collect();
         let selects_nodes = pod.node_name.is_some()
             || !pod.node_selector.is_empty()
             || pod.node_affinity.required.is_some();
         let id = TemplateId(self.templates.len() as u32);
         Arc::make_mut(&mut self.by_label).add(id, &pod);
         let spread_keys = pod.spread.iter().map(|constraint| &constraint.topology_key);
-        for key in spread_keys.chain(pod.terms().into_iter().map(|term| &term.topology_key)) {
+        for key in
+            spread_keys.chain(pod.interpod_terms().into_iter().map(|term| &term.topology_key))
+        {
             self.topologies.entry(key.clone()).or_default();
         }
         let avoids_unschedulable = taint::avoids_unschedulable(&pod);
         let pod = Arc::new(pod);
         self.by_template.insert(pod.clone(), id);
         self.pods_by_template.push(BTreeSet::new());
-        self.templates.push(Arc::new(Template {
+        self.templates.push(Arc::new(PreparedTemplate {
             pod,
             demand,
             images,
@@ -312,13 +324,16 @@ impl Cluster {
     /// # Errors
     ///
     /// Returns an error if the node does not exist, or if its total requests would overflow.
-    pub(super) fn bind(&mut self, bound: Bound) -> Result<PodId, Invalid> {
+    pub(super) fn bind(&mut self, bound: BoundPod) -> Result<PodId, ValidationError> {
         if self.node(bound.node).is_none() {
-            return Err(Invalid::new("node", format!("there is no node {}", bound.node.0)));
+            return Err(ValidationError::new("node", format!("there is no node {}", bound.node.0)));
         }
         let template = self.templates[bound.template.0 as usize].clone();
         if !self.can_add(bound.node, &template.demand) {
-            return Err(Invalid::new("requests", "all pods of the node together request too much"));
+            return Err(ValidationError::new(
+                "requests",
+                "all pods of the node together request too much",
+            ));
         }
         self.add_usage(bound.node, &template.demand, 1);
         let pod = self.free_pod_ids.pop().unwrap_or_else(|| {
@@ -332,7 +347,7 @@ impl Cluster {
     }
 
     /// Removes `pod` from its node and returns its state, or returns `None` if it does not exist.
-    pub(super) fn unbind(&mut self, pod: PodId) -> Option<Bound> {
+    pub(super) fn unbind(&mut self, pod: PodId) -> Option<BoundPod> {
         let bound = self.pods.get_mut(pod.0 as usize)?.take()?;
         let template = self.templates[bound.template.0 as usize].clone();
         self.add_usage(bound.node, &template.demand, -1);

@@ -1,8 +1,12 @@
 //! Resource requests of a pod, resource by resource.
 //!
-//! Containers run concurrently, so their requests are summed. Init containers run one at a time beforehand, so the largest counts if it exceeds that sum. The overhead is added on top. For the `NodeResourcesFit` score only, a container without a CPU or memory request counts as 100 millicores or 200 MiB, so that nodes full of such pods do not appear empty. An explicit 0 stays 0.
+//! Containers run concurrently, so their requests are summed. Init containers run one at a time
+//! beforehand, so the largest counts if it exceeds that sum. The overhead is added on top. For the
+//! `NodeResourcesFit` score only, a container without a CPU or memory request counts as 100
+//! millicores or 200 MiB, so that nodes full of such pods do not appear empty. An explicit 0
+//! stays 0.
 
-use super::Invalid;
+use super::ValidationError;
 use super::node::Quantities;
 use super::pod::{Container, PodTemplate};
 use switchyard_base::order::Sort as _;
@@ -17,7 +21,7 @@ pub(super) const MEMORY: ResourceId = 1;
 pub(super) const EPHEMERAL_STORAGE: ResourceId = 2;
 
 /// The names of the resources that every cluster knows.
-/*>>BUILTIN_RESOURCES*/ pub(super) const RESOURCES: [&str; 3] = ["cpu", "memory", "ephemeral-storage"];
+pub(super) const BUILTIN_RESOURCES: [&str; 3] = ["cpu", "memory", "ephemeral-storage"];
 
 /// The CPU (millicores) and memory (bytes) assumed for a container that specifies no request.
 const DEFAULTS: [i64; 2] = [100, 200 << 20];
@@ -41,11 +45,11 @@ impl Demand {
     pub(super) fn new(
         pod: &PodTemplate,
         mut intern: impl FnMut(&str) -> ResourceId,
-    ) -> Result<Self, Invalid> {
+    ) -> Result<Self, ValidationError> {
         let mut demand = Self::default();
-        for (index, resource) in RESOURCES[..=MEMORY].iter().enumerate() {
-            demand.requested[index] = amount(pod, resource, 0)?;
-            demand.nonzero_requested[index] = amount(pod, resource, DEFAULTS[index])?;
+        for (index, resource) in BUILTIN_RESOURCES[..=MEMORY].iter().enumerate() {
+            demand.requested[index] = pod_request(pod, resource, 0)?;
+            demand.nonzero_requested[index] = pod_request(pod, resource, DEFAULTS[index])?;
         }
         let containers = pod.containers.iter().chain(&pod.init_containers);
         let named = containers
@@ -53,8 +57,8 @@ impl Demand {
         let mut names: Vec<&str> = named.chain(pod.overhead.keys()).map(String::as_str).collect();
         names.order_by(Ord::cmp);
         names.dedup();
-        for name in names.into_iter().filter(|name| !RESOURCES[..=MEMORY].contains(name)) {
-            let amount = amount(pod, name, 0)?;
+        for name in names.into_iter().filter(|name| !BUILTIN_RESOURCES[..=MEMORY].contains(name)) {
+            let amount = pod_request(pod, name, 0)?;
             if amount > 0 {
                 demand.other_requests.push((intern(name), amount));
             }
@@ -68,7 +72,7 @@ impl Demand {
     }
 }
 
-/*>>pod_request*/ fn amount(pod: &PodTemplate, resource: &str, default: i64) -> Result<i64, Invalid> {
+fn pod_request(pod: &PodTemplate, resource: &str, default: i64) -> Result<i64, ValidationError> {
     let request_of =
         |container: &Container| i128::from(container.requested(resource).unwrap_or(default));
     let containers_sum: i128 = pod.containers.iter().map(request_of).sum();
@@ -77,7 +81,7 @@ impl Demand {
     let amount = containers_sum.max(init_max) + overhead;
     let in_range = i64::try_from(amount).ok().filter(|amount| *amount <= QUANTITY_MAX);
     in_range.ok_or_else(|| {
-        Invalid::new(
+        ValidationError::new(
             format!("requests.{resource}"),
             format!("{amount} in all is more than {QUANTITY_MAX}"),
         )
@@ -85,12 +89,12 @@ impl Demand {
 }
 
 /// Checks that every quantity is from 0 to `QUANTITY_MAX`.
-/*>>check_quantities*/ pub(super) fn check(quantities: &Quantities, path: &str) -> Result<(), Invalid> {
+pub(super) fn check_quantities(quantities: &Quantities, path: &str) -> Result<(), ValidationError> {
     match quantities.iter().find(|(_, amount)| !(0..=QUANTITY_MAX).contains(*amount)) {
         None => Ok(()),
         Some((resource, amount)) => {
             let message = format!("expected a whole number from 0 to {QUANTITY_MAX}, not {amount}");
-            Err(Invalid::new(format!("{path}.{resource}"), message))
+            Err(ValidationError::new(format!("{path}.{resource}"), message))
         }
     }
 }
@@ -161,7 +165,7 @@ mod tests {
             invalid.to_string(),
             "requests.cpu: 18014398509481984 in all is more than 9007199254740992"
         );
-        let invalid = check(&quantities(&[("memory", -1)]), "requests").unwrap_err();
+        let invalid = check_quantities(&quantities(&[("memory", -1)]), "requests").unwrap_err();
         assert_eq!(
             invalid.to_string(),
             "requests.memory: expected a whole number from 0 to 9007199254740992, not -1"

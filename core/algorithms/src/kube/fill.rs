@@ -4,7 +4,7 @@
 //! filters and node-local scores are therefore computed once and updated incrementally, whereas
 //! separate decisions would recompute them for every pod.
 
-use super::attempt::{Attempt, Scorer, is_eligible};
+use super::attempt::{Attempt, Scorer, passes_node_filters};
 use super::cluster::{NodeId, TemplateId};
 use super::node_local::NodeLocalPlugins;
 use super::scheduler::Scheduler;
@@ -14,7 +14,7 @@ impl Scheduler {
     /// goes where [`Self::schedule`] would put it with no sampling and with ties going to the first
     /// node. The decisions are not recorded in the history.
     #[doc(hidden)]
-    /*>>fill_with_pods*/ pub fn fill(&mut self, id: TemplateId, max_pods: usize) {
+    pub fn fill_with_pods(&mut self, id: TemplateId, max_pods: usize) {
         // The filters borrow a copy of the cluster, because binding pods mutates the original.
         let initial = self.cluster().clone();
         let template = initial.template(id);
@@ -23,7 +23,7 @@ impl Scheduler {
         let eligible = initial
             .nodes()
             .map(|(node, _)| node)
-            .filter(|node| is_eligible(&initial, template, *node));
+            .filter(|node| passes_node_filters(&initial, template, *node));
         let mut candidates: Vec<(NodeId, i32)> =
             eligible.filter_map(|node| Some((node, local_plugins.score_if_fits(node)?))).collect();
         let mut nodes = Vec::new();
@@ -45,7 +45,7 @@ impl Scheduler {
                 return;
             };
             let Ok(pod) = self.bind(id, best, 0) else { return };
-            attempt.update(self.cluster().pod(pod).expect("it was just bound"), 1);
+            attempt.adjust_pod_counts(self.cluster().pod(pod).expect("it was just bound"), 1);
             let index = candidates.partition_point(|(node, _)| *node < best);
             match NodeLocalPlugins::new(self.cluster(), template, self.profile())
                 .score_if_fits(best)
@@ -54,5 +54,11 @@ impl Scheduler {
                 None => drop(candidates.remove(index)),
             }
         }
+    }
+
+    /// The older name of [`Self::fill_with_pods`].
+    #[doc(hidden)]
+    pub fn fill(&mut self, id: TemplateId, max_pods: usize) {
+        self.fill_with_pods(id, max_pods)
     }
 }

@@ -98,7 +98,8 @@ pub enum Reason {
         count: i64,
         /// The incoming pod's contribution: 1 if it matches the selector itself, otherwise 0.
         own: i64,
-        /// Number of matching pods in the emptiest domain, or 0 if there are fewer than `min_domains` domains.
+        /// Number of matching pods in the emptiest domain, or 0 if there are fewer than
+        /// `min_domains` domains.
         least: i64,
         /// The largest allowed difference from the emptiest domain.
         max_skew: u32,
@@ -249,7 +250,7 @@ impl NodeVerdict {
     /// did.
     pub fn status(&self) -> Status {
         match &self.outcome {
-            Outcome::Rejected(rejections) => status(rejections),
+            Outcome::Rejected(rejections) => first_filter_status(rejections),
             Outcome::Scored { .. } | Outcome::NotLookedAt => Status::Fits,
         }
     }
@@ -257,7 +258,7 @@ impl NodeVerdict {
 
 /// Returns the most severe status from the first filter in `rejections`, or `Status::Fits` if the
 /// list is empty.
-/*>>first_filter_status*/ pub(super) fn status(rejections: &[Rejection]) -> Status {
+pub(super) fn first_filter_status(rejections: &[Rejection]) -> Status {
     let first = rejections.first().map(|first| first.filter);
     let from_first_filter = rejections.iter().filter(|rejection| Some(rejection.filter) == first);
     from_first_filter.map(|rejection| rejection.status).max().unwrap_or(Status::Fits)
@@ -285,7 +286,7 @@ impl Funnel {
     /// Returns a one-line reason why the pod is pending, in the style of Kubernetes:
     /// `0/3 nodes are available: 2 NodeResourcesFit, 1 TaintToleration`. Returns `None` if the pod
     /// was placed.
-    /*>>pending_reason*/ pub fn pending(&self) -> Option<String> {
+    pub fn pending_reason(&self) -> Option<String> {
         if self.winner.is_some() {
             return None;
         }
@@ -309,5 +310,10 @@ impl Funnel {
         } else {
             format!("0/{nodes} nodes are available: {}", counts.join(", "))
         })
+    }
+
+    /// The older name of [`Self::pending_reason`].
+    pub fn pending(&self) -> Option<String> {
+        self.pending_reason()
     }
 }

@@ -2,7 +2,7 @@
 //! are computed from these on demand, so a decision that is never explained only stores a few
 //! numbers.
 
-use super::cluster::{Bound, Cluster, NodeId, PodId, TemplateId};
+use super::cluster::{BoundPod, Cluster, NodeId, PodId, TemplateId};
 use super::label::Labels;
 use super::node::Node;
 use super::scheduler::Decision;
@@ -10,13 +10,13 @@ use std::collections::VecDeque;
 
 /// Capacity of the undo log, per retained decision. If the log overflows, decisions older than its
 /// first entry can no longer be explained.
-/*>>CHANGES_PER_DECISION*/ const CHANGES_MAX: usize = 16;
+const CHANGES_PER_DECISION: usize = 16;
 
 /// A change to the cluster, with the data needed to undo it.
 #[derive(Clone, Debug)]
 pub(super) enum Change {
     Bound(PodId),
-    Unbound(Bound),
+    Unbound(BoundPod),
     /// A changed node and its previous description, or `None` if the node was added.
     Node(NodeId, Option<Box<Node>>),
     Terminating(PodId),
@@ -32,7 +32,7 @@ pub(super) struct PastDecision {
     pub(super) template: TemplateId,
     pub(super) decision: Decision,
     /// Index of the node at which the scan started.
-    /*>>scan_start*/ pub(super) start: usize,
+    pub(super) scan_start: usize,
 }
 
 /// Recent decisions and the undo log needed to explain them.
@@ -61,7 +61,11 @@ impl History {
         self.change_count += 1;
         // Changes before the first remembered decision are never undone.
         if !self.decisions.is_empty() {
-            push(&mut self.changes, change, self.max_decisions.saturating_mul(CHANGES_MAX));
+            push_bounded(
+                &mut self.changes,
+                change,
+                self.max_decisions.saturating_mul(CHANGES_PER_DECISION),
+            );
         }
     }
 
@@ -71,8 +75,9 @@ impl History {
         decision: Decision,
         start: usize,
     ) {
-        let past = PastDecision { changes: self.change_count, template, decision, start };
-        push(&mut self.decisions, past, self.max_decisions);
+        let past =
+            PastDecision { changes: self.change_count, template, decision, scan_start: start };
+        push_bounded(&mut self.decisions, past, self.max_decisions);
     }
 
     /// Returns the number of retained decisions that can still be explained.
@@ -82,7 +87,11 @@ impl History {
     }
 
     /// Returns a past decision and the cluster as it was then. `ago` is 0 for the latest decision.
-    /*>>reconstruct_decision*/ pub(super) fn recall(&self, current: &Cluster, ago: usize) -> Option<(PastDecision, Cluster)> {
+    pub(super) fn reconstruct_decision(
+        &self,
+        current: &Cluster,
+        ago: usize,
+    ) -> Option<(PastDecision, Cluster)> {
         let past = *self.decisions.iter().rev().take(self.len()).nth(ago)?;
         let mut cluster = current.clone();
         let changes_since = (self.change_count - past.changes) as usize;
@@ -92,7 +101,7 @@ impl History {
 }
 
 /// Appends `item` to `queue`, and drops the oldest item if the length would exceed `max`.
-/*>>push_bounded*/ fn push<T>(queue: &mut VecDeque<T>, item: T, max: usize) {
+fn push_bounded<T>(queue: &mut VecDeque<T>, item: T, max: usize) {
     if max > 0 {
         if queue.len() == max {
             queue.pop_front();

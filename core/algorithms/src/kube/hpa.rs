@@ -1,21 +1,32 @@
 //! The horizontal pod autoscaler: how many pods there should be.
 //!
-//! The replica count is multiplied by the ratio of the measured value to the target, unless that ratio is within the tolerance around 1. Pods without a measurement are assigned values that dampen the change. A pod with missing metrics counts as using its full request, or the target if that is higher, when scaling down, and nothing when scaling up. An unready pod counts as using nothing when scaling up. If these assumptions reverse the direction, the count stays the same. As in upstream Kubernetes, the calculation uses doubles and rounds up.
+//! The replica count is multiplied by the ratio of the measured value to the target, unless that
+//! ratio is within the tolerance around 1. Pods without a measurement are assigned values that
+//! dampen the change. A pod with missing metrics counts as using its full request, or the target if
+//! that is higher, when scaling down, and nothing when scaling up. An unready pod counts as using
+//! nothing when scaling up. If these assumptions reverse the direction, the count stays the same.
+//! As in upstream Kubernetes, the calculation uses doubles and rounds up.
 //!
-//! [`Autoscaler`] turns these recommendations into scaling steps. It stays within its bounds, scales no faster than its policies allow, and does not scale down past a recommendation from the stabilisation window.
+//! [`Autoscaler`] turns these recommendations into scaling steps. It stays within its bounds,
+//! scales no faster than its policies allow, and does not scale down past a recommendation from the
+//! stabilisation window.
 
 mod behavior;
 
-pub use behavior::{Autoscaler, Behavior, Policy, PolicyKind, Select, Step};
+pub use behavior::{Autoscaler, Behavior, Policy, PolicyKind, Select, SelectPolicy, Step};
 
-use super::Invalid;
+use super::ValidationError;
 use switchyard_base::clock::Time;
 
 impl Autoscaler {
     /// Creates an autoscaler that has `replicas` pods at time 0, with replica bounds and scale-up
     /// and scale-down behaviours. `replicas` counts as a recommendation, so there is no scale-down
     /// within the first stabilisation window.
-    /*>>with_initial_replicas*/ pub fn starting(replicas: u32, [min, max]: [u32; 2], [up, down]: [Behavior; 2]) -> Self {
+    pub fn with_initial_replicas(
+        replicas: u32,
+        [min, max]: [u32; 2],
+        [up, down]: [Behavior; 2],
+    ) -> Self {
         let mut autoscaler = Self::new(replicas, replicas);
         autoscaler.up = up;
         autoscaler.down = down;
@@ -23,6 +34,11 @@ impl Autoscaler {
         autoscaler.min = min;
         autoscaler.max = max;
         autoscaler
+    }
+
+    /// The older name of [`Self::with_initial_replicas`].
+    pub fn starting(replicas: u32, [min, max]: [u32; 2], [up, down]: [Behavior; 2]) -> Self {
+        Self::with_initial_replicas(replicas, [min, max], [up, down])
     }
 }
 
@@ -39,12 +55,15 @@ pub enum Usage {
 
 /// A pod whose use of a resource is measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>PodMeasurement*/ pub struct Measured {
+pub struct PodMeasurement {
     /// The amount of the resource that the pod requests; at least 0.
     pub request: i64,
     /// The pod's usage, in the same unit as `request`.
     pub usage: Usage,
 }
+
+/// The older name of [`PodMeasurement`].
+pub use self::PodMeasurement as Measured;
 
 /// The deviation of the usage ratio from 1 within which the autoscaler does not scale.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -74,19 +93,19 @@ impl Tolerance {
 ///
 /// Returns an error if `pods` is empty, no ready pod has metrics, or the pods with metrics request
 /// nothing.
-/*>>replicas_for_utilization*/ pub fn by_utilization(
+pub fn replicas_for_utilization(
     current: u32,
     target_percent: u32,
-    pods: &[Measured],
+    pods: &[PodMeasurement],
     tolerance: Tolerance,
-) -> Result<u32, Invalid> {
+) -> Result<u32, ValidationError> {
     let fallback_percent = i64::from(target_percent.max(100));
     let fallback_usage = |request: i64| i128::from(request) * i128::from(fallback_percent) / 100;
     let ratio = |counted: &[(i64, i128)]| {
         let usage: i128 = counted.iter().map(|(_, usage)| usage).sum();
         let requests: i128 = counted.iter().map(|(request, _)| i128::from(*request)).sum();
         match requests {
-            0 => Err(Invalid::new(
+            0 => Err(ValidationError::new(
                 "pods",
                 "the pods with metrics request nothing: there is no utilization",
             )),
@@ -96,19 +115,22 @@ impl Tolerance {
     recommend_by_usage(current, pods, fallback_usage, ratio, tolerance)
 }
 
+/// The older name of [`replicas_for_utilization`].
+pub use self::replicas_for_utilization as by_utilization;
+
 /// Returns the recommended replica count for a target mean of a per-pod metric.
 ///
 /// # Errors
 ///
 /// Returns an error if `values` is empty, or no ready pod has a value.
-/*>>replicas_for_pod_metric*/ pub fn by_pod_value(
+pub fn replicas_for_pod_metric(
     current: u32,
     target: u64,
     values: &[Usage],
     tolerance: Tolerance,
-) -> Result<u32, Invalid> {
-    let pods: Vec<Measured> =
-        values.iter().map(|usage| Measured { request: 0, usage: *usage }).collect();
+) -> Result<u32, ValidationError> {
+    let pods: Vec<PodMeasurement> =
+        values.iter().map(|usage| PodMeasurement { request: 0, usage: *usage }).collect();
     let ratio = |counted: &[(i64, i128)]| {
         let sum: i128 = counted.iter().map(|(_, usage)| usage).sum();
         Ok((sum / counted.len() as i128) as f64 / target as f64)
@@ -116,9 +138,18 @@ impl Tolerance {
     recommend_by_usage(current, &pods, |_| i128::from(target), ratio, tolerance)
 }
 
+/// The older name of [`replicas_for_pod_metric`].
+pub use self::replicas_for_pod_metric as by_pod_value;
+
 /// Returns the recommended replica count for a target value of an object metric or external metric.
 /// `ready` is the number of ready pods.
-/*>>replicas_for_value*/ pub fn by_value(current: u32, ready: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
+pub fn replicas_for_value(
+    current: u32,
+    ready: u32,
+    value: u64,
+    target: u64,
+    tolerance: Tolerance,
+) -> u32 {
     let ratio = value as f64 / target as f64;
     match current {
         0 => ratio.ceil() as u32,
@@ -127,9 +158,17 @@ impl Tolerance {
     }
 }
 
+/// The older name of [`replicas_for_value`].
+pub use self::replicas_for_value as by_value;
+
 /// Returns the recommended replica count when `target` applies to `value` divided by the number of
 /// pods.
-/*>>replicas_for_average_value*/ pub fn by_value_per_pod(current: u32, value: u64, target: u64, tolerance: Tolerance) -> u32 {
+pub fn replicas_for_average_value(
+    current: u32,
+    value: u64,
+    target: u64,
+    tolerance: Tolerance,
+) -> u32 {
     let ratio = value as f64 / (target as f64 * f64::from(current));
     // With no pods, the ratio is infinite or NaN.
     if ratio.is_nan() || tolerance.covers(ratio) {
@@ -139,21 +178,26 @@ impl Tolerance {
     }
 }
 
-/// Returns the recommended replica count for a metric that is measured on each pod. `fallback_usage` maps a request to the usage assumed for a pod without metrics when scaling down. `ratio` computes the usage-to-target ratio from `(request, usage)` pairs.
+/// The older name of [`replicas_for_average_value`].
+pub use self::replicas_for_average_value as by_value_per_pod;
+
+/// Returns the recommended replica count for a metric that is measured on each pod.
+/// `fallback_usage` maps a request to the usage assumed for a pod without metrics when scaling
+/// down. `ratio` computes the usage-to-target ratio from `(request, usage)` pairs.
 fn recommend_by_usage(
     current: u32,
-    pods: &[Measured],
+    pods: &[PodMeasurement],
     fallback_usage: impl Fn(i64) -> i128,
-    ratio: impl Fn(&[(i64, i128)]) -> Result<f64, Invalid>,
+    ratio: impl Fn(&[(i64, i128)]) -> Result<f64, ValidationError>,
     tolerance: Tolerance,
-) -> Result<u32, Invalid> {
+) -> Result<u32, ValidationError> {
     if pods.is_empty() {
-        return Err(Invalid::new("pods", "expected at least one pod, not 0"));
+        return Err(ValidationError::new("pods", "expected at least one pod, not 0"));
     }
     let mut counted = Vec::new();
     let mut missing = Vec::new();
     let mut unready = Vec::new();
-    for Measured { request, usage } in pods {
+    for PodMeasurement { request, usage } in pods {
         match usage {
             Usage::Ready(Some(usage)) => counted.push((*request, i128::from(*usage))),
             Usage::Ready(None) => missing.push(*request),
@@ -162,7 +206,7 @@ fn recommend_by_usage(
         }
     }
     if counted.is_empty() {
-        return Err(Invalid::new("pods", "no ready pod has metrics"));
+        return Err(ValidationError::new("pods", "no ready pod has metrics"));
     }
     let measured_ratio = ratio(&counted)?;
     let ready = counted.len();
@@ -200,11 +244,11 @@ mod tests {
 
     const TOLERANCE: Tolerance = Tolerance { up: 0.1, down: 0.1 };
 
-    fn pods(usages: &[Usage]) -> Vec<Measured> {
-        usages.iter().map(|usage| Measured { request: 1_000, usage: *usage }).collect()
+    fn pods(usages: &[Usage]) -> Vec<PodMeasurement> {
+        usages.iter().map(|usage| PodMeasurement { request: 1_000, usage: *usage }).collect()
     }
 
-    /*>>ready_with_usage*/ fn used(usage: i64) -> Usage {
+    fn ready_with_usage(usage: i64) -> Usage {
         Usage::Ready(Some(usage))
     }
 
@@ -212,31 +256,42 @@ mod tests {
     fn utilization_decides_how_many_pods_there_should_be() {
         use Usage::{Ignored, Ready, Unready};
         for (current, target, usages, expected) in [
-            (3, 30, &[used(300), used(500), used(700)][..], 5),
+            (3, 30, &[ready_with_usage(300), ready_with_usage(500), ready_with_usage(700)][..], 5),
             // Exactly at the edge of the tolerance, and just beyond.
-            (10, 100, &[used(1_100); 10], 10),
-            (10, 100, &[used(1_110); 10], 12),
-            (10, 100, &[used(900); 10], 10),
-            (10, 100, &[used(890); 10], 9),
+            (10, 100, &[ready_with_usage(1_100); 10], 10),
+            (10, 100, &[ready_with_usage(1_110); 10], 12),
+            (10, 100, &[ready_with_usage(900); 10], 10),
+            (10, 100, &[ready_with_usage(890); 10], 9),
             // Unready pods count as using nothing when scaling up, and are left out when scaling
             // down.
-            (3, 30, &[Unready, used(500), used(700)], 4),
-            (3, 30, &[used(400), Unready, Unready], 3),
-            (5, 50, &[used(100), used(300), used(500), Unready, Unready], 2),
+            (3, 30, &[Unready, ready_with_usage(500), ready_with_usage(700)], 4),
+            (3, 30, &[ready_with_usage(400), Unready, Unready], 3),
+            (
+                5,
+                50,
+                &[
+                    ready_with_usage(100),
+                    ready_with_usage(300),
+                    ready_with_usage(500),
+                    Unready,
+                    Unready,
+                ],
+                2,
+            ),
             // Pods with missing metrics count as using their full request when scaling down, and
             // nothing when scaling up.
-            (4, 100, &[used(400), used(95), Ready(None), Ready(None)], 3),
-            (2, 100, &[used(1_900), Ready(None)], 2),
-            (2, 100, &[used(1_000), Ready(None)], 2),
-            (2, 100, &[used(600), Ready(None)], 2),
+            (4, 100, &[ready_with_usage(400), ready_with_usage(95), Ready(None), Ready(None)], 3),
+            (2, 100, &[ready_with_usage(1_900), Ready(None)], 2),
+            (2, 100, &[ready_with_usage(1_000), Ready(None)], 2),
+            (2, 100, &[ready_with_usage(600), Ready(None)], 2),
             // If the target exceeds 100 %, a pod with missing metrics counts as using the target.
-            (2, 200, &[used(500), Ready(None)], 2),
-            (2, 400, &[used(500), Ready(None)], 2),
-            (3, 50, &[Unready, used(2_000), Ready(None)], 4),
-            (2, 30, &[used(500), used(700), Ignored, Ignored], 4),
-            (1, 50, &[used(0)], 0),
+            (2, 200, &[ready_with_usage(500), Ready(None)], 2),
+            (2, 400, &[ready_with_usage(500), Ready(None)], 2),
+            (3, 50, &[Unready, ready_with_usage(2_000), Ready(None)], 4),
+            (2, 30, &[ready_with_usage(500), ready_with_usage(700), Ignored, Ignored], 4),
+            (1, 50, &[ready_with_usage(0)], 0),
         ] {
-            let actual = by_utilization(current, target, &pods(usages), TOLERANCE);
+            let actual = replicas_for_utilization(current, target, &pods(usages), TOLERANCE);
             assert_eq!(actual, Ok(expected), "{usages:?} at {target} %");
         }
     }
@@ -247,23 +302,26 @@ mod tests {
             (vec![], "pods: expected at least one pod, not 0"),
             (pods(&[Usage::Ready(None), Usage::Unready]), "pods: no ready pod has metrics"),
             (
-                vec![Measured { request: 0, usage: used(5) }],
+                vec![PodMeasurement { request: 0, usage: ready_with_usage(5) }],
                 "pods: the pods with metrics request nothing: there is no utilization",
             ),
         ] {
-            assert_eq!(by_utilization(1, 50, &pods, TOLERANCE).unwrap_err().to_string(), message);
+            assert_eq!(
+                replicas_for_utilization(1, 50, &pods, TOLERANCE).unwrap_err().to_string(),
+                message
+            );
         }
     }
 
     #[test]
     fn values_decide_how_many_pods_there_should_be() {
-        let usages = [used(20_000), used(10_000), used(30_000)];
-        assert_eq!(by_pod_value(3, 15_000, &usages, TOLERANCE), Ok(4));
-        assert_eq!(by_pod_value(3, 20_000, &usages, TOLERANCE), Ok(3));
+        let usages = [ready_with_usage(20_000), ready_with_usage(10_000), ready_with_usage(30_000)];
+        assert_eq!(replicas_for_pod_metric(3, 15_000, &usages, TOLERANCE), Ok(4));
+        assert_eq!(replicas_for_pod_metric(3, 20_000, &usages, TOLERANCE), Ok(3));
         // A pod without a value counts as the target when scaling down, and as 0 when scaling up.
-        let usages = [used(5_000), used(5_000), Usage::Ready(None)];
-        assert_eq!(by_pod_value(3, 20_000, &usages, TOLERANCE), Ok(2));
-        assert_eq!(by_pod_value(3, 3_000, &usages, TOLERANCE), Ok(4));
+        let usages = [ready_with_usage(5_000), ready_with_usage(5_000), Usage::Ready(None)];
+        assert_eq!(replicas_for_pod_metric(3, 20_000, &usages, TOLERANCE), Ok(2));
+        assert_eq!(replicas_for_pod_metric(3, 3_000, &usages, TOLERANCE), Ok(4));
         for (current, ready, value, target, expected) in [
             (3, 3, 20_000, 15_000, 4),
             (3, 1, 50_000, 10_000, 5),
@@ -271,7 +329,7 @@ mod tests {
             (0, 0, 9, 4, 3),
             (0, 0, 0, 4, 0),
         ] {
-            assert_eq!(by_value(current, ready, value, target, TOLERANCE), expected);
+            assert_eq!(replicas_for_value(current, ready, value, target, TOLERANCE), expected);
         }
         for (current, value, target, expected) in [
             (3, 20_000, 5_000, 4),
@@ -280,7 +338,7 @@ mod tests {
             (0, 10, 4, 3),
             (0, 0, 4, 0),
         ] {
-            assert_eq!(by_value_per_pod(current, value, target, TOLERANCE), expected);
+            assert_eq!(replicas_for_average_value(current, value, target, TOLERANCE), expected);
         }
     }
 }

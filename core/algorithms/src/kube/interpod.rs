@@ -11,13 +11,13 @@
 //! `hard_pod_affinity_weight` for each required affinity term of the existing pod that the incoming
 //! pod matches. The sums are scaled so that the lowest is 0 and the highest is 100.
 
-use super::cluster::{Bound, Cluster, NodeId, Template, TemplateId};
+use super::cluster::{BoundPod, Cluster, NodeId, PreparedTemplate, TemplateId};
 use super::funnel::Reason;
 use super::label::{Labels, Selector};
 use super::pod::{PodTemplate, Weighted};
 use super::profile::Profile;
 use super::topology::Domains;
-use super::{Invalid, SCORE_MAX};
+use super::{SCORE_MAX, ValidationError};
 use std::rc::Rc;
 use switchyard_base::order;
 
@@ -40,9 +40,12 @@ pub struct PodTerm {
 }
 
 impl PodTerm {
-    pub(super) fn check(&self) -> Result<(), Invalid> {
+    pub(super) fn check(&self) -> Result<(), ValidationError> {
         if self.topology_key.is_empty() {
-            Err(Invalid::new("topology_key", "expected the name of a label, not an empty text"))
+            Err(ValidationError::new(
+                "topology_key",
+                "expected the name of a label, not an empty text",
+            ))
         } else {
             Ok(())
         }
@@ -50,7 +53,7 @@ impl PodTerm {
 
     /// Returns whether this term, which belongs to `owner`, matches pods of `other`.
     #[doc(hidden)]
-    /*>>matches_pod*/ pub fn covers(&self, cluster: &Cluster, owner: &PodTemplate, other: &PodTemplate) -> bool {
+    pub fn matches_pod(&self, cluster: &Cluster, owner: &PodTemplate, other: &PodTemplate) -> bool {
         let same_namespace_only = self.namespaces.is_empty() && self.namespace_selector.is_none();
         let by_labels = |selector: &Selector| match cluster.namespace(&other.namespace) {
             Some(labels) => selector.matches(labels),
@@ -101,7 +104,7 @@ impl<'a> DomainCounts<'a> {
 
     /// Returns the counter and name of the node's domain in topology `key`, or `(0, "")` if there
     /// is none.
-    /*>>count_and_domain*/ fn get(&self, key: &str, node: NodeId) -> (i64, &'a str) {
+    fn count_and_domain(&self, key: &str, node: NodeId) -> (i64, &'a str) {
         let found = self.by_topology.iter().find(|(domains, _)| domains.key == key);
         let entry = found.and_then(|(domains, counts)| {
             domains.domain_of(node).map(|domain| (counts[domain], domains.value(domain)))
@@ -124,15 +127,15 @@ struct PairAffinity<'a> {
     meets_affinity: bool,
     /// The topology key of each anti-affinity term of the incoming pod that matches the template's
     /// pods.
-    /*>>incoming_anti_affinity_keys*/ refused_by: Vec<&'a str>,
+    incoming_anti_affinity_keys: Vec<&'a str>,
     /// The topology key of each anti-affinity term of the template's pods that matches the incoming
     /// pod.
-    /*>>existing_anti_affinity_keys*/ refuses: Vec<&'a str>,
+    existing_anti_affinity_keys: Vec<&'a str>,
 }
 
 /// The inter-pod affinity filter for one incoming pod.
 #[derive(Clone, Debug)]
-/*>>PodAffinityFilter*/ pub(super) struct PodFilter<'a> {
+pub(super) struct PodAffinityFilter<'a> {
     cluster: &'a Cluster,
     pod: &'a PodTemplate,
     /// The templates that a required term links to the incoming pod, in ID order.
@@ -142,15 +145,15 @@ struct PairAffinity<'a> {
     /// Total number of affinity matches in all domains.
     total_affinity_matches: i64,
     /// Per-domain matches of the incoming pod's anti-affinity terms.
-    /*>>incoming_anti_affinity_matches*/ refused: DomainCounts<'a>,
+    incoming_anti_affinity_matches: DomainCounts<'a>,
     /// Per-domain anti-affinity terms of existing pods that match the incoming pod.
-    /*>>existing_anti_affinity_matches*/ refusing: DomainCounts<'a>,
+    existing_anti_affinity_matches: DomainCounts<'a>,
 }
 
-impl<'a> PodFilter<'a> {
+impl<'a> PodAffinityFilter<'a> {
     /// Creates the filter, or returns `None` if no required affinity or anti-affinity applies to
     /// the pod.
-    pub(super) fn new(cluster: &'a Cluster, template: &'a Template) -> Option<Self> {
+    pub(super) fn new(cluster: &'a Cluster, template: &'a PreparedTemplate) -> Option<Self> {
         let pod = &*template.pod;
         let has_required_terms = !pod.affinity.is_empty() || !pod.anti_affinity.is_empty();
         let pair_with =
@@ -174,18 +177,18 @@ impl<'a> PodFilter<'a> {
             pairs: pairs.into(),
             affinity_matches,
             total_affinity_matches: 0,
-            refused: incoming_anti_affinity_matches,
-            refusing: existing_anti_affinity_matches,
+            incoming_anti_affinity_matches,
+            existing_anti_affinity_matches,
         };
         for (_, other) in with_bound_pods {
-            cluster.pods_of(other).for_each(|bound| filter.update(bound, 1));
+            cluster.pods_of(other).for_each(|bound| filter.adjust_pod_counts(bound, 1));
         }
         Some(filter)
     }
 
     /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1)
     /// its node.
-    /*>>adjust_pod_counts*/ pub(super) fn update(&mut self, bound: &Bound, sign: i64) {
+    pub(super) fn adjust_pod_counts(&mut self, bound: &BoundPod, sign: i64) {
         let Ok(index) = self.pairs.binary_search_by_key(&bound.template, |(id, _)| *id) else {
             return;
         };
@@ -197,11 +200,11 @@ impl<'a> PodFilter<'a> {
                 self.total_affinity_matches += if counted { sign } else { 0 };
             }
         }
-        for key in &pair.refused_by {
-            self.refused.add(self.cluster, key, bound.node, sign);
+        for key in &pair.incoming_anti_affinity_keys {
+            self.incoming_anti_affinity_matches.add(self.cluster, key, bound.node, sign);
         }
-        for key in &pair.refuses {
-            self.refusing.add(self.cluster, key, bound.node, sign);
+        for key in &pair.existing_anti_affinity_keys {
+            self.existing_anti_affinity_matches.add(self.cluster, key, bound.node, sign);
         }
     }
 
@@ -213,28 +216,35 @@ impl<'a> PodFilter<'a> {
             self.pod
                 .affinity
                 .iter()
-                .all(|term| self.affinity_matches.get(&term.topology_key, node).0 > 0)
+                .all(|term| self.affinity_matches.count_and_domain(&term.topology_key, node).0 > 0)
         };
-        let is_first_of_group = || self.total_affinity_matches == 0 && self.unmet_affinity(node).is_none();
-        self.refused.sum(node) == 0 && self.refusing.sum(node) == 0 && (is_met() || is_first_of_group())
+        let is_first_of_group =
+            || self.total_affinity_matches == 0 && self.unmet_affinity(node).is_none();
+        self.incoming_anti_affinity_matches.sum(node) == 0
+            && self.existing_anti_affinity_matches.sum(node) == 0
+            && (is_met() || is_first_of_group())
     }
 
     /// Returns the reason why `node` fails the filter, if it does.
     pub(super) fn rejection(&self, node: NodeId) -> Option<Reason> {
         self.unmet_affinity(node).or_else(|| {
             let refused = self.pod.anti_affinity.iter().find_map(|term| {
-                let (count, domain) = self.refused.get(&term.topology_key, node);
+                let (count, domain) =
+                    self.incoming_anti_affinity_matches.count_and_domain(&term.topology_key, node);
                 (count > 0).then(|| Reason::Refused {
                     key: term.topology_key.clone(),
                     domain: domain.to_owned(),
                 })
             });
             refused.or_else(|| {
-                self.refusing.by_topology.iter().find_map(|(domains, counts)| {
-                    let domain = domains.domain_of(node).filter(|domain| counts[*domain] > 0)?;
-                    let domain = domains.value(domain).to_owned();
-                    Some(Reason::RefusedByOthers { key: domains.key.clone(), domain })
-                })
+                self.existing_anti_affinity_matches.by_topology.iter().find_map(
+                    |(domains, counts)| {
+                        let domain =
+                            domains.domain_of(node).filter(|domain| counts[*domain] > 0)?;
+                        let domain = domains.value(domain).to_owned();
+                        Some(Reason::RefusedByOthers { key: domains.key.clone(), domain })
+                    },
+                )
             })
         })
     }
@@ -246,7 +256,7 @@ impl<'a> PodFilter<'a> {
             else {
                 return Some(Reason::NoTopology { key: term.topology_key.clone() });
             };
-            if self.affinity_matches.get(&term.topology_key, node).0 <= 0 {
+            if self.affinity_matches.count_and_domain(&term.topology_key, node).0 <= 0 {
                 first_unmet.get_or_insert((&term.topology_key, domain));
             }
         }
@@ -261,27 +271,33 @@ impl<'a> PairAffinity<'a> {
     /// Computes the relation between `pod` and `other`, or returns `None` if no required term links
     /// them.
     fn new(cluster: &Cluster, pod: &'a PodTemplate, other: &'a PodTemplate) -> Option<Self> {
-        let refused_by = pod.anti_affinity.iter().filter(|term| term.covers(cluster, pod, other));
-        let refuses = other.anti_affinity.iter().filter(|term| term.covers(cluster, other, pod));
+        let refused_by =
+            pod.anti_affinity.iter().filter(|term| term.matches_pod(cluster, pod, other));
+        let refuses =
+            other.anti_affinity.iter().filter(|term| term.matches_pod(cluster, other, pod));
         let pair = Self {
             meets_affinity: !pod.affinity.is_empty() && meets_all_terms(cluster, pod, other),
-            refused_by: refused_by.map(|term| term.topology_key.as_str()).collect(),
-            refuses: refuses.map(|term| term.topology_key.as_str()).collect(),
+            incoming_anti_affinity_keys: refused_by
+                .map(|term| term.topology_key.as_str())
+                .collect(),
+            existing_anti_affinity_keys: refuses.map(|term| term.topology_key.as_str()).collect(),
         };
-        (pair.meets_affinity || !pair.refused_by.is_empty() || !pair.refuses.is_empty())
-            .then_some(pair)
+        (pair.meets_affinity
+            || !pair.incoming_anti_affinity_keys.is_empty()
+            || !pair.existing_anti_affinity_keys.is_empty())
+        .then_some(pair)
     }
 }
 
 fn meets_all_terms(cluster: &Cluster, pod: &PodTemplate, other: &PodTemplate) -> bool {
-    pod.affinity.iter().all(|term| term.covers(cluster, pod, other))
+    pod.affinity.iter().all(|term| term.matches_pod(cluster, pod, other))
 }
 
 /// Appends the raw score of each of `nodes` to `scores`. Returns `false` and appends nothing if no
 /// term applies anywhere.
 pub(super) fn raw_scores(
     cluster: &Cluster,
-    template: &Template,
+    template: &PreparedTemplate,
     profile: &Profile,
     nodes: &[NodeId],
     scores: &mut Vec<i64>,
@@ -310,7 +326,7 @@ fn preferences<'a>(
     pod: &'a PodTemplate,
     other: &'a PodTemplate,
 ) -> Vec<(&'a str, i64)> {
-    let covered = |term: &PodTerm, owner, other| term.covers(cluster, owner, other);
+    let covered = |term: &PodTerm, owner, other| term.matches_pod(cluster, owner, other);
     let weighted = |terms: &'a [Weighted<PodTerm>], owner, other, sign: i64| {
         let terms = terms.iter().filter(move |preferred| covered(&preferred.term, owner, other));
         terms.map(move |preferred| {
@@ -329,7 +345,11 @@ fn preferences<'a>(
 }
 
 /// Returns whether the inter-pod affinity filter or score can affect pods of `template`.
-/*>>affects_template*/ pub(super) fn is_relevant(cluster: &Cluster, template: &Template, profile: &Profile) -> bool {
+pub(super) fn affects_template(
+    cluster: &Cluster,
+    template: &PreparedTemplate,
+    profile: &Profile,
+) -> bool {
     let pod = &*template.pod;
     let interacts = |id: TemplateId| {
         let other = cluster.pod_template(id);
@@ -337,7 +357,7 @@ fn preferences<'a>(
             && (PairAffinity::new(cluster, pod, other).is_some()
                 || !preferences(cluster, profile, pod, other).is_empty())
     };
-    pod.has_terms() || cluster.related_templates(pod).into_iter().any(interacts)
+    pod.has_interpod_terms() || cluster.related_templates(pod).into_iter().any(interacts)
 }
 
 /// Scales `scores` so that the lowest is 0 and the highest is 100. If all are equal, all become 0.

@@ -3,7 +3,7 @@
 //! A selector is a list of requirements that must all hold. Where Kubernetes makes a selector
 //! optional, an absent selector matches nothing and an empty one matches everything.
 
-use super::Invalid;
+use super::ValidationError;
 use std::collections::BTreeMap;
 use std::fmt;
 use switchyard_base::order::Sort as _;
@@ -69,14 +69,20 @@ impl Requirement {
         key: impl Into<String>,
         operator: Operator,
         mut values: Vec<String>,
-    ) -> Result<Self, Invalid> {
+    ) -> Result<Self, ValidationError> {
         let key = key.into();
         if key.is_empty() {
-            return Err(Invalid::new("key", "expected the name of a label, not an empty text"));
+            return Err(ValidationError::new(
+                "key",
+                "expected the name of a label, not an empty text",
+            ));
         }
         values.order_by(Ord::cmp);
         let count_error = |expected: &str| {
-            Err(Invalid::new("values", format!("expected {expected}, not {}", values.len())))
+            Err(ValidationError::new(
+                "values",
+                format!("expected {expected}, not {}", values.len()),
+            ))
         };
         let test = match operator {
             Operator::In | Operator::NotIn if values.is_empty() => {
@@ -92,7 +98,10 @@ impl Requirement {
             Operator::Gt | Operator::Lt => {
                 let [value] = &values[..] else { return count_error("one whole number") };
                 let bound = value.parse().map_err(|_| {
-                    Invalid::new("values", format!("expected a whole number, not {value:?}"))
+                    ValidationError::new(
+                        "values",
+                        format!("expected a whole number, not {value:?}"),
+                    )
                 })?;
                 if operator == Operator::Gt { Test::Above(bound) } else { Test::Below(bound) }
             }
@@ -131,7 +140,7 @@ pub struct Selector(Vec<Requirement>);
 impl Selector {
     /// Returns the requirements, each as the arguments of [`Requirement::new`].
     #[doc(hidden)]
-    /*>>requirement_parts*/ pub fn parts(&self) -> impl Iterator<Item = (&str, Operator, Vec<String>)> {
+    pub fn requirement_parts(&self) -> impl Iterator<Item = (&str, Operator, Vec<String>)> {
         self.0.iter().map(|Requirement { key, test }| {
             let (operator, values) = match test {
                 Test::In(values) => (Operator::In, values.clone()),

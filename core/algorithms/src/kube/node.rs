@@ -3,7 +3,7 @@
 use super::label::Labels;
 use super::pod::PodTemplate;
 use super::taint::Taint;
-use super::{Invalid, affinity, demand, taint};
+use super::{ValidationError, affinity, demand, taint};
 use std::collections::BTreeMap;
 
 /// Amounts by resource name: `cpu` in millicores, `memory` in bytes, and others in units.
@@ -31,12 +31,17 @@ pub struct Node {
 impl Node {
     /// Returns whether the node's name, labels and taints allow `pod`, regardless of free
     /// resources. Daemon sets choose their nodes with this check.
-    /*>>is_eligible_for*/ pub fn suits(&self, pod: &PodTemplate) -> bool {
-        affinity::admits(pod, self) && taint::untolerated(pod, self).is_none()
+    pub fn is_eligible_for(&self, pod: &PodTemplate) -> bool {
+        affinity::admits(pod, self) && taint::first_untolerated(pod, self).is_none()
     }
 
-    pub(super) fn check(&self) -> Result<(), Invalid> {
-        demand::check(&self.allocatable, "allocatable")?;
-        demand::check(&self.images, "images")
+    /// The older name of [`Self::is_eligible_for`].
+    pub fn suits(&self, pod: &PodTemplate) -> bool {
+        self.is_eligible_for(pod)
+    }
+
+    pub(super) fn check(&self) -> Result<(), ValidationError> {
+        demand::check_quantities(&self.allocatable, "allocatable")?;
+        demand::check_quantities(&self.images, "images")
     }
 }

@@ -2,7 +2,7 @@
 
 use super::allocation::{BalanceScorer, FastScores, FitScorer};
 use super::attempt::Attempt;
-use super::cluster::{Cluster, NodeCapacity, NodeId, NodeStatus, Template};
+use super::cluster::{Cluster, NodeCapacity, NodeId, NodeStatus, PreparedTemplate};
 use super::fit;
 use super::image::ImageScorer;
 use super::profile::{Plugin, Profile};
@@ -14,7 +14,7 @@ const INFEASIBLE: i64 = i64::MIN;
 /// The score plugins that depend only on the individual node, each with its weight.
 pub(super) struct NodeLocalPlugins<'a> {
     cluster: &'a Cluster,
-    template: &'a Template,
+    template: &'a PreparedTemplate,
     fit: (i64, FitScorer<'a>),
     /// The balanced allocation scorer, or `None` if the plugin is skipped.
     balanced: Option<(i64, BalanceScorer)>,
@@ -25,7 +25,11 @@ pub(super) struct NodeLocalPlugins<'a> {
 }
 
 impl<'a> NodeLocalPlugins<'a> {
-    pub(super) fn new(cluster: &'a Cluster, template: &'a Template, profile: &'a Profile) -> Self {
+    pub(super) fn new(
+        cluster: &'a Cluster,
+        template: &'a PreparedTemplate,
+        profile: &'a Profile,
+    ) -> Self {
         let weight = |plugin| profile.weight(plugin);
         let fit = FitScorer::new(cluster, template, &profile.strategy, &profile.fit_resources);
         let fit = (weight(Plugin::NodeResourcesFit), fit);
@@ -70,7 +74,7 @@ impl<'a> NodeLocalPlugins<'a> {
     /// Most pods request only CPU and memory and have no other constraints, and most nodes have
     /// both and are neither tainted nor cordoned. That case takes a fast path with only a few
     /// comparisons and the score arithmetic.
-    /*>>collect_top_nodes*/ pub(super) fn offer_all(&self, attempt: &Attempt, top_nodes: &mut TopNodes) {
+    pub(super) fn collect_top_nodes(&self, attempt: &Attempt, top_nodes: &mut TopNodes) {
         let cluster = self.cluster;
         let demand = &self.template.demand;
         let is_simple_pod = attempt.needs_only_capacity()
@@ -81,7 +85,7 @@ impl<'a> NodeLocalPlugins<'a> {
         let [cpu, memory] =
             demand.requested.map(|requested| if requested == 0 { i64::MIN } else { requested });
         for (node, status, capacity) in cluster.node_rows(0..cluster.node_id_count()) {
-            let fast_score = fast.filter(|_| status == NodeStatus::Plain).and_then(|fast| {
+            let fast_score = fast.filter(|_| status == NodeStatus::Unrestricted).and_then(|fast| {
                 if cpu > capacity.cpu.free()
                     || memory > capacity.memory.free()
                     || capacity.pods >= capacity.pods_max
@@ -94,7 +98,7 @@ impl<'a> NodeLocalPlugins<'a> {
                 if attempt.admits(node) { self.score(node, capacity) } else { INFEASIBLE }
             });
             if score >= top_nodes.score {
-                top_nodes.offer(node, score);
+                top_nodes.insert_if_top(node, score);
             }
         }
     }

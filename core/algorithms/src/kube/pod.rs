@@ -6,7 +6,7 @@ use super::label::{Labels, Selector};
 use super::node::Quantities;
 use super::spread::{SpreadConstraint, WhenUnsatisfiable};
 use super::taint::Toleration;
-use super::{Invalid, demand};
+use super::{ValidationError, demand};
 
 /// One container of a pod.
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -76,7 +76,7 @@ pub struct PodTemplate {
 impl PodTemplate {
     /// Returns whether the pod has any inter-pod affinity or anti-affinity term. Such terms can
     /// also affect pods that are scheduled later.
-    /*>>has_interpod_terms*/ pub(super) fn has_terms(&self) -> bool {
+    pub(super) fn has_interpod_terms(&self) -> bool {
         !(self.affinity.is_empty()
             && self.anti_affinity.is_empty()
             && self.preferred_affinity.is_empty()
@@ -84,7 +84,7 @@ impl PodTemplate {
     }
 
     /// Returns all inter-pod affinity and anti-affinity terms, required and preferred.
-    /*>>interpod_terms*/ pub(super) fn terms(&self) -> Vec<&PodTerm> {
+    pub(super) fn interpod_terms(&self) -> Vec<&PodTerm> {
         let preferred = self
             .preferred_affinity
             .iter()
@@ -100,11 +100,11 @@ impl PodTemplate {
             .iter()
             .filter(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
         hard.map(|constraint| &constraint.selector)
-            .chain(self.terms().into_iter().map(|term| &term.selector))
+            .chain(self.interpod_terms().into_iter().map(|term| &term.selector))
             .flatten()
     }
 
-    pub(super) fn check(&self) -> Result<(), Invalid> {
+    pub(super) fn check(&self) -> Result<(), ValidationError> {
         for (field, containers) in
             [("containers", &self.containers), ("init_containers", &self.init_containers)]
         {
@@ -112,7 +112,7 @@ impl PodTemplate {
                 for (subfield, quantities) in
                     [("requests", &container.requests), ("limits", &container.limits)]
                 {
-                    demand::check(quantities, subfield)
+                    demand::check_quantities(quantities, subfield)
                         .map_err(|invalid| invalid.with_parent(&format!("{field}[{index}]")))?;
                 }
                 if let Some((resource, limit)) =
@@ -121,14 +121,14 @@ impl PodTemplate {
                     })
                 {
                     let message = format!("expected at least what is requested, not {limit}");
-                    return Err(Invalid::new(
+                    return Err(ValidationError::new(
                         format!("{field}[{index}].limits.{resource}"),
                         message,
                     ));
                 }
             }
         }
-        demand::check(&self.overhead, "overhead")?;
+        demand::check_quantities(&self.overhead, "overhead")?;
         self.node_affinity.check().map_err(|invalid| invalid.with_parent("node_affinity"))?;
         for (index, constraint) in self.spread.iter().enumerate() {
             constraint
@@ -158,10 +158,13 @@ impl PodTemplate {
     }
 }
 
-pub(super) fn check_weight(weight: i32) -> Result<(), Invalid> {
+pub(super) fn check_weight(weight: i32) -> Result<(), ValidationError> {
     if (0..=100).contains(&weight) {
         Ok(())
     } else {
-        Err(Invalid::new("weight", format!("expected a whole number from 0 to 100, not {weight}")))
+        Err(ValidationError::new(
+            "weight",
+            format!("expected a whole number from 0 to 100, not {weight}"),
+        ))
     }
 }

@@ -17,7 +17,7 @@
 //! node.
 
 use super::attempt::Attempt;
-use super::cluster::{Bound, Cluster, NodeCapacity, NodeId, PodId, ResourceUsage, TemplateId};
+use super::cluster::{BoundPod, Cluster, NodeCapacity, NodeId, PodId, ResourceUsage, TemplateId};
 use super::demand::{CPU, MEMORY, ResourceId};
 use super::fit;
 use super::funnel::{self, Status};
@@ -28,7 +28,7 @@ use switchyard_base::order;
 /// A limit on how many matching pods may be evicted: the parts of a `PodDisruptionBudget` that
 /// preemption uses.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-/*>>DisruptionBudget*/ pub struct Budget {
+pub struct DisruptionBudget {
     /// The namespace of the pods.
     pub namespace: String,
     /// Selector for the protected pods. `None` and an empty selector both match no pod.
@@ -36,6 +36,9 @@ use switchyard_base::order;
     /// Number of matching pods that may currently be evicted.
     pub allowed: i64,
 }
+
+/// The older name of [`DisruptionBudget`].
+pub use self::DisruptionBudget as Budget;
 
 /// A preemption plan: a node, and the pods to evict from it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -51,7 +54,11 @@ pub struct Preemption {
 impl Scheduler {
     /// Returns the node and victims with which a pod of `template` could be placed. Returns `None`
     /// if preemption helps on no node, or if it is needed and the template never preempts.
-    pub fn preempt(&self, template: TemplateId, budgets: &[Budget]) -> Option<Preemption> {
+    pub fn preempt(
+        &self,
+        template: TemplateId,
+        budgets: &[DisruptionBudget],
+    ) -> Option<Preemption> {
         let cluster = self.cluster();
         let attempt = Attempt::new(cluster, template);
         if let Some((node, _)) = cluster.nodes().find(|(node, _)| attempt.admits(*node)) {
@@ -63,9 +70,10 @@ impl Scheduler {
         let mut matcher =
             BudgetMatcher { budgets, budgets_by_template: vec![None; cluster.templates().len()] };
         let candidates = cluster.nodes().filter_map(|(node, _)| {
-            let is_resolvable = funnel::status(&attempt.rejections(node)) == Status::Unschedulable;
+            let is_resolvable =
+                funnel::first_filter_status(&attempt.rejections(node)) == Status::Unschedulable;
             is_resolvable
-                .then(|| victims(cluster, &attempt, template, node, &mut matcher))
+                .then(|| select_victims(cluster, &attempt, template, node, &mut matcher))
                 .flatten()
         });
         let keyed = candidates.map(|candidate| (cost(cluster, &candidate), candidate));
@@ -89,18 +97,18 @@ fn cost(cluster: &Cluster, candidate: &Preemption) -> (u32, i32, i64, usize, i64
 
 /// Returns the victims on `node`, or `None` if the pod does not fit even after all pods of lower
 /// priority are removed.
-/*>>select_victims*/ fn victims(
+fn select_victims(
     cluster: &Cluster,
     attempt: &Attempt,
     template: TemplateId,
     node: NodeId,
     matcher: &mut BudgetMatcher,
 ) -> Option<Preemption> {
-    let priority = |bound: &Bound| cluster.pod_template(bound.template).priority;
+    let priority = |bound: &BoundPod| cluster.pod_template(bound.template).priority;
     let incoming_priority = cluster.pod_template(template).priority;
     let node_pods =
         cluster.pods_on(node).iter().filter_map(|pod| Some((*pod, *cluster.pod(*pod)?)));
-    let mut preemptible: Vec<(PodId, Bound)> =
+    let mut preemptible: Vec<(PodId, BoundPod)> =
         node_pods.filter(|(_, bound)| priority(bound) < incoming_priority).collect();
     if preemptible.is_empty() {
         return None;
@@ -111,20 +119,20 @@ fn cost(cluster: &Cluster, candidate: &Preemption) -> (u32, i32, i64, usize, i64
         let importance = !(priority(bound) as u32 ^ 1 << 31);
         let start = order::unsigned_key(bound.start);
         // The 96-bit key is the 32 bits of `importance` followed by the 64 bits of `start`.
-(u64::from(importance) << 32 | start >> 32, start as u32)
+        (u64::from(importance) << 32 | start >> 32, start as u32)
     });
     let mut trial = Trial::new(cluster, attempt.clone(), template, node);
     preemptible.iter().for_each(|(_, bound)| trial.update(bound, -1));
     if !trial.fits() {
         return None;
     }
-    let violating = matcher.violating(cluster, &preemptible);
+    let violating = matcher.violation_flags(cluster, &preemptible);
     let mut is_victim = vec![false; preemptible.len()];
     let mut violations = 0;
     for violates_budget in [true, false] {
         for index in (0..preemptible.len()).filter(|index| violating[*index] == violates_budget) {
             let (_, bound) = &preemptible[index];
-trial.update(bound, 1);
+            trial.update(bound, 1);
             if !trial.fits() {
                 trial.update(bound, -1);
                 is_victim[index] = true;
@@ -144,20 +152,20 @@ trial.update(bound, 1);
 /// The disruption budgets, with a cache of the budgets that select each template. Matching them
 /// again on every node would cost O(pods × budgets).
 struct BudgetMatcher<'a> {
-    budgets: &'a [Budget],
+    budgets: &'a [DisruptionBudget],
     budgets_by_template: Vec<Option<Vec<usize>>>,
 }
 
 impl BudgetMatcher<'_> {
     /// Returns, for each of `pods`, whether its eviction violates a budget if all are evicted in
     /// order, most important first.
-    /*>>violation_flags*/ fn violating(&mut self, cluster: &Cluster, pods: &[(PodId, Bound)]) -> Vec<bool> {
+    fn violation_flags(&mut self, cluster: &Cluster, pods: &[(PodId, BoundPod)]) -> Vec<bool> {
         let budgets = self.budgets;
         let mut allowed: Vec<i64> = budgets.iter().map(|budget| budget.allowed).collect();
-        let violates = |(_, bound): &(PodId, Bound)| {
+        let violates = |(_, bound): &(PodId, BoundPod)| {
             let pod = cluster.pod_template(bound.template);
             let selects = |index: &usize| {
-                let Budget { namespace, selector, .. } = &budgets[*index];
+                let DisruptionBudget { namespace, selector, .. } = &budgets[*index];
                 let selector = selector
                     .as_ref()
                     .filter(|selector| !selector.is_empty() && !pod.labels.is_empty());
@@ -199,7 +207,7 @@ impl<'a> Trial<'a> {
     }
 
     /// Adds (`sign` is 1) or removes (`sign` is -1) a bound pod.
-    fn update(&mut self, bound: &Bound, sign: i64) {
+    fn update(&mut self, bound: &BoundPod, sign: i64) {
         let demand = &self.cluster.template(bound.template).demand;
         self.capacity.pods = self.capacity.pods.wrapping_add_signed(sign as i32);
         self.capacity.cpu.requested += sign * demand.requested[CPU];
@@ -207,7 +215,7 @@ impl<'a> Trial<'a> {
         for (resource, usage) in &mut self.other_usage {
             usage.requested += sign * demand.other_request(*resource);
         }
-        self.attempt.update(bound, sign);
+        self.attempt.adjust_pod_counts(bound, sign);
     }
 
     /// Returns whether the incoming pod fits now. Name, labels and taints are not checked again,
@@ -216,7 +224,7 @@ impl<'a> Trial<'a> {
         let usage = |resource: ResourceId| {
             let found = self.other_usage.iter().find(|(id, _)| *id == resource);
             let (_, usage) = found.expect("every resource that the pod asks for is there");
-usage
+            usage
         };
         fit::fits(&self.cluster.template(self.template).demand, &self.capacity, usage)
             && self.attempt.passes_pod_filters(self.node)

@@ -3,7 +3,7 @@
 use super::affinity::NodeTerm;
 use super::allocation::Strategy;
 use super::pod::{Weighted, check_weight};
-use super::{Invalid, NodeAffinity};
+use super::{NodeAffinity, ValidationError};
 use serde::Serialize;
 
 /// The largest allowed sum of all plugin weights.
@@ -74,7 +74,8 @@ impl Plugin {
         (Self::ImageLocality, 1),
     ];
 
-    /// Returns whether the plugin scores a node without regard to the pods on other nodes or to which other nodes are feasible.
+    /// Returns whether the plugin scores a node without regard to the pods on other nodes or to
+    /// which other nodes are feasible.
     pub(super) fn is_node_local(self) -> bool {
         matches!(
             self,
@@ -98,7 +99,7 @@ pub enum Sampling {
 impl Sampling {
     /// Returns the number of feasible nodes after which a scan stops, in a cluster of `nodes`
     /// nodes.
-    /*>>feasible_nodes_to_find*/ pub fn enough(self, nodes: usize) -> usize {
+    pub fn feasible_nodes_to_find(self, nodes: usize) -> usize {
         const NODES_MIN: usize = 100;
         const BASE_PERCENT: usize = 50;
         const NODES_PER_PERCENT: usize = 125;
@@ -112,6 +113,11 @@ impl Sampling {
                 .max(NODES_MIN),
             Self::Percentage(percent) => (nodes * usize::from(percent) / 100).max(NODES_MIN),
         }
+    }
+
+    /// The older name of [`Self::feasible_nodes_to_find`].
+    pub fn enough(self, nodes: usize) -> usize {
+        self.feasible_nodes_to_find(nodes)
     }
 }
 
@@ -133,7 +139,8 @@ pub enum Tie {
 /// The method for finding the best node. Both methods make the same decisions.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Search {
-    /// A tournament tree of nodes if scores depend only on the individual node and sampling is off, and otherwise a scan.
+    /// A tournament tree of nodes if scores depend only on the individual node and sampling is off,
+    /// and otherwise a scan.
     #[default]
     Index,
     /// A scan of the nodes, as far as the profile's sampling requires.
@@ -194,7 +201,7 @@ impl Profile {
     /// # Errors
     ///
     /// Returns an error if a weight is out of range.
-    pub(super) fn check(&self) -> Result<(), Invalid> {
+    pub(super) fn check(&self) -> Result<(), ValidationError> {
         let mut sum = 0;
         for (index, (_, weight)) in self.weights.iter().enumerate() {
             sum += weight;
@@ -202,13 +209,13 @@ impl Profile {
                 let message = format!(
                     "expected weights from 0 up, together at most {WEIGHTS_MAX}, not {weight}"
                 );
-                return Err(Invalid::new(format!("weights[{index}]"), message));
+                return Err(ValidationError::new(format!("weights[{index}]"), message));
             }
         }
         for (index, (_, weight)) in self.fit_resources.iter().enumerate() {
             if !(1..=100).contains(weight) {
                 let message = format!("expected a whole number from 1 to 100, not {weight}");
-                return Err(Invalid::new(format!("fit_resources[{index}]"), message));
+                return Err(ValidationError::new(format!("fit_resources[{index}]"), message));
             }
         }
         if check_weight(self.hard_pod_affinity_weight).is_err() {
@@ -216,7 +223,7 @@ impl Profile {
                 "expected a whole number from 0 to 100, not {}",
                 self.hard_pod_affinity_weight
             );
-            return Err(Invalid::new("hard_pod_affinity_weight", message));
+            return Err(ValidationError::new("hard_pod_affinity_weight", message));
         }
         let added = NodeAffinity { required: None, preferred: self.added_affinity.clone() };
         added.check().map_err(|invalid| invalid.with_parent("added_affinity"))
@@ -239,13 +246,13 @@ mod tests {
             (6_000, 40, 2_400),
         ] {
             assert_eq!(
-                Sampling::Percentage(percent).enough(nodes),
+                Sampling::Percentage(percent).feasible_nodes_to_find(nodes),
                 expected,
                 "{nodes} nodes at {percent} %"
             );
         }
-        assert_eq!(Sampling::Percentage(100).enough(5_000), 5_000);
-        assert_eq!(Sampling::Percentage(1).enough(5_000), 100);
-        assert_eq!(Sampling::All.enough(5_000), 5_000);
+        assert_eq!(Sampling::Percentage(100).feasible_nodes_to_find(5_000), 5_000);
+        assert_eq!(Sampling::Percentage(1).feasible_nodes_to_find(5_000), 100);
+        assert_eq!(Sampling::All.feasible_nodes_to_find(5_000), 5_000);
     }
 }

@@ -1,16 +1,16 @@
 //! The scheduler, which owns a cluster and chooses nodes for pods.
 
-use super::Invalid;
+use super::ValidationError;
 use super::attempt::{Attempt, Scorer};
-use super::cluster::{Bound, Cluster, NodeId, PodId, TemplateId};
+use super::cluster::{BoundPod, Cluster, NodeId, PodId, TemplateId};
 use super::funnel::{Funnel, NodeVerdict, Outcome, PluginScore, Rejection};
 use super::history::{Change, History};
-use super::index::Index;
 use super::label::Labels;
 use super::node::Node;
 use super::node_local::NodeLocalPlugins;
 use super::pod::PodTemplate;
 use super::profile::{Plugin, Profile, Sampling, Search, Tie};
+use super::score_index::ScoreIndex;
 use super::top_nodes::TopNodes;
 use std::collections::BTreeMap;
 use switchyard_base::rng::Rng;
@@ -44,12 +44,12 @@ pub struct Scheduler {
     cluster: Cluster,
     profile: Profile,
     /// The score index, or `None` if every decision scans the nodes.
-    index: Option<Index>,
+    index: Option<ScoreIndex>,
     history: History,
     /// The random stream for breaking ties, or `None` if the first node wins.
     rng: Option<Rng>,
     /// Index of the node at which the next scan starts.
-    /*>>scan_start*/ start: usize,
+    scan_start: usize,
     scratch: Scratch,
 }
 
@@ -66,17 +66,17 @@ impl Scheduler {
     /// # Errors
     ///
     /// Returns an error if a weight is out of range.
-    pub fn new(profile: Profile) -> Result<Self, Invalid> {
+    pub fn new(profile: Profile) -> Result<Self, ValidationError> {
         profile.check()?;
         let rng = match profile.tie {
             Tie::First => None,
             Tie::Random { seed } => Some(Rng::stream(seed, "placement ties")),
         };
-        let index = (profile.search == Search::Index).then(Index::default);
+        let index = (profile.search == Search::Index).then(ScoreIndex::default);
         let history = History::new(profile.remembered);
         let cluster = Cluster::default();
         let scratch = Scratch::default();
-        Ok(Self { cluster, profile, index, history, rng, start: 0, scratch })
+        Ok(Self { cluster, profile, index, history, rng, scan_start: 0, scratch })
     }
 
     /// Creates a scheduler with `profile` and a copy of this scheduler's cluster.
@@ -84,7 +84,7 @@ impl Scheduler {
     /// # Errors
     ///
     /// Returns an error if a weight is out of range.
-    pub fn with_profile(&self, profile: Profile) -> Result<Self, Invalid> {
+    pub fn with_profile(&self, profile: Profile) -> Result<Self, ValidationError> {
         Ok(Self { cluster: self.cluster.clone(), ..Self::new(profile)? })
     }
 
@@ -104,7 +104,7 @@ impl Scheduler {
     ///
     /// Panics if this cluster has no template with the ID `template`.
     pub fn schedule(&mut self, template: TemplateId) -> Decision {
-        let start = self.start;
+        let start = self.scan_start;
         let index = self.index.as_mut();
         let decided = index.and_then(|index| {
             index.decide(&self.cluster, template, &self.profile, self.rng.as_mut())
@@ -127,16 +127,17 @@ impl Scheduler {
         totals.clear();
         top_nodes.clear();
         if profile.sampling == Sampling::All && !scorer.has_relative_scores() {
-            local_plugins.offer_all(&attempt, top_nodes);
+            local_plugins.collect_top_nodes(&attempt, top_nodes);
         } else {
-            let examined = attempt.for_each_feasible(profile, self.start, |node, capacity| {
+            let examined = attempt.for_each_feasible(profile, self.scan_start, |node, capacity| {
                 nodes.push(node);
                 totals.push(local_plugins.score(node, capacity));
             });
-            self.start = (self.start + examined).checked_rem(cluster.node_id_count()).unwrap_or(0);
+            self.scan_start =
+                (self.scan_start + examined).checked_rem(cluster.node_id_count()).unwrap_or(0);
         }
         let score_of_every_node = scorer.add_relative_scores(nodes, totals, column);
-        nodes.iter().zip(&*totals).for_each(|(node, total)| top_nodes.offer(*node, *total));
+        nodes.iter().zip(&*totals).for_each(|(node, total)| top_nodes.insert_if_top(*node, *total));
         let ties = top_nodes.nodes.len() as u64;
         let draw = self.rng.as_mut().filter(|_| ties > 0).map_or(0, |rng| rng.below(ties) as usize);
         let winner = top_nodes.nodes.get(draw).copied();
@@ -147,8 +148,13 @@ impl Scheduler {
     }
 
     /// Returns the number of recent decisions that [`Self::funnel`] can explain.
-    /*>>retained_decision_count*/ pub fn remembered(&self) -> usize {
+    pub fn retained_decision_count(&self) -> usize {
         self.history.len()
+    }
+
+    /// The older name of [`Self::retained_decision_count`].
+    pub fn remembered(&self) -> usize {
+        self.retained_decision_count()
     }
 
     /// Explains a past decision. `ago` is 0 for the latest decision and 1 for the one before.
@@ -157,9 +163,9 @@ impl Scheduler {
     /// The explanation is recomputed on the cluster as it was then, which costs a copy of the
     /// cluster and a scan of every node.
     pub fn funnel(&self, ago: usize) -> Option<Funnel> {
-        let (past, cluster) = self.history.recall(&self.cluster, ago)?;
+        let (past, cluster) = self.history.reconstruct_decision(&self.cluster, ago)?;
         let Decision { node: winner, score } = past.decision;
-        let nodes = verdicts(&cluster, &self.profile, past.template, past.start);
+        let nodes = verdicts(&cluster, &self.profile, past.template, past.scan_start);
         let is_tie = |verdict: &&NodeVerdict| verdict.total().is_some_and(|total| total == score);
         let ties = nodes.iter().filter(is_tie).count() as u32;
         Some(Funnel { template: past.template, nodes, winner, score, ties, tie: self.profile.tie })
@@ -167,7 +173,7 @@ impl Scheduler {
 
     /// Returns the outcome for every node if a pod of `template` were scheduled now.
     pub fn verdicts(&self, template: TemplateId) -> Vec<NodeVerdict> {
-        verdicts(&self.cluster, &self.profile, template, self.start)
+        verdicts(&self.cluster, &self.profile, template, self.scan_start)
     }
 
     /// Returns the scores that `plugin` gives `nodes`, whether or not they are feasible. Returns
@@ -215,7 +221,7 @@ impl Scheduler {
                 groups.push((Vec::new(), attempt.rejections(node)));
             }
             let (group_nodes, _) = &mut groups[index];
-group_nodes.push(node);
+            group_nodes.push(node);
         }
         groups
     }
@@ -269,7 +275,7 @@ impl Scheduler {
     /// # Errors
     ///
     /// Returns an error if the name is already in use, or a quantity is negative or exceeds 2⁵³.
-    pub fn add_node(&mut self, node: Node) -> Result<NodeId, Invalid> {
+    pub fn add_node(&mut self, node: Node) -> Result<NodeId, ValidationError> {
         let id = self.cluster.add_node(node)?;
         self.node_changed(id, None);
         Ok(id)
@@ -282,7 +288,7 @@ impl Scheduler {
     ///
     /// Returns an error if the node does not exist, another node has the new name, or a quantity is
     /// negative or exceeds 2⁵³.
-    pub fn update_node(&mut self, id: NodeId, node: Node) -> Result<(), Invalid> {
+    pub fn update_node(&mut self, id: NodeId, node: Node) -> Result<(), ValidationError> {
         let old = self.cluster.node(id).cloned().map(Box::new);
         self.cluster.update_node(id, node)?;
         self.node_changed(id, old);
@@ -291,7 +297,7 @@ impl Scheduler {
 
     /// Removes a node and returns the pods that were on it. Returns an empty list if the node does
     /// not exist.
-    pub fn remove_node(&mut self, id: NodeId) -> Vec<Bound> {
+    pub fn remove_node(&mut self, id: NodeId) -> Vec<BoundPod> {
         let Some(old) = self.cluster.node(id).cloned() else { return Vec::new() };
         let pods = self.cluster.pods_on(id).to_vec();
         let bound = pods.into_iter().filter_map(|pod| self.unbind(pod)).collect();
@@ -312,8 +318,13 @@ impl Scheduler {
     /// # Errors
     ///
     /// Returns an error with the field's path if a field of `pod` is invalid.
-    /*>>add_template*/ pub fn template(&mut self, pod: PodTemplate) -> Result<TemplateId, Invalid> {
+    pub fn add_template(&mut self, pod: PodTemplate) -> Result<TemplateId, ValidationError> {
         self.cluster.add_template(pod)
+    }
+
+    /// The older name of [`Self::add_template`].
+    pub fn template(&mut self, pod: PodTemplate) -> Result<TemplateId, ValidationError> {
+        self.add_template(pod)
     }
 
     /// Binds a pod of `template` to `node` without running the filters.
@@ -326,14 +337,14 @@ impl Scheduler {
         template: TemplateId,
         node: NodeId,
         start: i64,
-    ) -> Result<PodId, Invalid> {
-        let pod = self.cluster.bind(Bound { template, node, start, terminating: false })?;
+    ) -> Result<PodId, ValidationError> {
+        let pod = self.cluster.bind(BoundPod { template, node, start, terminating: false })?;
         self.pods_changed(node, Change::Bound(pod));
         Ok(pod)
     }
 
     /// Removes `pod` from its node and returns its state, or returns `None` if it does not exist.
-    pub fn unbind(&mut self, pod: PodId) -> Option<Bound> {
+    pub fn unbind(&mut self, pod: PodId) -> Option<BoundPod> {
         let bound = self.cluster.unbind(pod)?;
         self.pods_changed(bound.node, Change::Unbound(bound));
         Some(bound)
@@ -357,7 +368,7 @@ impl Scheduler {
     fn pods_changed(&mut self, node: NodeId, change: Change) {
         self.history.record_change(change);
         if let Some(index) = &mut self.index {
-            index.touch(node);
+            index.mark_stale(node);
         }
     }
 }

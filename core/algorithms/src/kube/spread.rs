@@ -15,12 +15,12 @@
 //! A constraint without a selector matches nothing. As in Kubernetes, a constraint with an empty
 //! selector counts no pods.
 
-use super::cluster::{Bound, Cluster, NodeId, Template, TemplateId};
+use super::cluster::{BoundPod, Cluster, NodeId, PreparedTemplate, TemplateId};
 use super::funnel::Reason;
 use super::label::Selector;
 use super::pod::PodTemplate;
-use super::topology::{Domains, HOSTNAME};
-use super::{Invalid, SCORE_MAX, affinity, taint};
+use super::topology::{Domains, HOSTNAME_LABEL};
+use super::{SCORE_MAX, ValidationError, affinity, taint};
 use std::rc::Rc;
 
 /// The effect of a spread constraint on a node that would violate it.
@@ -86,15 +86,24 @@ impl Default for SpreadConstraint {
 }
 
 impl SpreadConstraint {
-    pub(super) fn check(&self) -> Result<(), Invalid> {
+    pub(super) fn check(&self) -> Result<(), ValidationError> {
         if self.max_skew == 0 {
-            return Err(Invalid::new("max_skew", "expected a whole number from 1 up, not 0"));
+            return Err(ValidationError::new(
+                "max_skew",
+                "expected a whole number from 1 up, not 0",
+            ));
         }
         if self.min_domains == Some(0) {
-            return Err(Invalid::new("min_domains", "expected a whole number from 1 up, not 0"));
+            return Err(ValidationError::new(
+                "min_domains",
+                "expected a whole number from 1 up, not 0",
+            ));
         }
         if self.topology_key.is_empty() {
-            Err(Invalid::new("topology_key", "expected the name of a label, not an empty text"))
+            Err(ValidationError::new(
+                "topology_key",
+                "expected the name of a label, not an empty text",
+            ))
         } else {
             Ok(())
         }
@@ -116,21 +125,22 @@ impl SpreadConstraint {
         self.match_label_keys.iter().filter(|key| incoming.labels.contains_key(*key))
     }
 
-    /// Returns whether the selector has any requirement once `match_label_keys` are added. Otherwise Kubernetes counts no pods.
+    /// Returns whether the selector has any requirement once `match_label_keys` are added.
+    /// Otherwise Kubernetes counts no pods.
     fn counts_pods(&self, incoming: &PodTemplate) -> bool {
         self.selector.as_ref().is_some_and(|selector| !selector.is_empty())
             || self.present_label_keys(incoming).next().is_some()
     }
 
     /// Returns whether the node affinity and taint policies let `node` count towards its domain.
-    /*>>includes_node*/ fn includes(&self, cluster: &Cluster, template: &Template, node: NodeId) -> bool {
+    fn includes_node(&self, cluster: &Cluster, template: &PreparedTemplate, node: NodeId) -> bool {
         let pod = &*template.pod;
         let node = || cluster.existing_node(node);
         (self.node_affinity_policy == NodePolicy::Ignore
             || !template.selects_nodes
             || affinity::matches_required(pod, node()))
             && (self.node_taints_policy == NodePolicy::Ignore
-                || taint::untolerated(pod, node()).is_none())
+                || taint::first_untolerated(pod, node()).is_none())
     }
 }
 
@@ -144,7 +154,7 @@ struct Spread<'a> {
 }
 
 impl<'a> Spread<'a> {
-    /*>>for_pod*/ fn all(cluster: &'a Cluster, pod: &'a PodTemplate, when: WhenUnsatisfiable) -> Vec<Self> {
+    fn for_pod(cluster: &'a Cluster, pod: &'a PodTemplate, when: WhenUnsatisfiable) -> Vec<Self> {
         let constraints =
             pod.spread.iter().filter(|constraint| constraint.when_unsatisfiable == when);
         let spread = |constraint: &'a SpreadConstraint| {
@@ -167,7 +177,7 @@ impl<'a> Spread<'a> {
             && self.constraint.when_unsatisfiable == WhenUnsatisfiable::ScheduleAnyway
     }
 
-    /*>>counts_pod*/ fn counts(&self, bound: &Bound) -> bool {
+    fn counts_pod(&self, bound: &BoundPod) -> bool {
         !bound.terminating && self.counted.binary_search(&bound.template).is_ok()
     }
 
@@ -179,7 +189,7 @@ impl<'a> Spread<'a> {
 
     /// Returns the pod count of each domain that contains one of `nodes`, and `None` for other
     /// domains. Only pods on eligible nodes count.
-    /*>>count_pods_by_domain*/ fn tally(
+    fn count_pods_by_domain(
         &self,
         cluster: &Cluster,
         nodes: &mut dyn Iterator<Item = NodeId>,
@@ -233,7 +243,7 @@ impl HardConstraint<'_> {
             .is_some_and(|domain| skew(domain) <= i64::from(self.spread.constraint.max_skew))
     }
 
-    /*>>update_min_count*/ fn find_min(&mut self) {
+    fn update_min_count(&mut self) {
         let counts = self.counts.iter().flatten();
         let has_min_domains =
             counts.clone().count() >= self.spread.constraint.min_domains.unwrap_or(1) as usize;
@@ -244,29 +254,29 @@ impl HardConstraint<'_> {
 /// The topology spread filter for one incoming pod.
 #[derive(Clone, Debug)]
 pub(super) struct SpreadFilter<'a> {
-    template: &'a Template,
+    template: &'a PreparedTemplate,
     constraints: Vec<HardConstraint<'a>>,
 }
 
 impl<'a> SpreadFilter<'a> {
     /// Creates the filter, or returns `None` if the pod has no `DoNotSchedule` constraint.
-    pub(super) fn new(cluster: &'a Cluster, template: &'a Template) -> Option<Self> {
+    pub(super) fn new(cluster: &'a Cluster, template: &'a PreparedTemplate) -> Option<Self> {
         let pod = &*template.pod;
-        let spreads = Spread::all(cluster, pod, WhenUnsatisfiable::DoNotSchedule);
+        let spreads = Spread::for_pod(cluster, pod, WhenUnsatisfiable::DoNotSchedule);
         if spreads.is_empty() {
             return None;
         }
         let hard = |spread: &Spread<'a>| {
             let is_eligible = |node| {
                 has_all_topologies(&spreads, node)
-                    && spread.constraint.includes(cluster, template, node)
+                    && spread.constraint.includes_node(cluster, template, node)
             };
             let mut eligible = cluster.nodes().map(|(id, _)| id).filter(|id| is_eligible(*id));
-            let counts = spread.tally(cluster, &mut eligible, &is_eligible);
+            let counts = spread.count_pods_by_domain(cluster, &mut eligible, &is_eligible);
             let self_match = i64::from(spread.constraint.matches(pod, pod));
             let mut hard =
                 HardConstraint { spread: spread.clone(), counts, self_match, min_count: 0 };
-            hard.find_min();
+            hard.update_min_count();
             hard
         };
         Some(Self { template, constraints: spreads.iter().map(hard).collect() })
@@ -274,17 +284,17 @@ impl<'a> SpreadFilter<'a> {
 
     /// Updates the counts as if `bound` were added to (`sign` is 1) or removed from (`sign` is -1)
     /// its node.
-    /*>>adjust_pod_counts*/ pub(super) fn update(&mut self, cluster: &Cluster, bound: &Bound, sign: i64) {
+    pub(super) fn adjust_pod_counts(&mut self, cluster: &Cluster, bound: &BoundPod, sign: i64) {
         let has_all =
             self.constraints.iter().all(|hard| hard.spread.domains.domain_of(bound.node).is_some());
         for hard in self.constraints.iter_mut().filter(|_| has_all) {
-            if hard.spread.counts(bound)
-                && hard.spread.constraint.includes(cluster, self.template, bound.node)
+            if hard.spread.counts_pod(bound)
+                && hard.spread.constraint.includes_node(cluster, self.template, bound.node)
             {
                 let domain =
                     hard.spread.domains.domain_of(bound.node).expect("it has every topology");
                 *hard.counts[domain].get_or_insert(0) += sign;
-                hard.find_min();
+                hard.update_min_count();
             }
         }
     }
@@ -327,12 +337,12 @@ pub(super) const NO_TOPOLOGY: i64 = -1;
 /// pod has no `ScheduleAnyway` constraint.
 pub(super) fn raw_scores(
     cluster: &Cluster,
-    template: &Template,
+    template: &PreparedTemplate,
     nodes: &[NodeId],
     scores: &mut Vec<i64>,
 ) -> bool {
     let pod = &*template.pod;
-    let spreads = Spread::all(cluster, pod, WhenUnsatisfiable::ScheduleAnyway);
+    let spreads = Spread::for_pod(cluster, pod, WhenUnsatisfiable::ScheduleAnyway);
     if spreads.is_empty() {
         return false;
     }
@@ -343,16 +353,18 @@ pub(super) fn raw_scores(
     let mut sums = vec![0.0; candidates.len()];
     for spread in &spreads {
         let Spread { constraint, domains, .. } = spread;
-        let by_node = domains.key == HOSTNAME;
+        let by_node = domains.key == HOSTNAME_LABEL;
         let (counts, domain_count) = if by_node {
             let mut counts = vec![0; cluster.node_id_count()];
             spread.hosts(cluster).for_each(|node| counts[node.index()] += 1);
             (counts, candidates.len())
         } else {
             let is_eligible = |node| {
-                has_all_topologies(&spreads, node) && constraint.includes(cluster, template, node)
+                has_all_topologies(&spreads, node)
+                    && constraint.includes_node(cluster, template, node)
             };
-            let counts = spread.tally(cluster, &mut candidates.iter().copied(), &is_eligible);
+            let counts =
+                spread.count_pods_by_domain(cluster, &mut candidates.iter().copied(), &is_eligible);
             // Nodes without the label form one additional domain.
             let has_unlabelled = candidates.iter().any(|node| domains.domain_of(*node).is_none());
             let domain_count = counts.iter().flatten().count() + usize::from(has_unlabelled);

@@ -101,7 +101,7 @@ pub(super) fn avoids_unschedulable(pod: &PodTemplate) -> bool {
 }
 
 /// Returns the first `NoSchedule` or `NoExecute` taint of `node` that `pod` does not tolerate.
-/*>>first_untolerated*/ pub(super) fn untolerated<'a>(pod: &PodTemplate, node: &'a Node) -> Option<&'a Taint> {
+pub(super) fn first_untolerated<'a>(pod: &PodTemplate, node: &'a Node) -> Option<&'a Taint> {
     let mut hard = node.taints.iter().filter(|taint| taint.effect != Effect::PreferNoSchedule);
     hard.find(|taint| !is_tolerated(&pod.tolerations, taint))
 }

@@ -20,9 +20,9 @@ fn labels(pairs: &[(&str, &str)]) -> Labels {
 #[test]
 fn pending_pod_has_an_explanation() {
     let mut scheduler = Scheduler::default();
-    let template = scheduler.template(pod(100)).unwrap();
+    let template = scheduler.add_template(pod(100)).unwrap();
     assert_eq!(scheduler.schedule(template), Decision { node: None, score: 0 });
-    assert_eq!(scheduler.funnel(0).unwrap().pending().unwrap(), "there are no nodes");
+    assert_eq!(scheduler.funnel(0).unwrap().pending_reason().unwrap(), "there are no nodes");
     let taints = vec![Taint { key: "gpu".into(), value: "yes".into(), effect: Effect::NoSchedule }];
     scheduler.add_node(Node { taints, ..node("a", 50) }).unwrap();
     for name in ["b", "c"] {
@@ -31,7 +31,7 @@ fn pending_pod_has_an_explanation() {
     assert_eq!(scheduler.schedule(template).node, None);
     let funnel = scheduler.funnel(0).unwrap();
     assert_eq!(
-        funnel.pending().unwrap(),
+        funnel.pending_reason().unwrap(),
         "0/3 nodes are available: 1 TaintToleration, 2 NodeResourcesFit"
     );
     let Outcome::Rejected(rejections) = &funnel.nodes[0].outcome else { panic!("{funnel:?}") };
@@ -45,9 +45,9 @@ fn pending_pod_has_an_explanation() {
 fn node_without_resources_accepts_only_pods_without_requests() {
     let mut scheduler = Scheduler::default();
     let empty = scheduler.add_node(Node { name: "empty".into(), ..Node::default() }).unwrap();
-    let with_requests = scheduler.template(pod(1)).unwrap();
+    let with_requests = scheduler.add_template(pod(1)).unwrap();
     assert_eq!(scheduler.schedule(with_requests).node, None);
-    let without_requests = scheduler.template(PodTemplate::default()).unwrap();
+    let without_requests = scheduler.add_template(PodTemplate::default()).unwrap();
     // Only `TaintToleration` contributes: the node has no taints, so it scores 100 with weight 3.
     assert_eq!(scheduler.schedule(without_requests), Decision { node: Some(empty), score: 300 });
 }
@@ -64,11 +64,11 @@ fn invalid_fields_are_reported_with_their_path() {
     assert_eq!(scheduler.add_node(node("b", -1)).unwrap_err().to_string(), message);
     let message =
         "containers[0].requests.cpu: expected a whole number from 0 to 9007199254740992, not -1";
-    assert_eq!(scheduler.template(pod(-1)).unwrap_err().to_string(), message);
+    assert_eq!(scheduler.add_template(pod(-1)).unwrap_err().to_string(), message);
     let mut limited = pod(100);
     limited.containers[0].limits = quantities(99, 10);
     let message = "containers[0].limits.cpu: expected at least what is requested, not 99";
-    assert_eq!(scheduler.template(limited).unwrap_err().to_string(), message);
+    assert_eq!(scheduler.add_template(limited).unwrap_err().to_string(), message);
     let spread = vec![SpreadConstraint {
         topology_key: "zone".into(),
         max_skew: 0,
@@ -76,16 +76,19 @@ fn invalid_fields_are_reported_with_their_path() {
     }];
     let message = "spread[0].max_skew: expected a whole number from 1 up, not 0";
     assert_eq!(
-        scheduler.template(PodTemplate { spread, ..pod(1) }).unwrap_err().to_string(),
+        scheduler.add_template(PodTemplate { spread, ..pod(1) }).unwrap_err().to_string(),
         message
     );
     let preferred_affinity = vec![Weighted { weight: 101, term: PodTerm::default() }];
     let message = "preferred_affinity[0].weight: expected a whole number from 0 to 100, not 101";
     assert_eq!(
-        scheduler.template(PodTemplate { preferred_affinity, ..pod(1) }).unwrap_err().to_string(),
+        scheduler
+            .add_template(PodTemplate { preferred_affinity, ..pod(1) })
+            .unwrap_err()
+            .to_string(),
         message
     );
-    let template = scheduler.template(pod(1)).unwrap();
+    let template = scheduler.add_template(pod(1)).unwrap();
     assert_eq!(
         scheduler.bind(template, NodeId(7), 0).unwrap_err().to_string(),
         "node: there is no node 7"
@@ -100,7 +103,7 @@ fn remove_node_returns_its_pods() {
     let mut scheduler = Scheduler::default();
     let a = scheduler.add_node(node("a", 100)).unwrap();
     let b = scheduler.add_node(node("b", 100)).unwrap();
-    let template = scheduler.template(pod(60)).unwrap();
+    let template = scheduler.add_template(pod(60)).unwrap();
     assert_eq!(scheduler.schedule(template).node, Some(a));
     scheduler.bind(template, a, 1).unwrap();
     assert_eq!(scheduler.schedule(template).node, Some(b));
@@ -108,7 +111,7 @@ fn remove_node_returns_its_pods() {
     assert_eq!(scheduler.schedule(template).node, None);
     assert_eq!(
         scheduler.remove_node(a),
-        [Bound { template, node: a, start: 1, terminating: false }]
+        [BoundPod { template, node: a, start: 1, terminating: false }]
     );
     assert_eq!(scheduler.remove_node(a), []);
     assert_eq!(scheduler.schedule(template).node, None);
@@ -129,8 +132,8 @@ fn ties_go_to_the_first_node_or_are_uniformly_random() {
         random.add_node(node(name, 100)).unwrap();
         first.add_node(node(name, 100)).unwrap();
     }
-    let template = first.template(pod(1)).unwrap();
-    random.template(pod(1)).unwrap();
+    let template = first.add_template(pod(1)).unwrap();
+    random.add_template(pod(1)).unwrap();
     let mut counts = [0; 3];
     for _ in 0..600 {
         assert_eq!(first.schedule(template), Decision { node: Some(NodeId(0)), score: 499 });
@@ -148,7 +151,7 @@ fn sampling_resumes_where_the_last_scan_ended() {
     for index in 0..300 {
         scheduler.add_node(node(&format!("n{index}"), 100)).unwrap();
     }
-    let template = scheduler.template(pod(1)).unwrap();
+    let template = scheduler.add_template(pod(1)).unwrap();
     let winners: Vec<_> = (0..3).map(|_| scheduler.schedule(template).node.unwrap().0).collect();
     assert_eq!(winners, [0, 150, 0]);
     let examined = |funnel: &Funnel| {
@@ -170,7 +173,7 @@ fn image_score_scales_with_size_and_fraction_of_nodes() {
         .to_vec();
     let mut web_pod = pod(1);
     web_pod.containers[0].image = "web:latest".into();
-    let template = scheduler.template(web_pod).unwrap();
+    let template = scheduler.add_template(web_pod).unwrap();
     // Two of three nodes have the image, so it counts as 333 MiB and 166 MiB on a scale from 23 to
     // 1,000 MiB.
     let scores = scheduler.scores(template, Plugin::ImageLocality, &nodes).unwrap();
@@ -194,7 +197,7 @@ fn images_that_are_too_small_alone_count_together() {
             containers: images[..count].iter().map(container).collect(),
             ..PodTemplate::default()
         };
-        let template = scheduler.template(pod).unwrap();
+        let template = scheduler.add_template(pod).unwrap();
         scheduler.scores(template, Plugin::ImageLocality, &[holder]).unwrap()[0].raw
     };
     assert_eq!([score(1), score(3)], [0, 1]);
@@ -207,17 +210,19 @@ fn disruption_budgets_affect_the_choice_of_victims() {
         |app: &str| Some([Requirement::equals("app", app)].into_iter().collect::<Selector>());
     let app_pod =
         |cpu, app: &str| PodTemplate { labels: labels(&[("app", app)]), priority: 1, ..pod(cpu) };
-    let protected = scheduler.template(app_pod(50, "kept")).unwrap();
-    let unprotected = scheduler.template(app_pod(50, "free")).unwrap();
+    let protected = scheduler.add_template(app_pod(50, "kept")).unwrap();
+    let unprotected = scheduler.add_template(app_pod(50, "free")).unwrap();
     let node = scheduler.add_node(node("a", 100)).unwrap();
     let first = scheduler.bind(unprotected, node, 0).unwrap();
     let second = scheduler.bind(protected, node, 9).unwrap();
-    let urgent = scheduler.template(PodTemplate { priority: 10, ..pod(50) }).unwrap();
-    let victims =
-        |scheduler: &Scheduler, budgets: &[Budget]| scheduler.preempt(urgent, budgets).unwrap();
+    let urgent = scheduler.add_template(PodTemplate { priority: 10, ..pod(50) }).unwrap();
+    let victims = |scheduler: &Scheduler, budgets: &[DisruptionBudget]| {
+        scheduler.preempt(urgent, budgets).unwrap()
+    };
     // The pod that started later is evicted, unless its budget is used up.
     assert_eq!(victims(&scheduler, &[]), Preemption { node, victims: vec![second], violations: 0 });
-    let budget = |app: &str| Budget { selector: selector(app), ..Budget::default() };
+    let budget =
+        |app: &str| DisruptionBudget { selector: selector(app), ..DisruptionBudget::default() };
     assert_eq!(
         victims(&scheduler, &[budget("kept")]),
         Preemption { node, victims: vec![first], violations: 0 }
@@ -227,10 +232,11 @@ fn disruption_budgets_affect_the_choice_of_victims() {
         victims(&scheduler, &both),
         Preemption { node, victims: vec![second], violations: 1 }
     );
-    let fills_node = scheduler.template(PodTemplate { priority: 10, ..pod(100) }).unwrap();
+    let fills_node = scheduler.add_template(PodTemplate { priority: 10, ..pod(100) }).unwrap();
     assert_eq!(scheduler.preempt(fills_node, &both).unwrap().violations, 2);
-    let non_preempting =
-        scheduler.template(PodTemplate { priority: 10, never_preempts: true, ..pod(50) }).unwrap();
+    let non_preempting = scheduler
+        .add_template(PodTemplate { priority: 10, never_preempts: true, ..pod(50) })
+        .unwrap();
     assert_eq!(scheduler.preempt(non_preempting, &[]), None);
 }
 
@@ -245,7 +251,11 @@ fn scheduler_handles_thousands_of_labels() {
             .unwrap();
     }
     let template = scheduler
-        .template(PodTemplate { node_selector: many_labels.clone(), labels: many_labels, ..pod(1) })
+        .add_template(PodTemplate {
+            node_selector: many_labels.clone(),
+            labels: many_labels,
+            ..pod(1)
+        })
         .unwrap();
     assert_eq!(scheduler.schedule(template).node, Some(NodeId(0)));
     assert_eq!(scheduler.funnel(0).unwrap().ties, 20);

@@ -17,7 +17,7 @@ impl TopNodes {
     }
 
     #[inline]
-    /*>>insert_if_top*/ pub(super) fn offer(&mut self, node: NodeId, score: i64) {
+    pub(super) fn insert_if_top(&mut self, node: NodeId, score: i64) {
         if score > self.score {
             self.score = score;
             self.nodes.clear();

@@ -4,7 +4,7 @@ use super::cluster::{Cluster, NodeId};
 use std::collections::BTreeMap;
 
 /// The topology label that puts each node in a separate domain.
-/*>>HOSTNAME_LABEL*/ pub const HOSTNAME: &str = "kubernetes.io/hostname";
+pub const HOSTNAME_LABEL: &str = "kubernetes.io/hostname";
 
 /// The domains of one topology, numbered in the order of the nodes.
 #[derive(Clone, Debug)]

@@ -9,10 +9,12 @@ pub(super) struct Tournament {
     first_leaf: usize,
 }
 
-/// A score and a slot index, packed so that a larger key means a higher score or, on a tie, a lower index. The high 32 bits hold the score plus 1, and the low 32 bits hold `u32::MAX` minus the index. An empty slot has key 0.
+/// A score and a slot index, packed so that a larger key means a higher score or, on a tie, a lower
+/// index. The high 32 bits hold the score plus 1, and the low 32 bits hold `u32::MAX` minus the
+/// index. An empty slot has key 0.
 type Key = u64;
 
-/*>>pack_key*/ fn key(index: usize, score: Option<i32>) -> Key {
+fn pack_key(index: usize, score: Option<i32>) -> Key {
     score.map_or(0, |score| (score as u64 + 1) << 32 | u64::from(u32::MAX - index as u32))
 }
 
@@ -27,7 +29,7 @@ impl Tournament {
         let first_leaf = scores.len().max(1).next_power_of_two();
         let mut winners = vec![0; 2 * first_leaf];
         for (index, score) in scores.enumerate() {
-            winners[first_leaf + index] = key(index, score);
+            winners[first_leaf + index] = pack_key(index, score);
         }
         for position in (1..first_leaf).rev() {
             winners[position] = winners[2 * position].max(winners[2 * position + 1]);
@@ -37,7 +39,7 @@ impl Tournament {
 
     pub(super) fn set(&mut self, index: usize, score: Option<i32>) {
         let mut position = self.first_leaf + index;
-        let mut winner = key(index, score);
+        let mut winner = pack_key(index, score);
         while self.winners[position] != winner {
             self.winners[position] = winner;
             if position == 1 {

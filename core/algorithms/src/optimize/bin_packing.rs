@@ -10,8 +10,8 @@ mod bounds;
 mod column_generation;
 mod completion;
 
-use super::fit::{Fit, Order, bins, pack};
-use super::{Best, Budget, Search, StepMeter, greatest_common_divisor};
+use super::fit::{Fit, Order, bin_count, pack};
+use super::{BestSolution, Budget, SearchResult, StepMeter, greatest_common_divisor};
 
 pub use bounds::{area_bound, martello_toth_bound};
 
@@ -50,7 +50,7 @@ impl ItemKinds {
     }
 
     /// Returns the total size of all items.
-    /*>>total_size*/ fn total(&self) -> i128 {
+    fn total_size(&self) -> i128 {
         self.size
             .iter()
             .zip(&self.count)
@@ -59,7 +59,7 @@ impl ItemKinds {
     }
 
     /// Removes the items in `pattern` from the counts.
-    /*>>remove_items*/ fn take(&mut self, pattern: &Pattern) {
+    fn remove_items(&mut self, pattern: &Pattern) {
         for (count, in_bin) in self.count.iter_mut().zip(pattern) {
             *count -= in_bin;
         }
@@ -75,8 +75,8 @@ impl ItemKinds {
                     bins.len() - 1
                 });
                 let (free, pattern) = &mut bins[bin];
-*free -= size;
-pattern[kind] += 1;
+                *free -= size;
+                pattern[kind] += 1;
             }
         }
         bins.into_iter().map(|(_, pattern)| pattern).collect()
@@ -114,7 +114,11 @@ pattern[kind] += 1;
 /// # Errors
 ///
 /// Returns the index of the first item that is larger than a bin, if there is one.
-pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec<usize>>, usize> {
+pub fn search(
+    capacity: u64,
+    items: &[u64],
+    budget: Budget,
+) -> Result<SearchResult<Vec<usize>>, usize> {
     if let Some(oversized) = items.iter().position(|&item| item > capacity) {
         return Err(oversized);
     }
@@ -129,20 +133,20 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
         pack(&vectors, &[capacity], fit, order).expect("every item fits a bin")
     });
     let mut best =
-        packings.into_iter().min_by_key(|packing| bins(packing)).expect("there are rules");
+        packings.into_iter().min_by_key(|packing| bin_count(packing)).expect("there are rules");
     let mut bound = martello_toth_bound(capacity, items);
-    if bound < bins(&best) {
+    if bound < bin_count(&best) {
         let kinds = ItemKinds::new(capacity, items);
-        let (patterns, improved_bound) = minimise_bins(&kinds, bins(&best), bound, &mut meter);
+        let (patterns, improved_bound) = minimise_bins(&kinds, bin_count(&best), bound, &mut meter);
         bound = improved_bound;
         if let Some(patterns) = patterns {
             best = kinds.bin_indices(&patterns, items);
         }
     }
-    let value = bins(&best) as i64;
+    let value = bin_count(&best) as i64;
     let bound = bound as i64;
-    Ok(Search {
-        best: Some(Best { value, answer: best }),
+    Ok(SearchResult {
+        best: Some(BestSolution { value, answer: best }),
         bound,
         proved: value == bound,
         steps: meter.steps,
@@ -152,7 +156,7 @@ pub fn search(capacity: u64, items: &[u64], budget: Budget) -> Result<Search<Vec
 /// Decides whether `items`, each of which fits in a bin, fit in `bins` bins. Returns
 /// `Some(Some(_))` with the bin of each item if they do, `Some(None)` if they provably do not, and
 /// `None` if the search gave up.
-/*>>try_pack_into_bins*/ pub(super) fn fits(
+pub(super) fn try_pack_into_bins(
     capacity: u64,
     items: &[u64],
     bins: usize,
@@ -180,10 +184,11 @@ fn minimise_bins(
     bound: usize,
     meter: &mut StepMeter,
 ) -> (Option<Vec<Pattern>>, usize) {
-    let (mut better, mut bound) = column_generation::round(kinds, best_bins, bound, meter);
+    let (mut better, mut bound) =
+        column_generation::relax_and_round(kinds, best_bins, bound, meter);
     // Count up from the lower bound: the first feasible number of bins is the optimum.
     while bound < better.as_ref().map_or(best_bins, Vec::len) {
-        match completion::complete(kinds, bound, meter) {
+        match completion::pack_by_bin_completion(kinds, bound, meter) {
             Some(Some(patterns)) => better = Some(patterns),
             Some(None) => bound += 1,
             None => break,

@@ -45,11 +45,14 @@ pub enum Order {
 /// The shares are multiples of one over the least common multiple of the capacities. Where that has
 /// more than 64 bits, they are rounded down to multiples of 2⁻⁶⁴.
 #[derive(Clone, Debug)]
-/*>>ShareScale*/ pub struct Shares {
+pub struct ShareScale {
     unit: u128,
 }
 
-impl Shares {
+/// The older name of [`ShareScale`].
+pub use self::ShareScale as Shares;
+
+impl ShareScale {
     /// Creates the scale for `capacities`, which must cover all resources of all bins.
     pub fn new(capacities: impl IntoIterator<Item = u64>) -> Self {
         let multiple = capacities.into_iter().filter(|&capacity| capacity > 0).try_fold(
@@ -127,7 +130,7 @@ impl Bin {
 
 /// Returns the index of the bin that `fit` chooses for `item`, or `None` if the item fits in none
 /// of the bins that the rule considers.
-/*>>choose_bin*/ pub fn choose(fit: Fit, item: &[u64], bins: &[Bin], shares: &Shares) -> Option<usize> {
+pub fn choose_bin(fit: Fit, item: &[u64], bins: &[Bin], shares: &ShareScale) -> Option<usize> {
     let fitting = bins.iter().enumerate().filter(|(_, bin)| bin.fits(item));
     let free_share = |bin: &Bin| shares.sum(&bin.free, &bin.capacity);
     let largest = |score: &dyn Fn(&Bin) -> u128| {
@@ -147,8 +150,16 @@ impl Bin {
     }
 }
 
+/// The older name of [`choose_bin`].
+pub use self::choose_bin as choose;
+
 /// Returns the indices of `items`, sorted by `order`.
-/*>>packing_order*/ pub fn ordered(order: Order, items: &[Vec<u64>], capacity: &[u64], shares: &Shares) -> Vec<usize> {
+pub fn packing_order(
+    order: Order,
+    items: &[Vec<u64>],
+    capacity: &[u64],
+    shares: &ShareScale,
+) -> Vec<usize> {
     let mut indices: Vec<usize> = (0..items.len()).collect();
     let sort_by_size = |size: &dyn Fn(&[u64]) -> u128, indices: &mut Vec<usize>| {
         indices.order_by_key(|&index| (std::cmp::Reverse(size(&items[index])), index));
@@ -162,6 +173,9 @@ impl Bin {
     }
     indices
 }
+
+/// The older name of [`packing_order`].
+pub use self::packing_order as ordered;
 
 /// Packs `items` into identical bins, and returns the bin of each item.
 ///
@@ -187,11 +201,11 @@ pub fn pack(
     if let Some(oversized) = items.iter().position(|item| !empty.fits(item)) {
         return Err(oversized);
     }
-    let shares = Shares::new(capacity.iter().copied());
+    let shares = ShareScale::new(capacity.iter().copied());
     let mut bins: Vec<Bin> = Vec::new();
     let mut bin_indices = vec![0; items.len()];
-    for item in ordered(order, items, capacity, &shares) {
-        let chosen = choose(fit, &items[item], &bins, &shares).unwrap_or_else(|| {
+    for item in packing_order(order, items, capacity, &shares) {
+        let chosen = choose_bin(fit, &items[item], &bins, &shares).unwrap_or_else(|| {
             bins.push(empty.clone());
             bins.len() - 1
         });
@@ -202,6 +216,9 @@ pub fn pack(
 }
 
 /// Returns the number of bins that a packing uses, given the bin of each item.
-/*>>bin_count*/ pub fn bins(bin_indices: &[usize]) -> usize {
+pub fn bin_count(bin_indices: &[usize]) -> usize {
     bin_indices.iter().max().map_or(0, |last| last + 1)
 }
+
+/// The older name of [`bin_count`].
+pub use self::bin_count as bins;

@@ -10,7 +10,7 @@
 //! profit, invert the order of the costs.
 
 use super::knapsack::knapsack;
-use super::{Best, Budget, Search, StepMeter};
+use super::{BestSolution, Budget, SearchResult, StepMeter};
 use switchyard_base::order::Sort as _;
 
 /// The fixed-point value of a cost of 1.
@@ -46,7 +46,7 @@ pub fn search(
     load: &[Vec<u64>],
     capacity: &[u64],
     budget: Budget,
-) -> Search<Vec<usize>> {
+) -> SearchResult<Vec<usize>> {
     let jobs = cost.first().map_or(0, Vec::len);
     let mut tree =
         Tree { cost, load, best: None, meter: StepMeter::new(budget), is_truncated: false };
@@ -61,13 +61,13 @@ pub fn search(
     let proved = !tree.is_truncated;
     let value = tree.best.as_ref().map(|best| best.value);
     let bound = if proved { value.unwrap_or(bound) } else { bound };
-    Search { best: tree.best, bound, proved, steps: tree.meter.steps }
+    SearchResult { best: tree.best, bound, proved, steps: tree.meter.steps }
 }
 
 struct Tree<'a> {
     cost: &'a [Vec<i64>],
     load: &'a [Vec<u64>],
-    best: Option<Best<Vec<usize>>>,
+    best: Option<BestSolution<Vec<usize>>>,
     meter: StepMeter,
     /// Whether part of the search was skipped because a step budget ran out.
     is_truncated: bool,
@@ -256,7 +256,7 @@ impl Tree<'_> {
 
     fn keep_best(&mut self, value: i64, answer: Vec<usize>) {
         if self.best.as_ref().is_none_or(|best| value < best.value) {
-            self.best = Some(Best { value, answer });
+            self.best = Some(BestSolution { value, answer });
         }
     }
 }

@@ -81,7 +81,7 @@ impl Dag {
         self.time.first().map_or(0, Vec::len)
     }
 
-    /*>>mean_time*/ fn mean(&self, task: usize) -> f64 {
+    fn mean_time(&self, task: usize) -> f64 {
         self.time[task].iter().sum::<u64>() as f64 / self.time[task].len() as f64
     }
 
@@ -91,7 +91,7 @@ impl Dag {
         for &task in self.order.iter().rev() {
             let lengths =
                 self.successors[task].iter().map(|&(next, transfer)| transfer as f64 + ranks[next]);
-            ranks[task] = self.mean(task) + lengths.fold(0.0, f64::max);
+            ranks[task] = self.mean_time(task) + lengths.fold(0.0, f64::max);
         }
         ranks
     }

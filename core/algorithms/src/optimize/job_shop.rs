@@ -1,19 +1,25 @@
 //! Job shop scheduling: the minimum makespan of jobs whose operations each need one machine, in a
 //! given order.
 //!
-//! Two methods cooperate. A tabu search (`tabu`) finds good schedules quickly. Constraint propagation (`windows`) assumes a deadline (the horizon) just below the best makespan, and derives the time window of each operation. A tree search (`branch`) then branches on the order of two operations on a machine, until it finds a schedule or proves the horizon infeasible, in which case the best schedule is optimal. The methods alternate in turns of growing length, so that neither spends long on what the other would find at once. Release dates, due dates, set-up times and alternative machines are not modelled.
+//! Two methods cooperate. A tabu search (`tabu`) finds good schedules quickly. Constraint
+//! propagation (`time_windows`) assumes a deadline (the horizon) just below the best makespan, and
+//! derives the time window of each operation. A tree search (`branch`) then branches on the order
+//! of two operations on a machine, until it finds a schedule or proves the horizon infeasible, in
+//! which case the best schedule is optimal. The methods alternate in turns of growing length, so
+//! that neither spends long on what the other would find at once. Release dates, due dates, set-up
+//! times and alternative machines are not modelled.
 
 mod schedule;
 mod tabu;
-mod windows;
+mod time_windows;
 mod edge_finding;
 mod branch;
 
-use super::{Best, Budget, Search, StepMeter};
-use branch::{Branch, Verdict};
+use super::{BestSolution, Budget, SearchResult, StepMeter};
+use branch::{BranchOutcome, BranchingSearch};
 use schedule::Sequence;
-use tabu::Tabu;
-use windows::Windows;
+use tabu::TabuSearch;
+use time_windows::TimeWindows;
 
 /// The step budget of the tabu search's first turn.
 const FIRST_TURN_STEPS: u64 = 2_000_000;
@@ -96,14 +102,23 @@ impl Shop {
 /// let found = solve(2, &[job([(0, 3), (1, 2)]), job([(1, 2), (0, 4)]), job([(0, 1), (1, 5)])], Budget::SECONDS);
 /// assert_eq!(found.optimum().unwrap().value, 9);
 /// ```
-pub fn solve(machines: usize, jobs: &[Vec<Operation>], budget: Budget) -> Search<Vec<Vec<u64>>> {
+pub fn solve(
+    machines: usize,
+    jobs: &[Vec<Operation>],
+    budget: Budget,
+) -> SearchResult<Vec<Vec<u64>>> {
     let shop = Shop::new(machines, jobs);
     let mut meter = StepMeter::new(budget);
     let (best, bound) = search(&shop, &mut meter);
     let value = best.makespan(&shop);
     let mut starts = best.starts.into_iter().map(|start| start as u64);
     let answer = jobs.iter().map(|job| starts.by_ref().take(job.len()).collect()).collect();
-    Search { best: Some(Best { value, answer }), bound, proved: bound == value, steps: meter.steps }
+    SearchResult {
+        best: Some(BestSolution { value, answer }),
+        bound,
+        proved: bound == value,
+        steps: meter.steps,
+    }
 }
 
 /// A schedule: the start of every operation.
@@ -120,16 +135,18 @@ impl Schedule {
 
 /// Returns the best schedule found, and a lower bound on the makespan.
 fn search(shop: &Shop, meter: &mut StepMeter) -> (Schedule, i64) {
-    let mut best = Sequence::dispatched(shop, &mut |ready| ready.most_work_left()).schedule();
-    let Some(mut windows) = Windows::new(shop) else {
-        // Some machine has more operations than the time windows support, so only the tabu search runs.
-        let bound = windows::trivial_bound(shop);
-        Tabu::new(shop).improve(&mut best, bound, meter, meter.budget / 2);
+    let mut best =
+        Sequence::from_dispatch_rule(shop, &mut |ready| ready.most_work_left()).to_schedule();
+    let Some(mut windows) = TimeWindows::new(shop) else {
+        // Some machine has more operations than the time windows support, so only the tabu search
+        // runs.
+        let bound = time_windows::trivial_bound(shop);
+        TabuSearch::new(shop).improve(&mut best, bound, meter, meter.budget / 2);
         return (best, bound);
     };
-    let bound = windows.bound(best.makespan(shop), meter);
-    let mut tabu = Tabu::new(shop);
-    let mut branch = Branch::new(shop);
+    let bound = windows.makespan_lower_bound(best.makespan(shop), meter);
+    let mut tabu = TabuSearch::new(shop);
+    let mut branch = BranchingSearch::new(shop);
     let mut turn_steps = FIRST_TURN_STEPS;
     loop {
         tabu.improve(&mut best, bound, meter, turn_steps);
@@ -138,9 +155,9 @@ fn search(shop: &Shop, meter: &mut StepMeter) -> (Schedule, i64) {
             return (best, bound);
         }
         match branch.search(&mut windows, &best, meter, BRANCH_STEPS_FACTOR * turn_steps) {
-            Verdict::Refuted => return (best, makespan),
-            Verdict::Found(better) => best = better,
-            Verdict::Undecided => turn_steps *= TURN_GROWTH,
+            BranchOutcome::Refuted => return (best, makespan),
+            BranchOutcome::Found(better) => best = better,
+            BranchOutcome::Undecided => turn_steps *= TURN_GROWTH,
         }
     }
 }

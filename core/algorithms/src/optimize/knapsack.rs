@@ -8,7 +8,7 @@
 //! above the best. The table is a list of states rather than an array over the capacity, so a
 //! capacity of 10¹⁵ costs no more than one of 10³.
 
-use super::{Best, Budget, Search, StepMeter};
+use super::{BestSolution, Budget, SearchResult, StepMeter};
 use switchyard_base::order::Sort as _;
 
 /// Maximum number of entries in `Core::nodes`.
@@ -29,7 +29,7 @@ pub fn knapsack(
     weights: &[u64],
     profits: &[u64],
     budget: Budget,
-) -> Search<Vec<bool>> {
+) -> SearchResult<Vec<bool>> {
     let mut taken = vec![false; weights.len()];
     let mut items = Vec::new();
     let mut weightless_profit = 0;
@@ -59,8 +59,8 @@ pub fn knapsack(
     }
     let value = weightless_profit + core.best.profit;
     let bound = if proved { value } else { weightless_profit + core.bound() };
-    Search {
-        best: Some(Best { value, answer: taken }),
+    SearchResult {
+        best: Some(BestSolution { value, answer: taken }),
         bound,
         proved: proved || bound == value,
         steps: core.meter.steps,
@@ -167,7 +167,7 @@ impl<'a> Core<'a> {
     fn branch(&mut self, item: usize, sign: i64) -> bool {
         let count = self.states.len();
         // Merging is estimated at 8 steps per state.
-if !self.meter.spend(8 * count as u64 + 1) || self.nodes.len() + count > NODES_MAX {
+        if !self.meter.spend(8 * count as u64 + 1) || self.nodes.len() + count > NODES_MAX {
             // Undo the caller's widening of the core.
             if sign > 0 {
                 self.right -= 1

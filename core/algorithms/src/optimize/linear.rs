@@ -126,7 +126,11 @@ pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
             let x: Vec<f64> = handles.iter().map(|&variable| solution.value(variable)).collect();
             let value =
                 program.objective.iter().zip(&x).map(|(coefficient, x)| coefficient * x).sum();
-            if program.is_met(&x) { Ok(Answer::Optimal { value, x }) } else { Err(Illconditioned) }
+            if program.is_feasible(&x) {
+                Ok(Answer::Optimal { value, x })
+            } else {
+                Err(Illconditioned)
+            }
         }
         Err(ResolutionError::Unbounded) => Ok(Answer::Unbounded),
         Err(ResolutionError::Infeasible) => Ok(Answer::Infeasible),
@@ -136,7 +140,7 @@ pub fn solve(program: &Program) -> Result<Answer, Illconditioned> {
 
 impl Program {
     /// Returns whether `x` satisfies every constraint, up to rounding.
-    /*>>is_feasible*/ fn is_met(&self, x: &[f64]) -> bool {
+    fn is_feasible(&self, x: &[f64]) -> bool {
         let within = |low: f64, value: f64, high: f64, magnitude: f64| {
             let margin = TOLERANCE * (1.0 + magnitude);
             low - margin <= value && value <= high + margin

@@ -82,7 +82,7 @@ impl Mapping {
 /// assert_eq!(map(Rule::MinMin, &time, &[0, 0]).machine, [0, 0, 1]);
 /// assert_eq!(map(Rule::Opportunistic, &time, &[0, 0]).makespan(), 10);
 /// ```
-/*>>map_tasks*/ pub fn map(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
+pub fn map_tasks(rule: Rule, time: &[Vec<u64>], ready: &[u64]) -> Mapping {
     let tasks = time.len();
     let mut mapping =
         Mapping { machine: vec![0; tasks], finish: vec![0; tasks], ready: ready.to_vec() };
@@ -108,7 +108,7 @@ impl Mapping {
                 mapping.assign(time, task, machine);
             }
         }
-        Rule::MinMin | Rule::MaxMin => batch(rule, time, &mut mapping),
+        Rule::MinMin | Rule::MaxMin => assign_min_min_or_max_min(rule, time, &mut mapping),
         Rule::Sufferage => {
             let mut remaining: Vec<usize> = (0..tasks).collect();
             while !remaining.is_empty() {
@@ -119,13 +119,16 @@ impl Mapping {
     mapping
 }
 
-/*>>assign_min_min_or_max_min*/ fn batch(rule: Rule, time: &[Vec<u64>], mapping: &mut Mapping) {
+/// The older name of [`map_tasks`].
+pub use self::map_tasks as map;
+
+fn assign_min_min_or_max_min(rule: Rule, time: &[Vec<u64>], mapping: &mut Mapping) {
     let mut remaining: Vec<usize> = (0..time.len()).collect();
     while !remaining.is_empty() {
         let finish = |index: &usize| {
-let (finish, _) = mapping.earliest_finish(time, remaining[*index]);
-finish
-};
+            let (finish, _) = mapping.earliest_finish(time, remaining[*index]);
+            finish
+        };
         let next = match rule {
             Rule::MaxMin => (0..remaining.len()).rev().max_by_key(finish),
             _ => (0..remaining.len()).min_by_key(finish),
@@ -142,8 +145,8 @@ fn sufferage_round(time: &[Vec<u64>], mapping: &mut Mapping, remaining: &[usize]
     let mut claims: Vec<Option<(u64, usize)>> = vec![None; mapping.ready.len()];
     for &task in remaining {
         let (finish, machine) = mapping.earliest_finish(time, task);
-let sufferage = mapping.sufferage(time, task, (finish, machine));
-let claim = &mut claims[machine];
+        let sufferage = mapping.sufferage(time, task, (finish, machine));
+        let claim = &mut claims[machine];
         if claim.is_none_or(|(current, _)| current < sufferage) {
             *claim = Some((sufferage, task));
         }
@@ -159,7 +162,7 @@ let claim = &mut claims[machine];
 
 #[cfg(test)]
 mod tests {
-    use super::{Rule, map};
+    use super::{Rule, map_tasks};
 
     /// The expected values were calculated by hand.
     #[test]
@@ -174,7 +177,7 @@ mod tests {
             (Rule::Sufferage, vec![0, 0, 1, 1, 2], 7),
         ];
         for (rule, machine, makespan) in rules {
-            let mapping = map(rule, &times, &[0, 0, 0]);
+            let mapping = map_tasks(rule, &times, &[0, 0, 0]);
             assert_eq!(&mapping.machine, &machine, "{rule:?}");
             assert_eq!(mapping.makespan(), makespan, "{rule:?}");
         }
@@ -185,10 +188,10 @@ mod tests {
     #[test]
     fn rules_reduce_to_list_scheduling_on_identical_machines() {
         let times: Vec<_> = [5, 5, 4, 4, 3, 3, 3].iter().map(|&length| vec![length; 3]).collect();
-        assert_eq!(map(Rule::MinimumCompletionTime, &times, &[0; 3]).makespan(), 11);
-        assert_eq!(map(Rule::MaxMin, &times, &[0; 3]).makespan(), 11);
-        assert_eq!(map(Rule::MinMin, &times, &[0; 3]).makespan(), 12);
-        assert_eq!(map(Rule::MinimumCompletionTime, &times, &[20, 0, 0]).ready, [20, 15, 12]);
-        assert_eq!(map(Rule::Sufferage, &[], &[7, 3]).makespan(), 7);
+        assert_eq!(map_tasks(Rule::MinimumCompletionTime, &times, &[0; 3]).makespan(), 11);
+        assert_eq!(map_tasks(Rule::MaxMin, &times, &[0; 3]).makespan(), 11);
+        assert_eq!(map_tasks(Rule::MinMin, &times, &[0; 3]).makespan(), 12);
+        assert_eq!(map_tasks(Rule::MinimumCompletionTime, &times, &[20, 0, 0]).ready, [20, 15, 12]);
+        assert_eq!(map_tasks(Rule::Sufferage, &[], &[7, 3]).makespan(), 7);
     }
 }

@@ -5,9 +5,9 @@
 //! that helps. The rest is bin packing: a makespan is achievable if the jobs fit in one bin of that
 //! capacity per machine. The search bisects between the lower bound and the best schedule.
 
-use super::bin_packing::fits;
+use super::bin_packing::try_pack_into_bins;
 use super::knapsack::knapsack;
-use super::{Best, Budget, Search, StepMeter};
+use super::{BestSolution, Budget, SearchResult, StepMeter};
 use switchyard_base::order::Sort as _;
 
 /// Minimises the makespan. The solution lists the machine of each job. There must be at least one
@@ -19,7 +19,7 @@ use switchyard_base::order::Sort as _;
 /// let found = makespan::search(3, &[5, 5, 4, 4, 3, 3, 3], Budget::SECONDS);
 /// assert_eq!(found.optimum().unwrap().value, 9);
 /// ```
-pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<usize>> {
+pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> SearchResult<Vec<usize>> {
     let mut meter = StepMeter::new(budget);
     let mut longest_first: Vec<usize> = (0..lengths.len()).collect();
     longest_first.order_by_key(|&job| std::cmp::Reverse(lengths[job]));
@@ -31,12 +31,12 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<us
     // `bound` is the proven lower bound. `low` also moves past values on which the search gave up.
     let mut bound = mean.max(length(0)).max(pair_bound);
     let mut low = bound;
-    even_out(machines, lengths, &mut best, bound, &mut meter);
+    rebalance(machines, lengths, &mut best, bound, &mut meter);
     while low < makespan(machines, lengths, &best) {
         let high = makespan(machines, lengths, &best);
         let middle = low + (high - low) / 2;
         let mut sub_meter = StepMeter::new(Budget(meter.budget.saturating_sub(meter.steps) / 2));
-        let found = fits(middle, lengths, machines, &mut sub_meter);
+        let found = try_pack_into_bins(middle, lengths, machines, &mut sub_meter);
         meter.spend(sub_meter.steps);
         match found {
             Some(Some(machine_of)) => best = machine_of,
@@ -48,13 +48,18 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<us
         }
     }
     let value = makespan(machines, lengths, &best);
-    let best = Best { value: value as i64, answer: best };
-    Search { best: Some(best), bound: bound as i64, proved: bound == value, steps: meter.steps }
+    let best = BestSolution { value: value as i64, answer: best };
+    SearchResult {
+        best: Some(best),
+        bound: bound as i64,
+        proved: bound == value,
+        steps: meter.steps,
+    }
 }
 
 /// Redistributes the jobs of the most loaded machine and one other machine, as long as that lowers
 /// the higher load.
-/*>>rebalance*/ fn even_out(
+fn rebalance(
     machines: usize,
     lengths: &[u64],
     machine_of: &mut [usize],
@@ -77,7 +82,7 @@ pub fn search(machines: usize, lengths: &[u64], budget: Budget) -> Search<Vec<us
             let total = load[busiest] + load[other];
             let found = knapsack(total / 2, &pooled_lengths, &pooled_lengths, knapsack_budget);
             // Setting up the knapsack is estimated at 100 steps.
-if !meter.spend(found.steps + 100) {
+            if !meter.spend(found.steps + 100) {
                 return;
             }
             let Some(half) = found.best.filter(|half| total - (half.value as u64) < longest) else {

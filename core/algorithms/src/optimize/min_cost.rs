@@ -9,8 +9,8 @@
 mod packing;
 
 use super::knapsack::knapsack;
-use super::{Best, Budget, Search, StepMeter};
-use packing::Packing;
+use super::{BestSolution, Budget, SearchResult, StepMeter};
+use packing::PackingProblem;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
 use switchyard_base::order::Sort as _;
@@ -28,7 +28,7 @@ pub const RESOURCES_MAX: usize = 4;
 const WAITING_MAX: usize = 1 << 20;
 
 /// The step budget for each packing attempt while building the initial solution.
-/*>>INITIAL_SOLUTION_STEPS*/ const FIRST_ANSWER_STEPS: u64 = 1_000_000;
+const INITIAL_SOLUTION_STEPS: u64 = 1_000_000;
 
 /// The step budget for each knapsack that tightens a node's capacity.
 const KNAPSACK_BUDGET: Budget = Budget(10_000);
@@ -43,7 +43,7 @@ pub struct Node {
 }
 
 /// A bit set of node indices.
-/*>>NodeSet*/ type Set = u128;
+type NodeSet = u128;
 
 /// Places all items so that the total cost of the used nodes is minimal. The solution lists the
 /// node of each item. `conflicts` lists pairs of items that must not share a node. `best` is `None`
@@ -66,18 +66,18 @@ pub fn search(
     items: &[Vec<u64>],
     conflicts: &[(usize, usize)],
     budget: Budget,
-) -> Search<Vec<usize>> {
+) -> SearchResult<Vec<usize>> {
     let mut meter = StepMeter::new(budget);
     let resources = nodes.first().map_or(0, |node| node.capacity.len());
     if nodes.len() > NODES_MAX || items.len() > ITEMS_MAX || resources > RESOURCES_MAX {
-        return Search { best: None, bound: 0, proved: false, steps: 0 };
+        return SearchResult { best: None, bound: 0, proved: false, steps: 0 };
     }
     let nodes: Vec<Node> = nodes.iter().map(|node| tightened(node, items, &mut meter)).collect();
     let mut sets = NodeSetSearch::new(&nodes, items);
-    let packing = Packing::new(&nodes, items, conflicts);
-    let best = sets.first_answer(&packing, &mut meter);
-    let (best, bound, proved) = sets.cheapest(&packing, best, &mut meter);
-    Search { best, bound, proved, steps: meter.steps }
+    let packing = PackingProblem::new(&nodes, items, conflicts);
+    let best = sets.initial_solution(&packing, &mut meter);
+    let (best, bound, proved) = sets.find_cheapest(&packing, best, &mut meter);
+    SearchResult { best, bound, proved, steps: meter.steps }
 }
 
 /// Returns `node` with each capacity reduced to the amount that `items` can use on it. A scarce
@@ -106,14 +106,14 @@ fn tightened(node: &Node, items: &[Vec<u64>], meter: &mut StepMeter) -> Node {
 struct NodeSetSearch<'a> {
     nodes: &'a [Node],
     /// The nodes that cost nothing, which are part of every set.
-    /*>>zero_cost_nodes*/ free: Set,
+    zero_cost_nodes: NodeSet,
     /// The nodes with a cost, in the order in which they are added to sets: by decreasing cost.
     order: Vec<usize>,
     /// Indices into `order` for each resource, sorted by increasing cost per unit of that resource.
     by_price: Vec<Vec<usize>>,
     /// The total demand of all items for each resource.
     total: Vec<u64>,
-    waiting: BinaryHeap<Reverse<Candidate>>,
+    waiting: BinaryHeap<Reverse<CandidateSet>>,
     /// The shape of each node: the index of the first node with equal capacity. Packing depends
     /// only on how many nodes of each shape a set has.
     shape: Vec<usize>,
@@ -124,11 +124,11 @@ struct NodeSetSearch<'a> {
 
 /// A candidate set of nodes, which may still be extended with nodes from index `from` of `order`.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-/*>>CandidateSet*/ struct Candidate {
+struct CandidateSet {
     /// A lower bound on the cost of any extension that holds all items.
     bound: u64,
     cost: u64,
-    set: Set,
+    set: NodeSet,
     from: usize,
 }
 
@@ -159,23 +159,23 @@ impl<'a> NodeSetSearch<'a> {
             waiting: BinaryHeap::new(),
             shape: nodes.iter().map(shape).collect(),
             refuted: Vec::new(),
-            free: free.into_iter().map(|node| 1 << node).sum(),
+            zero_cost_nodes: free.into_iter().map(|node| 1 << node).sum(),
             order,
         }
     }
 
     /// Finds an initial solution: packs onto all nodes, then drops each node, most expensive first,
     /// if a packing without it is found quickly.
-    /*>>initial_solution*/ fn first_answer(
+    fn initial_solution(
         &mut self,
-        packing: &Packing,
+        packing: &PackingProblem,
         meter: &mut StepMeter,
-    ) -> Option<Best<Vec<usize>>> {
-        let mut set = (0..self.nodes.len()).map(|node| 1 << node).sum::<Set>();
-        let mut answer = self.pack(set, packing, FIRST_ANSWER_STEPS, meter)??;
+    ) -> Option<BestSolution<Vec<usize>>> {
+        let mut set = (0..self.nodes.len()).map(|node| 1 << node).sum::<NodeSet>();
+        let mut answer = self.pack(set, packing, INITIAL_SOLUTION_STEPS, meter)??;
         for node in self.order.clone() {
             if let Some(Some(packed)) =
-                self.pack(set & !(1 << node), packing, FIRST_ANSWER_STEPS, meter)
+                self.pack(set & !(1 << node), packing, INITIAL_SOLUTION_STEPS, meter)
             {
                 set &= !(1 << node);
                 answer = packed;
@@ -188,8 +188,8 @@ impl<'a> NodeSetSearch<'a> {
     /// Returns `Some(None)` if they do not fit, and `None` if the search gave up.
     fn pack(
         &mut self,
-        set: Set,
-        packing: &Packing,
+        set: NodeSet,
+        packing: &PackingProblem,
         steps: u64,
         meter: &mut StepMeter,
     ) -> Option<Option<Vec<usize>>> {
@@ -201,7 +201,7 @@ impl<'a> NodeSetSearch<'a> {
             shapes.iter().zip(refuted).all(|(number, refuted)| number <= refuted)
         };
         // Estimated work: one step per four comparisons.
-meter.spend((self.refuted.len() * shapes.len()) as u64 / 4);
+        meter.spend((self.refuted.len() * shapes.len()) as u64 / 4);
         if self.refuted.iter().any(is_subset_of) {
             return Some(None);
         }
@@ -215,30 +215,30 @@ meter.spend((self.refuted.len() * shapes.len()) as u64 / 4);
         packed
     }
 
-    fn with_cost(&self, answer: Vec<usize>) -> Best<Vec<usize>> {
+    fn with_cost(&self, answer: Vec<usize>) -> BestSolution<Vec<usize>> {
         let used = |node: &usize| answer.contains(node);
         let value =
             (0..self.nodes.len()).filter(used).map(|node| self.nodes[node].cost).sum::<u64>()
                 as i64;
-        Best { value, answer }
+        BestSolution { value, answer }
     }
 
     /// Returns the cheapest placement found, a lower bound on the cost, and whether the result is
     /// proved optimal.
-    /*>>find_cheapest*/ fn cheapest(
+    fn find_cheapest(
         &mut self,
-        packing: &Packing,
-        mut best: Option<Best<Vec<usize>>>,
+        packing: &PackingProblem,
+        mut best: Option<BestSolution<Vec<usize>>>,
         meter: &mut StepMeter,
-    ) -> (Option<Best<Vec<usize>>>, i64, bool) {
-        self.enqueue(self.free, 0, 0);
+    ) -> (Option<BestSolution<Vec<usize>>>, i64, bool) {
+        self.enqueue(self.zero_cost_nodes, 0, 0);
         while let Some(Reverse(next)) = self.waiting.pop() {
             let bound = next.bound as i64;
             if let Some(best) = best.take_if(|best| best.value <= bound) {
                 return (Some(best), bound, true);
             }
             // Taking a set from the queue is estimated at 50 steps.
-if !meter.spend(50) || self.waiting.len() > WAITING_MAX {
+            if !meter.spend(50) || self.waiting.len() > WAITING_MAX {
                 return (best, bound, false);
             }
             if next.bound == next.cost && self.has_capacity(next.set) {
@@ -248,7 +248,7 @@ if !meter.spend(50) || self.waiting.len() > WAITING_MAX {
                     None => return (best, bound, false),
                 }
             }
-            self.grow(next, meter);
+            self.enqueue_extensions(next, meter);
         }
         let bound = best.as_ref().map_or(i64::MAX, |best| best.value);
         (best, bound, true)
@@ -256,7 +256,7 @@ if !meter.spend(50) || self.waiting.len() > WAITING_MAX {
 
     /// Enqueues every extension of `parent` by one node. Among identical nodes, only the first is
     /// used.
-    /*>>enqueue_extensions*/ fn grow(&mut self, parent: Candidate, meter: &mut StepMeter) {
+    fn enqueue_extensions(&mut self, parent: CandidateSet, meter: &mut StepMeter) {
         for index in parent.from..self.order.len() {
             let node = self.order[index];
             let is_new = !self.order[parent.from..index]
@@ -264,7 +264,7 @@ if !meter.spend(50) || self.waiting.len() > WAITING_MAX {
                 .any(|&other| self.nodes[other] == self.nodes[node]);
             if is_new {
                 // Computing the bound is estimated at 5 steps per node and resource.
-meter.spend(5 * (self.nodes.len() * self.total.len()) as u64);
+                meter.spend(5 * (self.nodes.len() * self.total.len()) as u64);
                 self.enqueue(
                     parent.set | 1 << node,
                     parent.cost + self.nodes[node].cost,
@@ -274,18 +274,18 @@ meter.spend(5 * (self.nodes.len() * self.total.len()) as u64);
         }
     }
 
-    fn enqueue(&mut self, set: Set, cost: u64, from: usize) {
-        if let Some(price) = self.price_of_rest(set, from) {
-            self.waiting.push(Reverse(Candidate { bound: cost + price, cost, set, from }));
+    fn enqueue(&mut self, set: NodeSet, cost: u64, from: usize) {
+        if let Some(price) = self.missing_capacity_cost(set, from) {
+            self.waiting.push(Reverse(CandidateSet { bound: cost + price, cost, set, from }));
         }
     }
 
-    fn capacity(&self, set: Set, resource: usize) -> u64 {
+    fn capacity(&self, set: NodeSet, resource: usize) -> u64 {
         let members = self.nodes.iter().enumerate().filter(|(node, _)| set >> node & 1 == 1);
         members.map(|(_, node)| node.capacity[resource]).sum()
     }
 
-    fn has_capacity(&self, set: Set) -> bool {
+    fn has_capacity(&self, set: NodeSet) -> bool {
         self.total
             .iter()
             .enumerate()
@@ -294,7 +294,7 @@ meter.spend(5 * (self.nodes.len() * self.total.len()) as u64);
 
     /// Returns a lower bound on the cost of covering the capacity that `set` lacks with nodes from
     /// index `from` of `order`. Returns `None` if they cannot cover it.
-    /*>>missing_capacity_cost*/ fn price_of_rest(&self, set: Set, from: usize) -> Option<u64> {
+    fn missing_capacity_cost(&self, set: NodeSet, from: usize) -> Option<u64> {
         let price = |(resource, by_price): (usize, &Vec<usize>)| {
             let mut missing = self.total[resource].saturating_sub(self.capacity(set, resource));
             let mut price = 0;

@@ -8,8 +8,8 @@
 //! items of which no two fit in one bin.
 
 use super::bin_packing::martello_toth_bound;
-use super::fit::{Fit, Order, Shares, bins, pack};
-use super::{Best, Budget, Search, StepMeter, set_bits};
+use super::fit::{Fit, Order, ShareScale, bin_count, pack};
+use super::{BestSolution, Budget, SearchResult, StepMeter, set_bits};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
 use switchyard_base::order::Sort as _;
@@ -43,23 +43,23 @@ pub fn search(
     capacity: &[u64],
     items: &[Vec<u64>],
     budget: Budget,
-) -> Result<Search<Vec<usize>>, usize> {
+) -> Result<SearchResult<Vec<usize>>, usize> {
     let fits = [Fit::First, Fit::Best, Fit::DotProduct];
     let orders = [Order::DecreasingSum, Order::DecreasingDominant, Order::Given];
     let mut best = pack(items, capacity, Fit::First, Order::Given)?;
     for fit in fits {
         for order in orders {
             let packing = pack(items, capacity, fit, order)?;
-            if bins(&packing) < bins(&best) {
+            if bin_count(&packing) < bin_count(&best) {
                 best = packing;
             }
         }
     }
     let mut meter = StepMeter::new(budget);
-    let mut bound = bound(capacity, items);
-    if bound < bins(&best) && items.len() <= ITEMS_MAX {
+    let mut bound = bin_count_lower_bound(capacity, items);
+    if bound < bin_count(&best) && items.len() <= ITEMS_MAX {
         let mut completion = Completion::new(capacity, items);
-        while bound < bins(&best) {
+        while bound < bin_count(&best) {
             match completion.complete(bound, &mut meter) {
                 Some(Some(packing)) => best = packing,
                 Some(None) => bound += 1,
@@ -67,10 +67,10 @@ pub fn search(
             }
         }
     }
-    let value = bins(&best) as i64;
+    let value = bin_count(&best) as i64;
     let bound = bound as i64;
-    Ok(Search {
-        best: Some(Best { value, answer: best }),
+    Ok(SearchResult {
+        best: Some(BestSolution { value, answer: best }),
         bound,
         proved: value == bound,
         steps: meter.steps,
@@ -78,7 +78,7 @@ pub fn search(
 }
 
 /// Returns a lower bound on the number of bins. Every item must fit in a bin.
-/*>>bin_count_lower_bound*/ pub fn bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
+pub fn bin_count_lower_bound(capacity: &[u64], items: &[Vec<u64>]) -> usize {
     let resource_bound = |(resource, &capacity): (usize, &u64)| {
         let sizes: Vec<u64> = items.iter().map(|item| item[resource]).collect();
         martello_toth_bound(capacity, &sizes)
@@ -86,7 +86,7 @@ pub fn search(
     let fit_together = |a: &[u64], b: &[u64]| {
         a.iter().zip(b).zip(capacity).all(|((a, b), capacity)| a + b <= *capacity)
     };
-    let shares = Shares::new(capacity.iter().copied());
+    let shares = ShareScale::new(capacity.iter().copied());
     let mut largest_first: Vec<&Vec<u64>> = items.iter().collect();
     largest_first.order_by_key(|item| Reverse(shares.dominant(item, capacity)));
     let mut incompatible: Vec<&Vec<u64>> = Vec::new();
@@ -105,6 +105,9 @@ pub fn search(
         .max(usize::from(!items.is_empty()))
 }
 
+/// The older name of [`bin_count_lower_bound`].
+pub use self::bin_count_lower_bound as bound;
+
 /// A bit set of indices into `Completion::items`.
 type Set = u128;
 
@@ -121,12 +124,12 @@ struct Completion {
     dominators: Vec<Set>,
     bins: Vec<Set>,
     failures: BTreeSet<(usize, Set)>,
-    /*>>is_exhaustive*/ is_complete: bool,
+    is_exhaustive: bool,
 }
 
 impl Completion {
     fn new(capacity: &[u64], items: &[Vec<u64>]) -> Self {
-        let shares = Shares::new(capacity.iter().copied());
+        let shares = ShareScale::new(capacity.iter().copied());
         let share = |item: &usize| shares.sum(&items[*item], capacity);
         let mut input_index: Vec<usize> = (0..items.len()).collect();
         input_index.order_by_key(|item| (Reverse(share(item)), *item));
@@ -148,7 +151,7 @@ impl Completion {
             dominators,
             bins: Vec::new(),
             failures,
-            is_complete: true,
+            is_exhaustive: true,
         }
     }
 
@@ -172,7 +175,7 @@ impl Completion {
         self.bins.clear();
         let all_items = (0..self.items.len()).map(|item| 1 << item).sum();
         if !self.fill(all_items, bins, &allowed_waste, meter) {
-            return self.is_complete.then_some(None);
+            return self.is_exhaustive.then_some(None);
         }
         let mut packing = vec![0; self.items.len()];
         for (bin, &set) in self.bins.iter().enumerate() {
@@ -194,8 +197,8 @@ impl Completion {
             return true;
         }
         // Opening a bin is estimated at 20 steps per remaining item.
-if !meter.spend(20 * u64::from(remaining.count_ones())) {
-            self.is_complete = false;
+        if !meter.spend(20 * u64::from(remaining.count_ones())) {
+            self.is_exhaustive = false;
             return false;
         }
         if bins_left == 0 || self.failures.contains(&(bins_left, remaining)) {
@@ -211,7 +214,7 @@ if !meter.spend(20 * u64::from(remaining.count_ones())) {
         let available = bin.subtract_item(&self.capacity, largest);
         bin.extend(1 << largest, largest + 1, available, meter);
         let mut fillings = bin.fillings;
-        self.is_complete &= fillings.len() <= FILLINGS_MAX;
+        self.is_exhaustive &= fillings.len() <= FILLINGS_MAX;
         fillings.order_by_key(|&(share, set)| (Reverse(share), Reverse(set.reverse_bits())));
         for (_, set) in fillings {
             let used =
@@ -228,11 +231,11 @@ if !meter.spend(20 * u64::from(remaining.count_ones())) {
             }
             self.bins.pop();
             if !meter.is_within_budget() {
-                self.is_complete = false;
+                self.is_exhaustive = false;
                 return false;
             }
         }
-        if self.is_complete && self.failures.len() < FAILURES_MAX {
+        if self.is_exhaustive && self.failures.len() < FAILURES_MAX {
             self.failures.insert((bins_left, remaining));
         }
         false
@@ -253,7 +256,7 @@ impl OpenBin<'_> {
     /// Enumerates the fillings that add items from index `from` on to `contents`.
     fn extend(&mut self, contents: Set, from: usize, available: Vec<u64>, meter: &mut StepMeter) {
         // One call is estimated at 20 steps.
-if self.fillings.len() > FILLINGS_MAX || !meter.spend(20) {
+        if self.fillings.len() > FILLINGS_MAX || !meter.spend(20) {
             return;
         }
         let candidates = self.remaining & u128::MAX.checked_shl(from as u32).unwrap_or(0);

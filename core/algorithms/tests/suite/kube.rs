@@ -9,10 +9,10 @@
 mod naive;
 mod random;
 
-use naive::Naive;
+use naive::NaiveScheduler;
 use proptest::prelude::{any, prop_assert, prop_assert_eq, proptest};
 use proptest::test_runner::{Config, RngSeed};
-use random::{ActionGenerator, Shape};
+use random::{ActionGenerator, PodFeatures};
 use switchyard_algorithms::kube::{
     NodeVerdict, Outcome, PodTemplate, Profile, Sampling, Scheduler, Search, Status, Tie,
 };
@@ -32,14 +32,14 @@ proptest! {
     #[test]
     fn index_and_full_scan_make_the_same_decisions(
         seed in any::<u64>(),
-        shape in proptest::sample::select(vec![Shape::Resources, Shape::Nodes, Shape::All]),
+        shape in proptest::sample::select(vec![PodFeatures::Resources, PodFeatures::Nodes, PodFeatures::All]),
         tie in proptest::sample::select(vec![Tie::First, Tie::Random { seed: 7 }]),
     ) {
         let mut generator = ActionGenerator::new(seed, shape);
         let mut by_index = scheduler(Search::Index, tie, Sampling::All);
         let mut by_scan = scheduler(Search::Scan, tie, Sampling::All);
         for step in 0..200 {
-            let action = generator.step();
+            let action = generator.next_action();
             let (indexed, scanned) = (action.apply(&mut by_index), action.apply(&mut by_scan));
             prop_assert_eq!(indexed, scanned, "step {}: {:?}", step, action);
         }
@@ -47,14 +47,14 @@ proptest! {
 
     #[test]
     fn filling_places_pods_as_a_series_of_decisions_does(seed in any::<u64>()) {
-        let mut generator = ActionGenerator::new(seed, Shape::All);
+        let mut generator = ActionGenerator::new(seed, PodFeatures::All);
         let mut scheduler = scheduler(Search::Scan, Tie::First, Sampling::All);
         for step in 0..60 {
-            let action = generator.step();
+            let action = generator.next_action();
             if let random::Action::Place(pod, _) = &action {
-                let template = scheduler.template(PodTemplate::clone(pod)).expect("it is sound");
+                let template = scheduler.add_template(PodTemplate::clone(pod)).expect("it is sound");
                 let (mut filled, mut decided) = (scheduler.clone(), scheduler.clone());
-                filled.fill(template, 12);
+                filled.fill_with_pods(template, 12);
                 for _ in 0..12 {
                     random::Action::Place(pod.clone(), 0).apply(&mut decided);
                 }
@@ -67,11 +67,11 @@ proptest! {
     #[test]
     fn funnel_matches_its_decision_and_survives_later_changes(seed in any::<u64>(), percent in 0..120_u8) {
         let sampling = if percent > 100 { Sampling::All } else { Sampling::Percentage(percent) };
-        let mut generator = ActionGenerator::new(seed, Shape::All);
+        let mut generator = ActionGenerator::new(seed, PodFeatures::All);
         let mut scheduler = scheduler(Search::Index, Tie::First, sampling);
         let mut funnels = Vec::new();
         for _ in 0..120 {
-            let Some(decision) = generator.step().apply(&mut scheduler) else { continue };
+            let Some(decision) = generator.next_action().apply(&mut scheduler) else { continue };
             let funnel = scheduler.funnel(0).expect("it was just decided");
             prop_assert_eq!(funnel.winner, decision.node);
             prop_assert_eq!(funnel.score, decision.score);
@@ -80,7 +80,7 @@ proptest! {
             prop_assert_eq!(totals.iter().filter(|total| **total == decision.score).count() as u32, funnel.ties);
             let winner = funnel.nodes.iter().find(|verdict| Some(verdict.node) == decision.node);
             prop_assert_eq!(winner.and_then(NodeVerdict::total), decision.node.map(|_| decision.score));
-            prop_assert_eq!(funnel.pending().is_none(), decision.node.is_some());
+            prop_assert_eq!(funnel.pending_reason().is_none(), decision.node.is_some());
             for verdict in &funnel.nodes {
                 if let Outcome::Scored { plugins, total } = &verdict.outcome {
                     prop_assert!(plugins.iter().all(|score| (0..=100).contains(&score.normalized)), "{verdict:?}");
@@ -90,7 +90,7 @@ proptest! {
             }
             funnels.push(funnel);
         }
-        prop_assert_eq!(scheduler.remembered(), funnels.len());
+        prop_assert_eq!(scheduler.retained_decision_count(), funnels.len());
         for (ago, funnel) in funnels.iter().rev().enumerate() {
             prop_assert_eq!(&scheduler.funnel(ago), &Some(funnel.clone()), "{} decisions ago", ago);
         }
@@ -99,14 +99,14 @@ proptest! {
 
     #[test]
     fn filters_agree_with_the_naive_implementation(seed in any::<u64>()) {
-        let mut generator = ActionGenerator::new(seed, Shape::All);
+        let mut generator = ActionGenerator::new(seed, PodFeatures::All);
         let mut scheduler = scheduler(Search::Index, Tie::First, Sampling::All);
         for step in 0..120 {
-            let action = generator.step();
+            let action = generator.next_action();
             if let random::Action::Place(pod, _) = &action {
-                let template = scheduler.template(PodTemplate::clone(pod)).expect("it is sound");
+                let template = scheduler.add_template(PodTemplate::clone(pod)).expect("it is sound");
                 for verdict in scheduler.verdicts(template) {
-                    let naive = Naive { cluster: scheduler.cluster(), pod }.verdict(verdict.node);
+                    let naive = NaiveScheduler { cluster: scheduler.cluster(), pod }.filter_status(verdict.node);
                     prop_assert_eq!(verdict.status(), naive, "step {}: {:?}\n{:?}", step, pod, verdict);
                 }
                 let per_node = scheduler.cluster().nodes().map(|(node, _)| (node, scheduler.rejections(template, node)));
@@ -125,16 +125,16 @@ proptest! {
     }
 
     #[test]
-    fn preemption_evicts_only_necessary_victims(seed in any::<u64>(), shape in proptest::sample::select(vec![Shape::Resources, Shape::All])) {
+    fn preemption_evicts_only_necessary_victims(seed in any::<u64>(), shape in proptest::sample::select(vec![PodFeatures::Resources, PodFeatures::All])) {
         let mut generator = ActionGenerator::new(seed, shape);
         let mut scheduler = scheduler(Search::Index, Tie::First, Sampling::All);
         for step in 0..80 {
-            let action = generator.step();
+            let action = generator.next_action();
             if let random::Action::Place(pod, _) = &action {
-                let template = scheduler.template(PodTemplate::clone(pod)).expect("it is sound");
+                let template = scheduler.add_template(PodTemplate::clone(pod)).expect("it is sound");
                 let found = scheduler.preempt(template, &[]);
-                if shape == Shape::Resources {
-                    let naive = Naive { cluster: scheduler.cluster(), pod }.preemption();
+                if shape == PodFeatures::Resources {
+                    let naive = NaiveScheduler { cluster: scheduler.cluster(), pod }.preemption();
                     let found = found.clone().map(|found| (found.node, found.victims));
                     prop_assert_eq!(found, naive, "step {}", step);
                 }
@@ -148,7 +148,7 @@ proptest! {
                     prop_assert!(after.cluster().pod_template(bound.template).priority < pod.priority);
                     // If only resources matter, restoring any one victim must make the pod stop
                     // fitting.
-                    if shape == Shape::Resources {
+                    if shape == PodFeatures::Resources {
                         let restored = after.bind(bound.template, bound.node, bound.start).expect("the node is there");
                         prop_assert!(!fits(&after));
                         after.unbind(restored);

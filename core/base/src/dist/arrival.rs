@@ -6,8 +6,8 @@
 
 use super::Arrivals;
 use super::ziggurat::Ziggurat;
-use super::{Fault, check_bounds, check_ordered, check_positive, fault};
-use crate::clock::{Duration, LONGEST, SECOND, Time};
+use super::{Fault, check_not_too_long, check_ordered, check_positive, param_error};
+use crate::clock::{Duration, LONGEST_MICROS, MICROS_PER_SECOND, Time};
 use crate::rng::Rng;
 
 /// Maximum arrival rate per second: one task per microsecond.
@@ -59,7 +59,8 @@ struct Gaps {
     tables: &'static Ziggurat,
 }
 
-/// Fixed-point subdivisions of a microsecond: the most for which [`LONGEST`] still fits in 63 bits.
+/// Fixed-point subdivisions of a microsecond: the most for which [`LONGEST_MICROS`] still fits in
+/// 63 bits.
 const TICKS_PER_MICRO: u64 = 1_024;
 
 impl Gaps {
@@ -68,14 +69,14 @@ impl Gaps {
         Self { mean: mean * TICKS_PER_MICRO as f64, carry: 0, tables: Ziggurat::tables() }
     }
 
-    /// Returns `now` plus one random gap, or [`Time::NEVER`] if that is beyond [`LONGEST`].
+    /// Returns `now` plus one random gap, or [`Time::NEVER`] if that is beyond [`LONGEST_MICROS`].
     #[inline]
     fn after(&mut self, now: Time, rng: &mut Rng) -> Time {
         // The carry is an integer, so the next draw does not have to wait for floating-point
         // rounding.
         let gap = (self.mean * self.tables.exponential(rng) + 0.5) as i64 as u64 + self.carry;
         self.carry = gap % TICKS_PER_MICRO;
-        clamp_to_longest(now.0.saturating_add(gap / TICKS_PER_MICRO))
+        time_or_never(now.0.saturating_add(gap / TICKS_PER_MICRO))
     }
 }
 
@@ -86,7 +87,7 @@ impl ArrivalSampler {
     /// Returns an error if [`Arrivals::check`] fails.
     pub fn new(arrivals: &Arrivals) -> Result<Self, String> {
         arrivals.check().map_err(|(_, message)| message)?;
-        let gaps_with_rate = |rate: f64| Gaps::with_mean(SECOND as f64 / rate);
+        let gaps_with_rate = |rate: f64| Gaps::with_mean(MICROS_PER_SECOND as f64 / rate);
         let gaps_with_mean = |mean: Duration| Gaps::with_mean(mean.0 as f64);
         Ok(Self(match *arrivals {
             Arrivals::Poisson { rate } => Process::Poisson(gaps_with_rate(rate)),
@@ -107,14 +108,14 @@ impl ArrivalSampler {
     }
 
     /// Returns the arrival after the one at `now`, or the first arrival of a source that starts at
-    /// `now`. Returns [`Time::NEVER`] if it would be beyond [`LONGEST`].
+    /// `now`. Returns [`Time::NEVER`] if it would be beyond [`LONGEST_MICROS`].
     #[inline]
     pub fn next(&mut self, now: Time, rng: &mut Rng) -> Time {
         match &mut self.0 {
             Process::Poisson(gaps) => gaps.after(now, rng),
-            Process::Deterministic { every } => clamp_to_longest(now.0.saturating_add(every.0)),
+            Process::Deterministic { every } => time_or_never(now.0.saturating_add(every.0)),
             Process::Uniform { low, span } => {
-                clamp_to_longest(now.0.saturating_add(*low + rng.below(*span)))
+                time_or_never(now.0.saturating_add(*low + rng.below(*span)))
             }
             Process::Bursty { gaps, on, off, burst_end } => {
                 next_in_bursts(gaps, on, off, burst_end, now, rng)
@@ -167,14 +168,14 @@ fn next_by_thinning(
         next = gaps.after(next, rng);
         let phase = (next.0 % period.0) as f64 / period.0 as f64;
         let share = 1.0 + swing * libm::sin(std::f64::consts::TAU * phase);
-        if next == Time::NEVER || rng.unit() * (1.0 + swing) < share {
+        if next == Time::NEVER || rng.next_f64() * (1.0 + swing) < share {
             return next;
         }
     }
 }
 
-/*>>time_or_never*/ fn clamp_to_longest(micros: u64) -> Time {
-    if micros <= LONGEST { Time(micros) } else { Time::NEVER }
+fn time_or_never(micros: u64) -> Time {
+    if micros <= LONGEST_MICROS { Time(micros) } else { Time::NEVER }
 }
 
 impl Arrivals {
@@ -194,12 +195,12 @@ impl Arrivals {
             Self::Bursty { rate, on, off } => {
                 check_rate(rate)?;
                 check_positive("on", on)?;
-                check_bounds("off", off)?;
+                check_not_too_long("off", off)?;
                 let burst = rate * on.as_secs_f64();
                 if burst >= BURST_MIN {
                     Ok(())
                 } else {
-                    fault(
+                    param_error(
                         "rate",
                         format!(
                             "a mean burst has {burst} tasks (rate × on): expected at least {BURST_MIN}"
@@ -211,7 +212,7 @@ impl Arrivals {
                 check_rate(rate)?;
                 check_positive("period", period)?;
                 if !(0.0..=1.0).contains(&swing) {
-                    return fault(
+                    return param_error(
                         "swing",
                         format!("swing is {swing}: expected a number from 0 to 1"),
                     );
@@ -220,7 +221,7 @@ impl Arrivals {
                 if tasks <= PERIOD_TASKS_MAX {
                     Ok(())
                 } else {
-                    fault(
+                    param_error(
                         "period",
                         format!(
                             "a period has {tasks} tasks (rate × period): expected at most {PERIOD_TASKS_MAX}"
@@ -234,7 +235,7 @@ impl Arrivals {
     /// Returns this process with its arrival rate multiplied by `factor`. Bursts, pauses and
     /// diurnal periods keep their lengths.
     #[must_use]
-    /*>>with_rate_scaled*/ pub fn times(&self, factor: f64) -> Self {
+    pub fn with_rate_scaled(&self, factor: f64) -> Self {
         let shorter = |gap: Duration| Duration((gap.0 as f64 / factor + 0.5) as u64);
         match *self {
             Self::Poisson { rate } => Self::Poisson { rate: rate * factor },
@@ -245,6 +246,12 @@ impl Arrivals {
                 Self::Diurnal { rate: rate * factor, swing, period }
             }
         }
+    }
+
+    /// The older name of [`Self::with_rate_scaled`].
+    #[must_use]
+    pub fn times(&self, factor: f64) -> Self {
+        self.with_rate_scaled(factor)
     }
 
     /// Returns the long-run arrival rate, in tasks per second.
@@ -264,7 +271,7 @@ fn check_rate(rate: f64) -> Result<(), Fault> {
     if rate > 0.0 && rate <= RATE_MAX {
         Ok(())
     } else {
-        fault(
+        param_error(
             "rate",
             format!(
                 "rate is {rate}: expected a number of tasks per second above 0 and at most {RATE_MAX}"
@@ -284,12 +291,12 @@ mod tests {
         let mut now = Time::ZERO;
         std::iter::from_fn(|| {
             now = sampler.next(now, &mut rng);
-            (now.0 <= end * SECOND).then_some(now)
+            (now.0 <= end * MICROS_PER_SECOND).then_some(now)
         })
         .collect()
     }
 
-    /*>>example_processes*/ fn kinds() -> [Arrivals; 5] {
+    fn example_processes() -> [Arrivals; 5] {
         [
             Arrivals::Poisson { rate: 5.0 },
             Arrivals::Deterministic { every: Duration::from_millis(200) },
@@ -305,7 +312,7 @@ mod tests {
 
     #[test]
     fn every_kind_keeps_its_rate_in_the_long_run() {
-        for kind in kinds() {
+        for kind in example_processes() {
             let observed = arrivals(&kind, 20_000).len() as f64 / 20_000.0;
             assert!((kind.mean_rate() - 5.0).abs() < 1e-9, "{kind:?}");
             assert!((observed / 5.0 - 1.0).abs() < 0.05, "{kind:?}: {observed} a second");
@@ -314,14 +321,15 @@ mod tests {
 
     #[test]
     fn scaling_changes_the_rate_but_not_bursts_or_periods() {
-        for kind in kinds() {
-            let twice = kind.times(2.0);
+        for kind in example_processes() {
+            let twice = kind.with_rate_scaled(2.0);
             assert!((twice.mean_rate() - 10.0).abs() < 1e-9, "{twice:?}");
-            assert_eq!(twice.times(0.5), kind);
+            assert_eq!(twice.with_rate_scaled(0.5), kind);
         }
-        let [poisson, ..] = kinds();
+        let [poisson, ..] = example_processes();
         // Both runs use the same draws, so every Poisson gap is halved, apart from rounding.
-        let [once, twice] = [1.0, 2.0].map(|factor| arrivals(&poisson.times(factor), 100));
+        let [once, twice] =
+            [1.0, 2.0].map(|factor| arrivals(&poisson.with_rate_scaled(factor), 100));
         assert!(once.iter().zip(&twice).all(|(once, twice)| once.0.abs_diff(2 * twice.0) <= 2));
     }
 
@@ -333,8 +341,8 @@ mod tests {
 
     #[test]
     fn bursts_leave_silences() {
-        let [.., bursty, _] = kinds();
-let observed = arrivals(&bursty, 20_000);
+        let [.., bursty, _] = example_processes();
+        let observed = arrivals(&bursty, 20_000);
         let long_gaps = observed
             .windows(2)
             .filter(|pair| pair[1].since(pair[0]) > Duration::from_secs(1))
@@ -347,9 +355,9 @@ let observed = arrivals(&bursty, 20_000);
     #[test]
     fn diurnal_rate_follows_a_sine() {
         let mut quarters = [0_u32; 4];
-        let [.., diurnal] = kinds();
-for at in arrivals(&diurnal, 20_000) {
-            quarters[(at.0 / SECOND % 100 / 25) as usize] += 1;
+        let [.., diurnal] = example_processes();
+        for at in arrivals(&diurnal, 20_000) {
+            quarters[(at.0 / MICROS_PER_SECOND % 100 / 25) as usize] += 1;
         }
         // The mean of the sine over its first quarter is 2/π, so 5 × (1 ± 0.8 × 2/π) tasks a
         // second.
@@ -361,8 +369,8 @@ for at in arrivals(&diurnal, 20_000) {
 
     #[test]
     fn a_seed_gives_the_same_arrivals_on_every_host() {
-        let first =
-            kinds().map(|kind| arrivals(&kind, 5)[..3].iter().map(|at| at.0).collect::<Vec<_>>());
+        let first = example_processes()
+            .map(|kind| arrivals(&kind, 5)[..3].iter().map(|at| at.0).collect::<Vec<_>>());
         assert_eq!(first, GOLDEN);
     }
 
@@ -403,7 +411,7 @@ for at in arrivals(&diurnal, 20_000) {
                 "swing is 1.5: expected a number from 0 to 1",
             ),
             (
-                Arrivals::Diurnal { rate: 1e6, swing: 1.0, period: Duration(LONGEST) },
+                Arrivals::Diurnal { rate: 1e6, swing: 1.0, period: Duration(LONGEST_MICROS) },
                 "a period has 9000000000000000 tasks (rate × period): expected at most 10000000000",
             ),
         ] {
@@ -415,8 +423,8 @@ for at in arrivals(&diurnal, 20_000) {
     fn tiny_rates_eventually_return_never() {
         for kind in [
             Arrivals::Poisson { rate: 1e-300 },
-            Arrivals::Deterministic { every: Duration(LONGEST) },
-            Arrivals::Bursty { rate: 1.0, on: Duration::SECOND, off: Duration(LONGEST) },
+            Arrivals::Deterministic { every: Duration(LONGEST_MICROS) },
+            Arrivals::Bursty { rate: 1.0, on: Duration::SECOND, off: Duration(LONGEST_MICROS) },
             Arrivals::Diurnal { rate: 1e-300, swing: 1.0, period: Duration::SECOND },
         ] {
             let mut sampler = ArrivalSampler::new(&kind).unwrap();

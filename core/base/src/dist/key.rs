@@ -33,7 +33,7 @@ impl KeySampler {
         let Some(total) = self.cumulative.last() else {
             return rng.below(self.count.into()) as u32;
         };
-        let drawn = rng.unit() * total;
+        let drawn = rng.next_f64() * total;
         (self.cumulative.partition_point(|sum| *sum <= drawn) as u32).min(self.count - 1)
     }
 }

@@ -5,9 +5,12 @@
 //! give a log-normal distribution. Straight lines between the times themselves would put the mean
 //! far too high.
 
-use super::{Fault, Sampler, Shape, Skewed, check_bounds, check_positive, fault, micros, normal};
+use super::{
+    Fault, Sampler, Shape, Skewed, check_not_too_long, check_positive, param_error,
+    round_to_duration, sample_standard_normal,
+};
 use crate::clock::Duration;
-use crate::hint::short;
+use crate::hint::truncate_for_message;
 use crate::order::Sort as _;
 use crate::rng::Rng;
 use serde::{Deserialize, Serialize};
@@ -16,8 +19,9 @@ use std::sync::Arc;
 
 /// Maximum number of measured samples.
 const SAMPLES_MAX: usize = 1_000_000;
-/// Bound on the absolute z-score in numerical integration and bisection. Only 2 in a billion normal draws exceed it.
-/*>>Z_SCORE_MAX*/ const SCORE_MAX: f64 = 6.0;
+/// Bound on the absolute z-score in numerical integration and bisection. Only 2 in a billion normal
+/// draws exceed it.
+const Z_SCORE_MAX: f64 = 6.0;
 
 /// Further distributions of a source's service time.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -41,7 +45,7 @@ pub enum ServiceTime {
 
 /// A service time distribution prepared for sampling. Times are in microseconds.
 #[derive(Debug)]
-/*>>PreparedServiceTime*/ pub(super) enum Prepared {
+pub(super) enum PreparedServiceTime {
     Normal { mean: f64, deviation: f64 },
     Samples(Vec<Duration>),
     Percentiles(Quantiles),
@@ -81,38 +85,43 @@ impl ServiceTime {
 
     /// Returns the mean of the draws, or 0 if the parameters are invalid.
     pub fn mean(&self) -> Duration {
-        self.prepare().map_or(Duration::ZERO, |prepared| micros(prepared.mean()))
+        self.prepare().map_or(Duration::ZERO, |prepared| round_to_duration(prepared.mean()))
     }
 
-    fn prepare(&self) -> Result<Prepared, Fault> {
+    fn prepare(&self) -> Result<PreparedServiceTime, Fault> {
         Ok(match self {
             &Self::Normal { mean, deviation } => {
-                check_positive("mean", mean).and(check_bounds("deviation", deviation))?;
-                Prepared::Normal { mean: mean.0 as f64, deviation: deviation.0 as f64 }
+                check_positive("mean", mean).and(check_not_too_long("deviation", deviation))?;
+                PreparedServiceTime::Normal { mean: mean.0 as f64, deviation: deviation.0 as f64 }
             }
             Self::Samples(times) => {
                 if !(1..=SAMPLES_MAX).contains(&times.len()) {
-                    fault("", format!("{} samples: expected 1 to {SAMPLES_MAX}", times.len()))?;
+                    param_error(
+                        "",
+                        format!("{} samples: expected 1 to {SAMPLES_MAX}", times.len()),
+                    )?;
                 }
-                times.iter().try_for_each(|time| check_bounds("", *time))?;
-                Prepared::Samples(times.clone())
+                times.iter().try_for_each(|time| check_not_too_long("", *time))?;
+                PreparedServiceTime::Samples(times.clone())
             }
-            Self::Percentiles(times) => Prepared::Percentiles(Quantiles::new(times)?),
+            Self::Percentiles(times) => PreparedServiceTime::Percentiles(Quantiles::new(times)?),
         })
     }
 }
 
-impl Prepared {
+impl PreparedServiceTime {
     pub fn sample(&self, rng: &mut Rng) -> Duration {
         match self {
             Self::Normal { mean, deviation } => loop {
                 // The mean is positive, so at least half of all draws are accepted.
-                if let time @ 0.0.. = mean + deviation * normal(rng) {
-                    break micros(time);
+                if let time @ 0.0.. = mean + deviation * sample_standard_normal(rng) {
+                    break round_to_duration(time);
                 }
             },
             Self::Samples(times) => times[rng.below(times.len() as u64) as usize],
-            Self::Percentiles(quantiles) => micros(quantiles.at(normal(rng))),
+            Self::Percentiles(quantiles) => {
+                round_to_duration(quantiles.micros_at_z_score(sample_standard_normal(rng)))
+            }
         }
     }
 
@@ -126,9 +135,9 @@ impl Prepared {
             }
             Self::Percentiles(quantiles) => {
                 const STEP: f64 = 0.01;
-                let scores = (0..(2.0 * SCORE_MAX / STEP) as u32)
-                    .map(|index| (f64::from(index) + 0.5) * STEP - SCORE_MAX);
-                scores.map(|score| quantiles.at(score) * density(score) * STEP).sum()
+                let scores = (0..(2.0 * Z_SCORE_MAX / STEP) as u32)
+                    .map(|index| (f64::from(index) + 0.5) * STEP - Z_SCORE_MAX);
+                scores.map(|score| quantiles.micros_at_z_score(score) * density(score) * STEP).sum()
             }
         }
     }
@@ -142,18 +151,18 @@ impl Quantiles {
             let score = match (key.as_str(), percent) {
                 ("min", _) => f64::NEG_INFINITY,
                 ("max", _) => f64::INFINITY,
-                (_, Some(percent @ 0.000_1..=99.999_9)) => score_at(percent / 100.0),
+                (_, Some(percent @ 0.000_1..=99.999_9)) => inverse_cdf(percent / 100.0),
                 _ => {
                     return Err((
                         "",
                         format!(
                             "{:?} is no percentile: expected one such as p50 or p99.9, min or max",
-                            short(key)
+                            truncate_for_message(key)
                         ),
                     ));
                 }
             };
-            check_bounds("", *time)?;
+            check_not_too_long("", *time)?;
             points.push([score, time.0 as f64]);
         }
         points.order_by(|[score, _], [other_score, _]| score.total_cmp(other_score));
@@ -174,7 +183,7 @@ impl Quantiles {
         Ok(Self { knots, min: bound("min", 0.0), max: bound("max", f64::MAX) })
     }
 
-    /*>>micros_at_z_score*/ fn at(&self, score: f64) -> f64 {
+    fn micros_at_z_score(&self, score: f64) -> f64 {
         let after = self
             .knots
             .partition_point(|&[knot_score, _]| knot_score < score)
@@ -195,9 +204,9 @@ fn cdf(score: f64) -> f64 {
 }
 
 /// Inverts [`cdf`] by bisection.
-/*>>inverse_cdf*/ fn score_at(probability: f64) -> f64 {
+fn inverse_cdf(probability: f64) -> f64 {
     // 40 bisection steps leave an error below 1e-11.
-    let halves = std::iter::successors(Some(SCORE_MAX / 2.0), |step| Some(step / 2.0)).take(40);
+    let halves = std::iter::successors(Some(Z_SCORE_MAX / 2.0), |step| Some(step / 2.0)).take(40);
     halves
         .fold(0.0, |score, step| if cdf(score) < probability { score + step } else { score - step })
 }

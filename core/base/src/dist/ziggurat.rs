@@ -57,7 +57,7 @@ impl Ziggurat {
     /// Draws an exponential variable with mean 1.
     #[inline]
     pub(super) fn exponential(&self, rng: &mut Rng) -> f64 {
-        let bits = rng.bits();
+        let bits = rng.next_u64();
         let layer = self.layers[layer_of(bits)];
         // The top 53 bits choose the point.
         let point = bits >> 11;
@@ -85,11 +85,11 @@ impl Ziggurat {
             } else {
                 let low = self.heights[index];
                 let high = self.heights[index + 1];
-                if low + rng.unit() * (high - low) < libm::exp(-x) {
+                if low + rng.next_f64() * (high - low) < libm::exp(-x) {
                     return start + x;
                 }
             }
-            bits = rng.bits();
+            bits = rng.next_u64();
         }
     }
 }

@@ -4,7 +4,7 @@
 //! reply lists the edits, which the client applies to its own copy. A full state is therefore sent
 //! only on a cache miss: after a rewind, an eviction, or a restart of the interpreter.
 
-use super::{Datum, Reply, Request};
+use super::{Reply, Request, ScriptValue};
 use serde::{Deserialize, Serialize};
 use std::sync::atomic::{AtomicU64, Ordering};
 
@@ -17,7 +17,7 @@ pub struct Message<'a> {
     /// Version of the script state; 0 for the initial state.
     pub version: u64,
     /// The state's variables, sent only after a cache miss.
-    pub variables: Option<Vec<Datum>>,
+    pub variables: Option<Vec<ScriptValue>>,
     /// Version of the state after the call, if the call edits it.
     pub next: u64,
 }
@@ -35,8 +35,9 @@ pub enum Answer {
 /// for different values.
 static NEXT_VERSION: AtomicU64 = AtomicU64::new(1);
 
-/// Sends `request` through `send` and returns the reply. Returns `None` if sending fails, or if the interpreter reports a cache miss even with the full state.
-/*>>send_request*/ pub fn ask(
+/// Sends `request` through `send` and returns the reply. Returns `None` if sending fails, or if the
+/// interpreter reports a cache miss even with the full state.
+pub fn send_request(
     mut request: Request<'_>,
     mut send: impl FnMut(&Message<'_>) -> Option<Answer>,
 ) -> Option<Reply> {

@@ -3,16 +3,16 @@
 //! Clones share their values until one of them is edited, so a checkpoint costs one copy, and a
 //! call none.
 
-use super::Datum;
-use crate::rng::{FNV_START, fnv};
+use super::ScriptValue;
+use crate::rng::{FNV_OFFSET_BASIS, fnv};
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 
 /// The values of a script's top-level variables.
 #[derive(Clone, Debug, Default)]
 pub struct State {
-    variables: Arc<[Datum]>,
-    /// Invariant: the sum of the variables' [`Datum::size`].
+    variables: Arc<[ScriptValue]>,
+    /// Invariant: the sum of the variables' [`ScriptValue::size`].
     size: u64,
     /// Identifier of these values in a remote interpreter's cache; 0 for the script's initial
     /// state.
@@ -40,50 +40,51 @@ pub struct Edit {
 #[derive(Clone, Debug, Serialize, Deserialize)]
 pub enum Change {
     /// Replaces the entry, or adds it to a map or to the end of a list.
-    Set(Datum),
+    Set(ScriptValue),
     /// Removes the entry from a map or from the end of a list.
     Unset,
     /// Inserts the value into a list, shifting later entries.
-    Insert(Datum),
+    Insert(ScriptValue),
     /// Removes the entry from a list, shifting later entries.
     Remove,
 }
 
 impl State {
     /// Creates a state from `variables`, given in declaration order.
-    pub fn new(variables: Vec<Datum>) -> Self {
+    pub fn new(variables: Vec<ScriptValue>) -> Self {
         Self {
-            size: variables.iter().map(Datum::size).sum(),
+            size: variables.iter().map(ScriptValue::size).sum(),
             variables: variables.into(),
             version: 0,
         }
     }
 
     /// Returns the variables' values in declaration order.
-    pub fn variables(&self) -> &[Datum] {
+    pub fn variables(&self) -> &[ScriptValue] {
         &self.variables
     }
 
-    /// Returns the total [`Datum::size`] of all variables.
+    /// Returns the total [`ScriptValue::size`] of all variables.
     pub fn size(&self) -> u64 {
         self.size
     }
 
     /// Returns the variable or entry at `path`.
-    pub fn get(&self, path: &[Key]) -> Option<&Datum> {
+    pub fn get(&self, path: &[Key]) -> Option<&ScriptValue> {
         let [Key::Index(variable), keys @ ..] = path else { return None };
         keys.iter().try_fold(self.variables.get(*variable)?, |parent, key| match (parent, key) {
-            (Datum::List(list), Key::Index(index)) => list.get(*index),
-            (Datum::Map(map), Key::Name(name)) => map.get(name),
+            (ScriptValue::List(list), Key::Index(index)) => list.get(*index),
+            (ScriptValue::Map(map), Key::Name(name)) => map.get(name),
             _ => None,
         })
     }
 
-    /// Applies an edit and returns the value that it replaced or removed. A value set or inserted beyond the end of a list is appended. Any other invalid path changes nothing.
-    pub fn apply(&mut self, Edit { path, change }: Edit) -> Option<Datum> {
+    /// Applies an edit and returns the value that it replaced or removed. A value set or inserted
+    /// beyond the end of a list is appended. Any other invalid path changes nothing.
+    pub fn apply(&mut self, Edit { path, change }: Edit) -> Option<ScriptValue> {
         let [Key::Index(variable), keys @ ..] = &path[..] else { return None };
         let variable = Arc::make_mut(&mut self.variables).get_mut(*variable)?;
-        let size = |value: &Datum| keys.last().map_or(0, Key::size) + value.size();
+        let size = |value: &ScriptValue| keys.last().map_or(0, Key::size) + value.size();
         let added =
             if let Change::Set(value) | Change::Insert(value) = &change { size(value) } else { 0 };
         let old = match (keys.split_last(), change) {
@@ -91,20 +92,22 @@ impl State {
             (None, _) => return None,
             (Some((key, parents)), change) => {
                 match (parents.iter().try_fold(variable, entry_mut)?, key, change) {
-                    (Datum::Map(map), Key::Name(name), Change::Set(value)) => {
+                    (ScriptValue::Map(map), Key::Name(name), Change::Set(value)) => {
                         map.insert(name.clone(), value)
                     }
-                    (Datum::Map(map), Key::Name(name), Change::Unset) => map.remove(name),
-                    (Datum::List(list), Key::Index(index), Change::Unset | Change::Remove) => {
-                        list.remove(*index)
-                    }
-                    (Datum::List(list), Key::Index(index), Change::Set(value))
+                    (ScriptValue::Map(map), Key::Name(name), Change::Unset) => map.remove(name),
+                    (
+                        ScriptValue::List(list),
+                        Key::Index(index),
+                        Change::Unset | Change::Remove,
+                    ) => list.remove(*index),
+                    (ScriptValue::List(list), Key::Index(index), Change::Set(value))
                         if *index < list.len() =>
                     {
                         Some(std::mem::replace(&mut list[*index], value))
                     }
                     (
-                        Datum::List(list),
+                        ScriptValue::List(list),
                         Key::Index(index),
                         Change::Set(value) | Change::Insert(value),
                     ) => {
@@ -120,16 +123,16 @@ impl State {
     }
 }
 
-fn entry_mut<'a>(parent: &'a mut Datum, key: &Key) -> Option<&'a mut Datum> {
+fn entry_mut<'a>(parent: &'a mut ScriptValue, key: &Key) -> Option<&'a mut ScriptValue> {
     match (parent, key) {
-        (Datum::List(list), Key::Index(index)) => list.get_mut(*index),
-        (Datum::Map(map), Key::Name(name)) => map.get_mut(name),
+        (ScriptValue::List(list), Key::Index(index)) => list.get_mut(*index),
+        (ScriptValue::Map(map), Key::Name(name)) => map.get_mut(name),
         _ => None,
     }
 }
 
 impl Key {
-    /// Returns how much an entry with this key adds to [`Datum::size`], excluding its value.
+    /// Returns how much an entry with this key adds to [`ScriptValue::size`], excluding its value.
     pub fn size(&self) -> u64 {
         match self {
             Self::Index(_) => 1,
@@ -138,8 +141,9 @@ impl Key {
     }
 }
 
-impl Datum {
-    /// Returns the number of list and map entries at all depths. Map entries count twice, and every 8 bytes of text count as 1. The contents of a record are not counted.
+impl ScriptValue {
+    /// Returns the number of list and map entries at all depths. Map entries count twice, and every
+    /// 8 bytes of text count as 1. The contents of a record are not counted.
     pub fn size(&self) -> u64 {
         match self {
             Self::List(list) => list.iter().map(|entry| 1 + entry.size()).sum(),
@@ -170,7 +174,7 @@ pub fn cells_read(path: &[Key]) -> impl Iterator<Item = CellHash> {
 
 impl Edit {
     /// Returns the cells that this edit changes.
-    /*>>cells_written*/ pub fn cells(&self) -> impl Iterator<Item = CellHash> {
+    pub fn cells_written(&self) -> impl Iterator<Item = CellHash> {
         let moves_entries = matches!(self.change, Change::Insert(_) | Change::Remove);
         let path = &self.path[..self.path.len().saturating_sub(moves_entries.into())];
         prefix_hashes(path).chain(prefix_hashes(path).last().map(|content| !content))
@@ -182,12 +186,12 @@ fn prefix_hashes(path: &[Key]) -> impl Iterator<Item = CellHash> {
     // The tags lie outside the range of a byte, so they cannot be mistaken for part of a name.
     const INDEX_TAG: u64 = 256;
     const NAME_TAG: u64 = 257;
-    let longer = path.iter().scan(FNV_START, |hash, key| {
+    let longer = path.iter().scan(FNV_OFFSET_BASIS, |hash, key| {
         *hash = match key {
             Key::Index(index) => fnv(fnv(*hash, INDEX_TAG), *index as u64),
             Key::Name(name) => name.bytes().map(u64::from).fold(fnv(*hash, NAME_TAG), fnv),
         };
         Some(*hash)
     });
-    std::iter::once(FNV_START).chain(longer)
+    std::iter::once(FNV_OFFSET_BASIS).chain(longer)
 }

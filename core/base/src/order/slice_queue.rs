@@ -69,7 +69,7 @@ impl<T> SliceQueue<T> {
 
     /// Pops the first item and returns a reference to it, or `None` if the queue is empty.
     #[inline]
-    /*>>pop_front*/ pub fn advance(&mut self) -> Option<&mut T> {
+    pub fn pop_front(&mut self) -> Option<&mut T> {
         let first = self.items.get_mut(self.popped_count)?;
         self.popped_count += 1;
         Some(first)
@@ -185,7 +185,7 @@ mod tests {
                     queue.push(item);
                     reference.push_back(item);
                 }
-                _ => assert_eq!(queue.advance().copied(), reference.pop_front()),
+                _ => assert_eq!(queue.pop_front().copied(), reference.pop_front()),
             }
             assert!(queue.iter().eq(&reference));
             assert!(queue.clone() == queue);
@@ -201,7 +201,7 @@ mod tests {
         for item in 0..100_000 {
             queue.push(item);
             if queue.len() > 100 {
-                queue.advance();
+                queue.pop_front();
             }
         }
         assert!(queue.items.capacity() <= 4 * 100, "{}", queue.items.capacity());

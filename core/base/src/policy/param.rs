@@ -1,6 +1,6 @@
 //! Policy parameters: their kinds, bounds and values.
 
-use crate::clock::{Duration, LONGEST};
+use crate::clock::{Duration, LONGEST_MICROS};
 use serde::{Serialize, Serializer};
 use std::fmt;
 
@@ -150,10 +150,10 @@ impl fmt::Display for ParamKind {
     /// Describes the accepted values, for error messages and help.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Duration { min, max, .. } if max.0 >= LONGEST => {
+            Self::Duration { min, max, .. } if max.0 >= LONGEST_MICROS => {
                 write!(f, "a length of time from {min} up")
             }
-            Self::Durations { min, max, .. } if max.0 >= LONGEST => {
+            Self::Durations { min, max, .. } if max.0 >= LONGEST_MICROS => {
                 write!(f, "a length of time from {min} up, or a list of them")
             }
             Self::Durations { min, max, .. } => {

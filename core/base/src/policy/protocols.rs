@@ -3,7 +3,8 @@
 
 use super::{Family, Policy};
 
-/// The family of consensus protocols. Each function implements the corresponding method of [`Policy`].
+/// The family of consensus protocols. Each function implements the corresponding method of
+/// [`Policy`].
 #[allow(missing_docs)]
 pub trait Protocols: Family + Sized {
     type Numbering;
@@ -17,7 +18,7 @@ pub trait Protocols: Family + Sized {
 
 impl<F: Protocols> Policy<F> {
     /// Returns how the protocol numbers its leadership periods, such as terms or ballots.
-    /*>>term_numbering*/ pub fn numbering(&self) -> F::Numbering {
+    pub fn term_numbering(&self) -> F::Numbering {
         F::numbering(self)
     }
 
@@ -27,11 +28,13 @@ impl<F: Protocols> Policy<F> {
     }
 
     /// Returns the key of the protocol rule that is deliberately violated, if any.
-    /*>>injected_bug*/ pub fn mistake(&self) -> Option<&'static str> {
+    pub fn injected_bug(&self) -> Option<&'static str> {
         F::mistake(self)
     }
 
-    /// Returns this protocol with the cluster size, timers, disk and session settings of `other` in place of its own. If both are the same protocol, every parameter but the deliberately violated rule is copied.
+    /// Returns this protocol with the cluster size, timers, disk and session settings of `other` in
+    /// place of its own. If both are the same protocol, every parameter but the deliberately
+    /// violated rule is copied.
     #[must_use]
     pub fn with_settings_of(self, other: &Self) -> Self {
         F::with_settings_of(self, other)

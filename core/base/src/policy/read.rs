@@ -5,7 +5,7 @@
 use super::script::{self, Script};
 use super::{Entry, Family, LIST_MAX, Param, ParamKind, Policy, Value};
 use crate::clock::Duration;
-use crate::hint::{hint, short};
+use crate::hint::{spelling_hint, truncate_for_message};
 use serde::de::{
     self, Deserialize, DeserializeSeed, Deserializer, IntoDeserializer, MapAccess, SeqAccess,
     Visitor,
@@ -34,13 +34,15 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
         }
         let normalized = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
         let abbreviated = || {
-            let (_, full_key) = F::ABBREVIATIONS.iter().find(|(abbreviation, _)| abbreviation.eq_ignore_ascii_case(key))?;
-Policy::new(full_key)
+            let (_, full_key) = F::ABBREVIATIONS
+                .iter()
+                .find(|(abbreviation, _)| abbreviation.eq_ignore_ascii_case(key))?;
+            Policy::new(full_key)
         };
         Policy::new(key).or_else(normalized).or_else(abbreviated).ok_or_else(|| {
             let valid_keys: Vec<_> = F::TABLE.iter().map(|entry| entry.key).collect();
             let did_you_mean = suggestion::<F>(key, &valid_keys);
-            let key = short(key);
+            let key = truncate_for_message(key);
             if valid_keys.is_empty() {
                 return E::custom(format!(
                     "there is no {} policy {key:?}: expected a script, {{script: {{source: ...}}}}",
@@ -74,7 +76,7 @@ const LABELS: [&str; 8] =
 /// Returns a "did you mean" hint for the unknown policy key `word`. It suggests a similar key or,
 /// if `word` is a parameter name or one of `LABELS`, shows the syntax of a policy with parameters.
 fn suggestion<F: Family>(word: &str, valid_keys: &[&str]) -> String {
-    let typo_hint = hint(word, valid_keys);
+    let typo_hint = spelling_hint(word, valid_keys);
     if !typo_hint.is_empty() {
         return typo_hint;
     }
@@ -163,7 +165,7 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamKey<'_, F> {
     type Value = usize;
     fn deserialize<D: Deserializer<'de>>(self, deserializer: D) -> Result<usize, D::Error> {
         let key = String::deserialize(deserializer)?;
-        self.0.position(&key).map_err(de::Error::custom)
+        self.0.param_index(&key).map_err(de::Error::custom)
     }
 }
 

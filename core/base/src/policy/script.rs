@@ -3,7 +3,7 @@
 //! A scripted policy is not in its family's table, because it cannot be built without source text.
 
 use super::Entry;
-use crate::interpreter::Fault;
+use crate::interpreter::ScriptError;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,7 +21,7 @@ pub struct ScriptSupport<T: ?Sized> {
     pub entry: Entry<T>,
     /// A function that compiles a script and checks that it defines the function required by the
     /// family.
-    pub check: fn(&Script) -> Result<(), Fault>,
+    pub check: fn(&Script) -> Result<(), ScriptError>,
     /// The constructor of the policy.
     pub build: fn(&Script) -> Box<T>,
 }
@@ -58,7 +58,8 @@ impl Script {
         Self { source: source.into(), ..Self::default() }
     }
 
-    /// Returns a copy with the parameter `name` set to `value`. The copy has no class or tenant names.
+    /// Returns a copy with the parameter `name` set to `value`. The copy has no class or tenant
+    /// names.
     #[must_use]
     pub fn with(&self, name: &str, value: f64) -> Self {
         let mut spec = ScriptSpec::from(self.clone());
@@ -85,12 +86,12 @@ impl Script {
     }
 
     #[doc(hidden)]
-    /*>>class_name*/ pub fn class(&self, index: usize) -> &str {
+    pub fn class_name(&self, index: usize) -> &str {
         self.classes.get(index).map_or("", String::as_str)
     }
 
     #[doc(hidden)]
-    /*>>tenant_name*/ pub fn tenant(&self, index: usize) -> &str {
+    pub fn tenant_name(&self, index: usize) -> &str {
         self.tenants.get(index).map_or("", String::as_str)
     }
 }

@@ -5,7 +5,10 @@
 //! (anchors, tags, flow style, comments, a syntax error, an exceeded limit) the fast path gives up,
 //! so it has no errors of its own.
 
-use super::{DEPTH_MAX, KEYS_MAX, Mark, Node, Pair, VALUES_MAX, Value, documents, plain_scalar};
+use super::{
+    DEPTH_MAX, KEYS_MAX, Node, Pair, SourcePosition, VALUES_MAX, Value, parse_documents,
+    plain_scalar,
+};
 use std::borrow::Cow;
 
 /// Maximum key length in the YAML specification.
@@ -13,7 +16,7 @@ const KEY_BYTES_MAX: usize = 1_024;
 
 /// Returns the same result as [`documents`] for maps in simple block style, and `None` for any
 /// other text.
-/*>>parse_block_documents*/ pub fn block_documents(text: &str) -> Option<Vec<Node<'_>>> {
+pub fn parse_block_documents(text: &str) -> Option<Vec<Node<'_>>> {
     let mut lines = Lines { text, ..Lines::default() };
     let mut documents = Vec::new();
     lines.advance();
@@ -40,7 +43,7 @@ struct Lines<'a> {
     /// The rest of the current line, which starts at `mark`. At the end of the text it is empty,
     /// and the column is 0.
     unread: &'a str,
-    mark: Mark,
+    mark: SourcePosition,
     values: u32,
     /// The entries of all open maps, so that each map is allocated once, in its final size.
     pairs: Vec<Pair<'a>>,
@@ -61,7 +64,7 @@ impl<'a> Lines<'a> {
             self.pairs.push(Pair { key: Cow::Borrowed(key), key_mark, node });
         }
         let pairs = self.pairs.drain(first..).collect();
-        self.counted(Node { mark, value: Value::Map(pairs) })
+        self.count_against_limit(Node { mark, value: Value::Map(pairs) })
     }
 
     /// Skips the key of `key_len` bytes at the cursor, and parses its value.
@@ -82,7 +85,7 @@ impl<'a> Lines<'a> {
             }
             "" if is_nested => return self.map(depth),
             "" => Node {
-                mark: Mark { column: key_mark.column + key_len as u32, ..mark },
+                mark: SourcePosition { column: key_mark.column + key_len as u32, ..mark },
                 value: Value::Null,
             },
             _ => match simple_value(text).filter(|_| !is_nested) {
@@ -90,10 +93,10 @@ impl<'a> Lines<'a> {
                 None => self.parsed_text(start, key_mark)?,
             },
         };
-        self.counted(node)
+        self.count_against_limit(node)
     }
 
-    fn list(&mut self, parent: Mark, depth: u32) -> Option<Node<'a>> {
+    fn list(&mut self, parent: SourcePosition, depth: u32) -> Option<Node<'a>> {
         let column = self.mark.column;
         let mut mark = self.mark;
         let mut items = Vec::new();
@@ -101,7 +104,8 @@ impl<'a> Lines<'a> {
             self.skip(1);
             let text = self.unread;
             let item_mark = self.mark;
-            // If a list is not indented relative to its key, the full parser reports the position after its first dash.
+            // If a list is not indented relative to its key, the full parser reports the position
+            // after its first dash.
             if items.is_empty() && column == parent.column {
                 mark = item_mark;
             }
@@ -112,16 +116,18 @@ impl<'a> Lines<'a> {
             self.advance();
             items.push(match text {
                 "" if self.mark.column > column => self.map(depth + 1)?,
-                "" => self.counted(Node { mark: item_mark, value: Value::Null })?,
-                _ => self.counted(Node { mark: item_mark, value: simple_value(text)? })?,
+                "" => self.count_against_limit(Node { mark: item_mark, value: Value::Null })?,
+                _ => {
+                    self.count_against_limit(Node { mark: item_mark, value: simple_value(text)? })?
+                }
             });
         }
-        self.counted(Node { mark, value: Value::List(items) })
+        self.count_against_limit(Node { mark, value: Value::List(items) })
     }
 
     /// Parses the string value of the entry at offset `start` with the full parser. Together with
     /// the lines nested under its key, an entry is a valid document.
-    fn parsed_text(&mut self, start: usize, key: Mark) -> Option<Node<'a>> {
+    fn parsed_text(&mut self, start: usize, key: SourcePosition) -> Option<Node<'a>> {
         while self.mark.column > key.column {
             self.advance();
         }
@@ -130,7 +136,7 @@ impl<'a> Lines<'a> {
         if entry.lines().any(|line| line.contains('\r')) {
             return None;
         }
-        let mut root = documents(entry).ok()?.pop()?;
+        let mut root = parse_documents(entry).ok()?.pop()?;
         if let Value::List(items) = &mut root.value {
             root = items.pop()?;
         }
@@ -140,7 +146,7 @@ impl<'a> Lines<'a> {
         matches!(&node.value, Value::Text(text) if !text.trim_ascii().is_empty()).then_some(node)
     }
 
-    /*>>count_against_limit*/ fn counted(&mut self, node: Node<'a>) -> Option<Node<'a>> {
+    fn count_against_limit(&mut self, node: Node<'a>) -> Option<Node<'a>> {
         self.values += 1;
         (self.values <= VALUES_MAX).then_some(node)
     }
@@ -175,7 +181,7 @@ impl<'a> Lines<'a> {
             self.next += rest.len().min(line.len() + 1);
             self.unread =
                 if line.as_bytes().last() == Some(&b'\r') { &line[..line.len() - 1] } else { line };
-            self.mark = Mark { line: self.mark.line + 1, column: 1 };
+            self.mark = SourcePosition { line: self.mark.line + 1, column: 1 };
             self.skip(0);
         }
     }
@@ -247,8 +253,8 @@ last:
     /// Asserts that the fast path agrees with the full parser. Returns `false` if the fast path
     /// gives up.
     fn check_fast_path(text: &str) -> bool {
-        let Some(fast) = block_documents(text) else { return false };
-        assert_eq!(format!("Ok({fast:?})"), format!("{:?}", documents(text)), "{text:?}");
+        let Some(fast) = parse_block_documents(text) else { return false };
+        assert_eq!(format!("Ok({fast:?})"), format!("{:?}", parse_documents(text)), "{text:?}");
         true
     }
 

@@ -3,18 +3,20 @@
 //! Serde's errors mention Rust types such as `f64` and `struct NodeSpec`. This module rewords them
 //! for users, as "a number" and "a map".
 
-use crate::hint::{hint, short};
-use crate::yaml::{self, Mark, Node, Pair, ReadError, Value};
+use crate::hint::{spelling_hint, truncate_for_message};
+use crate::yaml::{self, Node, Pair, ReadError, SourcePosition, Value};
 use serde::de::{self, DeserializeSeed, Deserializer, IntoDeserializer, Unexpected, Visitor};
 use serde::forward_to_deserialize_any;
 use std::fmt::Display;
 
 /// A serde deserializer for one node of the tree.
 ///
-/// The methods for numbers, strings, lists, maps and structs do not forward to `deserialize_any`. A struct is therefore always a map and never a list, and the wasm binary has no code for cases such as reading a number from a map.
-/*>>NodeDeserializer*/ pub struct Reader<'n, 'a>(pub &'n Node<'a>);
+/// The methods for numbers, strings, lists, maps and structs do not forward to `deserialize_any`. A
+/// struct is therefore always a map and never a list, and the wasm binary has no code for cases
+/// such as reading a number from a map.
+pub struct NodeDeserializer<'n, 'a>(pub &'n Node<'a>);
 
-impl Reader<'_, '_> {
+impl NodeDeserializer<'_, '_> {
     /// Returns the error for a node that is not of the `expected` type.
     #[cold]
     fn type_error(&self, expected: &dyn de::Expected) -> ReadError {
@@ -24,7 +26,7 @@ impl Reader<'_, '_> {
             }
             _ => de::Error::invalid_type(unexpected(self.0), expected),
         };
-        error.or_at(self.0.mark)
+        error.with_fallback_position(self.0.mark)
     }
 
     fn number<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
@@ -34,14 +36,14 @@ impl Reader<'_, '_> {
             Value::Real(value) if value.is_finite() => visitor.visit_f64(value),
             _ => return Err(self.type_error(&visitor)),
         };
-        result.map_err(|error: ReadError| error.or_at(self.0.mark))
+        result.map_err(|error: ReadError| error.with_fallback_position(self.0.mark))
     }
 
     /// Deserializes a number in any spelling: `4`, `4.0` or `"4"`.
     fn number_or_text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         // Every integer below 1e15 is exact as an `f64`.
         let value = match &self.0.value {
-            Value::Text(text) => yaml::lenient_number(text),
+            Value::Text(text) => yaml::parse_lenient_number(text),
             Value::Real(value) if value.fract() == 0.0 && value.abs() < 1e15 => {
                 Some(Value::Real(*value))
             }
@@ -57,22 +59,22 @@ impl Reader<'_, '_> {
             Some(value) => value,
             None => return self.number(visitor),
         };
-        Reader(&Node { mark: self.0.mark, value }).number(visitor)
+        NodeDeserializer(&Node { mark: self.0.mark, value }).number(visitor)
     }
 
     fn text<'de, V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         match &self.0.value {
             // A key without a value, such as `title:`, is an empty string.
-            Value::Null => {
-                visitor.visit_str("").map_err(|error: ReadError| error.or_at(self.0.mark))
-            }
+            Value::Null => visitor
+                .visit_str("")
+                .map_err(|error: ReadError| error.with_fallback_position(self.0.mark)),
             // A name may be a number, such as a node called 1.
             Value::Unsigned(value) => visitor
                 .visit_string(value.to_string())
-                .map_err(|error: ReadError| error.or_at(self.0.mark)),
-            Value::Text(text) => {
-                visitor.visit_str(text).map_err(|error: ReadError| error.or_at(self.0.mark))
-            }
+                .map_err(|error: ReadError| error.with_fallback_position(self.0.mark)),
+            Value::Text(text) => visitor
+                .visit_str(text)
+                .map_err(|error: ReadError| error.with_fallback_position(self.0.mark)),
             _ => Err(self.type_error(&visitor)),
         }
     }
@@ -81,7 +83,7 @@ impl Reader<'_, '_> {
         match &self.0.value {
             Value::List(items) => visitor
                 .visit_seq(Items { items: items.iter(), position: 0 })
-                .map_err(|error| error.or_at(self.0.mark)),
+                .map_err(|error| error.with_fallback_position(self.0.mark)),
             _ => Err(self.type_error(&visitor)),
         }
     }
@@ -90,7 +92,7 @@ impl Reader<'_, '_> {
         match &self.0.value {
             Value::Map(pairs) => visitor
                 .visit_map(Pairs { pairs: pairs.iter(), node: None })
-                .map_err(|error| error.or_at(self.0.mark)),
+                .map_err(|error| error.with_fallback_position(self.0.mark)),
             _ => Err(self.type_error(&visitor)),
         }
     }
@@ -105,16 +107,18 @@ macro_rules! numbers {
     };
 }
 
-impl<'de> Deserializer<'de> for Reader<'_, '_> {
+impl<'de> Deserializer<'de> for NodeDeserializer<'_, '_> {
     type Error = ReadError;
 
     fn deserialize_any<V: Visitor<'de>>(self, visitor: V) -> Result<V::Value, ReadError> {
         let mark = self.0.mark;
         match &self.0.value {
-            Value::Null => visitor.visit_unit().map_err(|error: ReadError| error.or_at(mark)),
-            Value::Bool(value) => {
-                visitor.visit_bool(*value).map_err(|error: ReadError| error.or_at(mark))
+            Value::Null => {
+                visitor.visit_unit().map_err(|error: ReadError| error.with_fallback_position(mark))
             }
+            Value::Bool(value) => visitor
+                .visit_bool(*value)
+                .map_err(|error: ReadError| error.with_fallback_position(mark)),
             Value::Unsigned(_) | Value::Negative(_) | Value::Real(_) => self.number(visitor),
             Value::Text(_) => self.text(visitor),
             Value::List(_) => self.list(visitor),
@@ -204,7 +208,7 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
         {
             choice.key = variant;
         }
-        visitor.visit_enum(choice).map_err(|error| error.or_at(self.0.mark))
+        visitor.visit_enum(choice).map_err(|error| error.with_fallback_position(self.0.mark))
     }
 
     forward_to_deserialize_any! {
@@ -212,8 +216,9 @@ impl<'de> Deserializer<'de> for Reader<'_, '_> {
     }
 }
 
-impl<'n, 'a> Reader<'n, 'a> {
-    /// Returns whether the node is an unsigned integer, a real number, or text that starts like a number, such as `20s`.
+impl<'n, 'a> NodeDeserializer<'n, 'a> {
+    /// Returns whether the node is an unsigned integer, a real number, or text that starts like a
+    /// number, such as `20s`.
     fn is_quantity(&self) -> bool {
         match &self.0.value {
             Value::Text(text) => text.starts_with(|ch: char| ch.is_ascii_digit() || ch == '.'),
@@ -252,9 +257,9 @@ impl<'de> de::SeqAccess<'de> for Items<'_, '_> {
         seed: T,
     ) -> Result<Option<T::Value>, ReadError> {
         let Some(item) = self.items.next() else { return Ok(None) };
-        let result = seed
-            .deserialize(Reader(item))
-            .map_err(|error| error.or_at(item.mark).within_list(self.position));
+        let result = seed.deserialize(NodeDeserializer(item)).map_err(|error| {
+            error.with_fallback_position(item.mark).with_parent_index(self.position)
+        });
         self.position += 1;
         result.map(Some)
     }
@@ -280,20 +285,21 @@ impl<'de> de::MapAccess<'de> for Pairs<'_, '_> {
         self.node = self.pairs.next();
         let Some(pair) = self.node else { return Ok(None) };
         let key: de::value::StrDeserializer<ReadError> = pair.key.as_ref().into_deserializer();
-        seed.deserialize(key).map(Some).map_err(|error| error.or_at(pair.key_mark))
+        seed.deserialize(key).map(Some).map_err(|error| error.with_fallback_position(pair.key_mark))
     }
 
     fn next_value_seed<T: DeserializeSeed<'de>>(&mut self, seed: T) -> Result<T::Value, ReadError> {
         let pair = self.node.take().expect("serde asks for a value after its key");
-        seed.deserialize(Reader(&pair.node))
-            .map_err(|error| error.or_at(pair.node.mark).within(&pair.key))
+        seed.deserialize(NodeDeserializer(&pair.node)).map_err(|error| {
+            error.with_fallback_position(pair.node.mark).with_parent_key(&pair.key)
+        })
     }
 }
 
 /// An enum variant's key and its content, if any.
 struct Choice<'n, 'a> {
     key: &'n str,
-    mark: Mark,
+    mark: SourcePosition,
     node: Option<&'n Node<'a>>,
 }
 
@@ -303,20 +309,21 @@ impl<'de, 'n, 'a> de::EnumAccess<'de> for Choice<'n, 'a> {
 
     fn variant_seed<T: DeserializeSeed<'de>>(self, seed: T) -> Result<(T::Value, Self), ReadError> {
         let key: de::value::StrDeserializer<ReadError> = self.key.into_deserializer();
-        let variant = seed.deserialize(key).map_err(|error| error.or_at(self.mark))?;
+        let variant =
+            seed.deserialize(key).map_err(|error| error.with_fallback_position(self.mark))?;
         Ok((variant, self))
     }
 }
 
 impl<'n, 'a> Choice<'n, 'a> {
-    fn content(&self) -> Result<Reader<'n, 'a>, ReadError> {
+    fn content(&self) -> Result<NodeDeserializer<'n, 'a>, ReadError> {
         let missing = || {
             ReadError::at(
                 self.mark,
                 format!("{} needs its parameters: write {{{}: ...}}", self.key, self.key),
             )
         };
-        self.node.map(Reader).ok_or_else(missing)
+        self.node.map(NodeDeserializer).ok_or_else(missing)
     }
 }
 
@@ -333,7 +340,7 @@ impl<'de> de::VariantAccess<'de> for Choice<'_, '_> {
     }
 
     fn newtype_variant_seed<T: DeserializeSeed<'de>>(self, seed: T) -> Result<T::Value, ReadError> {
-        seed.deserialize(self.content()?).map_err(|error| error.within(self.key))
+        seed.deserialize(self.content()?).map_err(|error| error.with_parent_key(self.key))
     }
 
     fn tuple_variant<V: Visitor<'de>>(
@@ -341,7 +348,7 @@ impl<'de> de::VariantAccess<'de> for Choice<'_, '_> {
         _len: usize,
         visitor: V,
     ) -> Result<V::Value, ReadError> {
-        self.content()?.list(visitor).map_err(|error| error.within(self.key))
+        self.content()?.list(visitor).map_err(|error| error.with_parent_key(self.key))
     }
 
     fn struct_variant<V: Visitor<'de>>(
@@ -349,7 +356,7 @@ impl<'de> de::VariantAccess<'de> for Choice<'_, '_> {
         _fields: &'static [&'static str],
         visitor: V,
     ) -> Result<V::Value, ReadError> {
-        self.content()?.map(visitor).map_err(|error| error.within(self.key))
+        self.content()?.map(visitor).map_err(|error| error.with_parent_key(self.key))
     }
 }
 
@@ -386,9 +393,9 @@ impl de::Error for ReadError {
 pub(super) fn unknown_message(noun: &str, word: &str, valid_names: &[&str]) -> String {
     format!(
         "there is no {noun} {:?}: expected one of {}{}",
-        short(word),
+        truncate_for_message(word),
         valid_names.join(", "),
-        hint(word, valid_names)
+        spelling_hint(word, valid_names)
     )
 }
 
@@ -411,7 +418,7 @@ fn describe_found(found: &Unexpected) -> String {
         Unexpected::Unsigned(value) => value.to_string(),
         Unexpected::Signed(value) => value.to_string(),
         Unexpected::Float(value) => value.to_string(),
-        Unexpected::Str(text) => format!("the text {:?}", short(text)),
+        Unexpected::Str(text) => format!("the text {:?}", truncate_for_message(text)),
         Unexpected::Unit => "nothing".to_owned(),
         Unexpected::Seq => "a list".to_owned(),
         Unexpected::Map => "a map".to_owned(),

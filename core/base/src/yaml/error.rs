@@ -1,8 +1,8 @@
 //! The error type for reading YAML, with a source position and a path.
 
-use super::Mark;
+use super::SourcePosition;
 use super::de::unknown_message;
-use crate::hint::short;
+use crate::hint::truncate_for_message;
 use std::fmt;
 
 /// An error from reading YAML. As it propagates, its path grows, and its position is set once. It
@@ -12,7 +12,7 @@ pub struct ReadError(Box<Details>);
 
 #[derive(Clone, Debug)]
 struct Details {
-    mark: Option<Mark>,
+    mark: Option<SourcePosition>,
     /// Path segments, innermost first.
     path: Vec<String>,
     message: String,
@@ -32,8 +32,8 @@ impl ReadError {
     }
 
     #[cold]
-    pub fn at(mark: Mark, message: impl Into<String>) -> Self {
-        Self::unlocated(message).or_at(mark)
+    pub fn at(mark: SourcePosition, message: impl Into<String>) -> Self {
+        Self::unlocated(message).with_fallback_position(mark)
     }
 
     #[cold]
@@ -44,7 +44,7 @@ impl ReadError {
     }
 
     /// Adds `extra_fields` to the valid names listed by an unknown-field error.
-    /*>>with_extra_valid_fields*/ pub fn also_expecting(mut self, extra_fields: &[&str]) -> Self {
+    pub fn with_extra_valid_fields(mut self, extra_fields: &[&str]) -> Self {
         if let Some((field, valid_fields)) = &self.0.unknown {
             self.0.message =
                 unknown_message("field", field, &[valid_fields, extra_fields].concat());
@@ -55,7 +55,7 @@ impl ReadError {
     /// Sets the error's position to `mark`, unless it already has one.
     #[cold]
     #[inline(never)]
-    /*>>with_fallback_position*/ pub fn or_at(mut self, mark: Mark) -> Self {
+    pub fn with_fallback_position(mut self, mark: SourcePosition) -> Self {
         self.0.mark.get_or_insert(mark);
         self
     }
@@ -63,20 +63,20 @@ impl ReadError {
     /// Prepends `segment` to the error's path.
     #[cold]
     #[inline(never)]
-    /*>>with_parent_key*/ pub fn within(mut self, segment: &str) -> Self {
-        self.0.path.push(short(segment));
+    pub fn with_parent_key(mut self, segment: &str) -> Self {
+        self.0.path.push(truncate_for_message(segment));
         self
     }
 
     /// Prepends a list index to the error's path.
     #[cold]
     #[inline(never)]
-    /*>>with_parent_index*/ pub fn within_list(self, index: usize) -> Self {
-        self.within(&index.to_string())
+    pub fn with_parent_index(self, index: usize) -> Self {
+        self.with_parent_key(&index.to_string())
     }
 
     /// Returns the line and column, which are 0 if the error has no position.
-    /*>>position*/ pub fn mark(&self) -> Mark {
+    pub fn position(&self) -> SourcePosition {
         self.0.mark.unwrap_or_default()
     }
 

@@ -1,12 +1,12 @@
 //! Admission of a snapshot's pods. The importer's admission rules run first; claims and host ports
 //! are then modelled as node resources.
 
-use super::draft::PodDraft;
-use super::pod::{Spec, controller};
+use super::pod::{Spec, controller_for_kind};
+use super::pod_draft::PodDraft;
 use super::storage::Storage;
 use crate::detail::Detail;
 use crate::node;
-use crate::pod::{Phase, Pod, PodFacts, not_created};
+use crate::pod::{Phase, Pod, PodFacts, not_created_sentence};
 use crate::sentence::{Phrase, Sentence};
 use std::collections::BTreeSet;
 use std::sync::Arc;
@@ -53,7 +53,7 @@ impl Admission {
         unknown_classes.iter().for_each(|(kind, name)| pod.note_unchecked(kind, name));
         let denial = denial.filter(|_| stage == PodStage::New || spec.is_unsubmitted());
         let mut hold_reason =
-            denial.map(denial_sentence).or(pod.external_hold(scheduler.cluster()));
+            denial.map(denial_sentence).or(pod.external_hold_reason(scheduler.cluster()));
         for claim in &spec.claims {
             hold_reason = hold_reason.or(self.storage.mount(scheduler.cluster(), &mut pod, claim));
         }
@@ -68,9 +68,9 @@ impl Admission {
         Ok(Pod {
             name: format!("{}/{}", template.namespace, spec.name),
             workload: None,
-            controller: controller(&spec.owner_kind),
+            controller: controller_for_kind(&spec.owner_kind),
             ordinal: None,
-            template: scheduler.template(template).map_err(to_read_error)?,
+            template: scheduler.add_template(template).map_err(to_read_error)?,
             bound_id: None,
             nominated_node: None,
             phase: Phase::Pending,
@@ -131,10 +131,10 @@ impl Admission {
 fn denial_sentence(denial: Denial) -> Sentence {
     match denial {
         Denial::NoSuchClass { kind, name } => {
-            not_created().with_detail(Detail::NoSuchClass, &[&kind, &name])
+            not_created_sentence().with_detail(Detail::NoSuchClass, &[&kind, &name])
         }
         Denial::AboveLimit { subject, request, limit } => {
-            not_created().with_detail(Detail::AboveLimit, &[&subject, &request, &limit])
+            not_created_sentence().with_detail(Detail::AboveLimit, &[&subject, &request, &limit])
         }
         Denial::LimitRange { range, subject, bound, detail: requirement } => {
             let detail = match bound {
@@ -142,7 +142,7 @@ fn denial_sentence(denial: Denial) -> Sentence {
                 LimitBound::Max => Detail::AboveMaximum,
                 LimitBound::Ratio => Detail::AboveRatio,
             };
-            not_created().with_detail(detail, &[&range, &subject, &requirement])
+            not_created_sentence().with_detail(detail, &[&range, &subject, &requirement])
         }
     }
 }

@@ -5,22 +5,22 @@ use super::owner::{ModelPod, Owner};
 use super::pod::{Spec, phase};
 use super::shape::{DO_NOT_DISRUPT, NO_SCALE_DOWN};
 use super::workload_builder::WorkloadBuilder;
-use super::{Admission, Item, rules, status};
+use super::{Admission, FileObject, node_and_budget, status};
 use crate::detail::Detail;
 use crate::pod::{Controller, Phase, Pod};
 use crate::sentence::Phrase;
-use crate::snapshot::{Refusal, Snapshot};
+use crate::snapshot::{ClusterError, Snapshot};
 use std::collections::BTreeMap;
 use std::mem::take;
 use std::sync::Arc;
 use switchyard_algorithms::kube::{Labels, Profile, Scheduler, Search};
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::admission::PodStage;
-use switchyard_import::kubernetes::object::{Key, Object};
+use switchyard_import::kubernetes::object::{Object, ObjectKey};
 use switchyard_import::kubernetes::quota;
 use switchyard_import::kubernetes::value::{
-    annotation, condition, is_condition_true, metadata_labels, number_at, text_at, timestamp_at,
-    to_read_error,
+    annotation, is_condition_true, metadata_labels, number_at, status_condition, text_at,
+    timestamp_at, to_read_error,
 };
 
 /// Maximum number of nodes: four times what Kubernetes supports.
@@ -39,23 +39,24 @@ enum PendingStage {
 struct Assembly {
     snapshot: Snapshot,
     /// The owners of ReplicaSets.
-    parents: BTreeMap<Key, Key>,
+    parents: BTreeMap<ObjectKey, ObjectKey>,
     /// The index of each workload in `builders`.
-    builder_indices: BTreeMap<Key, usize>,
+    builder_indices: BTreeMap<ObjectKey, usize>,
     /// The workload builders, in the order of `Snapshot::workloads`.
     builders: Vec<WorkloadBuilder>,
     /// Workload objects from the input files that have not yet been moved into a builder.
-    owners: BTreeMap<Key, Owner>,
+    owners: BTreeMap<ObjectKey, Owner>,
     /// The pods without nodes.
     unbound: Vec<(Pod, PendingStage)>,
     /// Number of pods whose nodes are missing from the input files.
     orphan_count: usize,
     scoped_quotas: usize,
-    /// A cache, indexed by `PodStage`, of the last admitted spec and its pod. The spec's name and startup time are cleared, so that replicas compare equal.
+    /// A cache, indexed by `PodStage`, of the last admitted spec and its pod. The spec's name and
+    /// startup time are cleared, so that replicas compare equal.
     admitted: [Option<(Spec, Pod)>; 2],
 }
 
-pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
+pub fn snapshot(items: &[FileObject]) -> Result<Snapshot, ClusterError> {
     match items.iter().filter(|item| item.object.kind == "Node").count() {
         0 => return Err(Phrase::NoNodes.with(&[]).into()),
         1..=NODES_MAX => {}
@@ -90,10 +91,10 @@ pub fn snapshot(items: &[Item]) -> Result<Snapshot, Refusal> {
         scoped_quotas: 0,
         admitted: [None, None],
     };
-    for pass in [Assembly::add_config_object, Assembly::add_pod, Assembly::add_podless] {
+    for pass in [Assembly::add_config_object, Assembly::add_pod, Assembly::add_podless_workload] {
         items.iter().try_for_each(|item| item.read(|object| pass(&mut assembly, object)))?;
     }
-    assembly.finish().map_err(|error| super::refusal(items[0].file, &error.into()))
+    assembly.finish().map_err(|error| super::file_error(items[0].file, &error.into()))
 }
 
 impl Assembly {
@@ -101,8 +102,8 @@ impl Assembly {
     fn add_config_object(&mut self, object: &Object) -> Result<(), ReadError> {
         let snapshot = &mut self.snapshot;
         let node = object.node;
-        let heartbeat =
-            condition(node, "Ready").and_then(|ready| timestamp_at(ready, &["lastHeartbeatTime"]));
+        let heartbeat = status_condition(node, "Ready")
+            .and_then(|ready| timestamp_at(ready, &["lastHeartbeatTime"]));
         snapshot.now = snapshot.now.max(
             heartbeat.max(timestamp_at(node, &["metadata", "creationTimestamp"])).unwrap_or(0),
         );
@@ -112,7 +113,7 @@ impl Assembly {
         }
         match object.kind.as_str() {
             "Node" => {
-                let cluster_node = rules::node(object)?;
+                let cluster_node = node_and_budget::parse_node(object)?;
                 snapshot.admission.register_resources(cluster_node.allocatable.keys())?;
                 let id = snapshot.scheduler.add_node(cluster_node).map_err(to_read_error)?;
                 if [NO_SCALE_DOWN, DO_NOT_DISRUPT]
@@ -131,9 +132,9 @@ impl Assembly {
             "Deployment" | "StatefulSet" | "ReplicaSet" | "ReplicationController" => {
                 self.owners.insert(object.key()?, Owner::from_object(object)?);
             }
-            "PodDisruptionBudget" => snapshot.budgets.push(rules::budget(object)?),
+            "PodDisruptionBudget" => snapshot.budgets.push(node_and_budget::parse_budget(object)?),
             "ResourceQuota" if quota::has_unknown_scopes(node) => self.scoped_quotas += 1,
-            "ResourceQuota" => snapshot.quotas.extend(quota::quotas(object)?),
+            "ResourceQuota" => snapshot.quotas.extend(quota::read_quotas(object)?),
             _ => snapshot.admission.add_object(object)?,
         }
         Ok(())
@@ -187,7 +188,7 @@ impl Assembly {
             Some(None) => self.orphan_count += 1,
             None if pod.phase == Phase::Terminating => {}
             None => {
-                let state = match condition(node, "PodScheduled") {
+                let state = match status_condition(node, "PodScheduled") {
                     Some(scheduled) if !is_condition_true(scheduled) => PendingStage::Rejected,
                     _ if is_unsubmitted => PendingStage::Unsubmitted,
                     _ => PendingStage::Waiting,
@@ -213,7 +214,7 @@ impl Assembly {
             created: timestamp_at(node, &["metadata", "creationTimestamp"]),
             nominated_node: text_at(node, &["status", "nominatedNodeName"])
                 .and_then(|name| cluster.node_named(name)),
-            message: condition(node, "PodScheduled")
+            message: status_condition(node, "PodScheduled")
                 .and_then(|scheduled| text_at(scheduled, &["message"]))
                 .map(str::to_owned),
             ..pod
@@ -236,7 +237,7 @@ impl Assembly {
             other => {
                 let pod = admission.admit(scheduler, &spec, stage)?;
                 let (_, pod) = other.insert((spec, pod));
-&*pod
+                &*pod
             }
         };
         Ok(Pod { name, startup_seconds, ..pod.clone() })
@@ -244,7 +245,7 @@ impl Assembly {
 
     /// Adds a workload that has no pods. Every workload's template is also admitted once here, so
     /// that an error gets its position in the file.
-    /*>>add_podless_workload*/ fn add_podless(&mut self, object: &Object) -> Result<(), ReadError> {
+    fn add_podless_workload(&mut self, object: &Object) -> Result<(), ReadError> {
         let key = object.key()?;
         if self.owners.get(&key).is_some_and(|owner| owner.template.is_some()) {
             self.builder_index(key.clone());
@@ -259,12 +260,12 @@ impl Assembly {
         }
     }
 
-    fn owner(&self, pod: &Object) -> Result<Option<Key>, ReadError> {
+    fn owner(&self, pod: &Object) -> Result<Option<ObjectKey>, ReadError> {
         let Some(owner) = pod.owner()? else { return Ok(None) };
         Ok(self.parents.get(&owner).cloned().or_else(|| pod.deployment(&owner)).or(Some(owner)))
     }
 
-    fn builder_index(&mut self, key: Key) -> usize {
+    fn builder_index(&mut self, key: ObjectKey) -> usize {
         *self.builder_indices.entry(key).or_insert_with_key(|key| {
             let owner = self.owners.remove(key).unwrap_or_default();
             self.builders.push(WorkloadBuilder::new(key.clone(), owner));
@@ -287,15 +288,19 @@ impl Assembly {
         }
         snapshot.admission.add_all_ports_and_volumes(&mut snapshot.scheduler);
         status::select_budgets(&mut snapshot);
-        status::count_budgets(&mut snapshot);
-        status::count_quotas(&mut snapshot, &unsubmitted);
+        status::count_budget_pods(&mut snapshot);
+        status::charge_quotas(&mut snapshot, &unsubmitted);
         status::hold_unschedulable(&mut snapshot, &rejected);
         let mut absent = 0_usize;
         for (index, WorkloadBuilder { owner, pod_count, .. }) in self.builders.iter().enumerate() {
             let missing_replicas = snapshot.workloads[index].replicas.saturating_sub(*pod_count);
             let is_short = missing_replicas > 0 || owner.failure_message.is_some();
             if is_short
-                && !status::add_refused(&mut snapshot, index, owner.failure_message.as_deref())
+                && !status::add_uncreated_pod(
+                    &mut snapshot,
+                    index,
+                    owner.failure_message.as_deref(),
+                )
             {
                 absent = absent.saturating_add(missing_replicas as usize);
             }

@@ -4,16 +4,18 @@
 //! An existing pod includes what webhooks add to the template, so it is a better model for new
 //! pods, provided that it was created from the current template.
 
+use super::node_and_budget::int_or_percent;
 use super::pod::Spec;
-use super::rules::int_or_percent;
 use super::storage::{Claim, MountedClaim, Storage};
 use crate::budget::IntOrPercent;
 use crate::pod::{PER_POD_LABELS, REVISION_LABEL, UpdateStrategy};
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::read_list;
-use switchyard_import::kubernetes::value::{at, condition, is_condition_true, number_at, text_at};
-use switchyard_import::tree::{read, whole_number};
+use switchyard_import::kubernetes::value::{
+    is_condition_true, number_at, status_condition, text_at, value_at,
+};
+use switchyard_import::tree::{read_optional, read_u32};
 
 /// The labels that hold the name and the ordinal of a StatefulSet pod.
 const IDENTITY_LABELS: [&str; 2] = [PER_POD_LABELS[0], PER_POD_LABELS[1]];
@@ -60,27 +62,32 @@ impl Owner {
         let claim = |template: &Node| {
             Ok((
                 format!("{}-{name}-", text_at(template, &["metadata", "name"]).unwrap_or_default()),
-                Claim::template(template)?,
+                Claim::from_template(template)?,
             ))
         };
-        let failure = condition(node, "ReplicaFailure");
+        let failure = status_condition(node, "ReplicaFailure");
         let failure = failure.filter(|condition| {
             is_condition_true(condition) && text_at(condition, &["reason"]) != Some("FailedDelete")
         });
         Ok(Self {
             template: Spec::from_object(object)?,
-            replicas: read(node, "spec", |spec| {
-                read(spec, "replicas", |value| whole_number(value, i32::MAX as u32))
+            replicas: read_optional(node, "spec", |spec| {
+                read_optional(spec, "replicas", |value| read_u32(value, i32::MAX as u32))
             })?
             .flatten(),
-            update_strategy: read(node, "spec", |spec| read(spec, "strategy", strategy))?.flatten(),
+            update_strategy: read_optional(node, "spec", |spec| {
+                read_optional(spec, "strategy", strategy)
+            })?
+            .flatten(),
             is_parallel: text_at(node, &["spec", "podManagementPolicy"]) == Some("Parallel"),
             first_ordinal: number_at(node, &["spec", "ordinals", "start"]).unwrap_or(0),
             failure_message: failure.map(|condition| {
                 text_at(condition, &["message"]).unwrap_or("ReplicaFailure").to_owned()
             }),
-            claims: read(node, "spec", |spec| read_list(spec, "volumeClaimTemplates", claim))?
-                .unwrap_or_default(),
+            claims: read_optional(node, "spec", |spec| {
+                read_list(spec, "volumeClaimTemplates", claim)
+            })?
+            .unwrap_or_default(),
             partition: number_at(node, &["spec", "updateStrategy", "rollingUpdate", "partition"])
                 .unwrap_or(0),
             progress: progress(object),
@@ -92,7 +99,7 @@ impl Owner {
         let keeps_revision = matches!(self.progress, Progress::Rolling { .. })
             || ordinal.is_some_and(|ordinal| ordinal < self.partition);
         match &self.template {
-            Some(template) if !keeps_revision && !self.is_current(pod) => {
+            Some(template) if !keeps_revision && !self.uses_current_template(pod) => {
                 let mut spec =
                     self.with_claims(new_revision_spec(template, Some(&pod.spec)), ordinal);
                 let identity_labels = pod
@@ -115,7 +122,8 @@ impl Owner {
     /// Returns the spec of one additional replica, or `None` if there is neither a template nor an
     /// existing pod.
     pub fn next_spec(&self, newest: Option<&ModelPod>, ordinal: Option<u32>) -> Option<Spec> {
-        let Some(ModelPod { spec: pod, .. }) = newest.filter(|pod| self.is_current(pod)) else {
+        let Some(ModelPod { spec: pod, .. }) = newest.filter(|pod| self.uses_current_template(pod))
+        else {
             return Some(self.with_claims(
                 new_revision_spec(self.template.as_ref()?, newest.map(|model| &model.spec)),
                 ordinal,
@@ -143,13 +151,13 @@ impl Owner {
             .any(|(prefix, _)| storage.has_claim(namespace, &format!("{prefix}{ordinal}")))
     }
 
-    /*>>uses_current_template*/ fn is_current(&self, ModelPod { spec, is_edited }: &ModelPod) -> bool {
+    fn uses_current_template(&self, ModelPod { spec, is_edited }: &ModelPod) -> bool {
         let Some(template) = &self.template else { return true };
         match (&self.progress, spec.pod.template.labels.get(CONTROLLER_REVISION_LABEL)) {
             (Progress::Rolling { updated: 0 }, _) => false,
             (Progress::Revision(current), Some(pod_revision)) if current != pod_revision => false,
             (Progress::Done, _) | (Progress::Revision(_), Some(_)) if !is_edited => true,
-            _ => spec.covers(template),
+            _ => spec.conforms_to_template(template),
         }
     }
 
@@ -206,7 +214,7 @@ fn strategy(node: &Node) -> Result<UpdateStrategy, ReadError> {
     }
     // A surge may be above 100 %, which starts no more pods than 100 % does.
     let bound = |key| {
-        at(node, &["rollingUpdate", key])
+        value_at(node, &["rollingUpdate", key])
             .map(|value| int_or_percent(value).unwrap_or(IntOrPercent::Percent(100)))
     };
     // Kubernetes defaults both to 25 %.

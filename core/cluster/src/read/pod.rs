@@ -10,9 +10,10 @@ use switchyard_import::kubernetes::object::Object;
 use switchyard_import::kubernetes::read_list;
 use switchyard_import::kubernetes::spec::PodSpec;
 use switchyard_import::kubernetes::value::{
-    annotation, at, condition, is_condition_true, list_at, seconds, text_at, timestamp_at,
+    annotation, is_condition_true, list_at, read_seconds, status_condition, text_at, timestamp_at,
+    value_at,
 };
-use switchyard_import::tree::{read, required};
+use switchyard_import::tree::{read_optional, read_required};
 
 /// Assumed seconds from binding to readiness when the input files do not show them. A readiness
 /// probe's initial delay is added.
@@ -27,7 +28,8 @@ const GRACE_SECONDS_DEFAULT: u32 = 30;
 #[derive(Clone, Debug, PartialEq)]
 pub struct Spec {
     pub name: String,
-    /// The kind of the pod's owner, or `Pod` if it has none. For a template, this is the kind of the workload.
+    /// The kind of the pod's owner, or `Pod` if it has none. For a template, this is the kind of
+    /// the workload.
     pub owner_kind: String,
     pub pod: PodSpec,
     pub claims: Vec<MountedClaim>,
@@ -50,21 +52,21 @@ impl Spec {
             let owner = object.owner()?.map_or_else(|| object.kind.clone(), |owner| owner.kind);
             return Self::read(object, object.node, owner).map(Some);
         }
-        let Some(node) = at(object.node, &["spec", "template"]) else { return Ok(None) };
+        let Some(node) = value_at(object.node, &["spec", "template"]) else { return Ok(None) };
         Self::read(object, node, object.kind.clone())
             .map(Some)
-            .map_err(|error| error.within("template").within("spec"))
+            .map_err(|error| error.with_parent_key("template").with_parent_key("spec"))
     }
 
     fn read(object: &Object, node: &Node, owner_kind: String) -> Result<Self, ReadError> {
         let name = object.name()?;
         let mut pod = PodSpec::read(node, object.namespace()?, &mut Err)?;
-        if controller(&owner_kind) == Controller::Daemon && pod.node_name.is_some() {
+        if controller_for_kind(&owner_kind) == Controller::Daemon && pod.node_name.is_some() {
             // Each daemon pod's affinity names its own node, which would give every pod a separate
             // template.
             pod.template.node_affinity = NodeAffinity::default();
         }
-        required(node, "spec", |spec| {
+        read_required(node, "spec", |spec| {
             let has_devices = !list_at(spec, &["resourceClaims"]).is_empty();
             Ok(Self {
                 claims: read_list(spec, "volumes", |volume| {
@@ -79,8 +81,8 @@ impl Spec {
                     .map(str::to_owned),
                 unchecked: has_devices.then(|| "resourceClaims".to_owned()).into_iter().collect(),
                 was_bound: object.kind == "Pod" && pod.node_name.is_some(),
-                startup_seconds: startup(node),
-                grace_seconds: read(spec, "terminationGracePeriodSeconds", seconds)?
+                startup_seconds: startup_seconds(node),
+                grace_seconds: read_optional(spec, "terminationGracePeriodSeconds", read_seconds)?
                     .unwrap_or(GRACE_SECONDS_DEFAULT),
                 has_local_data: list_at(spec, &["volumes"]).iter().any(is_local),
                 safe_to_evict: safe_to_evict(node),
@@ -92,7 +94,7 @@ impl Spec {
     }
 
     /// Returns whether this pod has everything that `template` specifies, including its claims.
-    /*>>conforms_to_template*/ pub fn covers(&self, template: &Self) -> bool {
+    pub fn conforms_to_template(&self, template: &Self) -> bool {
         let is_mounted = |claim: &MountedClaim| {
             claim.is_ephemeral || self.claims.iter().any(|mounted| mounted.name == claim.name)
         };
@@ -105,7 +107,7 @@ impl Spec {
     }
 }
 
-/*>>controller_for_kind*/ pub fn controller(kind: &str) -> Controller {
+pub fn controller_for_kind(kind: &str) -> Controller {
     match kind {
         "Pod" => Controller::None,
         "DaemonSet" | "Node" => Controller::Daemon,
@@ -129,21 +131,21 @@ fn safe_to_evict(pod: &Node) -> Option<bool> {
 }
 
 pub fn phase(pod: &Node) -> Phase {
-    if at(pod, &["metadata", "deletionTimestamp"]).is_some() {
+    if value_at(pod, &["metadata", "deletionTimestamp"]).is_some() {
         Phase::Terminating
     } else if text_at(pod, &["status", "phase"]) == Some("Pending")
-        || at(pod, &["spec", "nodeName"]).is_none()
+        || value_at(pod, &["spec", "nodeName"]).is_none()
     {
         Phase::Pending
-    } else if condition(pod, "Ready").is_none_or(is_condition_true) {
+    } else if status_condition(pod, "Ready").is_none_or(is_condition_true) {
         Phase::Ready
     } else {
         Phase::Unready
     }
 }
 
-/*>>startup_seconds*/ fn startup(pod: &Node) -> u32 {
-    let ready = condition(pod, "Ready")
+fn startup_seconds(pod: &Node) -> u32 {
+    let ready = status_condition(pod, "Ready")
         .filter(|ready| is_condition_true(ready))
         .and_then(|ready| timestamp_at(ready, &["lastTransitionTime"]));
     match ready.zip(timestamp_at(pod, &["status", "startTime"])).map(|(ready, start)| ready - start)
@@ -151,7 +153,7 @@ pub fn phase(pod: &Node) -> Phase {
         Some(elapsed @ 0..=STARTUP_MAX) => elapsed.max(1) as u32,
         _ => {
             let delay = |container| {
-                seconds(at(container, &["readinessProbe", "initialDelaySeconds"])?).ok()
+                read_seconds(value_at(container, &["readinessProbe", "initialDelaySeconds"])?).ok()
             };
             STARTUP_DEFAULT.saturating_add(
                 list_at(pod, &["spec", "containers"]).iter().filter_map(delay).max().unwrap_or(0),

@@ -1,12 +1,12 @@
 //! Pruning of large inputs. Unused fields make up most of a cluster dump, and would take most of
 //! the parsing time.
 
-use super::shape::{OBJECT, Shape};
+use super::shape::{OBJECT_SHAPE, Shape};
 use serde::de::{DeserializeSeed, Deserializer, Error, IgnoredAny, MapAccess, SeqAccess, Visitor};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::fmt;
-use switchyard_base::yaml::{Mark, Node, Pair, Value};
+use switchyard_base::yaml::{Node, Pair, SourcePosition, Value};
 
 /// Maximum number of values to keep from a JSON text.
 const VALUES_MAX: u32 = 16_000_000;
@@ -30,7 +30,7 @@ pub fn yaml(text: &str) -> Option<String> {
         // List items may have the same indentation as their key.
         let is_item = content.starts_with("- ") || content == "-";
         while ancestors.pop_if(|(column, _)| *column >= indent + usize::from(is_item)).is_some() {}
-        let parent = match ancestors.last().map_or(Some(OBJECT), |(_, shape)| *shape) {
+        let parent = match ancestors.last().map_or(Some(OBJECT_SHAPE), |(_, shape)| *shape) {
             Some(parent @ Shape::Fields(_)) => parent,
             other => {
                 output.push_str(if other.is_some() { line } else { "\n" });
@@ -72,8 +72,9 @@ pub fn json(text: &str) -> Option<Vec<Node<'_>>> {
     let mut documents = Vec::new();
     let remaining = Cell::new(VALUES_MAX);
     while parser.end().is_err() {
-        documents
-            .push(Pruned { shape: OBJECT, remaining: &remaining }.deserialize(&mut parser).ok()?);
+        documents.push(
+            Pruned { shape: OBJECT_SHAPE, remaining: &remaining }.deserialize(&mut parser).ok()?,
+        );
     }
     Some(documents)
 }
@@ -89,7 +90,7 @@ impl<'a> DeserializeSeed<'a> for Pruned<'_> {
     type Value = Node<'a>;
 
     fn deserialize<D: Deserializer<'a>>(self, parser: D) -> Result<Node<'a>, D::Error> {
-        Ok(Node { mark: Mark::default(), value: parser.deserialize_any(self)? })
+        Ok(Node { mark: SourcePosition::default(), value: parser.deserialize_any(self)? })
     }
 }
 

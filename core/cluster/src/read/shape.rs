@@ -39,17 +39,17 @@ impl Shape {
 pub const SAFE_TO_EVICT: &str = "cluster-autoscaler.kubernetes.io/safe-to-evict";
 pub const NO_SCALE_DOWN: &str = "cluster-autoscaler.kubernetes.io/scale-down-disabled";
 pub const DO_NOT_DISRUPT: &str = "karpenter.sh/do-not-disrupt";
-/*>>SELECTED_NODE_ANNOTATION*/ pub const SELECTED_NODE: &str = "volume.kubernetes.io/selected-node";
-/*>>BETA_STORAGE_CLASS_ANNOTATION*/ pub const BETA_CLASS: &str = "volume.beta.kubernetes.io/storage-class";
-/*>>DEFAULT_STORAGE_CLASS_ANNOTATION*/ pub const DEFAULT_CLASS: &str = "storageclass.kubernetes.io/is-default-class";
+pub const SELECTED_NODE_ANNOTATION: &str = "volume.kubernetes.io/selected-node";
+pub const BETA_STORAGE_CLASS_ANNOTATION: &str = "volume.beta.kubernetes.io/storage-class";
+pub const DEFAULT_STORAGE_CLASS_ANNOTATION: &str = "storageclass.kubernetes.io/is-default-class";
 pub const NO_PROVISIONER: &str = "kubernetes.io/no-provisioner";
 
 /// The shape of an object of any kind, or of a list of objects. All kinds share one shape, because
 /// `kind` may be the last field in the text.
-/*>>OBJECT_SHAPE*/ pub static OBJECT: Shape = Fields(&[
+pub static OBJECT_SHAPE: Shape = Fields(&[
     ("apiVersion", &Plain),
     ("kind", &Plain),
-    ("items", &OBJECT),
+    ("items", &OBJECT_SHAPE),
     ("metadata", &METADATA),
     ("spec", &SPEC),
     ("status", &STATUS),
@@ -79,9 +79,9 @@ static ANNOTATIONS: Shape = Fields(&[
     (SAFE_TO_EVICT, &Name),
     (NO_SCALE_DOWN, &Name),
     (DO_NOT_DISRUPT, &Name),
-    (SELECTED_NODE, &Name),
-    (BETA_CLASS, &Name),
-    (DEFAULT_CLASS, &Name),
+    (SELECTED_NODE_ANNOTATION, &Name),
+    (BETA_STORAGE_CLASS_ANNOTATION, &Name),
+    (DEFAULT_STORAGE_CLASS_ANNOTATION, &Name),
 ]);
 
 static SPEC: Shape = Fields(&[
@@ -118,12 +118,12 @@ static SPEC: Shape = Fields(&[
     ("unschedulable", &Plain),
     // Workloads.
     ("replicas", &Plain),
-    ("template", &OBJECT),
+    ("template", &OBJECT_SHAPE),
     ("strategy", &STRATEGY),
     ("updateStrategy", &STRATEGY),
     ("podManagementPolicy", &Plain),
     ("ordinals", &Fields(&[("start", &Plain)])),
-    ("volumeClaimTemplates", &OBJECT),
+    ("volumeClaimTemplates", &OBJECT_SHAPE),
     // Disruption budgets.
     ("selector", &SELECTOR),
     ("minAvailable", &Plain),
@@ -216,7 +216,7 @@ static RESOURCES: Shape = Fields(&[("requests", &Quantities), ("limits", &Quanti
 
 static VOLUME: Shape = Fields(&[
     ("name", &Name),
-    ("ephemeral", &Fields(&[("volumeClaimTemplate", &OBJECT)])),
+    ("ephemeral", &Fields(&[("volumeClaimTemplate", &OBJECT_SHAPE)])),
     ("emptyDir", &Fields(&[("medium", &Plain)])),
     ("hostPath", &Fields(&[])),
     ("persistentVolumeClaim", &Fields(&[("claimName", &Name)])),

@@ -6,7 +6,7 @@
 
 use crate::budget::Budget;
 use crate::detail::Detail;
-use crate::pod::{Controller, Phase, Pod, not_created};
+use crate::pod::{Controller, Phase, Pod, not_created_sentence};
 use crate::quota;
 use crate::sentence::{Phrase, Sentence};
 use crate::snapshot::Snapshot;
@@ -44,7 +44,7 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
         .for_each(select);
 }
 
-/*>>count_budget_pods*/ pub fn count_budgets(snapshot: &mut Snapshot) {
+pub fn count_budget_pods(snapshot: &mut Snapshot) {
     let Snapshot { pods, workloads, budgets, .. } = snapshot;
     let mut counted = BTreeSet::new();
     for (pod, index) in
@@ -68,7 +68,7 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
 
 /// Charges the pods to their quotas. `unsubmitted` holds the ascending indices of the pods that
 /// quotas have yet to admit.
-/*>>charge_quotas*/ pub fn count_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
+pub fn charge_quotas(snapshot: &mut Snapshot, unsubmitted: &[usize]) {
     let Snapshot { pods, quotas, .. } = snapshot;
     let existing =
         pods.iter().enumerate().filter(|(index, _)| unsubmitted.binary_search(index).is_err());
@@ -78,12 +78,12 @@ pub fn select_budgets(snapshot: &mut Snapshot) {
         if pod
             .hold_reason
             .as_ref()
-            .is_some_and(|hold| hold.values.starts_with(&not_created().values))
+            .is_some_and(|hold| hold.values.starts_with(&not_created_sentence().values))
         {
             continue;
         }
         match quota::first_refusal(quotas, pod) {
-            None => quota::charge(quotas, &pod.quota_charge, 1),
+            None => quota::charge_pods(quotas, &pod.quota_charge, 1),
             hold => pod.hold_reason = hold,
         }
     }
@@ -132,7 +132,7 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
 
 /// Adds a placeholder pod for the replicas that a workload fails to create. Returns `false`, adding
 /// nothing, if no reason for the failure is known.
-/*>>add_uncreated_pod*/ pub fn add_refused(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
+pub fn add_uncreated_pod(snapshot: &mut Snapshot, workload: usize, failure: Option<&str>) -> bool {
     let next = &snapshot.workloads[workload].next_pod;
     let over_quota = quota::first_refusal(&snapshot.quotas, next);
     let explained = next
@@ -143,7 +143,7 @@ pub fn hold_unschedulable(snapshot: &mut Snapshot, rejected: &[usize]) {
     let pod = next.clone();
     let message = failure.map(str::to_owned);
     let hold_reason = explained.or_else(|| {
-        let hold_reason = not_created().with_detail(Detail::ClusterSays, &[&failure?]);
+        let hold_reason = not_created_sentence().with_detail(Detail::ClusterSays, &[&failure?]);
         snapshot.workloads[workload].next_pod.hold_reason = None;
         hold_workload(snapshot, workload, &hold_reason);
         Some(hold_reason)

@@ -1,4 +1,5 @@
-//! Claims, volumes and storage classes: whether a claim blocks the scheduling of its pod, and to which nodes it restricts the pod.
+//! Claims, volumes and storage classes: whether a claim blocks the scheduling of its pod, and to
+//! which nodes it restricts the pod.
 //!
 //! The rules are those of the scheduler's plugins VolumeBinding, VolumeZone and VolumeRestrictions.
 //! Limits on attached volumes and storage capacity are left out.
@@ -7,11 +8,11 @@ mod objects;
 
 pub use objects::{Claim, MountedClaim};
 
-use super::draft::PodDraft;
+use super::pod_draft::PodDraft;
 use crate::detail::Detail;
-use crate::node::{self, HOSTNAME};
+use crate::node::{self, HOSTNAME_LABEL};
 use crate::pod::{ClaimBinding, Mount};
-use crate::resource::{UNLIMITED, VOLUME};
+use crate::resource::{UNLIMITED_VOLUMES, VOLUME_PREFIX};
 use crate::sentence::{Phrase, Sentence};
 use objects::{StorageClass, Volume};
 use std::collections::{BTreeMap, BTreeSet};
@@ -34,9 +35,10 @@ pub struct Storage {
     /// index in this list.
     sources: Vec<VolumeSource>,
     /// Whether any claim is ReadWriteOncePod. If so, all nodes form one domain of the topology
-    /// [`VOLUME`].
+    /// [`VOLUME_PREFIX`].
     has_exclusive: bool,
-    /// The claims that pods mount for which the claim or its volume is missing from the input files, as `namespace/name`.
+    /// The claims that pods mount for which the claim or its volume is missing from the input
+    /// files, as `namespace/name`.
     pub unknown_claims: BTreeSet<String>,
 }
 
@@ -118,7 +120,12 @@ impl Storage {
                         name: claim.volume.clone(),
                         terms: node::format_terms(&terms),
                     };
-                    self.confine(cluster, pod, (name, binding), vec![(terms, UNLIMITED)]);
+                    self.restrict_to_source(
+                        cluster,
+                        pod,
+                        (name, binding),
+                        vec![(terms, UNLIMITED_VOLUMES)],
+                    );
                 }
                 None
             }
@@ -181,20 +188,20 @@ impl Storage {
         }
         // Each node counts the free volumes that it reaches, which is exact for local ones.
         if source.iter().all(|(_, count)| *count == 1)
-            && source.iter().any(|(terms, _)| !node::format_terms(terms).contains(HOSTNAME))
+            && source.iter().any(|(terms, _)| !node::format_terms(terms).contains(HOSTNAME_LABEL))
         {
             pod.facts.unchecked_if_shared.push(format!("PersistentVolume ({class_name})"));
         }
         if let Some(selected) = &claim.selected_node {
-            self.confine(
+            self.restrict_to_source(
                 cluster,
                 pod,
                 (name, ClaimBinding::Node(selected.clone())),
-                vec![(vec![node::named(selected)], UNLIMITED)],
+                vec![(vec![node::named(selected)], UNLIMITED_VOLUMES)],
             );
         }
-        if !source.contains(&(everywhere(), UNLIMITED)) {
-            self.confine(cluster, pod, (name, ClaimBinding::Class(class_name)), source);
+        if !source.contains(&(match_all_nodes(), UNLIMITED_VOLUMES)) {
+            self.restrict_to_source(cluster, pod, (name, ClaimBinding::Class(class_name)), source);
         }
         None
     }
@@ -206,24 +213,26 @@ impl Storage {
         class: Option<&StorageClass>,
         mounted: &MountedClaim,
     ) -> VolumeSource {
-        let node_terms = |volume: &Volume| volume.affinity.clone().unwrap_or_else(everywhere);
-        let suitable =
-            || self.volumes.values().filter(|volume| volume.suits(claim, self.class_of(claim)));
+        let node_terms = |volume: &Volume| volume.affinity.clone().unwrap_or_else(match_all_nodes);
+        let suitable = || {
+            self.volumes.values().filter(|volume| volume.can_satisfy(claim, self.class_of(claim)))
+        };
         if let Some(reserved) = suitable().find(|volume| volume.claim.as_deref() == Some(key)) {
-            return vec![(node_terms(reserved), UNLIMITED)];
+            return vec![(node_terms(reserved), UNLIMITED_VOLUMES)];
         }
         // Pods that name one claim share its volume.
-        let pods_per_volume = if mounted.template.is_some() { 1 } else { UNLIMITED };
+        let pods_per_volume = if mounted.template.is_some() { 1 } else { UNLIMITED_VOLUMES };
         let free =
             suitable().filter(|volume| volume.claim.is_none() && claim.selected_node.is_none());
         let provisioned =
             class.filter(|class| class.can_provision).map(|class| class.topologies.clone());
-        let provisioned = provisioned
-            .map(|terms| (if terms.is_empty() { everywhere() } else { terms }, UNLIMITED));
+        let provisioned = provisioned.map(|terms| {
+            (if terms.is_empty() { match_all_nodes() } else { terms }, UNLIMITED_VOLUMES)
+        });
         free.map(|volume| (node_terms(volume), pods_per_volume)).chain(provisioned).collect()
     }
 
-    /*>>restrict_to_source*/ fn confine(
+    fn restrict_to_source(
         &mut self,
         cluster: &Cluster,
         pod: &mut PodDraft,
@@ -237,7 +246,7 @@ impl Storage {
         if existing_index.is_none()
             && let (Some((_, only_node)), None) = (nodes.next(), nodes.next())
             && pod.template.node_name.is_none()
-            && volume_count(&source, only_node) == UNLIMITED
+            && volume_count(&source, only_node) == UNLIMITED_VOLUMES
             && volume_count(&source, &node::healthy_copy(only_node)) == 0
         {
             pod.template.node_name = Some(only_node.name.clone());
@@ -247,7 +256,7 @@ impl Storage {
                 resource: None,
             });
         }
-        let resource = format!("{VOLUME}{}", existing_index.unwrap_or(self.sources.len()));
+        let resource = format!("{VOLUME_PREFIX}{}", existing_index.unwrap_or(self.sources.len()));
         *pod.template.overhead.entry(resource.clone()).or_default() += 1;
         pod.facts.mounts.push(Mount { claim: claim.to_owned(), binding, resource: Some(resource) });
         self.sources.extend(existing_index.is_none().then_some(source));
@@ -256,11 +265,11 @@ impl Storage {
     /// Models ReadWriteOncePod as a cluster-wide anti-affinity between the pods that mount `claim`.
     fn exclude_others(&mut self, pod: &mut PodDraft, claim: &str) {
         self.has_exclusive = true;
-        let label = format!("{VOLUME}{claim}");
+        let label = format!("{VOLUME_PREFIX}{claim}");
         let selector = Some([Requirement::equals(&label, "")].into_iter().collect());
         pod.template.anti_affinity.push(PodTerm {
             selector,
-            topology_key: VOLUME.to_owned(),
+            topology_key: VOLUME_PREFIX.to_owned(),
             ..PodTerm::default()
         });
         pod.template.labels.insert(label, String::new());
@@ -268,22 +277,23 @@ impl Storage {
 
     /// Adds the volumes that `node` can reach to its allocatable resources.
     pub fn add_volumes(&self, node: &mut Node) {
-        node.allocatable.retain(|name, _| !name.starts_with(VOLUME));
+        node.allocatable.retain(|name, _| !name.starts_with(VOLUME_PREFIX));
         for (index, source) in self.sources.iter().enumerate() {
             let count = volume_count(source, node);
-            node.allocatable.extend((count > 0).then(|| (format!("{VOLUME}{index}"), count)));
+            node.allocatable
+                .extend((count > 0).then(|| (format!("{VOLUME_PREFIX}{index}"), count)));
         }
-        node.labels.extend(self.has_exclusive.then(|| (VOLUME.to_owned(), String::new())));
+        node.labels.extend(self.has_exclusive.then(|| (VOLUME_PREFIX.to_owned(), String::new())));
     }
 }
 
 fn volume_count(source: &VolumeSource, node: &Node) -> i64 {
     let reached = source.iter().filter(|(terms, _)| terms.iter().any(|term| term.matches(node)));
-    reached.fold(0, |sum, (_, count)| UNLIMITED.min(sum + count))
+    reached.fold(0, |sum, (_, count)| UNLIMITED_VOLUMES.min(sum + count))
 }
 
 /// Returns terms that match every node, by requiring a non-empty name.
-/*>>match_all_nodes*/ fn everywhere() -> Vec<NodeTerm> {
+fn match_all_nodes() -> Vec<NodeTerm> {
     vec![NodeTerm {
         fields: [Requirement::differs("metadata.name", "")].into_iter().collect(),
         ..NodeTerm::default()

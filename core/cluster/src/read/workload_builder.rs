@@ -1,23 +1,24 @@
 //! A workload and its pods: how many there are, and which it creates next.
 
 use super::owner::{ModelPod, Owner};
-use super::pod::{Spec, controller};
+use super::pod::{Spec, controller_for_kind};
 use crate::budget::IntOrPercent;
 use crate::pod::{Controller, Phase, Pod, UpdateStrategy, Workload};
 use crate::snapshot::Snapshot;
 use std::collections::BTreeSet;
 use switchyard_base::yaml::ReadError;
 use switchyard_import::kubernetes::admission::PodStage;
-use switchyard_import::kubernetes::object::Key;
+use switchyard_import::kubernetes::object::ObjectKey;
 
 /// A builder that collects a workload's pods while they are read.
 pub struct WorkloadBuilder {
-    key: Key,
+    key: ObjectKey,
     pub owner: Owner,
     /// The newest pod, with its creation time.
     newest: Option<(Option<i64>, ModelPod)>,
-    /// The startup time, in seconds, of the last ready pod that was the newest pod when it was added.
-    /*>>startup_seconds*/ startup: Option<u32>,
+    /// The startup time, in seconds, of the last ready pod that was the newest pod when it was
+    /// added.
+    startup_seconds: Option<u32>,
     /// Number of pods that are not being deleted.
     pub pod_count: u32,
     /// The StatefulSet ordinals of the pods that are not being deleted.
@@ -25,8 +26,15 @@ pub struct WorkloadBuilder {
 }
 
 impl WorkloadBuilder {
-    pub fn new(key: Key, owner: Owner) -> Self {
-        Self { key, owner, newest: None, startup: None, pod_count: 0, ordinals: BTreeSet::new() }
+    pub fn new(key: ObjectKey, owner: Owner) -> Self {
+        Self {
+            key,
+            owner,
+            newest: None,
+            startup_seconds: None,
+            pod_count: 0,
+            ordinals: BTreeSet::new(),
+        }
     }
 
     /// Records `pod`, and returns the spec of the pod that would replace it.
@@ -37,8 +45,9 @@ impl WorkloadBuilder {
             self.ordinals.extend(pod.ordinal);
         }
         if self.newest.as_ref().is_none_or(|(created, _)| pod.created > *created) {
-            self.startup =
-                Some(pod.startup_seconds).filter(|_| pod.phase == Phase::Ready).or(self.startup);
+            self.startup_seconds = Some(pod.startup_seconds)
+                .filter(|_| pod.phase == Phase::Ready)
+                .or(self.startup_seconds);
             self.newest = Some((pod.created, model));
         }
         replacement
@@ -50,7 +59,7 @@ impl WorkloadBuilder {
         let Self { key, owner, .. } = self;
         let mut future_pods = Vec::new();
         let name = format!("{}/{}/{}", key.namespace, key.kind.to_lowercase(), key.name);
-        let is_stateful = controller(&key.kind) == Controller::Stateful;
+        let is_stateful = controller_for_kind(&key.kind) == Controller::Stateful;
         for ordinal in (owner.first_ordinal..).filter(|ordinal| !self.ordinals.contains(ordinal)) {
             let spec = owner.next_spec(
                 self.newest.as_ref().map(|(_, model)| model),
@@ -58,7 +67,7 @@ impl WorkloadBuilder {
             );
             let pod = snapshot.admit_new(&spec.expect("a workload has a pod or a template"))?;
             let workload = Some(snapshot.workloads.len());
-            let startup_seconds = self.startup.unwrap_or(pod.startup_seconds);
+            let startup_seconds = self.startup_seconds.unwrap_or(pod.startup_seconds);
             future_pods.push(Pod {
                 name: name.clone(),
                 workload,

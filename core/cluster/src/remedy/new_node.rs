@@ -1,7 +1,7 @@
 //! The remedy of last resort for a pending pod: adding a node.
 
-use super::{Remedy, TRIALS_MAX, Trial, format_rounded_up};
-use crate::filter::{Gate, Verdict};
+use super::{Remedy, RemedySearch, TRIALS_MAX, format_rounded_up};
+use crate::filter::{FilterGate, NodeRejections};
 use crate::node;
 use crate::pod::{Controller, Pod};
 use crate::resource::{CPU, MEMORY, is_physical};
@@ -10,15 +10,15 @@ use std::collections::BTreeSet;
 use switchyard_algorithms::kube::{Effect, NodeId, Quantities, Reason};
 use switchyard_base::order;
 
-impl<'a> Trial<'a> {
+impl<'a> RemedySearch<'a> {
     /// Suggests adding a copy of an existing node, with its daemon pods: the smallest node that is
     /// large enough, or else an enlarged one.
     pub(super) fn add_node(&self) -> Option<Remedy> {
         let snapshot = self.snapshot;
         let mut seen = BTreeSet::new();
-        let is_new_kind = |verdict: &&Verdict| {
+        let is_new_kind = |verdict: &&NodeRejections| {
             let node = snapshot.node(verdict.node);
-            let is_per_node = |key: &String| key == node::HOSTNAME;
+            let is_per_node = |key: &String| key == node::HOSTNAME_LABEL;
             let copy_would_reject =
                 verdict.rejections.iter().any(|rejection| match &rejection.reason {
                     Reason::Skew { key, .. }
@@ -26,9 +26,12 @@ impl<'a> Trial<'a> {
                     | Reason::RefusedByOthers { key, .. } => !is_per_node(key),
                     Reason::NotMet { .. } | Reason::NoTopology { .. } => true,
                     Reason::Untolerated { key, .. } => {
-                        !node::is_condition(&node::taint(key, Effect::NoSchedule))
+                        !node::is_condition_taint(&node::taint(key, Effect::NoSchedule))
                     }
-                    _ => matches!(Gate::from_rejection(rejection), Gate::Labels | Gate::Volume),
+                    _ => matches!(
+                        FilterGate::from_rejection(rejection),
+                        FilterGate::Labels | FilterGate::Volume
+                    ),
                 });
             !copy_would_reject
                 && seen.insert((node::zone(node), node::pool(node), &node.allocatable))
@@ -44,7 +47,8 @@ impl<'a> Trial<'a> {
                 .iter()
                 .any(|(name, amount)| node::allocatable(snapshot.node(*id), name) < *amount)
         };
-        // Nodes that are large enough come first; ties are ordered by CPU, then by memory in units of 4 MiB, which fits in 32 bits.
+        // Nodes that are large enough come first; ties are ordered by CPU, then by memory in units
+        // of 4 MiB, which fits in 32 bits.
         order::sort_by_key(&mut models, |model| {
             // A model is a node's ID and the resources needed on its copy.
             let size = |resource| node::allocatable(snapshot.node(model.0), resource) as u64;
@@ -55,8 +59,9 @@ impl<'a> Trial<'a> {
             .take(TRIALS_MAX)
             .find(|(id, needed)| self.fits_on_copy(*id, needed).is_some())?;
         let (model_id, needed_resources) = model;
-let model_node = snapshot.node(*model_id);
-        let sizes: Vec<String> = needed_resources.iter()
+        let model_node = snapshot.node(*model_id);
+        let sizes: Vec<String> = needed_resources
+            .iter()
             .map(|(name, needed)| format!("{} {name}", format_rounded_up(name, *needed)))
             .collect();
         let change = if is_too_small(model) { Phrase::AddLargerNode } else { Phrase::AddNode };

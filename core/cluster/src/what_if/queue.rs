@@ -14,7 +14,9 @@ use switchyard_algorithms::kube::{
 #[derive(Default)]
 pub struct Queue {
     by_template: BTreeMap<TemplateId, VecDeque<usize>>,
-    /// The first pod of each per-template queue that is due to be tried, as `(priority, pod index, template)`. Invariant: a non-empty queue is active, parked, or being tried.
+    /// The first pod of each per-template queue that is due to be tried, as
+    /// `(priority, pod index, template)`. Invariant: a non-empty queue is active, parked, or being
+    /// tried.
     active: BinaryHeap<(i32, Reverse<usize>, TemplateId)>,
     parked: BTreeSet<TemplateId>,
     /// Whether a pod that tolerates a cordon has ever been parked. Until then, capacity freed by a
@@ -53,7 +55,7 @@ impl Queue {
 
     /// Handles the arrival or departure of a pod: wakes the parked pods whose constraints select
     /// it, or that its constraints select.
-    /*>>on_pod_change*/ pub fn on_pod(&mut self, cluster: &Cluster, changed: TemplateId) {
+    pub fn on_pod_change(&mut self, cluster: &Cluster, changed: TemplateId) {
         let changed = cluster.pod_template(changed);
         let selects = |subject: &PodTemplate, other: &PodTemplate| {
             selectors(subject).any(|selector| selector.matches(&other.labels))
@@ -67,7 +69,7 @@ impl Queue {
     }
 
     /// Wakes the pods that may fit now that a node has more free capacity or accepts pods again.
-    /*>>on_capacity_freed*/ pub fn on_capacity(&mut self, cluster: &Cluster, id: NodeId) {
+    pub fn on_capacity_freed(&mut self, cluster: &Cluster, id: NodeId) {
         if node::get(cluster, id).unschedulable && !self.awaits_cordoned {
             return;
         }
@@ -77,14 +79,14 @@ impl Queue {
             .min()
             .unwrap_or(i32::MAX);
         self.wake(cluster, &|template, pod| {
-            node::get(cluster, id).suits(pod)
+            node::get(cluster, id).is_eligible_for(pod)
                 && (pod.priority > lowest || node::pod_capacity(cluster, id, template) > 0)
         });
     }
 
     /// Handles a change of a node's taints: wakes the pods whose spread constraints honour taints,
     /// because their domains change.
-    /*>>on_taints_change*/ pub fn on_taints(&mut self, cluster: &Cluster) {
+    pub fn on_taints_change(&mut self, cluster: &Cluster) {
         self.wake(cluster, &|_, pod| {
             pod.spread.iter().any(|constraint| {
                 constraint.node_taints_policy == switchyard_algorithms::kube::NodePolicy::Honor

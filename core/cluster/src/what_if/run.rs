@@ -34,7 +34,7 @@ enum Event {
     Gone(usize),
     Ready(usize),
     /// A pod's toleration of its unreachable node runs out.
-    /*>>TolerationExpired*/ Expired(usize),
+    TolerationExpired(usize),
     /// A node has restarted.
     Restarted(NodeId),
 }
@@ -101,7 +101,7 @@ impl<'a> Run<'a> {
                 .with_profile(profile)
                 .expect("the weights are those of a scheduler"),
             pods: Vec::new(),
-            pod_indices: (0..snapshot.bound().count()).collect(),
+            pod_indices: (0..snapshot.bound_pods().count()).collect(),
             budgets: snapshot.budgets.clone(),
             quotas: snapshot.quotas.clone(),
             priority_min: priorities.min().unwrap_or(i32::MAX),
@@ -139,12 +139,12 @@ impl<'a> Run<'a> {
         });
         let pod_index = self.pods.len() - 1;
         if self.pods[pod_index].pod.phase != Phase::Terminating {
-            self.note_readiness(pod_index);
+            self.record_readiness(pod_index);
         }
         pod_index
     }
 
-    /*>>record_readiness*/ fn note_readiness(&mut self, pod_index: usize) {
+    fn record_readiness(&mut self, pod_index: usize) {
         let pod = &self.pods[pod_index].pod;
         let workload =
             pod.workload.filter(|workload| self.snapshot.workloads[*workload].is_ordered);
@@ -187,11 +187,11 @@ impl<'a> Run<'a> {
                 self.set_phase(pod_index, Phase::Ready)
             }
             Event::Ready(_) => {}
-            Event::Expired(pod_index) => self.replace(pod_index, None),
+            Event::TolerationExpired(pod_index) => self.replace(pod_index, None),
             Event::Restarted(node) => self.on_restarted(node),
             Event::Gone(pod_index) => {
                 let tracked = &mut self.pods[pod_index];
-                quota::charge(&mut self.quotas, &tracked.pod.quota_charge, -1);
+                quota::charge_pods(&mut self.quotas, &tracked.pod.quota_charge, -1);
                 self.uncreated.extend(tracked.successor.take());
                 let is_confirmed = !tracked.is_unreachable;
                 if let Some(bound) = tracked
@@ -200,8 +200,8 @@ impl<'a> Run<'a> {
                     .take_if(|_| is_confirmed)
                     .and_then(|id| self.scheduler.unbind(id))
                 {
-                    self.queue.on_pod(self.scheduler.cluster(), bound.template);
-                    self.queue.on_capacity(self.scheduler.cluster(), bound.node);
+                    self.queue.on_pod_change(self.scheduler.cluster(), bound.template);
+                    self.queue.on_capacity_freed(self.scheduler.cluster(), bound.node);
                 }
             }
         }
@@ -216,7 +216,7 @@ impl<'a> Run<'a> {
             self.evictions.on_budget_change(*budget);
         }
         self.availability.record_change(self.now, pod, change);
-        self.note_readiness(pod_index);
+        self.record_readiness(pod_index);
     }
 
     fn evict(&mut self) {
@@ -242,7 +242,7 @@ impl<'a> Run<'a> {
         if let Some(id) = pod.bound_id {
             *gone_at += u64::from(pod.grace_seconds);
             self.scheduler.terminate(id);
-            self.queue.on_pod(self.scheduler.cluster(), pod.template);
+            self.queue.on_pod_change(self.scheduler.cluster(), pod.template);
         }
         self.events.push(Reverse((*gone_at, Event::Gone(pod_index))));
     }
@@ -290,7 +290,7 @@ impl<'a> Run<'a> {
     fn pinned(&mut self, template: TemplateId, node: NodeId) -> TemplateId {
         let mut pod = self.scheduler.cluster().pod_template(template).clone();
         pod.node_affinity.required = Some(vec![node::named(&self.snapshot.node(node).name)]);
-        self.scheduler.template(pod).expect("a name makes no template invalid")
+        self.scheduler.add_template(pod).expect("a name makes no template invalid")
     }
 
     fn create(&mut self) {
@@ -302,7 +302,7 @@ impl<'a> Run<'a> {
             {
                 self.uncreated.push(pod_index);
             } else {
-                quota::charge(&mut self.quotas, &pod.quota_charge, 1);
+                quota::charge_pods(&mut self.quotas, &pod.quota_charge, 1);
                 self.queue.push(self.scheduler.cluster(), pod.template, pod_index);
             }
         }
@@ -360,16 +360,16 @@ impl<'a> Run<'a> {
         pod.bound_id = Some(id);
         let sharers = match pod.workload {
             scaled if scaled.is_some() && scaled == self.availability.scaled_workload => usize::MAX,
-            workload => {
-                workload.map_or(1, |workload_index| self.snapshot.workloads[workload_index].sharer_count())
-            }
+            workload => workload.map_or(1, |workload_index| {
+                self.snapshot.workloads[workload_index].claim_sharer_count()
+            }),
         };
-        self.caveats.unchecked.extend(pod.unchecked(sharers).map(str::to_owned));
+        self.caveats.unchecked.extend(pod.unchecked_items(sharers).map(str::to_owned));
         let has_returned = self.draining.contains(&node) && pod.controller != Controller::Daemon;
         self.caveats.returned_pods.extend(has_returned.then(|| pod.name.clone()));
         self.pod_indices.resize(self.pod_indices.len().max(id.0 as usize + 1), 0);
         self.pod_indices[id.0 as usize] = pod_index;
-        self.queue.on_pod(self.scheduler.cluster(), pod.template);
+        self.queue.on_pod_change(self.scheduler.cluster(), pod.template);
         let name = |id| self.snapshot.node(id).name.clone();
         let ready = start_time + u64::from(pod.startup_seconds);
         self.events.push(Reverse((ready, Event::Ready(pod_index))));

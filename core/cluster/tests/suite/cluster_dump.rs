@@ -44,12 +44,12 @@ trait Edit: Sized {
     }
 
     /// Makes the pod a replica of the Deployment `web`.
-    /*>>in_web_deployment*/ fn deployed(self) -> Self {
+    fn in_web_deployment(self) -> Self {
         self.label("pod-template-hash", "5d8f").owned_by("ReplicaSet", "web-5d8f")
     }
 
     /// Adds an anti-affinity that keeps the pod off nodes that run a pod of `app`.
-    /*>>with_anti_affinity*/ fn avoiding(self, app: &str) -> Self {
+    fn with_anti_affinity(self, app: &str) -> Self {
         let term =
             json!([{"topologyKey": HOSTNAME, "labelSelector": {"matchLabels": {"app": app}}}]);
         self.with_field(&["spec", "affinity", "podAntiAffinity", REQUIRED], term)
@@ -106,25 +106,25 @@ fn file(text: impl ToString) -> File {
     File { name: "dump".to_owned(), bytes: text.to_string().into_bytes() }
 }
 
-/*>>list_file*/ fn list(items: &[Value]) -> File {
+fn list_file(items: &[Value]) -> File {
     file(json!({"apiVersion": "v1", "kind": "List", "items": items}))
 }
 
 #[track_caller]
 fn cluster(items: &[Value]) -> Snapshot {
-    Snapshot::read(&[list(items)]).unwrap()
+    Snapshot::read(&[list_file(items)]).unwrap()
 }
 
 #[track_caller]
-/*>>pending_cause*/ fn cause(items: &[Value], name: &str) -> String {
-    cluster(items).why(name).unwrap().cause.text
+fn pending_cause(items: &[Value], name: &str) -> String {
+    cluster(items).explain_pod(name).unwrap().cause.text
 }
 
 fn array_items(list: &Value) -> &[Value] {
     list.as_array().map_or(&[], Vec::as_slice)
 }
 
-/*>>example_cluster*/ fn example() -> Snapshot {
+fn example_cluster() -> Snapshot {
     Snapshot::read(&[file(EXAMPLE)]).unwrap()
 }
 

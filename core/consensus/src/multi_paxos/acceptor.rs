@@ -8,7 +8,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     /// Checks a proposer's `ballot` against the promise, and raises the promise if `ballot` is
     /// higher. Returns `false` if the ballot is refused.
     #[inline]
-    /*>>admit_ballot*/ pub(super) fn admit(
+    pub(super) fn admit_ballot(
         &mut self,
         from: ReplicaId,
         ballot: Ballot,
@@ -30,11 +30,11 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     ) -> bool {
         let promised = self.state.promised;
         if ballot < promised {
-            out.note(Why::Refused { ballot, promised });
+            out.record_reason(Why::Refused { ballot, promised });
             out.send(from, Message::Nack { ballot, promised });
             return false;
         }
-        out.note(Why::Promised { ballot, proposer: from });
+        out.record_reason(Why::Promised { ballot, proposer: from });
         self.persist(Write::Promise(ballot), out);
         self.step_down(out);
         true
@@ -43,7 +43,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     pub(super) fn step_down(&mut self, out: &mut Outbox<Self>) {
         self.role = Role::Follower;
         self.leader = None;
-        self.waiting.abandon(out);
+        self.commit_waiters.cancel_all(out);
         out.cancel_timer(Timer::Heartbeat);
         self.params.common.set_timeout(Timer::Failure, out);
     }
@@ -55,7 +55,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         first: Index,
         out: &mut Outbox<Self>,
     ) {
-        if !self.admit(from, ballot, out) {
+        if !self.admit_ballot(from, ballot, out) {
             return;
         }
         let accepted = self
@@ -88,8 +88,8 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         let ignores_promise = self.params.mistake == Some(Mistake::PromisePerInstance)
             && ballot < self.state.promised
             && self.role == Role::Follower
-            && first > self.state.last();
-        if !ignores_promise && !self.admit(from, ballot, out) {
+            && first > self.state.last_index();
+        if !ignores_promise && !self.admit_ballot(from, ballot, out) {
             return;
         }
         self.leader = Some(from);
@@ -102,7 +102,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         {
             index = last.next();
         }
-        self.execute(out);
+        self.apply_chosen(out);
     }
 
     #[inline]

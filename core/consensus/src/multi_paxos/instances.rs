@@ -106,10 +106,10 @@ impl<C: Value, S: Value> Storage<C, S> {
 
     /// Returns the values from `first` to `last` inclusive. The range must have no hole.
     pub(super) fn values(&self, first: Index, last: Index) -> Entries<C> {
-        match self.run(first) {
-            Some(run) if last <= run.last => {
-                run.entries.cut(first.since(run.first) as usize, last.next().since(first) as usize)
-            }
+        match self.run_at(first) {
+            Some(run) if last <= run.last => run
+                .entries
+                .slice(first.since(run.first) as usize, last.next().since(first) as usize),
             _ => self
                 .instances_from(first)
                 .take_while(|(index, _)| *index <= last)
@@ -131,7 +131,7 @@ impl<C: Value, S: Value> Storage<C, S> {
 
     #[inline]
     pub(super) fn accept(&mut self, ballot: Ballot, first: Index, entries: Entries<C>) {
-        if first > self.last() && !entries.is_empty() {
+        if first > self.last_index() && !entries.is_empty() {
             return self.runs.push(Run::new(ballot, first, entries));
         }
         entries
@@ -152,7 +152,7 @@ impl<C: Value, S: Value> Storage<C, S> {
     /// Records that `entry` is chosen at `index`.
     #[doc(hidden)]
     pub fn learn(&mut self, index: Index, entry: Entry<C>) {
-        let ballot = self.run(index).map_or(Ballot::NONE, |run| run.ballot);
+        let ballot = self.run_at(index).map_or(Ballot::NONE, |run| run.ballot);
         self.put(Run { chosen: true, ..Run::new(ballot, index, Entries::one(entry)) });
     }
 
@@ -160,7 +160,7 @@ impl<C: Value, S: Value> Storage<C, S> {
     fn put(&mut self, new: Run<C>) {
         if let Some(old) = self.run_mut(new.first, new.last) {
             *old = new;
-        } else if new.first > self.base() {
+        } else if new.first > self.base_index() {
             self.runs.insert(self.run_index(new.first), new);
         }
     }
@@ -182,7 +182,7 @@ impl<C: Value, S: Value> Storage<C, S> {
     fn split(&mut self, run_index: usize, index: Index) {
         let head = &mut self.runs[run_index];
         let count = index.since(head.first) as usize;
-        let tail = Run { first: index, entries: head.entries.cut(count, usize::MAX), ..*head };
+        let tail = Run { first: index, entries: head.entries.slice(count, usize::MAX), ..*head };
         head.entries.truncate(count);
         head.last = index.previous();
         self.runs.insert(run_index + 1, tail);
@@ -191,23 +191,23 @@ impl<C: Value, S: Value> Storage<C, S> {
 
 impl<C, S> Storage<C, S> {
     #[inline]
-    /*>>base_index*/ pub(super) fn base(&self) -> Index {
+    pub(super) fn base_index(&self) -> Index {
         self.checkpoint.as_ref().map_or(Index::ZERO, |checkpoint| checkpoint.index)
     }
 
     #[inline]
-    /*>>last_index*/ pub(super) fn last(&self) -> Index {
-        self.runs.last().map_or_else(|| self.base(), |run| run.last)
+    pub(super) fn last_index(&self) -> Index {
+        self.runs.last().map_or_else(|| self.base_index(), |run| run.last)
     }
 
     #[inline]
     pub(super) fn get(&self, index: Index) -> Option<Instance<'_, C>> {
-        self.run(index).map(|run| run.instance(index))
+        self.run_at(index).map(|run| run.instance(index))
     }
 
     /// Returns the run that holds `index`.
     #[inline]
-    /*>>run_at*/ pub(super) fn run(&self, index: Index) -> Option<&Run<C>> {
+    pub(super) fn run_at(&self, index: Index) -> Option<&Run<C>> {
         self.runs.get(self.run_index(index)).filter(|run| run.first <= index)
     }
 
@@ -222,8 +222,8 @@ impl<C, S> Storage<C, S> {
 
     /// Iterates over all instances after the checkpoint, yielding `None` for a hole.
     fn instances(&self) -> impl ExactSizeIterator<Item = Option<Instance<'_, C>>> {
-        (0..self.last().since(self.base()) as usize)
-            .map(|offset| self.get(self.base().plus(offset + 1)))
+        (0..self.last_index().since(self.base_index()) as usize)
+            .map(|offset| self.get(self.base_index().plus(offset + 1)))
     }
 }
 
@@ -257,7 +257,7 @@ mod tests {
         let mut batched = Storage::<(), ()>::default();
         let mut single = Storage::default();
         for step in 1..500 {
-            let first = Index((batched.last().0 + 3).saturating_sub(rng.below(10)));
+            let first = Index((batched.last_index().0 + 3).saturating_sub(rng.below(10)));
             let last = first.plus(rng.below(6) as usize);
             let entry = |index| Entry { term: Term(step + index), payload: Payload::Noop };
             let ballot = Ballot(Term(step));

@@ -23,10 +23,11 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         run.chosen.then_some(run.last)
     }
 
-    /// Implements the deliberate bug `holes_ignored`: treats a missing instance as a no-op instead of asking for its value. Returns `false` at the end of the log, which is not a hole.
+    /// Implements the deliberate bug `holes_ignored`: treats a missing instance as a no-op instead
+    /// of asking for its value. Returns `false` at the end of the log, which is not a hole.
     #[cold]
     fn skip_hole(&mut self, index: Index) -> bool {
-        let is_hole = index < self.state.last();
+        let is_hole = index < self.state.last_index();
         if is_hole {
             self.state.learn(index, Entry { term: Term(0), payload: Payload::Noop });
         }
@@ -40,15 +41,15 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         commit: Index,
         out: &mut Outbox<Self>,
     ) {
-        if !self.admit(from, ballot, out) {
+        if !self.admit_ballot(from, ballot, out) {
             return;
         }
         self.leader = Some(from);
         let mut index = self.commit.next();
-        while index <= commit.min(self.state.last()) {
+        while index <= commit.min(self.state.last_index()) {
             index = self.mark_chosen(index, commit, ballot).unwrap_or(index).next();
         }
-        self.execute(out);
+        self.apply_chosen(out);
         if self.commit < commit {
             out.send(from, Message::Learn { first: self.commit.next() });
         }
@@ -58,7 +59,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         if first <= self.commit {
             let checkpoint =
                 self.state.checkpoint.clone().filter(|checkpoint| first <= checkpoint.index);
-            let previous = first.previous().max(self.state.base());
+            let previous = first.previous().max(self.state.base_index());
             let entries = self.state.values(previous.next(), self.commit);
             out.send(from, Message::Values(Box::new(Suffix { checkpoint, previous, entries })));
         }
@@ -72,43 +73,47 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     ) {
         // A leader must not learn values: its `Commit` confirms the values of its own ballot, and
         // those of a later ballot may differ.
-        if self.role == Role::Leader || values.last() <= self.commit {
+        if self.role == Role::Leader || values.last_index() <= self.commit {
             return;
         }
-        out.note(Why::Learned { instance: values.last(), from });
-        self.install(values.checkpoint, out);
+        out.record_reason(Why::Learned { instance: values.last_index(), from });
+        self.install_checkpoint(values.checkpoint, out);
         for (offset, entry) in
             values.entries.iter().enumerate().skip(self.commit.since(values.previous) as usize)
         {
             self.state.learn(values.previous.plus(offset + 1), entry.clone());
         }
-        self.execute(out);
+        self.apply_chosen(out);
     }
 
-    /*>>install_checkpoint*/ pub(super) fn install(&mut self, checkpoint: Option<Checkpoint<S>>, out: &mut Outbox<Self>) {
+    pub(super) fn install_checkpoint(
+        &mut self,
+        checkpoint: Option<Checkpoint<S>>,
+        out: &mut Outbox<Self>,
+    ) {
         if let Some(checkpoint) = checkpoint.filter(|checkpoint| checkpoint.index > self.commit) {
-            out.note(Why::Restored { instance: checkpoint.index });
+            out.record_reason(Why::Restored { instance: checkpoint.index });
             out.restore(checkpoint.index, checkpoint.state.clone());
             self.commit = checkpoint.index;
             self.persist(Write::Compact(checkpoint), out);
-            self.execute(out);
+            self.apply_chosen(out);
         }
     }
 
     /// Applies instances up to the first that is not known to be chosen. Returns whether any were
     /// applied.
     #[inline]
-    /*>>apply_chosen*/ pub(super) fn execute(&mut self, out: &mut Outbox<Self>) -> bool {
+    pub(super) fn apply_chosen(&mut self, out: &mut Outbox<Self>) -> bool {
         let first = self.commit.next();
-        while let Some(run) = self.state.run(self.commit.next()).filter(|run| run.chosen) {
+        while let Some(run) = self.state.run_at(self.commit.next()).filter(|run| run.chosen) {
             self.commit = run.last;
         }
         if out.keeps_all_effects() && first <= self.commit {
             out.apply(first, self.state.values(first, self.commit));
-            if (1..=self.commit.since(self.state.base()))
+            if (1..=self.commit.since(self.state.base_index()))
                 .contains(&self.params.common.snapshot_entries)
             {
-                out.take_snapshot(self.commit);
+                out.request_snapshot(self.commit);
             }
         }
         first <= self.commit

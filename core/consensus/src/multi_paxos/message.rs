@@ -1,7 +1,7 @@
 //! The messages and timers of Multi-Paxos.
 
 use crate::profile::kinds;
-use crate::{Alarm, Ballot, Checkpoint, Entries, Entry, Index, Named, Suffix};
+use crate::{Ballot, Checkpoint, Entries, Entry, Index, ProtocolTimer, Suffix, TimerPurpose};
 
 /// An instance, and the ballot and value that were accepted in it.
 pub type Accepted<C> = (Index, Ballot, Entry<C>);
@@ -60,11 +60,11 @@ pub enum Timer {
     Heartbeat,
 }
 
-impl Named for Timer {
-    fn alarm(&self) -> Alarm {
+impl ProtocolTimer for Timer {
+    fn alarm(&self) -> TimerPurpose {
         match self {
-            Self::Failure => Alarm::Election,
-            Self::Heartbeat => Alarm::Heartbeat,
+            Self::Failure => TimerPurpose::Election,
+            Self::Heartbeat => TimerPurpose::Heartbeat,
         }
     }
 }

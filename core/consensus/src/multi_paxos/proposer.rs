@@ -3,7 +3,7 @@
 
 use super::instances::Instance;
 use super::{Message, Mistake, MultiPaxos, Report, Timer, Why, Write};
-use crate::serve::{CommitWaiters, Serve};
+use crate::request_handling::{CommitWaiters, Serve};
 use crate::{
     Ballot, Checkpoint, Entries, Entry, Index, Outbox, Payload, Protocol as _, Role, Value,
 };
@@ -13,9 +13,9 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
     #[inline]
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         let ballot = self.state.promised;
-        let first = self.state.last().next();
+        let first = self.state.last_index().next();
         let commit = self.commit;
-        let last = self.state.last().plus(entries.len());
+        let last = self.state.last_index().plus(entries.len());
         if self.last_sent.next() == first && last <= self.window_end() {
             out.send_all(self.group.others(), || Message::Accept {
                 ballot,
@@ -30,9 +30,9 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
     }
 
     fn campaign(&mut self, out: &mut Outbox<Self>) {
-        let ballot = self.state.promised.max(self.outbid_by).outbid(self.group.id);
+        let ballot = self.state.promised.max(self.outbid_by).next_round_for(self.group.id);
         let first = self.commit.next();
-        out.note(Why::Prepared { ballot, first });
+        out.record_reason(Why::Prepared { ballot, first });
         self.persist(Write::Promise(ballot), out);
         self.role = Role::Candidate;
         self.leader = None;
@@ -47,13 +47,13 @@ impl<C: Value, S: Value> Serve for MultiPaxos<C, S> {
         if let Some(term) =
             self.entry(index).map(|entry| entry.term).filter(|_| index <= self.commit)
         {
-            out.note(Why::Compacted { instance: index });
+            out.record_reason(Why::Compacted { instance: index });
             self.persist(Write::Compact(Checkpoint { index, term, state }), out);
         }
     }
 
-    fn waiting(&mut self) -> &mut CommitWaiters {
-        &mut self.waiting
+    fn commit_waiters(&mut self) -> &mut CommitWaiters {
+        &mut self.commit_waiters
     }
 }
 
@@ -70,7 +70,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
             && !self.promises.contains(from)
         {
             self.promises = self.promises.with(from);
-            self.install(report.checkpoint, out);
+            self.install_checkpoint(report.checkpoint, out);
             self.reported_values.extend(report.accepted);
             self.count_promises(out);
         }
@@ -81,15 +81,15 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
             return;
         }
         let ballot = self.state.promised;
-        out.note(Why::Leads { ballot, promises: self.promises });
+        out.record_reason(Why::Leads { ballot, promises: self.promises });
         self.role = Role::Leader;
         self.leader = Some(self.group.id);
         self.last_sent = self.commit;
         out.cancel_timer(Timer::Failure);
         self.on_heartbeat(out);
         self.recover(out);
-        self.waiting.lead_after(ballot.0, self.state.last());
-        self.waiting.advance(self.commit, out);
+        self.commit_waiters.announce_leadership_after(ballot.0, self.state.last_index());
+        self.commit_waiters.advance(self.commit, out);
         self.propose_accepted(out);
     }
 
@@ -109,7 +109,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
         let ballot = self.state.promised;
         let mut values = 0;
         let mut holes = 0;
-        for index in (self.commit.next().0..=self.state.last().0).map(Index) {
+        for index in (self.commit.next().0..=self.state.last_index().0).map(Index) {
             let (count, entry) = match self.state.get(index) {
                 Some(instance) if instance.chosen => continue,
                 Some(instance) => (&mut values, instance.entry.clone()),
@@ -119,10 +119,10 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
             self.accept(ballot, index, Entries::one(entry), out);
         }
         if values > 0 {
-            out.note(Why::Adopted { values });
+            out.record_reason(Why::Adopted { values });
         }
         if holes > 0 {
-            out.note(Why::FilledHoles { holes });
+            out.record_reason(Why::FilledHoles { holes });
         }
     }
 
@@ -139,7 +139,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
                 self.group.id,
                 self.state.promised,
                 self.commit.next(),
-                self.state.last(),
+                self.state.last_index(),
                 out,
             )
         } else {
@@ -149,7 +149,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
 
     #[inline]
     fn fill_window(&mut self, out: &mut Outbox<Self>) {
-        let end = self.window_end().min(self.state.last());
+        let end = self.window_end().min(self.state.last_index());
         if self.last_sent < end {
             self.send_open(self.last_sent.next(), end, out);
             self.last_sent = end;
@@ -204,11 +204,11 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
             index = index.next();
         }
         let Some(instance) = chosen else { return };
-        if !self.execute(out) {
-            return out.note(Why::ChosenAhead { instance, open: self.commit.next() });
+        if !self.apply_chosen(out) {
+            return out.record_reason(Why::ChosenAhead { instance, open: self.commit.next() });
         }
-        out.note(Why::Chosen { instance: self.commit });
-        self.waiting.advance(self.commit, out);
+        out.record_reason(Why::Chosen { instance: self.commit });
+        self.commit_waiters.advance(self.commit, out);
         self.fill_window(out);
     }
 
@@ -224,7 +224,7 @@ impl<C: Value, S: Value> MultiPaxos<C, S> {
     pub(super) fn on_nack(&mut self, promised: Ballot, out: &mut Outbox<Self>) {
         self.outbid_by = self.outbid_by.max(promised);
         if self.role != Role::Follower && promised > self.state.promised {
-            out.note(Why::Outbid { ballot: self.state.promised, by: promised });
+            out.record_reason(Why::Outbid { ballot: self.state.promised, by: promised });
             self.step_down(out);
         }
     }

@@ -31,7 +31,7 @@ impl<'de, C: Value + Deserialize<'de>, S: Value + Deserialize<'de>> Deserialize<
         storage.write(Write::Promise(fields.promised));
         storage.checkpoint = fields.checkpoint;
         for (index, ballot, entry) in fields.accepted {
-            if index <= storage.last() {
+            if index <= storage.last_index() {
                 return Err(D::Error::custom(format_args!("instance {index} is out of order")));
             }
             storage.write(Write::Accept(ballot, index, Entries::one(entry)));

@@ -2,7 +2,7 @@
 //! 2.2 to 2.5).
 
 use super::{Mistake, Synod, Why};
-use crate::group::Group;
+use crate::group::ReplicaGroup;
 use crate::{Ballot, ReplicaSet};
 use switchyard_base::ids::ReplicaId;
 
@@ -46,7 +46,7 @@ struct Attempt<V> {
 /// One replica's part in choosing one value.
 #[derive(Clone, Debug, Hash)]
 pub struct Decree<V> {
-    group: Group,
+    group: ReplicaGroup,
     mistake: Option<Mistake>,
     /// Whether the deliberate bug `any_value` is enabled, which keeps the first value that a
     /// promise reports.
@@ -59,7 +59,7 @@ pub struct Decree<V> {
 }
 
 impl<V: Clone> Decree<V> {
-    pub fn new(group: Group, mistake: Option<Mistake>, acceptor: Acceptor<V>) -> Self {
+    pub fn new(group: ReplicaGroup, mistake: Option<Mistake>, acceptor: Acceptor<V>) -> Self {
         Self {
             group,
             mistake,
@@ -71,7 +71,7 @@ impl<V: Clone> Decree<V> {
         }
     }
 
-    /*>>agreeing_acceptors*/ pub fn answers(&self) -> ReplicaSet {
+    pub fn agreeing_acceptors(&self) -> ReplicaSet {
         self.attempt.as_ref().map_or(ReplicaSet::EMPTY, |attempt| attempt.answers)
     }
 
@@ -110,7 +110,7 @@ impl<V: Clone> Decree<V> {
     pub fn propose(&mut self, preferred_value: V, steps: &mut Vec<Step<V>>) {
         let owner =
             if self.mistake == Some(Mistake::SameBallot) { ReplicaId(0) } else { self.group.id };
-        let ballot = self.acceptor.promised.max(self.highest_seen).outbid(owner);
+        let ballot = self.acceptor.promised.max(self.highest_seen).next_round_for(owner);
         steps.push(Step::Note(Why::Prepared { ballot }));
         self.attempt = Some(Attempt {
             ballot,

@@ -6,7 +6,7 @@
 
 use super::decree::{Decree, Step};
 use super::{Acceptor, Backoff, Message, Paxos, Synod, Timer, Why, Write};
-use crate::serve::{CommitWaiters, Serve};
+use crate::request_handling::{CommitWaiters, Serve};
 use crate::{Ballot, Edit, Entries, Entry, Index, Outbox, Payload, Role, Suffix, Value};
 use switchyard_base::ids::ReplicaId;
 
@@ -18,28 +18,31 @@ impl<C: Value, S: Value> Serve for Paxos<C, S> {
     }
 
     fn campaign(&mut self, out: &mut Outbox<Self>) {
-        out.note(Why::WantsLock { lock: self.lock_ballot(), decree: self.first_unchosen() });
+        out.record_reason(Why::WantsLock {
+            lock: self.lock_ballot(),
+            decree: self.first_unchosen(),
+        });
         self.role = Role::Candidate;
         let [min, max] = self.backoff.next_timeout(self.params.common.timeout);
         out.set_timer(Timer::Failure, min, max);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         let value = Entries::one(Entry {
-            term: self.lock_ballot().outbid(self.group.id).0,
+            term: self.lock_ballot().next_round_for(self.group.id).0,
             payload: Payload::Noop,
         });
-        self.in_decree(self.first_unchosen(), out, |decree, steps| decree.propose(value, steps));
+        self.step_decree(self.first_unchosen(), out, |decree, steps| decree.propose(value, steps));
     }
 
     fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
         if let Some(edit) = self.chosen.compact(index, state) {
-            out.note(Why::Compacted { index });
+            out.record_reason(Why::Compacted { index });
             out.persist(Write::Chosen(edit));
             self.stored_index = self.stored_index.max(index);
         }
     }
 
-    fn waiting(&mut self) -> &mut CommitWaiters {
-        &mut self.waiting
+    fn commit_waiters(&mut self) -> &mut CommitWaiters {
+        &mut self.commit_waiters
     }
 
     fn next_index(&self) -> Index {
@@ -54,12 +57,12 @@ impl<C: Value, S: Value> Paxos<C, S> {
 
     /// Returns the index of the first decree whose value is not known.
     pub(super) fn first_unchosen(&self) -> Index {
-        self.chosen.last().next()
+        self.chosen.last_index().next()
     }
 
     /// Calls `handler` on the decree at `index`, creating the decree if necessary, and performs the
     /// resulting steps.
-    /*>>step_decree*/ pub(super) fn in_decree(
+    pub(super) fn step_decree(
         &mut self,
         index: Index,
         out: &mut Outbox<Self>,
@@ -77,18 +80,18 @@ impl<C: Value, S: Value> Paxos<C, S> {
         for step in steps {
             match step {
                 Step::Persist(acceptor) => {
-                    if out.keeps_all_effects() && self.stored_index < self.chosen.last() {
+                    if out.keeps_all_effects() && self.stored_index < self.chosen.last_index() {
                         out.persist(Write::Chosen(Edit::Replace(
                             self.chosen.suffix_after(self.stored_index),
                         )));
-                        self.stored_index = self.chosen.last();
+                        self.stored_index = self.chosen.last_index();
                     }
                     out.persist(Write::Acceptor(index, acceptor));
                 }
                 Step::Send(receivers, message) => {
                     out.send_all(receivers, || Message::Synod(index, message.clone()))
                 }
-                Step::Note(reason) => out.note(reason),
+                Step::Note(reason) => out.record_reason(reason),
                 Step::BackOff => self.params.common.set_timeout(Timer::Retry, out),
             }
         }
@@ -116,7 +119,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
             {
                 self.backoff.on_late_answer();
             }
-            self.in_decree(index, out, |decree, steps| decree.on_message(from, message, steps));
+            self.step_decree(index, out, |decree, steps| decree.on_message(from, message, steps));
         } else if is_request {
             out.send(from, Message::Values(self.chosen.suffix_after(index.previous())));
         }
@@ -128,15 +131,16 @@ impl<C: Value, S: Value> Paxos<C, S> {
         values: Box<Suffix<C, S>>,
         out: &mut Outbox<Self>,
     ) {
-        let leaves_no_gap = values.checkpoint.is_some() || values.previous <= self.chosen.last();
-        if !leaves_no_gap || values.last() <= self.chosen.last() {
+        let leaves_no_gap =
+            values.checkpoint.is_some() || values.previous <= self.chosen.last_index();
+        if !leaves_no_gap || values.last_index() <= self.chosen.last_index() {
             return;
         }
-        out.note(Why::Learned { index: values.last(), from });
+        out.record_reason(Why::Learned { index: values.last_index(), from });
         let lock = self.lock_ballot();
         // The host of a leader must see every entry applied, and a snapshot would skip some, so
         // step down first.
-        if self.role == Role::Leader && values.previous > self.chosen.last() {
+        if self.role == Role::Leader && values.previous > self.chosen.last_index() {
             self.follow(out);
         }
         self.chosen.replace(values, out);
@@ -152,23 +156,23 @@ impl<C: Value, S: Value> Paxos<C, S> {
             self.chosen.append(value);
         }
         let lock = self.lock_ballot();
-        let last = self.chosen.last();
+        let last = self.chosen.last_index();
         self.decrees.retain(|decree, _| *decree > last);
-        self.chosen.execute(last, out);
+        self.chosen.commit_up_to(last, out);
         out.cancel_timer(Timer::Retry);
         match self.role {
-            Role::Candidate if lock == previous_lock.outbid(self.group.id) => {
-                out.note(Why::HoldsLock { lock });
+            Role::Candidate if lock == previous_lock.next_round_for(self.group.id) => {
+                out.record_reason(Why::HoldsLock { lock });
                 self.role = Role::Leader;
                 self.last_assigned = last;
                 out.cancel_timer(Timer::Failure);
-                out.lead(lock.0);
+                out.announce_leadership(lock.0);
             }
             _ if lock != previous_lock => self.follow(out),
             Role::Candidate if self.backoff.retries_after_lost_decree() => self.campaign(out),
             Role::Candidate => self.follow(out),
             Role::Leader => {
-                self.waiting.advance(last, out);
+                self.commit_waiters.advance(last, out);
                 self.propose_queue(out);
             }
             _ => {}
@@ -176,11 +180,14 @@ impl<C: Value, S: Value> Paxos<C, S> {
     }
 
     fn follow(&mut self, out: &mut Outbox<Self>) {
-        out.note(Why::Follows { lock: self.lock_ballot(), holder: self.lock_ballot().owner() });
+        out.record_reason(Why::Follows {
+            lock: self.lock_ballot(),
+            holder: self.lock_ballot().owner(),
+        });
         self.role = Role::Follower;
         self.queue.clear();
         self.backoff = Backoff::default();
-        self.waiting.abandon(out);
+        self.commit_waiters.cancel_all(out);
         out.cancel_timer(Timer::Heartbeat);
         self.params.common.set_timeout(Timer::Failure, out);
     }
@@ -190,7 +197,7 @@ impl<C: Value, S: Value> Paxos<C, S> {
             && !self.decrees.get(&self.first_unchosen()).is_some_and(Decree::is_proposing)
         {
             let value = self.queue.drain(..).collect();
-            self.in_decree(self.first_unchosen(), out, |decree, steps| {
+            self.step_decree(self.first_unchosen(), out, |decree, steps| {
                 decree.propose(value, steps)
             });
         }
@@ -201,10 +208,10 @@ impl<C: Value, S: Value> Paxos<C, S> {
         if self.role == Role::Leader {
             out.send_all(self.group.others(), || Message::Alive {
                 lock: self.lock_ballot(),
-                last: self.chosen.last(),
+                last: self.chosen.last_index(),
             });
         }
-        self.in_decree(self.first_unchosen(), out, Decree::resend);
+        self.step_decree(self.first_unchosen(), out, Decree::resend);
     }
 
     pub(super) fn on_alive(
@@ -220,13 +227,13 @@ impl<C: Value, S: Value> Paxos<C, S> {
         if self.role != Role::Leader {
             self.params.common.set_timeout(Timer::Failure, out);
         }
-        if last > self.chosen.last() {
+        if last > self.chosen.last_index() {
             // The holder is alive and ahead, so the decree in which a candidate asks for the lock
             // is over.
             if self.role == Role::Candidate && lock == self.lock_ballot() {
                 self.follow(out);
             }
-            out.send(from, Message::Learn { last: self.chosen.last() });
+            out.send(from, Message::Learn { last: self.chosen.last_index() });
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The messages and timers of Paxos.
 
 use crate::profile::kinds;
-use crate::{Alarm, Ballot, Entries, Index, Named, Suffix};
+use crate::{Ballot, Entries, Index, ProtocolTimer, Suffix, TimerPurpose};
 
 /// A message of single-decree Paxos (Lamport's Synod protocol) over values `V`.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -61,12 +61,12 @@ pub enum Timer {
     Heartbeat,
 }
 
-impl Named for Timer {
-    fn alarm(&self) -> Alarm {
+impl ProtocolTimer for Timer {
+    fn alarm(&self) -> TimerPurpose {
         match self {
-            Self::Failure => Alarm::Election,
-            Self::Retry => Alarm::Other,
-            Self::Heartbeat => Alarm::Heartbeat,
+            Self::Failure => TimerPurpose::Election,
+            Self::Retry => TimerPurpose::Other,
+            Self::Heartbeat => TimerPurpose::Heartbeat,
         }
     }
 }

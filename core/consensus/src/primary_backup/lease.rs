@@ -21,11 +21,11 @@ pub struct Lease {
 }
 
 impl Lease {
-    /*>>expired_at_ping*/ pub fn after(ping: u64) -> Self {
+    pub fn expired_at_ping(ping: u64) -> Self {
         Self { sent_ping: ping, granted_ping: ping, lapsed_ping: ping }
     }
 
-    /*>>is_valid*/ pub fn is_running(&self) -> bool {
+    pub fn is_valid(&self) -> bool {
         self.granted_ping > self.lapsed_ping
     }
 }
@@ -45,7 +45,11 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
 
     pub(super) fn ping(&mut self, out: &mut Outbox<Self>) {
         self.lease.sent_ping += 1;
-        out.set_timer(Timer::Hold(self.lease.sent_ping), self.params.hold(), self.params.hold());
+        out.set_timer(
+            Timer::Hold(self.lease.sent_ping),
+            self.params.serving_duration(),
+            self.params.serving_duration(),
+        );
         out.set_timer(Timer::Ping, self.params.ping_interval(), self.params.ping_interval());
         out.send(
             self.service_id(),
@@ -76,31 +80,32 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         self.synced = ReplicaSet::EMPTY;
         self.acks = Acks::default();
         out.persist((self.durable, None));
-        self.waiting.abandon(out);
+        self.commit_waiters.cancel_all(out);
         if self.is_primary() {
-            out.note(Why::Syncs { view: view.number });
+            out.record_reason(Why::Syncs { view: view.number });
             self.resend(out);
         } else {
-            out.note(Why::Follows { view: view.number, primary });
-            self.on_lapsed(self.lease.granted_ping, out);
+            out.record_reason(Why::Follows { view: view.number, primary });
+            self.on_lease_lapsed(self.lease.granted_ping, out);
         }
     }
 
     pub(super) fn begin_serving(&mut self, out: &mut Outbox<Self>) {
-        if !self.serving && self.is_primary() && self.is_view_acked() && self.lease.is_running() {
-            out.note(Why::Serves { view: self.durable.view.number });
+        if !self.serving && self.is_primary() && self.is_view_acked() && self.lease.is_valid() {
+            out.record_reason(Why::Serves { view: self.durable.view.number });
             self.serving = true;
-            self.waiting.lead_after(self.durable.view.number, self.log.last());
+            self.commit_waiters
+                .announce_leadership_after(self.durable.view.number, self.log.last_index());
             self.count_acks(out);
         }
     }
 
-    /*>>on_lease_lapsed*/ pub(super) fn on_lapsed(&mut self, ping: u64, out: &mut Outbox<Self>) {
+    pub(super) fn on_lease_lapsed(&mut self, ping: u64, out: &mut Outbox<Self>) {
         self.lease.lapsed_ping = self.lease.lapsed_ping.max(ping);
-        if self.serving && !self.lease.is_running() {
-            out.note(Why::LeaseOver { view: self.durable.view.number });
+        if self.serving && !self.lease.is_valid() {
+            out.record_reason(Why::LeaseOver { view: self.durable.view.number });
             self.serving = false;
-            self.waiting.abandon(out);
+            self.commit_waiters.cancel_all(out);
         }
     }
 }

@@ -1,7 +1,7 @@
 //! The messages and timers of primary-backup.
 
 use crate::profile::kinds;
-use crate::{Alarm, Entries, Index, Named, ReplicaSet, Suffix, Term};
+use crate::{Entries, Index, ProtocolTimer, ReplicaSet, Suffix, Term, TimerPurpose};
 use switchyard_base::ids::ReplicaId;
 
 /// A numbered assignment of the primary and its backups, which are the servers that hold the state.
@@ -70,12 +70,12 @@ pub enum Timer {
     Silent(ReplicaId),
 }
 
-impl Named for Timer {
-    fn alarm(&self) -> Alarm {
+impl ProtocolTimer for Timer {
+    fn alarm(&self) -> TimerPurpose {
         match self {
-            Self::Ping => Alarm::Heartbeat,
-            Self::Hold(_) => Alarm::Expiry,
-            Self::Tick | Self::Lease | Self::Silent(_) => Alarm::Other,
+            Self::Ping => TimerPurpose::Heartbeat,
+            Self::Hold(_) => TimerPurpose::Expiry,
+            Self::Tick | Self::Lease | Self::Silent(_) => TimerPurpose::Other,
         }
     }
 }

@@ -1,15 +1,15 @@
 //! Replication from a primary to its backups: the full state once per view, then each write.
 
 use super::{Message, Mistake, PrimaryBackup, Silence, View, Why};
-use crate::serve::{CommitWaiters, Serve};
+use crate::request_handling::{CommitWaiters, Serve};
 use crate::{Edit, Entries, Index, Outbox, ReplicaSet, Suffix, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         let View { number: view, backups, .. } = self.durable.view;
-        let first = self.log.last().next();
-        let commit = self.log.commit();
+        let first = self.log.last_index().next();
+        let commit = self.log.commit_index();
         out.send_all(backups, || Message::Replicate {
             view,
             first,
@@ -31,13 +31,13 @@ impl<C: Value, S: Value> Serve for PrimaryBackup<C, S> {
 
     fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
         if let Some(edit) = self.log.compact(index, state) {
-            out.note(Why::Compacted { index });
+            out.record_reason(Why::Compacted { index });
             out.persist((self.durable, Some(edit)));
         }
     }
 
-    fn waiting(&mut self) -> &mut CommitWaiters {
-        &mut self.waiting
+    fn commit_waiters(&mut self) -> &mut CommitWaiters {
+        &mut self.commit_waiters
     }
 }
 
@@ -50,8 +50,8 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     /// Sends each backup what it is not known to have.
     pub(super) fn resend(&mut self, out: &mut Outbox<Self>) {
         let view = self.durable.view;
-        let commit = self.log.commit();
-        let last = self.log.last();
+        let commit = self.log.commit_index();
+        let last = self.log.last_index();
         if !self.is_view_acked() {
             self.send_state(view.backups.difference(self.synced), out);
             return self.count_synced(out);
@@ -85,7 +85,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         let sync = || Message::Sync {
             view,
             log: self.log.suffix_after(Index::ZERO),
-            commit: self.log.commit(),
+            commit: self.log.commit_index(),
         };
         out.send_all(receivers.intersection(view.backups), sync);
     }
@@ -101,20 +101,20 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     ) {
         self.enter_view(view, out);
         self.silence = Silence::JUST_HEARD;
-        if !self.is_view_acked() || log.last() > self.log.last() {
-            out.note(Why::TookState { index: log.last() });
+        if !self.is_view_acked() || log.last_index() > self.log.last_index() {
+            out.record_reason(Why::TookState { index: log.last_index() });
             self.durable.synced_view = view.number;
             let edit = self.log.replace(log, out);
             out.persist((self.durable, Some(edit)));
         }
-        self.log.execute(commit, out);
+        self.log.commit_up_to(commit, out);
         out.send_all(view.primary.into_iter().collect(), || Message::Synced { view: view.number });
     }
 
     pub(super) fn on_synced(&mut self, from: ReplicaId, out: &mut Outbox<Self>) {
         if !self.is_view_acked() {
             self.synced = self.synced.with(from);
-            self.acks.raise(from, self.log.last());
+            self.acks.record_ack(from, self.log.last_index());
             self.count_synced(out);
         }
     }
@@ -122,7 +122,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     fn count_synced(&mut self, out: &mut Outbox<Self>) {
         if self.durable.view.backups.difference(self.synced).is_empty() {
             self.durable.synced_view = self.durable.view.number;
-            self.resend_up_to = self.log.last();
+            self.resend_up_to = self.log.last_index();
             out.persist((self.durable, None));
             self.count_acks(out);
             self.begin_serving(out);
@@ -137,28 +137,28 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
         commit: Index,
         out: &mut Outbox<Self>,
     ) {
-        if first > self.log.last().next() {
+        if first > self.log.last_index().next() {
             // The primary resends what is not acknowledged. A committed entry was acknowledged, so
             // the disk has lost it.
-            if commit > self.log.last() {
+            if commit > self.log.last_index() {
                 self.ask_for_state(out);
             }
             return;
         }
         self.silence = Silence::JUST_HEARD;
-        entries.advance(self.log.last().next().since(first) as usize);
+        entries.advance(self.log.last_index().next().since(first) as usize);
         if !entries.is_empty() {
             self.append(entries, out);
         }
-        self.log.execute(commit, out);
+        self.log.commit_up_to(commit, out);
         out.send(
             from,
-            Message::Replicated { view: self.durable.view.number, index: self.log.last() },
+            Message::Replicated { view: self.durable.view.number, index: self.log.last_index() },
         );
     }
 
     pub(super) fn on_replicated(&mut self, from: ReplicaId, index: Index, out: &mut Outbox<Self>) {
-        self.acks.raise(from, index);
+        self.acks.record_ack(from, index);
         self.count_acks(out);
     }
 
@@ -169,10 +169,11 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
             .backups
             .iter()
             .filter(|_| self.params.mistake != Some(Mistake::AnswerFirst));
-        let index = awaited.map(|backup| self.acks.get(backup)).fold(self.log.last(), Index::min);
-        if self.log.execute(index, out) {
-            out.note(Why::Replicated { index });
+        let index =
+            awaited.map(|backup| self.acks.get(backup)).fold(self.log.last_index(), Index::min);
+        if self.log.commit_up_to(index, out) {
+            out.record_reason(Why::Replicated { index });
         }
-        self.waiting.advance(self.log.commit(), out);
+        self.commit_waiters.advance(self.log.commit_index(), out);
     }
 }

@@ -26,7 +26,7 @@ impl<C: Value, S: Value> PrimaryBackup<C, S> {
     /// Counts a ping of a backup, and asks for the state if the backup may be behind a silent
     /// primary.
     pub(super) fn count_silent_ping(&mut self, out: &mut Outbox<Self>) {
-        if self.silence.has_heard_primary && self.log.commit() == self.log.last() {
+        if self.silence.has_heard_primary && self.log.commit_index() == self.log.last_index() {
             return;
         }
         self.silence.pings = (self.silence.pings + 1) % SILENT_PINGS_MAX;

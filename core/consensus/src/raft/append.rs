@@ -33,7 +33,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         let term = self.storage.current_term;
         if self.role == Role::Leader {
-            return out.note(Why::Ignored { from: Some(from), term, timer: None });
+            return out.record_reason(Why::Ignored { from: Some(from), term, timer: None });
         }
         self.follow(from, out);
         let outcome = match self.store(from, previous, entries, out) {
@@ -49,7 +49,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 let hint = self.conflict_hint(previous);
                 let LastEntry { term: prev_log_term, index: prev_log_index } = previous;
                 let local_term = self.storage.log.term_at(prev_log_index);
-                out.note(Why::AppendRejected {
+                out.record_reason(Why::AppendRejected {
                     leader: from,
                     rule,
                     term,
@@ -75,7 +75,9 @@ impl<C: Value, S: Value> Raft<C, S> {
         Some(end)
     }
 
-    /// Returns the last local entry that the leader's log may share, judging by the leader's term at `previous`. Returns `None` if fast backtracking is disabled or that entry's term is no longer known.
+    /// Returns the last local entry that the leader's log may share, judging by the leader's term
+    /// at `previous`. Returns `None` if fast backtracking is disabled or that entry's term is no
+    /// longer known.
     fn conflict_hint(&self, previous: LastEntry) -> Option<(Index, Term)> {
         let index = self.storage.log.conflict_by_term(previous.index, previous.term);
         let term = self.storage.log.term_at(index).filter(|_| self.params.fast_backtracking)?;
@@ -99,7 +101,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             if !entries.is_empty() {
                 self.persist_entries(previous.index, entries, out);
             }
-            out.note(Why::AppendAccepted {
+            out.record_reason(Why::AppendAccepted {
                 leader: from,
                 prev_log_index,
                 match_index,
@@ -142,7 +144,12 @@ impl<C: Value, S: Value> Raft<C, S> {
         } else if !self.params.rules.only_conflicts_cut {
             cut_after = self.truncate_after(match_index, out);
         }
-        out.note(Why::AppendAccepted { leader: from, prev_log_index, match_index, cut_after });
+        out.record_reason(Why::AppendAccepted {
+            leader: from,
+            prev_log_index,
+            match_index,
+            cut_after,
+        });
         Ok(match_index)
     }
 }

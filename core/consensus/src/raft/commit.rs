@@ -17,7 +17,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                 peers.iter().find(|peer| peer.id == id).map_or(Index::ZERO, |peer| peer.match_index)
             }
         };
-        if let Some(index) = quorum::reached(&self.quorum_membership(), matched) {
+        if let Some(index) = quorum::quorum_index(&self.quorum_membership(), matched) {
             self.commit_reached(index, out);
         }
     }
@@ -28,8 +28,11 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn advance_commit_after_match(&mut self, index: Index, out: &mut RaftOutbox<C, S>) {
         let members = self.quorum_membership();
         let needed = quorum::majority(members.voters.len());
-        let counted =
-            if self.params.rules.only_voters_commit { members.voters } else { members.everybody() };
+        let counted = if self.params.rules.only_voters_commit {
+            members.voters
+        } else {
+            members.all_members()
+        };
         let replica_count_at = |index: Index| {
             let voters = self.leadership.peers.iter().filter(|peer| counted.contains(peer.id));
             voters.filter(|peer| peer.match_index >= index).count()
@@ -54,12 +57,16 @@ impl<C: Value, S: Value> Raft<C, S> {
         let term = self.storage.current_term;
         let entry_term = self.storage.log.term_at(index).unwrap_or_default();
         if entry_term != term && self.params.rules.own_term_commit {
-            return out.note(Why::CommitHeldBack { quorum_index: index, entry_term, term });
+            return out.record_reason(Why::CommitHeldBack {
+                quorum_index: index,
+                entry_term,
+                term,
+            });
         }
-        out.note(Why::CommitAdvanced { from: self.commit_index, to: index, term });
+        out.record_reason(Why::CommitAdvanced { from: self.commit_index, to: index, term });
         self.commit(index, out);
         if self.role == Role::Leader {
-            self.begin_early_reads(out);
+            self.resume_deferred_reads(out);
             if self.params.eager_commit {
                 self.send_heartbeats(out);
             }
@@ -75,7 +82,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         // 8).
         if self.role == Role::Leader && !self.leadership.is_ready && self.committed_in_term() {
             self.leadership.is_ready = true;
-            out.lead(self.storage.current_term);
+            out.announce_leadership(self.storage.current_term);
         }
         self.answer_waiting_reads(out);
         self.ask_for_snapshot(out);
@@ -119,7 +126,11 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         let index = leader_commit.min(match_index);
         if index > self.commit_index {
-            out.note(Why::CommitLearned { from: self.commit_index, to: index, leader_commit });
+            out.record_reason(Why::CommitLearned {
+                from: self.commit_index,
+                to: index,
+                leader_commit,
+            });
             self.commit(index, out);
         }
     }

@@ -13,11 +13,12 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// 4.2.2).
     pub(super) fn may_campaign(&self) -> bool {
         let was_voter = || {
-            let (_, previous_membership) = self.storage
+            let (_, previous_membership) = self
+                .storage
                 .membership_at(self.membership_index.previous(), self.initial_membership);
-            self.membership_index > self.commit_index && previous_membership.votes(self.id)
+            self.membership_index > self.commit_index && previous_membership.is_voter(self.id)
         };
-        self.membership.votes(self.id) || was_voter()
+        self.membership.is_voter(self.id) || was_voter()
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
@@ -54,7 +55,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         self.step_down(term, leader, out);
         self.set_election_timer(out);
-        out.note(Why::BecameFollower { term, leader, reason });
+        out.record_reason(Why::BecameFollower { term, leader, reason });
     }
 
     /// Takes the role of a follower in `term`, and leaves the election timer as it is.
@@ -77,16 +78,16 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// paper). Otherwise a replica that cannot win could keep all others from campaigning.
     fn adopt_candidate_term(&mut self, term: Term, last: LastEntry, out: &mut RaftOutbox<C, S>) {
         let reason = FollowReason::HigherTerm;
-        if self.is_behind(last) && self.role != Role::Leader {
+        if self.is_candidate_log_behind(last) && self.role != Role::Leader {
             self.step_down(term, None, out);
-            out.note(Why::BecameFollower { term, leader: None, reason });
+            out.record_reason(Why::BecameFollower { term, leader: None, reason });
         } else {
             self.become_follower(term, None, reason, out);
         }
     }
 
     /// Returns whether a log that ends at `last` is too old to get this replica's vote.
-    /*>>is_candidate_log_behind*/ fn is_behind(&self, last: LastEntry) -> bool {
+    fn is_candidate_log_behind(&self, last: LastEntry) -> bool {
         self.params.rules.log_up_to_date && last < self.last_entry()
     }
 
@@ -104,7 +105,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Starts a pre-vote or an election after no leader was heard in time.
     pub(super) fn on_election_timeout(&mut self, out: &mut RaftOutbox<C, S>) {
         if !self.may_campaign() {
-            out.note(Why::CannotCampaign { term: self.storage.current_term });
+            out.record_reason(Why::CannotCampaign { term: self.storage.current_term });
             return;
         }
         self.leader_heard = false;
@@ -121,7 +122,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.role = Role::PreCandidate;
         self.leader = None;
         let term = self.storage.current_term.next();
-        out.note(Why::BecamePreCandidate { term });
+        out.record_reason(Why::BecamePreCandidate { term });
         self.ask_for_votes(term, Campaign::PreVote, out);
     }
 
@@ -131,7 +132,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.persist_vote(term, Some(self.id), out);
         self.role = Role::Candidate;
         self.leader = None;
-        out.note(Why::BecameCandidate { term, campaign });
+        out.record_reason(Why::BecameCandidate { term, campaign });
         self.ask_for_votes(term, campaign, out);
     }
 
@@ -174,7 +175,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         } else {
             self.decide_vote(from, term, last, campaign)
         };
-        out.note(Why::Voted {
+        out.record_reason(Why::Voted {
             candidate: from,
             term,
             campaign,
@@ -220,7 +221,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             && voted_for.is_some_and(|voted_for| voted_for != from)
         {
             (false, VoteRule::AlreadyVoted)
-        } else if self.is_behind(last) {
+        } else if self.is_candidate_log_behind(last) {
             (false, VoteRule::LogBehind)
         } else if pre_vote {
             (true, VoteRule::CouldWin)
@@ -240,7 +241,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         out: &mut RaftOutbox<C, S>,
     ) {
         if self.role != Role::PreCandidate || term != self.storage.current_term.next() {
-            out.note(Why::Ignored { from: Some(from), term, timer: None });
+            out.record_reason(Why::Ignored { from: Some(from), term, timer: None });
             return;
         }
         self.count_vote(from, true, out);
@@ -256,7 +257,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         let expected_role = if pre_vote { Role::PreCandidate } else { Role::Candidate };
         if self.role != expected_role {
-            out.note(Why::Ignored {
+            out.record_reason(Why::Ignored {
                 from: Some(from),
                 term: self.storage.current_term,
                 timer: None,
@@ -275,7 +276,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             self.count_duplicate_vote();
         }
         let voters = self.quorum_membership().voters;
-        out.note(Why::VoteCounted {
+        out.record_reason(Why::VoteCounted {
             from,
             granted,
             pre_vote: self.role == Role::PreCandidate,
@@ -300,7 +301,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// the paper; a pre-candidate becomes a follower again.
     fn count_votes(&mut self, out: &mut RaftOutbox<C, S>) {
         let result =
-            quorum::vote(&self.quorum_membership(), self.votes_granted, self.votes_refused);
+            quorum::vote_result(&self.quorum_membership(), self.votes_granted, self.votes_refused);
         match (self.role, result) {
             (Role::PreCandidate, VoteResult::Won) => self.become_candidate(Campaign::Election, out),
             (Role::PreCandidate, VoteResult::Lost) => {
@@ -320,7 +321,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// (sections 5.4.2 and 8).
     fn become_leader(&mut self, out: &mut RaftOutbox<C, S>) {
         let term = self.storage.current_term;
-        out.note(Why::BecameLeader {
+        out.record_reason(Why::BecameLeader {
             term,
             granted: self.votes_granted.len() as u8,
             voters: self.membership.voters.union(self.membership.outgoing).len() as u8,
@@ -343,7 +344,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             self.params.election_timeout_max,
             self.params.election_timeout_max,
         );
-        self.begin_round(out);
+        self.begin_heartbeat_round(out);
         self.append_as_leader(Entries::one(Entry { term, payload: Payload::Noop }), out);
     }
 
@@ -360,7 +361,11 @@ impl<C: Value, S: Value> Raft<C, S> {
         let voters = self.membership.voters.union(self.membership.outgoing);
         if self.params.check_quorum {
             let heard = voters.intersection(heard).len() as u8;
-            out.note(Why::QuorumChecked { heard, voters: voters.len() as u8, holds: has_quorum });
+            out.record_reason(Why::QuorumChecked {
+                heard,
+                voters: voters.len() as u8,
+                holds: has_quorum,
+            });
         }
         if has_quorum || !self.params.check_quorum {
             out.set_timer(

@@ -21,7 +21,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         match self.plan_membership(change) {
             Err(reason) => {
-                out.note(Why::RequestRefused { reason });
+                out.record_reason(Why::RequestRefused { reason });
                 out.respond(Response::Refused { id, reason });
             }
             Ok(membership) => {
@@ -104,7 +104,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         let reverted = index < self.membership_index;
         self.membership_index = index;
         self.membership = membership;
-        out.note(if reverted {
+        out.record_reason(if reverted {
             Why::MembershipReverted { index, membership }
         } else {
             Why::MembershipTaken { index, membership }
@@ -119,7 +119,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     /// Makes the list of peers match the current configuration. Existing peers keep their progress;
     /// new ones are assumed to have everything up to `last`.
     pub(super) fn sync_peers(&mut self, last: Index) {
-        let others = self.membership.everybody().without(self.id);
+        let others = self.membership.all_members().without(self.id);
         self.leadership.peers.retain(|peer| others.contains(peer.id));
         let existing: ReplicaSet = self.leadership.peers.iter().map(|peer| peer.id).collect();
         self.leadership
@@ -144,13 +144,13 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         let newly_committed = index > committed_before;
         if newly_committed {
-            out.note(Why::MembershipCommitted { index, membership });
+            out.record_reason(Why::MembershipCommitted { index, membership });
         }
         if self.role != Role::Leader {
             return;
         }
         if membership.is_joint() {
-            self.append_membership(membership.settled(), out);
+            self.append_membership(membership.without_outgoing(), out);
         } else if newly_committed && !membership.voters.contains(self.id) {
             // Send a last heartbeat, so that the others learn the commit index.
             self.send_heartbeats(out);

@@ -2,7 +2,8 @@
 
 use super::Reads;
 use crate::{
-    Alarm, Entries, Index, Membership, Named, PeerMessage, Purpose, RequestId, Term, Value,
+    Entries, Index, Membership, MessagePurpose, PeerMessage, ProtocolTimer, RequestId, Term,
+    TimerPurpose, Value,
 };
 use serde::Serialize;
 
@@ -170,18 +171,18 @@ impl<C, S> Message<C, S> {
 }
 
 impl<C: Value, S: Value> PeerMessage for Message<C, S> {
-    const KINDS: &'static [(&'static str, Purpose)] = &[
-        ("pre_vote", Purpose::Ask),
-        ("request_vote", Purpose::Ask),
-        ("vote", Purpose::Vote),
-        ("append", Purpose::Replicate),
-        ("append_reply", Purpose::Acknowledge),
-        ("leader_beat", Purpose::Beat),
-        ("snapshot", Purpose::State),
-        ("snapshot_reply", Purpose::StateReply),
-        ("timeout_now", Purpose::Ask),
-        ("read_index", Purpose::Read),
-        ("read_index_reply", Purpose::ReadReply),
+    const KINDS: &'static [(&'static str, MessagePurpose)] = &[
+        ("pre_vote", MessagePurpose::Ask),
+        ("request_vote", MessagePurpose::Ask),
+        ("vote", MessagePurpose::Vote),
+        ("append", MessagePurpose::Replicate),
+        ("append_reply", MessagePurpose::Acknowledge),
+        ("leader_beat", MessagePurpose::Beat),
+        ("snapshot", MessagePurpose::State),
+        ("snapshot_reply", MessagePurpose::StateReply),
+        ("timeout_now", MessagePurpose::Ask),
+        ("read_index", MessagePurpose::Read),
+        ("read_index_reply", MessagePurpose::ReadReply),
     ];
 
     fn kind(&self) -> u8 {
@@ -234,13 +235,13 @@ pub enum Timer {
     Transfer,
 }
 
-impl Named for Timer {
-    fn alarm(&self) -> Alarm {
+impl ProtocolTimer for Timer {
+    fn alarm(&self) -> TimerPurpose {
         match self {
-            Self::Election => Alarm::Election,
-            Self::Heartbeat => Alarm::Heartbeat,
-            Self::Lease(_) => Alarm::Expiry,
-            _ => Alarm::Other,
+            Self::Election => TimerPurpose::Election,
+            Self::Heartbeat => TimerPurpose::Heartbeat,
+            Self::Lease(_) => TimerPurpose::Expiry,
+            _ => TimerPurpose::Other,
         }
     }
 }

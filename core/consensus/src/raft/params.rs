@@ -93,7 +93,7 @@ impl Default for Params {
 
 impl Params {
     /// Returns the parameters of basic Raft as in figure 2 of the paper, without extensions.
-    /*>>without_extensions*/ pub fn paper() -> Self {
+    pub fn without_extensions() -> Self {
         Self {
             pre_vote: false,
             check_quorum: false,
@@ -102,6 +102,11 @@ impl Params {
             snapshot_entries: 0,
             ..Self::default()
         }
+    }
+
+    /// The older name of [`Self::without_extensions`].
+    pub fn paper() -> Self {
+        Self::without_extensions()
     }
 }
 

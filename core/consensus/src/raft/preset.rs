@@ -2,12 +2,12 @@
 
 use super::replication::Progress;
 use super::{Raft, RaftOutbox, Storage};
-use crate::{Boot, Index, Protocol, ReplicaSet, Role, Value};
+use crate::{Index, Protocol, ReplicaSet, Role, StartupConfig, Value};
 use switchyard_base::ids::ReplicaId;
 
 /// The role of a preset replica, with the state specific to that role.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>PresetRole*/ pub enum SettingRole {
+pub enum PresetRole {
     /// A follower that has just heard from `leader`, if there is one.
     Follower {
         /// The current leader, if known.
@@ -26,18 +26,29 @@ use switchyard_base::ids::ReplicaId;
     },
 }
 
+/// The older name of [`PresetRole`].
+pub use self::PresetRole as SettingRole;
+
 /// The volatile state of a replica.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>PresetState*/ pub struct Setting {
+pub struct PresetState {
     /// The replica's role.
-    pub role: SettingRole,
+    pub role: PresetRole,
     /// The index up to which the replica has committed and applied entries.
     pub commit_index: Index,
 }
 
+/// The older name of [`PresetState`].
+pub use self::PresetState as Setting;
+
 impl<C: Value, S: Value> Raft<C, S> {
-    /// Creates a replica with the durable state of `boot` and the volatile state of `setting`. Only a follower's timers are set through `out`, whatever the role.
-    /*>>from_preset*/ pub fn in_setting(boot: Boot<Self>, setting: Setting, out: &mut RaftOutbox<C, S>) -> Self {
+    /// Creates a replica with the durable state of `boot` and the volatile state of `setting`. Only
+    /// a follower's timers are set through `out`, whatever the role.
+    pub fn from_preset(
+        boot: StartupConfig<Self>,
+        setting: PresetState,
+        out: &mut RaftOutbox<C, S>,
+    ) -> Self {
         let mut raft = Self::start(boot, out);
         let Storage { log, .. } = &raft.storage;
         let commit_index =
@@ -45,17 +56,26 @@ impl<C: Value, S: Value> Raft<C, S> {
         raft.commit_index = commit_index;
         raft.last_applied = commit_index;
         match setting.role {
-            SettingRole::Follower { leader } => {
+            PresetRole::Follower { leader } => {
                 raft.leader = leader;
                 if leader.is_some() {
                     raft.on_leader_heard(out);
                 }
             }
-            SettingRole::PreCandidate => raft.set_campaign(Role::PreCandidate),
-            SettingRole::Candidate => raft.set_campaign(Role::Candidate),
-            SettingRole::Leader { matched, next } => raft.set_leader(&matched, &next),
+            PresetRole::PreCandidate => raft.set_campaign(Role::PreCandidate),
+            PresetRole::Candidate => raft.set_campaign(Role::Candidate),
+            PresetRole::Leader { matched, next } => raft.set_leader(&matched, &next),
         }
         raft
+    }
+
+    /// The older name of [`Self::from_preset`].
+    pub fn in_setting(
+        boot: StartupConfig<Self>,
+        setting: PresetState,
+        out: &mut RaftOutbox<C, S>,
+    ) -> Self {
+        Self::from_preset(boot, setting, out)
     }
 
     fn set_campaign(&mut self, role: Role) {

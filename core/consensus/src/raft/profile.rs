@@ -2,7 +2,7 @@
 
 use super::Rules;
 use crate::profile::mistakes;
-use crate::{Invariant, MISTAKE, Numbering, Profile};
+use crate::{Invariant, MISTAKE_PARAM_KEY, Numbering, Profile};
 use switchyard_base::policy::{KeyedValues, ParamKind};
 
 /// The human-readable description of Raft. `reasons` is empty, because each of Raft's reasons has
@@ -53,7 +53,7 @@ mistakes! {
 impl Rules {
     pub(super) fn from_values(values: KeyedValues<'_>) -> Self {
         let mistake = Mistake::from_values(values);
-        let choice = values.choice(MISTAKE);
+        let choice = values.choice(MISTAKE_PARAM_KEY);
         let is_not_selected = |key| !matches!(Mistake::PARAM.kind, ParamKind::Choice { options, .. } if options[choice] == key);
         Self {
             vote_persisted: mistake != Some(Mistake::VoteForgotten),

@@ -13,7 +13,7 @@
 //! follower's clock.
 
 use super::{Message, Raft, RaftOutbox, ReadRule, Reads, Timer, Why};
-use crate::serve::READS_MAX;
+use crate::request_handling::PENDING_READS_MAX;
 use crate::{Index, Refusal, RequestId, Response, Role, Value, quorum};
 use std::collections::VecDeque;
 use switchyard_base::ids::ReplicaId;
@@ -40,12 +40,12 @@ pub(super) struct ReadQueue {
     /// The reads that wait for their heartbeat round, ordered by round.
     pending: VecDeque<PendingRead>,
     /// The reads that wait until an entry of the current term is committed.
-    /*>>deferred*/ early: Vec<ReadOrigin>,
+    deferred: Vec<ReadOrigin>,
 }
 
 impl ReadQueue {
     pub(super) fn len(&self) -> usize {
-        self.pending.len() + self.early.len()
+        self.pending.len() + self.deferred.len()
     }
 }
 
@@ -70,7 +70,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn on_read(&mut self, id: RequestId, reads: Reads, out: &mut RaftOutbox<C, S>) {
         if reads == Reads::Local {
             let index = self.last_applied;
-            out.note(Why::ReadConfirmed {
+            out.record_reason(Why::ReadConfirmed {
                 index,
                 rule: ReadRule::Local,
                 round: self.leadership.heartbeat_round,
@@ -110,7 +110,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         match index {
             None => out.respond(Response::NotLeader { id, leader: self.leader }),
-            Some(_) if self.waiting_reads.len() == READS_MAX => {
+            Some(_) if self.waiting_reads.len() == PENDING_READS_MAX => {
                 out.respond(Response::Refused { id, reason: Refusal::Busy });
             }
             Some(index) => {
@@ -121,26 +121,26 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     fn read_as_leader(&mut self, origin: ReadOrigin, out: &mut RaftOutbox<C, S>) {
-        if self.leadership.reads.len() >= READS_MAX {
+        if self.leadership.reads.len() >= PENDING_READS_MAX {
             return self.answer_read(origin, Err(Refusal::Busy), out);
         }
         if !self.committed_in_term() && self.params.rules.read_after_commit {
-            out.note(Why::ReadWaits {
+            out.record_reason(Why::ReadWaits {
                 commit_index: self.commit_index,
                 term: self.storage.current_term,
             });
-            return self.leadership.reads.early.push(origin);
+            return self.leadership.reads.deferred.push(origin);
         }
         let index = self.commit_index;
         if origin.reads == Reads::Lease && self.holds_lease() {
-            out.note(Why::ReadConfirmed {
+            out.record_reason(Why::ReadConfirmed {
                 index,
                 rule: ReadRule::Lease,
                 round: self.leadership.confirmed_round,
             });
             return self.answer_read(origin, Ok(index), out);
         }
-        self.begin_round(out);
+        self.begin_heartbeat_round(out);
         self.leadership.reads.pending.push_back(PendingRead {
             origin,
             index,
@@ -151,7 +151,7 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Starts the next heartbeat round.
-    /*>>begin_heartbeat_round*/ pub(super) fn begin_round(&mut self, out: &mut RaftOutbox<C, S>) {
+    pub(super) fn begin_heartbeat_round(&mut self, out: &mut RaftOutbox<C, S>) {
         self.leadership.heartbeat_round += 1;
         if self.params.reads == Reads::Lease {
             out.set_timer(
@@ -163,9 +163,9 @@ impl<C: Value, S: Value> Raft<C, S> {
     }
 
     /// Processes the reads that arrived before any entry of the current term was committed.
-    /*>>resume_deferred_reads*/ pub(super) fn begin_early_reads(&mut self, out: &mut RaftOutbox<C, S>) {
-        if !self.leadership.reads.early.is_empty() && self.committed_in_term() {
-            for origin in std::mem::take(&mut self.leadership.reads.early) {
+    pub(super) fn resume_deferred_reads(&mut self, out: &mut RaftOutbox<C, S>) {
+        if !self.leadership.reads.deferred.is_empty() && self.committed_in_term() {
+            for origin in std::mem::take(&mut self.leadership.reads.deferred) {
                 self.read_as_leader(origin, out);
             }
         }
@@ -186,7 +186,7 @@ impl<C: Value, S: Value> Raft<C, S> {
                     .map_or(Index::ZERO, |peer| Index(peer.answered_round))
             }
         };
-        let Some(Index(round)) = quorum::reached(&self.quorum_membership(), answered) else {
+        let Some(Index(round)) = quorum::quorum_index(&self.quorum_membership(), answered) else {
             return;
         };
         if round <= self.leadership.confirmed_round {
@@ -196,7 +196,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         while let Some(pending) =
             self.leadership.reads.pending.pop_front_if(|pending| pending.round <= round)
         {
-            out.note(Why::ReadConfirmed {
+            out.record_reason(Why::ReadConfirmed {
                 index: pending.index,
                 rule: ReadRule::QuorumAnswered,
                 round,
@@ -209,7 +209,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         let held = self.holds_lease();
         self.leadership.lapsed_round = self.leadership.lapsed_round.max(round);
         if held && !self.holds_lease() {
-            out.note(Why::LeaseEnded { round });
+            out.record_reason(Why::LeaseEnded { round });
         }
     }
 
@@ -238,7 +238,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     /// Refuses all queued reads, because a leader that steps down can no longer confirm them.
     pub(super) fn fail_reads(&mut self, out: &mut RaftOutbox<C, S>) {
-        let ReadQueue { pending, early } = std::mem::take(&mut self.leadership.reads);
+        let ReadQueue { pending, deferred: early } = std::mem::take(&mut self.leadership.reads);
         for origin in pending.into_iter().map(|pending| pending.origin).chain(early) {
             self.answer_read(origin, Err(Refusal::LeadershipLost), out);
         }

@@ -1,7 +1,7 @@
 //! The reason for each decision of a Raft replica, as plain data.
 
 use super::{Campaign, Timer};
-use crate::{Index, Membership, Milestone, Reason, Refusal, Role, Term};
+use crate::{DecisionKind, Index, Membership, Reason, Refusal, Role, Term};
 use serde::Serialize;
 use switchyard_base::ids::ReplicaId;
 
@@ -190,21 +190,21 @@ pub enum Why {
 }
 
 impl Reason for Why {
-    fn milestone(&self) -> Milestone {
+    fn milestone(&self) -> DecisionKind {
         match *self {
-            Self::BecameFollower { term, .. } => Milestone::Became(Role::Follower, term),
+            Self::BecameFollower { term, .. } => DecisionKind::Became(Role::Follower, term),
             // A pre-candidate asks about the next term but stays in its current one.
             Self::BecamePreCandidate { term } => {
-                Milestone::Became(Role::PreCandidate, Term(term.0.saturating_sub(1)))
+                DecisionKind::Became(Role::PreCandidate, Term(term.0.saturating_sub(1)))
             }
-            Self::BecameCandidate { term, .. } => Milestone::Became(Role::Candidate, term),
-            Self::BecameLeader { term, .. } => Milestone::Became(Role::Leader, term),
-            Self::CannotCampaign { .. } => Milestone::Barred,
+            Self::BecameCandidate { term, .. } => DecisionKind::Became(Role::Candidate, term),
+            Self::BecameLeader { term, .. } => DecisionKind::Became(Role::Leader, term),
+            Self::CannotCampaign { .. } => DecisionKind::Barred,
             Self::Voted { granted, campaign, .. } => {
-                Milestone::Voted { binds: granted && campaign != Campaign::PreVote }
+                DecisionKind::Voted { binds: granted && campaign != Campaign::PreVote }
             }
-            Self::CommitAdvanced { .. } => Milestone::Committed,
-            _ => Milestone::Other,
+            Self::CommitAdvanced { .. } => DecisionKind::Committed,
+            _ => DecisionKind::Other,
         }
     }
 

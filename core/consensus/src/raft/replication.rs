@@ -122,7 +122,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             return out.respond(refused);
         }
         let term = self.storage.current_term;
-        let entries = batch.in_term(term);
+        let entries = batch.into_entries(term);
         if entries.is_empty() {
             return out.respond(Response::Refused { id, reason: Refusal::NoChange });
         }
@@ -136,7 +136,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         // Refuse proposals during a leadership transfer, or its target would never catch up.
         self.leadership.transfer.as_ref()?;
-        out.note(Why::RequestRefused { reason: Refusal::Transferring });
+        out.record_reason(Why::RequestRefused { reason: Refusal::Transferring });
         Some(Response::Refused { id, reason: Refusal::Transferring })
     }
 
@@ -286,7 +286,7 @@ impl<C: Value, S: Value> Raft<C, S> {
 
     pub(super) fn on_heartbeat_timeout(&mut self, out: &mut RaftOutbox<C, S>) {
         out.set_timer(Timer::Heartbeat, self.params.heartbeat, self.params.heartbeat);
-        self.begin_round(out);
+        self.begin_heartbeat_round(out);
         self.send_heartbeats(out);
         // A leader that has become the only member gets no answer that could confirm its pending
         // reads.
@@ -333,7 +333,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             _ => self.on_peer_heard(from, round, out),
         };
         let Some(peer_index) = peer_index else {
-            return out.note(Why::Ignored {
+            return out.record_reason(Why::Ignored {
                 from: Some(from),
                 term: self.storage.current_term,
                 timer: None,
@@ -426,7 +426,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         };
         if is_obsolete || round < peer.backtrack_round {
             let term = self.storage.current_term;
-            return out.note(Why::Ignored { from: Some(peer.id), term, timer: None });
+            return out.record_reason(Why::Ignored { from: Some(peer.id), term, timer: None });
         }
         let possible_match = match (hint, peer.progress) {
             (Some((index, term)), _) => {
@@ -437,14 +437,14 @@ impl<C: Value, S: Value> Raft<C, S> {
             (None, Progress::Replicate) if peer.match_index > Index::ZERO => peer.match_index,
             (None, _) => prev_log_index.previous(),
         };
-        self.begin_round(out);
+        self.begin_heartbeat_round(out);
         let since_round = self.leadership.heartbeat_round;
         let peer = &mut self.leadership.peers[peer_index];
         peer.backtrack_round = since_round;
         let from = peer.next_index;
         peer.next_index = possible_match.max(peer.match_index).next();
         peer.progress = Progress::Probe { sent: false };
-        out.note(Why::SteppedBack { peer: peer.id, from, to: peer.next_index });
+        out.record_reason(Why::SteppedBack { peer: peer.id, from, to: peer.next_index });
         match peer.next_index {
             next if next > base && needs_snapshot => self.send_snapshot(peer_index, out),
             next if next > self.storage.log.last_index() => self.send_heartbeat(peer_index, out),

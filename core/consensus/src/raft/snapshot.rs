@@ -18,7 +18,8 @@ impl<C: Value, S: Value> Raft<C, S> {
         self.storage.snapshot.as_ref().map_or(Index::ZERO, |snapshot| snapshot.last_included_index)
     }
 
-    /// Asks the host for a snapshot if one is due. Waits while a responsive peer is being sent the previous snapshot, because the transfer would restart.
+    /// Asks the host for a snapshot if one is due. Waits while a responsive peer is being sent the
+    /// previous snapshot, because the transfer would restart.
     pub(super) fn ask_for_snapshot(&self, out: &mut RaftOutbox<C, S>) {
         let interval = self.params.snapshot_entries;
         if interval == 0 || self.last_applied.since(self.snapshot_index()) < interval {
@@ -28,7 +29,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             peer.is_responsive() && matches!(peer.progress, Progress::Snapshot { .. })
         };
         if self.role != Role::Leader || !self.leadership.peers.iter().any(sending) {
-            out.take_snapshot(self.last_applied);
+            out.request_snapshot(self.last_applied);
         }
     }
 
@@ -49,7 +50,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             Snapshot { last_included_index: index, last_included_term, membership, state, bytes };
         let base = self.compaction_base(index);
         self.persist(Write::Snapshot { snapshot, base }, out);
-        out.note(Why::LogCompacted { last_included_index: index, base });
+        out.record_reason(Why::LogCompacted { last_included_index: index, base });
     }
 
     /// Returns the last entry that a snapshot up to `index` removes from the log.
@@ -96,7 +97,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         peer.progress = Progress::Snapshot { index: last_included_index, received: offset };
         let length = (bytes - offset).min(self.params.snapshot_chunk_bytes.max(1));
         let done = offset + length == bytes;
-        out.note(Why::SnapshotSent { peer: peer.id, last_included_index, offset, length });
+        out.record_reason(Why::SnapshotSent { peer: peer.id, last_included_index, offset, length });
         let message = Message::InstallSnapshot {
             term: self.storage.current_term,
             last_included_index,
@@ -162,14 +163,14 @@ impl<C: Value, S: Value> Raft<C, S> {
             return;
         };
         if self.role == Role::Leader {
-            return out.note(Why::Ignored { from: Some(from), term, timer: None });
+            return out.record_reason(Why::Ignored { from: Some(from), term, timer: None });
         }
         self.follow(from, out);
         let mut received = 0;
         let mut installed = index <= self.commit_index;
         if installed {
             let commit_index = self.commit_index;
-            out.note(Why::SnapshotIgnored { last_included_index: index, commit_index });
+            out.record_reason(Why::SnapshotIgnored { last_included_index: index, commit_index });
         } else {
             received = self.receive_chunk(index, last_included_term, offset, length);
             if let Some((state, bytes)) = state.filter(|(_, bytes)| received == *bytes) {
@@ -211,7 +212,7 @@ impl<C: Value, S: Value> Raft<C, S> {
             snapshot.clone();
         self.incoming_snapshot = None;
         self.persist(Write::Snapshot { snapshot, base: index }, out);
-        out.note(Why::SnapshotInstalled {
+        out.record_reason(Why::SnapshotInstalled {
             last_included_index: index,
             last_included_term,
             kept: self.storage.log.last_index().since(index),

@@ -91,7 +91,7 @@ impl<C: Clone, S: Clone> Storage<C, S> {
                 if self.log.matches(index, term) {
                     self.log.compact(base)
                 } else {
-                    self.log = Log::after(index, term);
+                    self.log = Log::with_base(index, term);
                 }
                 self.snapshot = Some(snapshot);
             }

@@ -1,9 +1,9 @@
 //! Unit tests of Raft: logs, and pairs of replicas whose logs diverge.
 
-use super::{Appended, Log, Message, Params, Raft, Setting, SettingRole, Storage, Timer, Write};
+use super::{Appended, Log, Message, Params, PresetRole, PresetState, Raft, Storage, Timer, Write};
 use crate::{
-    Batch, Boot, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol,
-    ReplicaSet, Request, RequestId, Stamp, Term,
+    Batch, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol,
+    ReplicaSet, Request, RequestId, Stamp, StartupConfig, Term,
 };
 use switchyard_base::ids::ReplicaId;
 
@@ -110,22 +110,26 @@ fn log_of_single_entries_supports_lookup_truncation_and_compaction() {
 fn batch_gets_the_term_of_the_leader_that_appends_it() {
     let batch: Batch<u32> = (0..3).map(|_| (Stamp::default(), 0)).collect();
     let mut log = Log::default();
-    log.append(Index(0), batch.clone().in_term(Term(2)));
-    log.append(Index(3), batch.clone().in_term(Term(2)));
-    log.append(Index(6), batch.in_term(Term(7)));
+    log.append(Index(0), batch.clone().into_entries(Term(2)));
+    log.append(Index(3), batch.clone().into_entries(Term(2)));
+    log.append(Index(6), batch.into_entries(Term(7)));
     log.truncate(Index(8));
     assert_eq!(log, self::log(&[2, 2, 2, 2, 2, 2, 7, 7]));
     assert_eq!((1..=9).map(|i| log.term_at(Index(i)).map(|t| t.0)).collect::<Vec<_>>(), {
         [Some(2), Some(2), Some(2), Some(2), Some(2), Some(2), Some(7), Some(7), None]
     });
     assert!(
-        (0..0).map(|_| (Stamp::default(), 0)).collect::<Batch<u32>>().in_term(Term(2)).is_empty()
+        (0..0)
+            .map(|_| (Stamp::default(), 0))
+            .collect::<Batch<u32>>()
+            .into_entries(Term(2))
+            .is_empty()
     );
 }
 
 #[test]
 fn membership_comes_from_the_latest_remaining_entry() {
-    let members = |count| Membership::from_voters(ReplicaSet::first(count));
+    let members = |count| Membership::from_voters(ReplicaSet::first_n(count));
     let change =
         |count| Entries::one(Entry { term: Term(1), payload: Payload::Membership(members(count)) });
     let mut storage: Storage<u32, ()> = Storage::default();
@@ -158,18 +162,18 @@ fn conflict_by_term() {
     assert_eq!(compacted.conflict_by_term(Index(5), Term(4)), Index(2));
 }
 
-fn server(id: u8, terms: &[u64], setting: SettingRole, params: Params) -> Server {
+fn server(id: u8, terms: &[u64], setting: PresetRole, params: Params) -> Server {
     let mut storage = Storage { current_term: Term(9), ..Storage::default() };
     storage.write(Write::Append { previous: Index(0), entries: entries(terms) });
-    let boot = Boot {
+    let boot = StartupConfig {
         id: ReplicaId(id),
         params,
-        membership: Membership::from_voters(ReplicaSet::first(2)),
+        membership: Membership::from_voters(ReplicaSet::first_n(2)),
         storage,
     };
-    Raft::in_setting(
+    Raft::from_preset(
         boot,
-        Setting { role: setting, commit_index: Index(0) },
+        PresetState { role: setting, commit_index: Index(0) },
         &mut Outbox::default(),
     )
 }
@@ -188,9 +192,9 @@ fn probes(
     follower_log: &[u64],
     params: Params,
 ) -> Vec<(u64, Option<(u64, u64)>)> {
-    let leader_role = SettingRole::Leader { matched: Vec::new(), next: Vec::new() };
+    let leader_role = PresetRole::Leader { matched: Vec::new(), next: Vec::new() };
     let mut leader = server(0, leader_log, leader_role, params);
-    let mut follower = server(1, follower_log, SettingRole::Follower { leader: None }, params);
+    let mut follower = server(1, follower_log, PresetRole::Follower { leader: None }, params);
     let mut out = Outbox::default();
     let mut probes = Vec::new();
     leader.on_timer(Timer::Heartbeat, &mut out);
@@ -219,22 +223,22 @@ fn probes(
 /// backtracking it takes one probe per entry.
 #[test]
 fn fast_backtracking_skips_a_term_at_a_time() {
-    let fast = Params { fast_backtracking: true, ..Params::paper() };
+    let fast = Params { fast_backtracking: true, ..Params::without_extensions() };
     let follower = [1, 2, 2, 3, 3, 3, 3, 3, 3, 3, 3];
     assert_eq!(probes(&[1, 2, 2, 4, 4, 4, 4], &follower, fast), [(7, Some((7, 3))), (3, None)]);
     assert_eq!(probes(&[1, 2, 2, 3, 4, 4, 4, 5], &follower, fast), [(8, Some((8, 3))), (4, None)]);
     let slow: Vec<_> = (3..=7).rev().map(|prev| (prev, None)).collect();
-    assert_eq!(probes(&[1, 2, 2, 4, 4, 4, 4], &follower, Params::paper()), slow);
+    assert_eq!(probes(&[1, 2, 2, 4, 4, 4, 4], &follower, Params::without_extensions()), slow);
 }
 
 /// Replicates three proposals. Returns the leader, the follower, a transcript of all messages and
 /// responses, and the number of other effects.
-/*>>replicate_three_proposals*/ fn replicated(mut out: Outbox<Server>) -> (Server, Server, Vec<String>, usize) {
+fn replicate_three_proposals(mut out: Outbox<Server>) -> (Server, Server, Vec<String>, usize) {
     let leader_role =
-        SettingRole::Leader { matched: vec![(ReplicaId(1), Index(2))], next: Vec::new() };
+        PresetRole::Leader { matched: vec![(ReplicaId(1), Index(2))], next: Vec::new() };
     let mut servers = [
         server(0, &[9, 9], leader_role, Params::default()),
-        server(1, &[9, 9], SettingRole::Follower { leader: None }, Params::default()),
+        server(1, &[9, 9], PresetRole::Follower { leader: None }, Params::default()),
     ];
     let mut transcript = Vec::new();
     let mut other_effects = 0;
@@ -263,9 +267,13 @@ fn fast_backtracking_skips_a_term_at_a_time() {
 
 #[test]
 fn messages_only_outbox_drops_other_effects_without_changing_behaviour() {
-    let (leader, follower, transcript, other_effects) = replicated(Outbox::default());
+    let (leader, follower, transcript, other_effects) =
+        replicate_three_proposals(Outbox::default());
     assert_eq!(leader.commit_index(), Index(5));
     assert_eq!(transcript.len(), 9);
     assert!(other_effects > 9, "writes, timers, notes and applied entries: {other_effects}");
-    assert_eq!(replicated(Outbox::messages_only()), (leader, follower, transcript, 0));
+    assert_eq!(
+        replicate_three_proposals(Outbox::messages_only()),
+        (leader, follower, transcript, 0)
+    );
 }

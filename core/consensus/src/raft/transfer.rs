@@ -21,7 +21,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         let peer_index = self.leadership.peers.iter().position(|peer| peer.id == to);
         let Some(peer_index) = peer_index.filter(|_| self.membership.voters.contains(to)) else {
-            out.note(Why::Transfer { to, step: TransferStep::Refused });
+            out.record_reason(Why::Transfer { to, step: TransferStep::Refused });
             return out.respond(Response::Refused { id, reason: Refusal::NotAVoter });
         };
         out.respond(Response::Transferring { id });
@@ -30,7 +30,7 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         self.leadership.transfer = Some(Transfer { to, sent_timeout_now: false });
         out.set_timer(Timer::Transfer, self.params.transfer_timeout, self.params.transfer_timeout);
-        out.note(Why::Transfer { to, step: TransferStep::CatchingUp });
+        out.record_reason(Why::Transfer { to, step: TransferStep::CatchingUp });
         self.advance_transfer(peer_index, out);
         self.send_entries(peer_index, out);
     }
@@ -47,13 +47,13 @@ impl<C: Value, S: Value> Raft<C, S> {
         }
         transfer.sent_timeout_now = true;
         self.leadership.gave_up_lease = true;
-        out.note(Why::Transfer { to: peer.id, step: TransferStep::TimeoutNowSent });
+        out.record_reason(Why::Transfer { to: peer.id, step: TransferStep::TimeoutNowSent });
         out.send(peer.id, Message::TimeoutNow { term: self.storage.current_term });
     }
 
     pub(super) fn on_transfer_timeout(&mut self, out: &mut RaftOutbox<C, S>) {
         if let Some(Transfer { to, .. }) = self.leadership.transfer.take() {
-            out.note(Why::Transfer { to, step: TransferStep::TimedOut });
+            out.record_reason(Why::Transfer { to, step: TransferStep::TimedOut });
         }
     }
 
@@ -66,9 +66,9 @@ impl<C: Value, S: Value> Raft<C, S> {
     ) {
         let is_candidate_or_leader = matches!(self.role, Role::Candidate | Role::Leader);
         if is_candidate_or_leader || !self.may_campaign() {
-            return out.note(Why::Ignored { from: Some(from), term, timer: None });
+            return out.record_reason(Why::Ignored { from: Some(from), term, timer: None });
         }
-        out.note(Why::Transfer { to: self.id, step: TransferStep::TimeoutNowTaken });
+        out.record_reason(Why::Transfer { to: self.id, step: TransferStep::TimeoutNowTaken });
         self.leader_heard = false;
         self.become_candidate(Campaign::Transfer, out);
     }

@@ -2,14 +2,15 @@
 
 use super::replication::Progress;
 use super::{Peer, Raft};
-use crate::{Flow, Index, LOG_SHOWN, PeerView, ReplicaView, Role, Term, Value, Votes};
+use crate::{Flow, Index, PeerView, ReplicaView, Role, Term, VIEW_LOG_TERMS_MAX, Value, Votes};
 
 impl<C: Value, S: Value> Raft<C, S> {
     pub(super) fn as_view(&self) -> ReplicaView {
         let log = &self.storage.log;
         let first_index = log.base_index().next();
         let last_index = log.last_index();
-        let shown_after = last_index.0.saturating_sub(LOG_SHOWN as u64).max(log.base_index().0);
+        let shown_after =
+            last_index.0.saturating_sub(VIEW_LOG_TERMS_MAX as u64).max(log.base_index().0);
         let log_terms: Vec<Term> = (shown_after + 1..=last_index.0)
             .filter_map(|index| log.term_at(Index(index)))
             .collect();

@@ -1,7 +1,7 @@
 //! The messages and timers of Viewstamped Replication.
 
 use crate::profile::kinds;
-use crate::{Alarm, Entries, Index, Named, Suffix};
+use crate::{Entries, Index, ProtocolTimer, Suffix, TimerPurpose};
 
 /// A log or a suffix of one, with its commit number.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -65,12 +65,12 @@ pub enum Timer {
     Heartbeat,
 }
 
-impl Named for Timer {
-    fn alarm(&self) -> Alarm {
+impl ProtocolTimer for Timer {
+    fn alarm(&self) -> TimerPurpose {
         match self {
-            Self::Start => Alarm::Other,
-            Self::Failure => Alarm::Election,
-            Self::Heartbeat => Alarm::Heartbeat,
+            Self::Start => TimerPurpose::Other,
+            Self::Failure => TimerPurpose::Election,
+            Self::Heartbeat => TimerPurpose::Heartbeat,
         }
     }
 }

@@ -1,15 +1,15 @@
 //! Normal operation and state transfer ("Viewstamped Replication Revisited", sections 4.1 and 5.2).
 
 use super::{Message, State, Timer, Vr, Why};
-use crate::serve::{CommitWaiters, Serve};
+use crate::request_handling::{CommitWaiters, Serve};
 use crate::{Edit, Entries, Index, Outbox, Value};
 use switchyard_base::ids::ReplicaId;
 
 impl<C: Value, S: Value> Serve for Vr<C, S> {
     fn replicate(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
         let view = self.numbers.view;
-        let first = self.log.last().next();
-        let commit = self.log.commit();
+        let first = self.log.last_index().next();
+        let commit = self.log.commit_index();
         out.send_all(self.group.others(), || Message::Prepare {
             view,
             first,
@@ -34,13 +34,13 @@ impl<C: Value, S: Value> Serve for Vr<C, S> {
 
     fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
         if let Some(edit) = self.log.compact(index, state) {
-            out.note(Why::Compacted { op: index });
+            out.record_reason(Why::Compacted { op: index });
             self.persist_log(edit, out);
         }
     }
 
-    fn waiting(&mut self) -> &mut CommitWaiters {
-        &mut self.waiting
+    fn commit_waiters(&mut self) -> &mut CommitWaiters {
+        &mut self.commit_waiters
     }
 }
 
@@ -52,7 +52,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.log.append(entries);
     }
 
-    /// Does the checks common to a `Prepare` and a `Commit` from the primary of `view`. Returns whether this replica is already a backup in that view.
+    /// Does the checks common to a `Prepare` and a `Commit` from the primary of `view`. Returns
+    /// whether this replica is already a backup in that view.
     fn on_primary_message(
         &mut self,
         primary: ReplicaId,
@@ -66,16 +67,16 @@ impl<C: Value, S: Value> Vr<C, S> {
         if !self.is_normal_in(view) {
             // The view change may have replaced what is not committed. The old log stays until the
             // new one is here, because the next view change may need it.
-            out.note(Why::MissedView { view, op: self.log.commit() });
+            out.record_reason(Why::MissedView { view, op: self.log.commit_index() });
             self.advance_view(view, out);
-            out.send(primary, Message::GetState { view, op: self.log.commit() });
+            out.send(primary, Message::GetState { view, op: self.log.commit_index() });
         }
         self.is_normal_in(view)
     }
 
     fn catch_up(&self, primary: ReplicaId, out: &mut Outbox<Self>) {
-        out.note(Why::MissedOperations { op: self.log.last() });
-        out.send(primary, Message::GetState { view: self.numbers.view, op: self.log.last() });
+        out.record_reason(Why::MissedOperations { op: self.log.last_index() });
+        out.send(primary, Message::GetState { view: self.numbers.view, op: self.log.last_index() });
     }
 
     pub(super) fn on_prepare(
@@ -90,16 +91,16 @@ impl<C: Value, S: Value> Vr<C, S> {
         if !self.on_primary_message(from, view, out) {
             return;
         }
-        if first > self.log.last().next() {
+        if first > self.log.last_index().next() {
             self.catch_up(from, out);
         } else {
-            entries.advance(self.log.last().next().since(first) as usize);
+            entries.advance(self.log.last_index().next().since(first) as usize);
             if !entries.is_empty() {
                 self.append(entries, out);
             }
-            out.send(from, Message::PrepareOk { view, op: self.log.last() });
+            out.send(from, Message::PrepareOk { view, op: self.log.last_index() });
         }
-        self.log.execute(commit, out);
+        self.log.commit_up_to(commit, out);
     }
 
     pub(super) fn on_commit(
@@ -110,8 +111,8 @@ impl<C: Value, S: Value> Vr<C, S> {
         out: &mut Outbox<Self>,
     ) {
         if self.on_primary_message(from, view, out) {
-            self.log.execute(commit, out);
-            if commit > self.log.last() {
+            self.log.commit_up_to(commit, out);
+            if commit > self.log.last_index() {
                 self.catch_up(from, out);
             }
         }
@@ -125,27 +126,27 @@ impl<C: Value, S: Value> Vr<C, S> {
         out: &mut Outbox<Self>,
     ) {
         if self.is_normal_in(view) {
-            self.acks.raise(from, op);
-            if op > self.log.commit() && self.is_primary() {
+            self.acks.record_ack(from, op);
+            if op > self.log.commit_index() && self.is_primary() {
                 self.count_acks(out);
             }
         }
     }
 
     pub(super) fn count_acks(&mut self, out: &mut Outbox<Self>) {
-        let op = self.acks.majority_index(self.group, self.log.last());
-        if self.log.execute(op, out) {
-            out.note(Why::Executed { op });
+        let op = self.acks.majority_index(self.group, self.log.last_index());
+        if self.log.commit_up_to(op, out) {
+            out.record_reason(Why::Executed { op });
         }
-        self.waiting.advance(self.log.commit(), out);
+        self.commit_waiters.advance(self.log.commit_index(), out);
     }
 
     /// Sends heartbeats. A backup that lacks an uncommitted operation is sent the last operation
     /// again, and then asks for any earlier ones.
     pub(super) fn on_heartbeat(&self, out: &mut Outbox<Self>) {
         let view = self.numbers.view;
-        let last = self.log.last();
-        let commit = self.log.commit();
+        let last = self.log.last_index();
+        let commit = self.log.commit_index();
         for backup in self.group.others().iter() {
             out.send_with(backup, || {
                 if self.acks.get(backup).max(commit) < last {
@@ -176,26 +177,28 @@ impl<C: Value, S: Value> Vr<C, S> {
     }
 
     pub(super) fn on_new_state(&mut self, view: u64, state: State<C, S>, out: &mut Outbox<Self>) {
-        let trusted = if self.is_normal_in(view) { self.log.last() } else { self.log.commit() };
+        let trusted =
+            if self.is_normal_in(view) { self.log.last_index() } else { self.log.commit_index() };
         if state.log.checkpoint.is_none() && state.log.previous > trusted {
             return;
         }
         if !self.is_normal_in(view) {
             self.on_start_view(view, state, out);
-        } else if state.log.last() > self.log.last() {
+        } else if state.log.last_index() > self.log.last_index() {
             self.adopt_state(state, out);
         }
     }
 
-    /// Adopts the log of `state`. A backup then acknowledges its uncommitted operations to the primary.
+    /// Adopts the log of `state`. A backup then acknowledges its uncommitted operations to the
+    /// primary.
     pub(super) fn adopt_state(&mut self, state: State<C, S>, out: &mut Outbox<Self>) {
         let edit = self.log.replace(state.log, out);
         self.persist_log(edit, out);
-        self.log.execute(state.commit, out);
-        if !self.is_primary() && self.log.last() > state.commit {
+        self.log.commit_up_to(state.commit, out);
+        if !self.is_primary() && self.log.last_index() > state.commit {
             out.send(
                 self.primary(),
-                Message::PrepareOk { view: self.numbers.view, op: self.log.last() },
+                Message::PrepareOk { view: self.numbers.view, op: self.log.last_index() },
             );
         }
     }

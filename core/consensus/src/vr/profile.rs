@@ -1,7 +1,7 @@
 //! The profile of Viewstamped Replication: its terminology, the reasons for its decisions, and the
 //! deliberate bugs (mistakes) that can be enabled.
 
-use super::term;
+use super::view_to_term;
 use crate::Milestone::{Became, Committed, Other, Voted};
 use crate::profile::{mistakes, reasons};
 use crate::{Index, Invariant, Numbering, Profile, ReplicaSet, Role};
@@ -39,13 +39,13 @@ mistakes! {
 }
 
 reasons! { "VrWhy":
-    Leads { view: u64, quorum: ReplicaSet } => Became(Role::Leader, term(view)),
+    Leads { view: u64, quorum: ReplicaSet } => Became(Role::Leader, view_to_term(view)),
         "{node} is the primary of view {view}, with the best log of {quorum}";
-    Follows { view: u64, primary: ReplicaId } => Became(Role::Follower, term(view)),
+    Follows { view: u64, primary: ReplicaId } => Became(Role::Follower, view_to_term(view)),
         "{node} is a backup of {primary} in view {view}";
-    ChangesView { view: u64, primary: ReplicaId } => Became(Role::PreCandidate, term(view)),
+    ChangesView { view: u64, primary: ReplicaId } => Became(Role::PreCandidate, view_to_term(view)),
         "{node} moves to view {view}, in which it is the turn of {primary}";
-    TakesTurn { view: u64 } => Became(Role::Candidate, term(view)),
+    TakesTurn { view: u64 } => Became(Role::Candidate, view_to_term(view)),
         "{node} moves to view {view}, in which it is its own turn";
     SentLog { primary: ReplicaId, op: Index } => Voted { binds: false },
         "{node} gives {primary} its log up to operation {op}: a majority wants the new view";
@@ -53,9 +53,9 @@ reasons! { "VrWhy":
         "{node} commits up to operation {op}: a majority has prepared it";
     MissedOperations { op: Index } => Other,
         "{node} asks for the operations after {op}: it has missed some";
-    MissedView { view: u64, op: Index } => Became(Role::PreCandidate, term(view)),
+    MissedView { view: u64, op: Index } => Became(Role::PreCandidate, view_to_term(view)),
         "{node} has missed the start of view {view} and asks for everything after operation {op}";
-    Recovers { view: u64 } => Became(Role::Follower, term(view)),
+    Recovers { view: u64 } => Became(Role::Follower, view_to_term(view)),
         "{node} has lost its log and takes part in nothing until it has recovered";
     Recovered { quorum: ReplicaSet } => Other,
         "{node} has recovered: {quorum} answered, the latest primary among them";

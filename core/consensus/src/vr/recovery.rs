@@ -14,7 +14,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         if self.numbers.starts == 1 {
             out.set_timer(Timer::Start, Duration::ZERO, Duration::ZERO);
         } else if !self.params.disk && self.params.mistake != Some(Mistake::Amnesia) {
-            out.note(Why::Recovers { view });
+            out.record_reason(Why::Recovers { view });
             self.mode = Mode::Recovering;
             self.ask_for_recovery(out);
         } else if self.is_primary() {
@@ -68,7 +68,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         self.responses.answered = quorum;
         self.responses.highest_view = latest;
         if let Some(state) = state {
-            self.responses.offer(view, state);
+            self.responses.keep_best_log(view, state);
         }
         // The responders must intersect every majority that this replica may have been part of: f +
         // 1 of 2f + 1.
@@ -77,7 +77,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         if let Some((view, state)) =
             self.responses.best_log.take_if(|(view, _)| has_quorum && *view == latest)
         {
-            out.note(Why::Recovered { quorum });
+            out.record_reason(Why::Recovered { quorum });
             self.on_start_view(view, state, out);
         }
     }

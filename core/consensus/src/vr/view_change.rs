@@ -1,6 +1,6 @@
 //! View changes ("Viewstamped Replication Revisited", section 4.2).
 
-use super::{Message, Mistake, Mode, State, Timer, Vr, Why, term};
+use super::{Message, Mistake, Mode, State, Timer, Vr, Why, view_to_term};
 use crate::group::Acks;
 use crate::{Index, Outbox, ReplicaSet, Value};
 use switchyard_base::ids::ReplicaId;
@@ -32,12 +32,12 @@ impl<C, S> Default for Responses<C, S> {
 
 impl<C, S> Responses<C, S> {
     /// Keeps the log of `state` if it is the best so far: the later view wins, then the longer log.
-    /*>>keep_best_log*/ pub fn offer(&mut self, view: u64, state: State<C, S>) {
+    pub fn keep_best_log(&mut self, view: u64, state: State<C, S>) {
         match &mut self.best_log {
             None => self.best_log = Some((view, state)),
             Some((best_view, best)) => {
                 best.commit = best.commit.max(state.commit);
-                if (view, state.log.last()) > (*best_view, best.log.last()) {
+                if (view, state.log.last_index()) > (*best_view, best.log.last_index()) {
                     *best_view = view;
                     best.log = state.log;
                 }
@@ -51,7 +51,7 @@ impl<C: Value, S: Value> Vr<C, S> {
     /// crash.
     pub(super) fn advance_view(&mut self, view: u64, out: &mut Outbox<Self>) {
         self.mode = Mode::ViewChange;
-        self.waiting.abandon(out);
+        self.commit_waiters.cancel_all(out);
         if view > self.numbers.view {
             self.numbers.view = view;
             self.responses = Responses::default();
@@ -63,16 +63,16 @@ impl<C: Value, S: Value> Vr<C, S> {
 
     pub(super) fn change_view(&mut self, view: u64, out: &mut Outbox<Self>) {
         self.advance_view(view, out);
-        out.note(if self.is_primary() {
+        out.record_reason(if self.is_primary() {
             Why::TakesTurn { view }
         } else {
             Why::ChangesView { view, primary: self.primary() }
         });
         self.params.common.set_timeout(Timer::Failure, out);
-        self.ask_for_view(out);
+        self.request_view_change(out);
     }
 
-    /*>>request_view_change*/ pub(super) fn ask_for_view(&mut self, out: &mut Outbox<Self>) {
+    pub(super) fn request_view_change(&mut self, out: &mut Outbox<Self>) {
         out.send_all(self.group.others(), || Message::StartViewChange { view: self.numbers.view });
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
         self.send_log(out);
@@ -113,7 +113,7 @@ impl<C: Value, S: Value> Vr<C, S> {
         if self.is_primary() {
             return self.on_do_view_change(self.group.id, view, last_normal_view, state, out);
         }
-        out.note(Why::SentLog { primary: self.primary(), op: self.log.last() });
+        out.record_reason(Why::SentLog { primary: self.primary(), op: self.log.last_index() });
         out.send(self.primary(), Message::DoViewChange { view, last_normal_view, state });
     }
 
@@ -129,7 +129,7 @@ impl<C: Value, S: Value> Vr<C, S> {
             return;
         }
         let by_length = self.params.mistake == Some(Mistake::LongestLog);
-        self.responses.offer(if by_length { 0 } else { last_normal_view }, state);
+        self.responses.keep_best_log(if by_length { 0 } else { last_normal_view }, state);
         self.responses.answered = self.responses.answered.with(from);
         let quorum = self.responses.answered;
         let has_quorum = quorum.contains(self.group.id) && self.group.is_majority(quorum);
@@ -162,14 +162,14 @@ impl<C: Value, S: Value> Vr<C, S> {
     pub(super) fn begin_view(&mut self, quorum: ReplicaSet, out: &mut Outbox<Self>) {
         let view = self.numbers.view;
         if !self.is_primary() {
-            out.note(Why::Follows { view, primary: self.primary() });
+            out.record_reason(Why::Follows { view, primary: self.primary() });
             out.cancel_timer(Timer::Heartbeat);
             return self.params.common.set_timeout(Timer::Failure, out);
         }
-        out.note(Why::Leads { view, quorum });
+        out.record_reason(Why::Leads { view, quorum });
         out.cancel_timer(Timer::Failure);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
-        self.waiting.lead_after(term(view), self.log.last());
+        self.commit_waiters.announce_leadership_after(view_to_term(view), self.log.last_index());
         self.count_acks(out);
     }
 }

@@ -2,7 +2,7 @@
 //! and the heartbeats by which leader and followers detect each other's failure.
 
 use super::{Message, Mistake, Phase, Timer, Why, Write, Zab, Zxid};
-use crate::serve::{CommitWaiters, Serve};
+use crate::request_handling::{CommitWaiters, Serve};
 use crate::{Edit, Entries, Index, Outbox, ReplicaSet, Value};
 use switchyard_base::ids::ReplicaId;
 
@@ -21,26 +21,29 @@ impl<C: Value, S: Value> Serve for Zab<C, S> {
 
     fn campaign(&mut self, out: &mut Outbox<Self>) {
         out.send_all(self.group.others(), || Message::Nominate);
-        self.discover(ReplicaSet::EMPTY, out);
+        self.start_discovery(ReplicaSet::EMPTY, out);
     }
 
     fn compact(&mut self, index: Index, state: S, out: &mut Outbox<Self>) {
         if let Some(edit) = self.history.compact(index, state) {
-            out.note(Why::Compacted { index });
+            out.record_reason(Why::Compacted { index });
             self.persist(Write::History(self.current_epoch, self.last_zxid, edit), out);
         }
     }
 
-    fn waiting(&mut self) -> &mut CommitWaiters {
-        &mut self.waiting
+    fn commit_waiters(&mut self) -> &mut CommitWaiters {
+        &mut self.commit_waiters
     }
 }
 
 impl<C: Value, S: Value> Zab<C, S> {
     /// Returns the log index of a transaction of the current epoch, or 0 if the history lacks it.
     pub(super) fn index_of(&self, zxid: Zxid) -> Index {
-        let distance_from_end = self.last_zxid.plus(zxid.epoch, 0).counter.checked_sub(zxid.counter);
-        distance_from_end.map_or(Index::ZERO, |distance_from_end| Index(self.history.last().0.saturating_sub(distance_from_end)))
+        let distance_from_end =
+            self.last_zxid.plus(zxid.epoch, 0).counter.checked_sub(zxid.counter);
+        distance_from_end.map_or(Index::ZERO, |distance_from_end| {
+            Index(self.history.last_index().0.saturating_sub(distance_from_end))
+        })
     }
 
     fn append(&mut self, entries: Entries<C>, out: &mut Outbox<Self>) {
@@ -82,36 +85,36 @@ impl<C: Value, S: Value> Zab<C, S> {
     }
 
     fn reconnect(&mut self, leader: ReplicaId, out: &mut Outbox<Self>) {
-        out.note(Why::MissedProposal { zxid: self.last_zxid });
+        out.record_reason(Why::MissedProposal { zxid: self.last_zxid });
         self.follow(leader, out);
     }
 
     pub(super) fn on_ack(&mut self, from: ReplicaId, index: Index, out: &mut Outbox<Self>) {
         self.followers.heard = self.followers.heard.with(from);
-        self.followers.acks.raise(from, index);
-        if self.phase == Phase::Broadcast && index > self.history.commit() {
+        self.followers.acks.record_ack(from, index);
+        if self.phase == Phase::Broadcast && index > self.history.commit_index() {
             self.count_acks(out);
         }
     }
 
     fn count_acks(&mut self, out: &mut Outbox<Self>) {
-        let last = self.history.last();
+        let last = self.history.last_index();
         let commit = self.followers.acks.majority_index(self.group, last);
-        if self.history.execute(commit, out) {
+        if self.history.commit_up_to(commit, out) {
             let zxid = Zxid {
                 counter: self.last_zxid.counter.saturating_sub(last.since(commit)),
                 ..self.last_zxid
             };
-            out.note(Why::Delivered { zxid });
+            out.record_reason(Why::Delivered { zxid });
             out.send_all(self.followers.connected, || Message::Commit { zxid });
-            self.waiting.advance(commit, out);
+            self.commit_waiters.advance(commit, out);
         }
     }
 
     pub(super) fn ping(&self, out: &mut Outbox<Self>) {
         let epoch = self.current_epoch;
-        let last = self.history.last();
-        let commit = self.history.commit();
+        let last = self.history.last_index();
+        let commit = self.history.commit_index();
         out.send_all(self.followers.synchronized, || Message::Ping { epoch, last, commit });
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
     }
@@ -123,15 +126,18 @@ impl<C: Value, S: Value> Zab<C, S> {
         commit: Index,
         out: &mut Outbox<Self>,
     ) {
-        if last > self.history.last() {
+        if last > self.history.last_index() {
             return self.reconnect(leader, out);
         }
-        self.history.execute(commit, out);
+        self.history.commit_up_to(commit, out);
         self.params.common.set_timeout(Timer::Failure, out);
-        out.send(leader, Message::Pong { epoch: self.current_epoch, last: self.history.last() });
+        out.send(
+            leader,
+            Message::Pong { epoch: self.current_epoch, last: self.history.last_index() },
+        );
     }
 
-    /*>>schedule_quorum_check*/ pub(super) fn await_followers(&mut self, out: &mut Outbox<Self>) {
+    pub(super) fn schedule_quorum_check(&mut self, out: &mut Outbox<Self>) {
         self.followers.heard = ReplicaSet::EMPTY;
         let [shortest, _] = self.params.common.timeout;
         out.set_timer(Timer::Quorum, shortest, shortest);
@@ -139,9 +145,9 @@ impl<C: Value, S: Value> Zab<C, S> {
 
     pub(super) fn check_quorum(&mut self, out: &mut Outbox<Self>) {
         if self.is_quorum(self.followers.heard) {
-            return self.await_followers(out);
+            return self.schedule_quorum_check(out);
         }
-        out.note(Why::LostQuorum { heard: self.followers.heard.with(self.group.id) });
+        out.record_reason(Why::LostQuorum { heard: self.followers.heard.with(self.group.id) });
         self.start_election(out);
     }
 }

@@ -49,7 +49,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         self.followers = Followers::default();
         self.best_history = None;
         self.was_interrupted = false;
-        self.waiting.abandon(out);
+        self.commit_waiters.cancel_all(out);
         for timer in [Timer::Settle, Timer::Heartbeat, Timer::Quorum] {
             out.cancel_timer(timer);
         }
@@ -69,7 +69,7 @@ impl<C: Value, S: Value> Zab<C, S> {
     }
 
     pub(super) fn start_election(&mut self, out: &mut Outbox<Self>) {
-        out.note(Why::Looks { epoch: self.accepted_epoch, zxid: self.last_zxid });
+        out.record_reason(Why::Looks { epoch: self.accepted_epoch, zxid: self.last_zxid });
         self.switch_leader(None, out);
         self.election = Election::new(self.election.round + 1, self.vote_for_self());
         self.broadcast_vote(out);
@@ -98,7 +98,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         let current = (self.election.round, self.election.vote);
         if (round, vote) < current {
             let (current_round, current_vote) = current;
-return out.send(from, Message::Vote { round: current_round, vote: current_vote });
+            return out.send(from, Message::Vote { round: current_round, vote: current_vote });
         }
         if (round, vote) > current {
             let interrupts = self.election.settling && vote <= self.election.vote;
@@ -108,7 +108,7 @@ return out.send(from, Message::Vote { round: current_round, vote: current_vote }
             self.was_interrupted |= interrupts;
             self.election = Election::new(round, vote.max(self.vote_for_self()));
             if self.election.vote == vote {
-                out.note(Why::ChangedVote { candidate: vote.id, zxid: vote.zxid });
+                out.record_reason(Why::ChangedVote { candidate: vote.id, zxid: vote.zxid });
             }
             out.cancel_timer(Timer::Settle);
             self.params.common.set_timeout(Timer::Failure, out);
@@ -128,10 +128,10 @@ return out.send(from, Message::Vote { round: current_round, vote: current_vote }
         }
     }
 
-    /*>>on_vote_final*/ pub(super) fn on_settled(&mut self, out: &mut Outbox<Self>) {
+    pub(super) fn on_vote_final(&mut self, out: &mut Outbox<Self>) {
         match self.election.vote.id {
             // Followers whose votes settled sooner have joined already.
-            id if id == self.group.id => self.discover(self.followers.joined, out),
+            id if id == self.group.id => self.start_discovery(self.followers.joined, out),
             leader => self.follow(leader, out),
         }
     }

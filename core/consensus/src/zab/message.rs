@@ -1,7 +1,7 @@
 //! The messages and timers of Zab.
 
 use crate::profile::kinds;
-use crate::{Alarm, Datum, Entries, Index, Named, Suffix, Term};
+use crate::{Datum, Entries, Index, ProtocolTimer, Suffix, Term, TimerPurpose};
 use serde::Serialize;
 use switchyard_base::ids::ReplicaId;
 
@@ -119,12 +119,12 @@ pub enum Timer {
     Quorum,
 }
 
-impl Named for Timer {
-    fn alarm(&self) -> Alarm {
+impl ProtocolTimer for Timer {
+    fn alarm(&self) -> TimerPurpose {
         match self {
-            Self::Failure => Alarm::Election,
-            Self::Heartbeat => Alarm::Heartbeat,
-            Self::Settle | Self::Quorum => Alarm::Other,
+            Self::Failure => TimerPurpose::Election,
+            Self::Heartbeat => TimerPurpose::Heartbeat,
+            Self::Settle | Self::Quorum => TimerPurpose::Other,
         }
     }
 }

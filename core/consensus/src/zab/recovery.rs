@@ -8,7 +8,7 @@ use switchyard_base::ids::ReplicaId;
 /// The follower's side.
 impl<C: Value, S: Value> Zab<C, S> {
     pub(super) fn follow(&mut self, leader: ReplicaId, out: &mut Outbox<Self>) {
-        out.note(Why::Joins { epoch: self.accepted_epoch, leader });
+        out.record_reason(Why::Joins { epoch: self.accepted_epoch, leader });
         self.switch_leader(Some(leader), out);
         out.send(leader, Message::FollowerInfo { accepted_epoch: self.accepted_epoch });
     }
@@ -18,7 +18,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         if epoch < self.accepted_epoch {
             self.give_up(epoch, self.accepted_epoch, out);
         } else if epoch > self.accepted_epoch {
-            out.note(Why::PromisedEpoch { epoch, leader });
+            out.record_reason(Why::PromisedEpoch { epoch, leader });
             self.promise(epoch, out);
             self.phase = Phase::Synchronization;
             out.send(
@@ -45,7 +45,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         // Within an epoch a history only grows: a late `NewLeader` must not remove acknowledged
         // proposals.
         if (epoch, history.last) > (self.current_epoch, self.last_zxid) {
-            out.note(Why::TookHistory { epoch, zxid: history.last });
+            out.record_reason(Why::TookHistory { epoch, zxid: history.last });
             let history = if self.params.mistake == Some(Mistake::NoTruncation) {
                 self.extended_history(history)
             } else {
@@ -60,7 +60,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         }
         self.phase = self.phase.max(Phase::Synchronization);
         self.params.common.set_timeout(Timer::Failure, out);
-        out.send(leader, Message::AckNewLeader { epoch, last: self.history.last() });
+        out.send(leader, Message::AckNewLeader { epoch, last: self.history.last_index() });
     }
 
     pub(super) fn on_commit_leader(&mut self, epoch: Term, commit: Index, out: &mut Outbox<Self>) {
@@ -71,12 +71,12 @@ impl<C: Value, S: Value> Zab<C, S> {
             self.unresponsive = ReplicaSet::EMPTY;
             self.phase = Phase::Broadcast;
             self.params.common.set_timeout(Timer::Failure, out);
-            self.history.execute(commit, out);
+            self.history.commit_up_to(commit, out);
         }
     }
 
     fn give_up(&mut self, epoch: Term, promised: Term, out: &mut Outbox<Self>) {
-        out.note(Why::EpochOver { epoch, promised });
+        out.record_reason(Why::EpochOver { epoch, promised });
         self.start_election(out);
     }
 
@@ -97,7 +97,7 @@ impl<C: Value, S: Value> Zab<C, S> {
     fn extended_history(&self, leader_history: History<C, S>) -> History<C, S> {
         let mut log = self.full_history().log;
         let epoch = self.history.log().last_term();
-        let last = log.last();
+        let last = log.last_index();
         if leader_history.log.previous > last {
             return leader_history;
         }
@@ -121,8 +121,8 @@ impl<C: Value, S: Value> Zab<C, S> {
 
 /// The leader's side.
 impl<C: Value, S: Value> Zab<C, S> {
-    /*>>start_discovery*/ pub(super) fn discover(&mut self, joined: ReplicaSet, out: &mut Outbox<Self>) {
-        out.note(Why::Discovers { epoch: self.accepted_epoch });
+    pub(super) fn start_discovery(&mut self, joined: ReplicaSet, out: &mut Outbox<Self>) {
+        out.record_reason(Why::Discovers { epoch: self.accepted_epoch });
         self.switch_leader(Some(self.group.id), out);
         self.followers.joined = joined;
         self.count_joined(out);
@@ -154,7 +154,7 @@ impl<C: Value, S: Value> Zab<C, S> {
     fn count_joined(&mut self, out: &mut Outbox<Self>) {
         if self.is_quorum(self.followers.joined) {
             let epoch = self.highest_epoch.max(self.accepted_epoch).next();
-            out.note(Why::ProposedEpoch { epoch });
+            out.record_reason(Why::ProposedEpoch { epoch });
             self.promise(epoch, out);
             self.followers.has_epoch = true;
             out.send_all(self.followers.joined, || Message::NewEpoch { epoch });
@@ -202,7 +202,7 @@ impl<C: Value, S: Value> Zab<C, S> {
             .best_history
             .take()
             .unwrap_or_else(|| (self.group.id, self.current_epoch, self.full_history()));
-        out.note(Why::ChoseHistory { owner, zxid: history.last });
+        out.record_reason(Why::ChoseHistory { owner, zxid: history.last });
         let write = self.adopt_history(history, out);
         self.persist(write, out);
         self.phase = Phase::Synchronization;
@@ -234,7 +234,7 @@ impl<C: Value, S: Value> Zab<C, S> {
         let commit = if self.params.mistake == Some(Mistake::CommitAcked) {
             last
         } else {
-            self.history.commit()
+            self.history.commit_index()
         };
         out.send(from, Message::CommitLeader { epoch: self.accepted_epoch, commit });
     }
@@ -244,15 +244,18 @@ impl<C: Value, S: Value> Zab<C, S> {
             return;
         }
         let epoch = self.accepted_epoch;
-        let commit = self.history.last();
-        out.note(Why::Leads { epoch, quorum: self.followers.synchronized.with(self.group.id) });
+        let commit = self.history.last_index();
+        out.record_reason(Why::Leads {
+            epoch,
+            quorum: self.followers.synchronized.with(self.group.id),
+        });
         self.phase = Phase::Broadcast;
-        self.history.execute(commit, out);
+        self.history.commit_up_to(commit, out);
         out.send_all(self.followers.synchronized, || Message::CommitLeader { epoch, commit });
-        out.lead(epoch);
+        out.announce_leadership(epoch);
         out.cancel_timer(Timer::Failure);
         self.params.common.set_heartbeat(Timer::Heartbeat, out);
-        self.await_followers(out);
+        self.schedule_quorum_check(out);
         // The first ping is sent one heartbeat interval from now, so its replies may miss the first
         // quorum check. Count the followers that have just answered instead.
         self.followers.heard = self.followers.synchronized;

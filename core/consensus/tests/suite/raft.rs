@@ -4,11 +4,11 @@
 //! The clusters are independent of the simulator. Replicas, disks, messages and timers are directly
 //! accessible, and a test or a random seed decides what happens next.
 
-mod machine;
+mod state_machine;
 mod checker;
 mod cluster;
 mod claims;
 mod combinations;
-mod details;
+mod params_and_reasons;
 mod chaos;
 mod properties;

@@ -2,10 +2,10 @@
 //! transaction isolation.
 
 use crate::Language;
-use crate::labels::{Labels, key_name};
+use crate::labels::{OperationLabels, key_name};
 use switchyard_history::transactions::WriteEvidence;
 use switchyard_history::verdict::{Anomaly, Dependency, Edge, Finding};
-use switchyard_text::{count, translate};
+use switchyard_text::{count_with_noun, translate};
 
 /// The maximum number of steps of a cycle that are described.
 const STEPS_MAX: usize = 8;
@@ -27,11 +27,11 @@ pub(super) fn distinct(findings: &[Finding]) -> impl Iterator<Item = &Finding> {
 }
 
 /// Returns a clause that describes `finding`, for the caption's headline.
-pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
+pub(super) fn headline(labels: &OperationLabels, finding: &Finding) -> String {
     let language = labels.language;
     match *finding {
         Finding::ThinAir { read } => {
-            let read = labels.name(read);
+            let read = labels.label_with_client(read);
             translate!(
                 language,
                 "{read} returns a value that had not been written",
@@ -39,13 +39,13 @@ pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::Missed { read, missed } => {
-            let read = labels.name(read);
-            let missed = labels.name(missed);
+            let read = labels.label_with_client(read);
+            let missed = labels.label_with_client(missed);
             translate!(language, "{read} misses {missed}", "{read}漏掉了 {missed}")
         }
         Finding::Reordered { earlier, later } => {
-            let earlier = labels.name(earlier);
-            let later = labels.name(later);
+            let earlier = labels.label_with_client(earlier);
+            let later = labels.label_with_client(later);
             translate!(
                 language,
                 "the store puts {later} before {earlier}",
@@ -61,13 +61,13 @@ pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::Stale { read, versions, .. } => {
-            let read = labels.name(read);
-            let behind = count(versions, "version");
+            let read = labels.label_with_client(read);
+            let behind = count_with_noun(versions, "version");
             translate!(language, "{read} is {behind} behind", "{read}落后了 {versions} 个版本")
         }
         Finding::TokenNotHigher { earlier, later } => {
-            let earlier = labels.client(earlier);
-            let later = labels.client(later);
+            let earlier = labels.client_name(earlier);
+            let later = labels.client_name(later);
             translate!(
                 language,
                 "{later} gets no higher token than {earlier} had",
@@ -75,8 +75,8 @@ pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::NotFenced { write, token, newer, highest } => {
-            let late = labels.client(write);
-            let newer = labels.client(newer);
+            let late = labels.client_name(write);
+            let newer = labels.client_name(newer);
             translate!(
                 language,
                 "{late} writes with token {token} after {newer} has written with token {highest}",
@@ -84,17 +84,18 @@ pub(super) fn headline(labels: &Labels, finding: &Finding) -> String {
             )
         }
         Finding::Anomaly { anomaly, .. } => {
-let (name, _) = describe_real_time_cycle(finding, language).unwrap_or_else(|| describe_anomaly(anomaly, language));
-name
+            let (name, _) = describe_real_time_cycle(finding, language)
+                .unwrap_or_else(|| describe_anomaly(anomaly, language));
+            name
         }
     }
 }
 
-pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String)> {
+pub(super) fn reasons(labels: &OperationLabels, finding: &Finding) -> Vec<(String, String)> {
     let language = labels.language;
     let reason = match *finding {
         Finding::ThinAir { read } => {
-            let read = labels.name(read);
+            let read = labels.label_with_client(read);
             let answer = translate!(
                 language,
                 "No write that can precede {read} has it.",
@@ -103,8 +104,8 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
             (translate!(language, "Where is the value from?", "这个值从何而来？"), answer)
         }
         Finding::Missed { read, missed } => {
-            let read = labels.name(read);
-            let missed = labels.name(missed);
+            let read = labels.label_with_client(read);
+            let missed = labels.label_with_client(missed);
             let answer = translate!(
                 language,
                 "No: {read} must see {missed}, but returns an older value.",
@@ -113,9 +114,9 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
             (translate!(language, "May the read lag?", "这次读可以滞后吗？"), answer)
         }
         Finding::Reordered { earlier, later } => {
-            let client = labels.client(later);
-            let earlier = labels.name(earlier);
-            let later = labels.name(later);
+            let client = labels.client_name(later);
+            let earlier = labels.label_with_client(earlier);
+            let later = labels.label_with_client(later);
             let answer = translate!(
                 language,
                 "No: {client} knew of {earlier} when it called {later}.",
@@ -124,7 +125,8 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
             (translate!(language, "Are the writes concurrent?", "这两次写是并发的吗？"), answer)
         }
         Finding::Circle { ref operations } => {
-            let names = operations.iter().take(STEPS_MAX).map(|&index| labels.name(index));
+            let names =
+                operations.iter().take(STEPS_MAX).map(|&index| labels.label_with_client(index));
             let names: Vec<_> =
                 names.chain((operations.len() > STEPS_MAX).then(|| "…".to_owned())).collect();
             let names = names.join(&translate!(language, "; ", "、"));
@@ -136,7 +138,7 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
             (translate!(language, "Which comes first?", "有最先发生的操作吗？"), answer)
         }
         Finding::Stale { missed, behind, .. } => {
-            let missed = labels.name(missed);
+            let missed = labels.label_with_client(missed);
             let behind = labels.time_format.duration(behind);
             let answer = translate!(
                 language,
@@ -146,8 +148,8 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
             (translate!(language, "How long behind?", "落后了多久？"), answer)
         }
         Finding::TokenNotHigher { earlier, later } => {
-            let earlier = labels.name(earlier);
-            let later = labels.name(later);
+            let earlier = labels.label_with_client(earlier);
+            let later = labels.label_with_client(later);
             let answer = translate!(
                 language,
                 "Tokens do not show the resource that {later} is newer than {earlier}.",
@@ -156,8 +158,8 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
             (translate!(language, "Why must tokens rise?", "令牌为何必须递增？"), answer)
         }
         Finding::NotFenced { write, newer, highest, .. } => {
-            let write = labels.name(write);
-            let newer = labels.name(newer);
+            let write = labels.label_with_client(write);
+            let newer = labels.label_with_client(newer);
             let answer = translate!(
                 language,
                 "The resource had seen token {highest} with {newer}, so it had to refuse {write}.",
@@ -171,7 +173,7 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
             let head = (translate!(language, "Why {name}?", "为何是{name}？"), sentence);
             let edges = &edges[..edges.len().min(STEPS_MAX)];
             let real_time_reasons = finding
-                .real_time()
+                .real_time_edges()
                 .into_iter()
                 .take(STEPS_MAX)
                 .map(|step| explain_real_time_step(labels, step));
@@ -187,23 +189,23 @@ pub(super) fn reasons(labels: &Labels, finding: &Finding) -> Vec<(String, String
 
 /// Returns a question and an answer that explain one dependency of a cycle. A transaction is named
 /// after its client, unless that client has another transaction in the cycle.
-fn explain_edge(labels: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
+fn explain_edge(labels: &OperationLabels, edge: &Edge, cycle: &[Edge]) -> (String, String) {
     let language = labels.language;
     let key = key_name(&edge.key);
     let name = |index: usize| {
         let is_sibling = |other: usize| {
             other != index && labels.operation(other).client == labels.operation(index).client
         };
-        let client = labels.client(index);
+        let client = labels.client_name(index);
         if cycle.iter().any(|edge| is_sibling(edge.from) || is_sibling(edge.to)) {
-            labels.name(index)
+            labels.label_with_client(index)
         } else {
             translate!(language, "{client}'s transaction", "{client} 的事务")
         }
     };
     let from = name(edge.from);
     let to = name(edge.to);
-    let (first, second) = match (labels.client(edge.from), labels.client(edge.to)) {
+    let (first, second) = match (labels.client_name(edge.from), labels.client_name(edge.to)) {
         (first, second) if first == second => (from.clone(), to.clone()),
         clients => clients,
     };
@@ -244,7 +246,7 @@ fn explain_edge(labels: &Labels, edge: &Edge, cycle: &[Edge]) -> (String, String
 }
 
 /// Describes the observation behind a ww dependency between the transactions named `from` and `to`.
-fn write_evidence(labels: &Labels, edge: &Edge, from: &str, to: &str) -> String {
+fn write_evidence(labels: &OperationLabels, edge: &Edge, from: &str, to: &str) -> String {
     let language = labels.language;
     let key = key_name(&edge.key);
     match WriteEvidence::find(labels.history, edge) {
@@ -283,10 +285,13 @@ fn write_evidence(labels: &Labels, edge: &Edge, from: &str, to: &str) -> String 
     }
 }
 
-fn explain_real_time_step(labels: &Labels, (earlier, later): (usize, usize)) -> (String, String) {
+fn explain_real_time_step(
+    labels: &OperationLabels,
+    (earlier, later): (usize, usize),
+) -> (String, String) {
     let language = labels.language;
-    let earlier = labels.name(earlier);
-    let later = labels.name(later);
+    let earlier = labels.label_with_client(earlier);
+    let later = labels.label_with_client(later);
     let answer = translate!(
         language,
         "Real time: it is answered before the other is called.",
@@ -297,7 +302,7 @@ fn explain_real_time_step(labels: &Labels, (earlier, later): (usize, usize)) -> 
 
 /// Returns the name and description of `finding`, if it is a cycle that includes real-time edges.
 fn describe_real_time_cycle(finding: &Finding, language: Language) -> Option<(String, String)> {
-    let name = finding.elle_name().filter(|_| !finding.real_time().is_empty())?;
+    let name = finding.elle_name().filter(|_| !finding.real_time_edges().is_empty())?;
     let sentence = translate!(
         language,
         "Dependencies and real time together put the transactions in a cycle.",

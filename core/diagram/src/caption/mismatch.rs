@@ -1,15 +1,15 @@
 //! Sentences that explain a mismatch, which is an operation that fits into no valid order, and why
 //! each possible source of its value is ruled out.
 
-use crate::Scale;
-use crate::labels::Labels;
-use switchyard_history::verdict::{Alternative, Mismatch, Obstacle};
+use crate::TimeScale;
+use crate::labels::OperationLabels;
+use switchyard_history::verdict::{Mismatch, Obstacle, RuledOutSource};
 use switchyard_history::{Action, Consistency, Model, Value, Verdict};
-use switchyard_text::{count, translate};
+use switchyard_text::{count_with_noun, translate};
 
 /// Returns the source of the value that a reader would suspect first: the nearest write that was
 /// early enough, else a failed one, else a late one.
-pub(crate) fn likeliest_source(mismatch: &Mismatch) -> Option<&Alternative> {
+pub(crate) fn likeliest_source(mismatch: &Mismatch) -> Option<&RuledOutSource> {
     mismatch.alternatives.iter().max_by_key(|alternative| match alternative.obstacle {
         Obstacle::TooLate => 0,
         Obstacle::Failed => 1,
@@ -19,12 +19,12 @@ pub(crate) fn likeliest_source(mismatch: &Mismatch) -> Option<&Alternative> {
 
 /// Returns a clause for the headline, about the likeliest source of the mismatched operation's
 /// value.
-pub(super) fn headline(labels: &Labels, mismatch: &Mismatch) -> String {
+pub(super) fn headline(labels: &OperationLabels, mismatch: &Mismatch) -> String {
     let language = labels.language;
     let index = mismatch.operation;
-    let client = labels.client(index);
+    let client = labels.client_name(index);
     let value = labels.operand(index);
-    let name = labels.name(index);
+    let name = labels.label_with_client(index);
     let fallback = translate!(language, "{name} fits nowhere", "{name}无处可排");
     if labels.operation(index).action != Action::Read || mismatch.needs.is_none() {
         return fallback;
@@ -57,13 +57,13 @@ pub(super) fn headline(labels: &Labels, mismatch: &Mismatch) -> String {
 }
 
 /// Returns a clause such as `B reads 2 after it has read 3`.
-fn reads_after(labels: &Labels, read: usize, other: usize) -> String {
+fn reads_after(labels: &OperationLabels, read: usize, other: usize) -> String {
     let language = labels.language;
-    let client = labels.client(read);
+    let client = labels.client_name(read);
     let value = labels.operand(read);
-    let other_client = labels.client(other);
+    let other_client = labels.client_name(other);
     let newer = labels.operand(other);
-    let name = labels.name(other);
+    let name = labels.label_with_client(other);
     let is_same_client = labels.operation(read).client == labels.operation(other).client;
     match (&labels.operation(other).action, is_same_client) {
         (Action::Read, true) => {
@@ -98,7 +98,11 @@ fn reads_after(labels: &Labels, read: usize, other: usize) -> String {
     }
 }
 
-pub(super) fn summary(labels: &Labels, consistency: Consistency, verdict: &Verdict) -> String {
+pub(super) fn summary(
+    labels: &OperationLabels,
+    consistency: Consistency,
+    verdict: &Verdict,
+) -> String {
     let language = labels.language;
     let length = verdict.order.len();
     match (length, consistency) {
@@ -111,7 +115,7 @@ pub(super) fn summary(labels: &Labels, consistency: Consistency, verdict: &Verdi
             "连第一个应答都没有顺序能够解释。"
         ),
         (_, Consistency::Sequential) => {
-            let length_text = count(length, "operation");
+            let length_text = count_with_noun(length, "operation");
             translate!(
                 language,
                 "The longest order that keeps each client's program order has {length_text}. This one cannot follow.",
@@ -132,7 +136,7 @@ pub(super) fn summary(labels: &Labels, consistency: Consistency, verdict: &Verdi
 }
 
 pub(super) fn reasons(
-    labels: &Labels,
+    labels: &OperationLabels,
     consistency: Consistency,
     mismatch: &Mismatch,
 ) -> Vec<(String, String)> {
@@ -141,9 +145,9 @@ pub(super) fn reasons(
     let Some(needed_value) = &mismatch.needs else {
         // List at most four states, to keep the sentence short.
         let states: Vec<_> =
-            mismatch.states.iter().take(4).map(|state| labels.state(key, state)).collect();
+            mismatch.states.iter().take(4).map(|state| labels.state_label(key, state)).collect();
         let states = states.join(&translate!(language, ", or ", "，或 "));
-        let name = labels.name(mismatch.operation);
+        let name = labels.label_with_client(mismatch.operation);
         let answer = translate!(
             language,
             "Orders that come this far end with {states}. None of them explains {name}.",
@@ -152,11 +156,13 @@ pub(super) fn reasons(
         let question = translate!(language, "What is the state by then?", "此时的状态是什么？");
         return Vec::from_iter((!mismatch.states.is_empty()).then_some((question, answer)));
     };
-    let value = labels.state(&Value::Nil, needed_value);
+    let value = labels.state_label(&Value::Nil, needed_value);
     let value = if labels.history.model == Model::Lock { format!("“{value}”") } else { value };
-    let reason = |alternative: &Alternative| {
+    let reason = |alternative: &RuledOutSource| {
         let called = |source| labels.time_format.timestamp(labels.operation(source).called);
-        let question = match alternative.source.map(|source| (labels.name(source), called(source)))
+        let question = match alternative
+            .source
+            .map(|source| (labels.label_with_client(source), called(source)))
         {
             Some((source, at)) if mismatch.alternatives.len() > 1 => {
                 translate!(
@@ -200,10 +206,10 @@ pub(super) fn reasons(
 }
 
 fn counterargument(
-    labels: &Labels,
+    labels: &OperationLabels,
     consistency: Consistency,
     mismatch_index: usize,
-    alternative: &Alternative,
+    alternative: &RuledOutSource,
 ) -> String {
     let language = labels.language;
     match alternative.obstacle {
@@ -223,14 +229,14 @@ fn counterargument(
             "不可能：这样的顺序总有别的应答无法解释。"
         ),
         Obstacle::Between(other) => {
-            let name = labels.name(other);
-            let client = labels.client(mismatch_index);
+            let name = labels.label_with_client(other);
+            let client = labels.client_name(mismatch_index);
             let gap = labels
                 .operation(other)
                 .answered
                 .map(|at| labels.operation(mismatch_index).called.saturating_sub(at));
             let is_timed = consistency == Consistency::Linearizable
-                && labels.time_format.scale != Scale::Plain;
+                && labels.time_format.scale != TimeScale::Plain;
             match gap.filter(|gap| is_timed && *gap > 0).map(|gap| labels.time_format.duration(gap))
             {
                 Some(gap) => translate!(
@@ -248,8 +254,10 @@ fn counterargument(
     }
 }
 
-/// Returns whether `mismatch` is known to list every write of `needed_value`. For a value that is written often, it lists only the nearest writes. Outside the register model, only integers and texts are checked.
-fn names_every_source(labels: &Labels, mismatch: &Mismatch, needed_value: &Value) -> bool {
+/// Returns whether `mismatch` is known to list every write of `needed_value`. For a value that is
+/// written often, it lists only the nearest writes. Outside the register model, only integers and
+/// texts are checked.
+fn names_every_source(labels: &OperationLabels, mismatch: &Mismatch, needed_value: &Value) -> bool {
     let key = &labels.operation(mismatch.operation).key;
     let is_named =
         |index| mismatch.alternatives.iter().any(|alternative| alternative.source == Some(index));

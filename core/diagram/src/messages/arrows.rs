@@ -1,12 +1,12 @@
 //! The arrow, label and description of a message in a space-time diagram.
 
-use super::layout::{Event, Layout, STUB_DROP};
+use super::layout::{Event, Layout, STUB_HEIGHT};
 use super::scene::{Columns, Scene};
 use crate::Message;
 use crate::canvas::Canvas;
 use crate::svg::{Colour, Font, Style};
 use crate::time_format::TimeFormat;
-use switchyard_text::{shortened, translate};
+use switchyard_text::{translate, truncate_with_ellipsis};
 
 const FONT: Font = Font::plain(10.5);
 
@@ -15,16 +15,16 @@ pub(super) struct Arrow {
     from: (f64, f64),
     to: (f64, f64),
     colour: Colour,
-    /*>>delivery*/ end: End,
+    delivery: Delivery,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-/*>>Delivery*/ enum End {
+enum Delivery {
     Arrives,
     /// The message arrives on the lane that sent it.
-    /*>>ToSelf*/ Returns,
+    ToSelf,
     /// The message arrives after the visible time range.
-    /*>>AfterWindow*/ Later,
+    AfterWindow,
     Never,
 }
 
@@ -50,19 +50,20 @@ pub(super) fn arrows(scene: &Scene, layout: &Layout, columns: Columns) -> Vec<Ar
         let y_of = |event| layout.event_y.get(&event).copied();
         let (from, to, end) = match (y_of(Event::Send(index)), y_of(Event::Arrive(index))) {
             (Some(sent), Some(arrived)) if message.from == message.to => {
-                ((start, sent), (target, arrived), End::Returns)
+                ((start, sent), (target, arrived), Delivery::ToSelf)
             }
-            (Some(sent), Some(arrived)) => ((start, sent), (target, arrived), End::Arrives),
+            (Some(sent), Some(arrived)) => ((start, sent), (target, arrived), Delivery::Arrives),
             (None, arrived) => {
                 let y = arrived.unwrap_or_default();
-                ((target - stub_dx, y - 8.0), (target, y), End::Arrives)
+                ((target - stub_dx, y - 8.0), (target, y), Delivery::Arrives)
             }
             (Some(sent), None) => {
-                let end = if message.arrived.is_some() { End::Later } else { End::Never };
-                ((start, sent), (start + stub_dx, sent + STUB_DROP), end)
+                let end =
+                    if message.arrived.is_some() { Delivery::AfterWindow } else { Delivery::Never };
+                ((start, sent), (start + stub_dx, sent + STUB_HEIGHT), end)
             }
         };
-        arrows.push(Arrow { from, to, colour, end });
+        arrows.push(Arrow { from, to, colour, delivery: end });
     }
     arrows
 }
@@ -71,26 +72,30 @@ impl Arrow {
     pub fn draw(&self, canvas: &mut Canvas) {
         let Self { from, to, colour, .. } = *self;
         let style = Style::line(self.colour, 1.3);
-        match self.end {
-            End::Arrives => {
+        match self.delivery {
+            Delivery::Arrives => {
                 canvas.polyline(&[from, to], style);
                 canvas.arrowhead(from, to, colour);
             }
-            End::Returns => {
+            Delivery::ToSelf => {
                 canvas.curve([from, (from.0 + 22.0, from.1), (to.0 + 22.0, to.1), to], style);
                 canvas.arrowhead((to.0 + 22.0, to.1), to, colour);
             }
-            End::Later => canvas.polyline(&[from, to], style),
-            End::Never => {
+            Delivery::AfterWindow => canvas.polyline(&[from, to], style),
+            Delivery::Never => {
                 canvas.polyline(&[from, to], style.dash("3 2").opacity(0.55));
-                canvas.circle(to, 2.2, Style::fill(Colour::Panel).edge(colour, 1.0).opacity(0.7));
+                canvas.circle(
+                    to,
+                    2.2,
+                    Style::fill(Colour::Panel).with_outline(colour, 1.0).opacity(0.7),
+                );
             }
         }
         canvas.circle(from, 1.8, Style::fill(colour));
     }
 
     pub fn arrives(&self) -> bool {
-        matches!(self.end, End::Arrives | End::Returns)
+        matches!(self.delivery, Delivery::Arrives | Delivery::ToSelf)
     }
 
     /// Returns the arrow's start point. The messages of a broadcast share it and need only one
@@ -101,8 +106,9 @@ impl Arrow {
 
     /// Draws `label` just above the arrow, as close to the sender as free space allows. Returns
     /// whether it was drawn.
-    /*>>try_draw_label*/ pub fn label(&self, canvas: &mut Canvas, columns: Columns, label: &str) -> bool {
-        let label = FONT.truncate(&shortened(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
+    pub fn try_draw_label(&self, canvas: &mut Canvas, columns: Columns, label: &str) -> bool {
+        let label = FONT
+            .truncate(&truncate_with_ellipsis(label, 60), (columns.width * 1.5).clamp(90.0, 220.0));
         let dx = self.to.0 - self.from.0;
         let dy = self.to.1 - self.from.1;
         let half_width = FONT.width(&label) / 2.0 + 2.0;
@@ -115,21 +121,21 @@ impl Arrow {
         };
         let further = [0.35, 0.5, 0.65, 0.8]
             .into_iter()
-            .filter(|_| self.end == End::Arrives)
+            .filter(|_| self.delivery == Delivery::Arrives)
             .map(above_arrow);
         let candidates: Vec<_> = [next_to_sender(dx.signum())].into_iter().chain(further).collect();
         canvas.haloed_label(&candidates, FONT, self.colour, &label)
     }
 }
 
-/*>>describe_message*/ pub(super) fn sentence(
+pub(super) fn describe_message(
     message: &Message,
     [from, to]: [String; 2],
     time_format: TimeFormat,
 ) -> String {
     let language = time_format.language;
     let sent = time_format.timestamp(message.sent);
-    let description = match shortened(&message.label, 200) {
+    let description = match truncate_with_ellipsis(&message.label, 200) {
         label if label.is_empty() => translate!(language, "a message", "一条消息"),
         label => translate!(language, "{label}", " {label}"),
     };

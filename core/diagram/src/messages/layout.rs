@@ -7,25 +7,25 @@
 use super::notes::{self, Note};
 use super::scene::{Columns, Scene};
 use crate::time_format::TimeFormat;
-use crate::{Scale, Severity};
+use crate::{Severity, TimeScale};
 use std::collections::BTreeMap;
 
 /// The minimum vertical distance between the ends of an arrow.
-/*>>ARROW_HEIGHT_MIN*/ const DROP_MIN: f64 = 12.0;
+const ARROW_HEIGHT_MIN: f64 = 12.0;
 /// The vertical space for an arrow's label.
 const LABEL_HEIGHT: f64 = 14.0;
 /// The minimum height of a step, which leaves space for its number.
-/*>>STEP_HEIGHT_MIN*/ const STEP_MIN: f64 = 14.0;
+const STEP_HEIGHT_MIN: f64 = 14.0;
 /// The height of the short stub drawn for a message whose arrival is not shown.
-/*>>STUB_HEIGHT*/ pub(super) const STUB_DROP: f64 = 10.0;
+pub(super) const STUB_HEIGHT: f64 = 10.0;
 
 /// An event to lay out, with its index in the scene's list of messages, spans or marks.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Event {
     Send(usize),
     Arrive(usize),
-    /*>>SpanStart*/ Begin(usize),
-    /*>>SpanEnd*/ End(usize),
+    SpanStart(usize),
+    SpanEnd(usize),
     Mark(usize),
     Violation,
 }
@@ -64,7 +64,8 @@ pub(super) fn lay_out(
     let mut free_y = vec![top; columns.count];
     let mut last_sent: Vec<Option<usize>> = vec![None; columns.count];
     let mut max_y = top;
-    let min_instant_height = if time_format.scale == Scale::Steps { STEP_MIN } else { 0.0 };
+    let min_instant_height =
+        if time_format.scale == TimeScale::Steps { STEP_HEIGHT_MIN } else { 0.0 };
     for &(time, event) in &layout.events {
         if layout.instants.last().is_none_or(|(last, _)| *last != time) {
             max_y = (max_y + 5.0)
@@ -89,23 +90,28 @@ pub(super) fn lay_out(
                         + if message.label.is_empty() { 0.0 } else { LABEL_HEIGHT - 5.0 },
                 );
                 last_sent[column] = Some(index);
-                let end = y + if scene.arrival(message).is_none() { STUB_DROP } else { 0.0 };
+                let end = y + if scene.visible_arrival_time(message).is_none() {
+                    STUB_HEIGHT
+                } else {
+                    0.0
+                };
                 free_y[column] = free_y[column].max(end + LABEL_HEIGHT / 2.0);
                 (y, end)
             }
             Event::Arrive(index) => {
                 let column = scene.column(scene.messages[index].to);
-                let y = free_y[column]
-                    .max(layout.event_y.get(&Event::Send(index)).unwrap_or(&top) + DROP_MIN);
+                let y = free_y[column].max(
+                    layout.event_y.get(&Event::Send(index)).unwrap_or(&top) + ARROW_HEIGHT_MIN,
+                );
                 free_y[column] = y + 7.0;
                 last_sent[column] = None;
                 (y, y)
             }
-            Event::End(index) => {
+            Event::SpanEnd(index) => {
                 let y = free_y[scene.column(scene.spans[index].lane)];
                 (y, y)
             }
-            Event::Begin(_) | Event::Mark(_) => {
+            Event::SpanStart(_) | Event::Mark(_) => {
                 let (lane, text, severity) = event_label(scene, event, time_format);
                 let note =
                     notes::lay_out(columns, scene.column(lane), (&text, severity), &mut free_y);
@@ -133,7 +139,7 @@ fn event_label(scene: &Scene, event: Event, time_format: TimeFormat) -> (usize, 
             let mark = scene.marks[index];
             (mark.lane, mark.text.get(time_format.language).to_owned(), mark.tone)
         }
-        Event::Begin(index) => {
+        Event::SpanStart(index) => {
             let span = scene.spans[index];
             let duration = time_format
                 .span_duration(span)
@@ -153,11 +159,12 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
         .messages
         .iter()
         .enumerate()
-        .filter(|(_, message)| scene.arrival(message) == Some(message.sent));
+        .filter(|(_, message)| scene.visible_arrival_time(message) == Some(message.sent));
     let chain_ends: BTreeMap<_, _> =
         instantaneous_messages.clone().map(|(index, message)| (message.sent, index)).collect();
-    let last_arrivals: BTreeMap<_, _> =
-        instantaneous_messages.map(|(index, message)| ((message.sent, message.to), index)).collect();
+    let last_arrivals: BTreeMap<_, _> = instantaneous_messages
+        .map(|(index, message)| ((message.sent, message.to), index))
+        .collect();
     let mut events = Vec::new();
     for (index, message) in scene.messages.iter().enumerate() {
         let is_in_chain = chain_ends.get(&message.sent).is_some_and(|end| index <= *end);
@@ -170,8 +177,11 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
             ));
         }
         let phase = |at| if at == message.sent { Phase::Chain } else { Phase::Arrivals };
-        events
-            .extend(scene.arrival(message).map(|at| (at, phase(at), index, Event::Arrive(index))));
+        events.extend(
+            scene
+                .visible_arrival_time(message)
+                .map(|at| (at, phase(at), index, Event::Arrive(index))),
+        );
     }
     // A mark or span follows the last message of the chain that reaches its lane, or else precedes
     // the chain.
@@ -182,9 +192,9 @@ fn events(scene: &Scene) -> Vec<(i64, Event)> {
     for (index, span) in scene.spans.iter().enumerate() {
         let begins = span.from.max(from);
         let ends = span.to.max(span.from);
-        events.push(after_arrivals(begins, span.lane, Event::Begin(index)));
+        events.push(after_arrivals(begins, span.lane, Event::SpanStart(index)));
         let phase = if ends > begins { Phase::Ends } else { Phase::Last };
-        events.extend((ends <= to).then_some((ends, phase, index, Event::End(index))));
+        events.extend((ends <= to).then_some((ends, phase, index, Event::SpanEnd(index))));
     }
     events.extend(scene.marks.iter().enumerate().map(
         |(index, mark)| match scene.causes.get(index) {

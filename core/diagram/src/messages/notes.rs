@@ -4,7 +4,7 @@ use super::scene::Columns;
 use crate::canvas::Canvas;
 use crate::svg::{Area, Colour, Font, Style};
 use crate::{Language, Severity};
-use switchyard_text::{shortened, translate};
+use switchyard_text::{translate, truncate_with_ellipsis};
 
 const NOTE_LINE_HEIGHT: f64 = 13.5;
 
@@ -26,7 +26,7 @@ pub(super) fn lay_out(
     free_y: &mut [f64],
 ) -> Note {
     let font = Font { size: 11.0, bold: severity != Severity::Plain };
-    let text = shortened(text, 200);
+    let text = truncate_with_ellipsis(text, 200);
     let lane_x = columns.x(column);
     let width_of =
         |lines: &[String]| lines.iter().map(|line| font.width(line)).fold(0.0, f64::max) + 10.0;
@@ -74,7 +74,7 @@ pub(super) fn draw(canvas: &mut Canvas, note: &Note, severity: Severity, radius:
             }),
         );
     }
-    canvas.rect(note.area, radius, outline(Style::fill(fill), severity));
+    canvas.rect(note.area, radius, with_severity_outline(Style::fill(fill), severity));
     for (line_index, line) in note.lines.iter().enumerate() {
         canvas.centred_text(
             (
@@ -89,12 +89,12 @@ pub(super) fn draw(canvas: &mut Canvas, note: &Note, severity: Severity, radius:
     canvas.reserve(note.area);
 }
 
-/*>>with_severity_outline*/ pub(super) fn outline(style: Style, severity: Severity) -> Style {
+pub(super) fn with_severity_outline(style: Style, severity: Severity) -> Style {
     match severity {
-        Severity::Plain => style.edge(Colour::Strong, 1.0),
-        Severity::Good => style.edge(Colour::Good, 1.0),
-        Severity::Fault => style.edge(Colour::for_severity(severity), 1.4).dash("4 2"),
-        Severity::Bad => style.edge(Colour::Bad, 2.5),
+        Severity::Plain => style.with_outline(Colour::Strong, 1.0),
+        Severity::Good => style.with_outline(Colour::Good, 1.0),
+        Severity::Fault => style.with_outline(Colour::for_severity(severity), 1.4).dash("4 2"),
+        Severity::Bad => style.with_outline(Colour::Bad, 2.5),
     }
 }
 

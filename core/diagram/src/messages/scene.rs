@@ -6,12 +6,13 @@ use std::collections::BTreeSet;
 use std::ptr;
 
 const BUDGET: WindowBudget =
-    WindowBudget { show_all_max: 240, page_size: super::PAGE_SIZE, max: 400 };
+    WindowBudget { show_all_max: 240, page_size: super::PAGE_SIZE, requested_max: 400 };
 const LANES_MAX: usize = 40;
 /// The number of lanes up to which idle lanes are shown too.
 const FEW_LANES: usize = 7;
 const LANE_WIDTH_MIN: f64 = 30.0;
-/// The number of undelivered messages above which they are omitted, because they would hide the delivered ones. They are kept if no message is delivered.
+/// The number of undelivered messages above which they are omitted, because they would hide the
+/// delivered ones. They are kept if no message is delivered.
 const UNDELIVERED_MAX: usize = 40;
 
 /// The part of a recording that is shown. `lanes` includes every lane that its messages, marks and
@@ -69,7 +70,7 @@ impl<'r> Scene<'r> {
             .find(|mark| focus.is_empty() && mark.tone == Severity::Bad)
             .map(|mark| mark.at);
         focus.extend(violation.or(first_bad));
-        let window = BUDGET.window(&starts, full_range, &focus, options.window);
+        let window = BUDGET.choose_window(&starts, full_range, &focus, options.window);
 
         let is_in_window = |time: i64| (window.0..=window.1).contains(&time);
         messages.retain(|message| {
@@ -109,9 +110,9 @@ impl<'r> Scene<'r> {
         marks.retain(|mark| lanes.contains(&mark.lane));
         spans.retain(|span| lanes.contains(&span.lane));
         // A time window cannot split the events of one instant, so limit their number separately.
-        messages.truncate(BUDGET.max);
-        marks.truncate(BUDGET.max);
-        spans.truncate(BUDGET.max);
+        messages.truncate(BUDGET.requested_max);
+        marks.truncate(BUDGET.requested_max);
+        spans.truncate(BUDGET.requested_max);
         let others_left_out = event_count - messages.len() - marks.len() - spans.len();
         let lanes = lanes.into_iter().collect();
         let violation = violation.filter(|at| is_in_window(*at));
@@ -149,7 +150,7 @@ impl<'r> Scene<'r> {
 
     /// Returns the arrival time of `message`, unless it never arrives or does so after the visible
     /// time range.
-    /*>>visible_arrival_time*/ pub fn arrival(&self, message: &Message) -> Option<i64> {
+    pub fn visible_arrival_time(&self, message: &Message) -> Option<i64> {
         message.arrived.map(|at| at.max(message.sent)).filter(|at| *at <= self.window.1)
     }
 }

@@ -11,36 +11,38 @@ pub(super) const FONT: Font = Font::bold(12.0);
 pub(super) const LINE_HEIGHT: f64 = 15.0;
 /// The maximum number of text lines on the bar of a transaction.
 const LINES_MAX: usize = 4;
-/// The number of bars up to which a label may put its verb above its value, provided there are at most `FEW_BARS / 4` rows.
+/// The number of bars up to which a label may put its verb above its value, provided there are at
+/// most `FEW_BARS / 4` rows.
 const FEW_BARS: usize = 40;
 
 /// The appearance of a bar. Each kind differs from the others in more than its colour.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-/*>>BarKind*/ pub(super) enum Kind {
+pub(super) enum BarKind {
     /// An operation that changes the state, drawn filled.
     Mutating,
     /// An operation that changes nothing, drawn outlined.
     ReadOnly,
-    /// An operation that is never answered, or that is still pending at the violation and not in the verdict's order, drawn dashed.
-    /*>>Pending*/ Open,
+    /// An operation that is never answered, or that is still pending at the violation and not in
+    /// the verdict's order, drawn dashed.
+    Pending,
     /// A failed operation, drawn struck out.
     Failed,
     /// An operation that violates the model, drawn with a thick red outline.
     Culprit,
 }
 
-pub(super) fn kind(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> Kind {
+pub(super) fn kind(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> BarKind {
     let operation = judged.labels.operation(bar.operation);
     let spans_violation = scene
         .violation_time
         .is_some_and(|time| operation.called <= time && time < end_time(operation));
     match operation.outcome {
-        _ if judged.index.culprits.contains(&bar.operation) => Kind::Culprit,
-        Outcome::Failed => Kind::Failed,
-        Outcome::Unknown => Kind::Open,
-        Outcome::Ok(_) if spans_violation && bar.order_position.is_none() => Kind::Open,
-        Outcome::Ok(_) if changes_state(operation) => Kind::Mutating,
-        Outcome::Ok(_) => Kind::ReadOnly,
+        _ if judged.index.culprits.contains(&bar.operation) => BarKind::Culprit,
+        Outcome::Failed => BarKind::Failed,
+        Outcome::Unknown => BarKind::Pending,
+        Outcome::Ok(_) if spans_violation && bar.order_position.is_none() => BarKind::Pending,
+        Outcome::Ok(_) if changes_state(operation) => BarKind::Mutating,
+        Outcome::Ok(_) => BarKind::ReadOnly,
     }
 }
 
@@ -57,7 +59,7 @@ pub(super) fn changes_state(operation: &Operation) -> bool {
 /// Returns the full label of `operation`, including the fencing token of a write.
 pub(super) fn label(judged: &JudgedHistory, operation: usize) -> String {
     let label = judged.labels.label(operation);
-    match judged.index.tokens.get(&operation) {
+    match judged.index.fencing_tokens.get(&operation) {
         Some((token, _)) => {
             translate!(judged.labels.language, "{label}, token {token}", "{label}, 令牌 {token}")
         }
@@ -66,7 +68,7 @@ pub(super) fn label(judged: &JudgedHistory, operation: usize) -> String {
 }
 
 /// Returns the lines of the longest label that fits on `bar`, and whether that label is complete.
-/*>>label_lines*/ pub(super) fn lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
+pub(super) fn label_lines(judged: &JudgedHistory, scene: &Scene, bar: &Bar) -> (Vec<String>, bool) {
     let labels = judged.labels;
     let operation = bar.operation;
     let max_width = label_area(scene, bar).width - 5.0;
@@ -124,26 +126,33 @@ pub(super) fn draw(
     canvas: &mut Canvas,
     scene: &Scene,
     bar: &Bar,
-    (kind, colour): (Kind, Colour),
+    (kind, colour): (BarKind, Colour),
     lines: &[String],
 ) {
     let area = bar.area;
     let background = Style::fill(Colour::Panel);
     let stroke_width = if area.width < 12.0 { 1.2 } else { 1.8 };
     let (style, text_colour) = match kind {
-        Kind::Mutating => (Style::fill(colour).edge(colour, stroke_width), Colour::OnClass),
-        Kind::ReadOnly => (background.edge(colour, stroke_width), Colour::Text),
-        Kind::Open => (
+        BarKind::Mutating => {
+            (Style::fill(colour).with_outline(colour, stroke_width), Colour::OnClass)
+        }
+        BarKind::ReadOnly => (background.with_outline(colour, stroke_width), Colour::Text),
+        BarKind::Pending => (
             background
-                .edge(if bar.order_position.is_some() { colour } else { Colour::Strong }, 1.4)
+                .with_outline(
+                    if bar.order_position.is_some() { colour } else { Colour::Strong },
+                    1.4,
+                )
                 .dash("4 3"),
             Colour::Soft,
         ),
-        Kind::Failed => (background.edge(Colour::Strong, 1.0), Colour::Soft),
-        Kind::Culprit => (Style::fill(Colour::BadWash).edge(Colour::Bad, 3.0), Colour::Bad),
+        BarKind::Failed => (background.with_outline(Colour::Strong, 1.0), Colour::Soft),
+        BarKind::Culprit => {
+            (Style::fill(Colour::BadWash).with_outline(Colour::Bad, 3.0), Colour::Bad)
+        }
     };
     canvas.rect(area, (area.width / 4.0).min(3.0), style);
-    if kind == Kind::Failed {
+    if kind == BarKind::Failed {
         canvas.polyline(
             &[(area.x, area.bottom()), (area.right(), area.y)],
             Style::line(Colour::Strong, 1.0),
@@ -157,11 +166,11 @@ pub(super) fn draw(
     canvas.reserve(area);
 }
 
-/*>>describe*/ pub(super) fn sentence(judged: &JudgedHistory, bar: &Bar) -> String {
+pub(super) fn describe(judged: &JudgedHistory, bar: &Bar) -> String {
     let labels = judged.labels;
     let language = judged.labels.language;
     let operation = labels.operation(bar.operation);
-    let client = labels.client(bar.operation);
+    let client = labels.client_name(bar.operation);
     let label = label(judged, bar.operation);
     let from = labels.time_format.timestamp(operation.called);
     let to = labels.time_format.timestamp(end_time(operation));
@@ -203,5 +212,5 @@ pub(super) fn draw(
         }
         _ => String::new(),
     };
-    language.paragraph([description, order_sentence.unwrap_or_default(), role])
+    language.join_sentences([description, order_sentence.unwrap_or_default(), role])
 }

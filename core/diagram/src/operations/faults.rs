@@ -6,7 +6,7 @@ use super::scene::Scene;
 use crate::canvas::Canvas;
 use crate::svg::{Colour, Font, Style};
 use crate::{Recording, Severity, Span, Stop};
-use switchyard_text::{shortened, translate};
+use switchyard_text::{translate, truncate_with_ellipsis};
 
 const FAULTS_MAX: usize = 20;
 const FONT: Font = Font::bold(11.5);
@@ -17,7 +17,7 @@ pub(super) struct Fault<'r> {
     pub row: usize,
 }
 
-/*>>visible_faults*/ pub(super) fn faults<'r>(
+pub(super) fn visible_faults<'r>(
     recording: &'r Recording,
     judged: &JudgedHistory,
     scene: &Scene,
@@ -34,11 +34,11 @@ pub(super) struct Fault<'r> {
 }
 
 impl Fault<'_> {
-    /*>>focus_stop*/ pub fn stop(&self, judged: &JudgedHistory, scene: &Scene, id: usize) -> Stop {
+    pub fn focus_stop(&self, judged: &JudgedHistory, scene: &Scene, id: usize) -> Stop {
         let labels = judged.labels;
         let span = self.span;
         let client = labels.row_heading(scene.rows[self.row]);
-        let text = shortened(span.text.get(labels.language), 300);
+        let text = truncate_with_ellipsis(span.text.get(labels.language), 300);
         let from = labels.time_format.timestamp(span.from);
         let to = labels.time_format.timestamp(span.to);
         let sentence = translate!(
@@ -58,7 +58,7 @@ impl Fault<'_> {
         let from = scene.axis.x(self.span.from);
         let to = scene.axis.x(self.span.to);
         let label = FONT.truncate(
-            &shortened(self.span.text.get(judged.labels.language), 60),
+            &truncate_with_ellipsis(self.span.text.get(judged.labels.language), 60),
             (to - from).max(50.0),
         );
         canvas.boxed_label(

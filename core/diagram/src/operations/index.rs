@@ -18,7 +18,7 @@ pub(crate) struct HistoryIndex {
     /// The colour of each operation's value, independent of the visible time range.
     pub colours: Vec<Colour>,
     /// A map from each write to its fencing token and the operation that acquired the token.
-    /*>>fencing_tokens*/ pub tokens: BTreeMap<usize, (i64, usize)>,
+    pub fencing_tokens: BTreeMap<usize, (i64, usize)>,
     /// The operations that violate the model, starting with the one in the caption's headline.
     pub culprits: Vec<usize>,
     /// The other operations that the caption mentions.
@@ -57,9 +57,9 @@ impl HistoryIndex {
             .cloned()
             .collect();
         if consistency == Consistency::Fencing {
-            index.tokens = tokens(history);
+            index.fencing_tokens = tokens(history);
             // A write has the colour of the grant whose token it carries.
-            for (&write, &(_, grant)) in &index.tokens {
+            for (&write, &(_, grant)) in &index.fencing_tokens {
                 index.colours[write] = index.colours[grant];
             }
         }
@@ -96,7 +96,7 @@ impl HistoryIndex {
                     });
                 }
                 finding
-                    .real_time()
+                    .real_time_edges()
                     .into_iter()
                     .for_each(|(from, to)| self.add_link(Link { from, to, dependency: None }));
             }
@@ -121,7 +121,7 @@ fn colours(history: &History) -> Vec<Colour> {
     for operation in &history.operations {
         let values = keys
             .entry(&operation.key)
-            .or_insert_with(|| [(history.initial_of(&operation.key), Colour::Class7)].into());
+            .or_insert_with(|| [(history.initial_value(&operation.key), Colour::Class7)].into());
         let next = Colour::categorical(values.len() - 1);
         colours.push(
             value(operation).map_or(Colour::Class7, |value| *values.entry(value).or_insert(next)),

@@ -1,8 +1,8 @@
 //! The legend of a picture of operations: its shapes, and what it leaves out.
 
 use super::JudgedHistory;
-use super::bars::{self, Kind};
-use super::plan::RowLayout;
+use super::bars::{self, BarKind};
+use super::row_layout::RowLayout;
 use super::scene::Scene;
 use crate::labels::key_name;
 use crate::window;
@@ -13,14 +13,16 @@ pub(super) fn shapes(judged: &JudgedHistory, scene: &Scene, layout: &RowLayout) 
     let language = judged.labels.language;
     let kinds: BTreeSet<_> = scene.bars.iter().map(|bar| bars::kind(judged, scene, bar)).collect();
     let explain = |kind| match kind {
-        Kind::Mutating => translate!(language, "Filled: changes the state.", "实心：改变状态。"),
-        Kind::ReadOnly => translate!(language, "Outlined: changes nothing.", "空心：不改变状态。"),
-        Kind::Open if scene.violation_time.is_some() => {
+        BarKind::Mutating => translate!(language, "Filled: changes the state.", "实心：改变状态。"),
+        BarKind::ReadOnly => {
+            translate!(language, "Outlined: changes nothing.", "空心：不改变状态。")
+        }
+        BarKind::Pending if scene.violation_time.is_some() => {
             translate!(language, "Dashed: no answer yet at the line.", "虚线框：到红线时尚无应答。")
         }
-        Kind::Open => translate!(language, "Dashed: never answered.", "虚线框：没有应答。"),
-        Kind::Failed => translate!(language, "Struck out: failed.", "斜线：失败。"),
-        Kind::Culprit => translate!(
+        BarKind::Pending => translate!(language, "Dashed: never answered.", "虚线框：没有应答。"),
+        BarKind::Failed => translate!(language, "Struck out: failed.", "斜线：失败。"),
+        BarKind::Culprit => translate!(
             language,
             "Thick red edge: violates the model.",
             "红色粗框：违反一致性模型。"
@@ -40,7 +42,7 @@ pub(super) fn omissions(judged: &JudgedHistory, scene: &Scene) -> Vec<String> {
     let left_out = scene.left_out;
     let key = scene.key.filter(|_| keys > 1).map(key_name);
     let sentences = [
-        (!scene.axis.is_to_scale()).then(|| {
+        (!scene.axis.is_linear()).then(|| {
             translate!(language, "The time axis is not to scale.", "时间轴只保持先后，不按比例。")
         }),
         key.map(|key| {

@@ -22,7 +22,7 @@ pub(super) struct Point {
 }
 
 /// A segment of the band, during which the object has one value.
-/*>>BandSegment*/ pub(super) struct Interval {
+pub(super) struct BandSegment {
     pub from: f64,
     pub colour: Colour,
     /// The candidate labels, longest first: the state with its key, and without.
@@ -32,7 +32,7 @@ pub(super) struct Point {
 /// Returns `verdict` with its order stripped of the reads that are answered after the mismatched
 /// operation. The search includes them because they fit, but their results are unknown at the time
 /// of the violation, and the order is valid without them.
-/*>>without_reads_after_violation*/ pub(crate) fn up_to_mismatch(history: &History, verdict: &Verdict) -> Verdict {
+pub(crate) fn without_reads_after_violation(history: &History, verdict: &Verdict) -> Verdict {
     let mut verdict = verdict.clone();
     if let Some(violation_time) =
         verdict.misfit.as_ref().and_then(|mismatch| history.operations[mismatch.operation].answered)
@@ -92,12 +92,12 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
 
 /// Replays the verdict's order and returns the segments of the band. Sets the entry in `colours` of
 /// each read-only operation to the colour of the state that it observes.
-/*>>value_band*/ pub(super) fn band(
+pub(super) fn value_band(
     judged: &JudgedHistory,
     scene: &Scene,
     points: &[Point],
     colours: &mut [Colour],
-) -> Vec<Interval> {
+) -> Vec<BandSegment> {
     let history = judged.labels.history;
     let Some(key) = scene.key.filter(|_| history.model != Model::Transactions) else {
         return Vec::new();
@@ -113,12 +113,15 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
     }) else {
         return Vec::new();
     };
-    let segment = |from, colour, state: &Value| Interval {
+    let segment = |from, colour, state: &Value| BandSegment {
         from,
         colour,
-        labels: [judged.labels.state(key, state), judged.labels.state(&Value::Nil, state)],
+        labels: [
+            judged.labels.state_label(key, state),
+            judged.labels.state_label(&Value::Nil, state),
+        ],
     };
-    let mut state = history.start(key);
+    let mut state = history.initial_state(key);
     let mut colour = Colour::Class7;
     let first_visible = order.partition_point(|(_, at)| *at < scene.window.0);
     for &(operation, _) in &order[..first_visible] {
@@ -150,7 +153,7 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
             match point {
                 Some(_) => band.push(segment(from, colour, &state)),
                 None if from - last < 1.0 && band[band.len() - 1].labels[0].is_empty() => {}
-                None => band.push(Interval { from, colour, labels: Default::default() }),
+                None => band.push(BandSegment { from, colour, labels: Default::default() }),
             }
         } else if let Some(point) = point {
             colours[point.bar] = colour;
@@ -159,7 +162,7 @@ pub(super) fn points(judged: &JudgedHistory, scene: &Scene) -> Vec<Point> {
     band
 }
 
-pub(super) fn draw_band(canvas: &mut Canvas, band: &[Interval], name: &str, area: Area) {
+pub(super) fn draw_band(canvas: &mut Canvas, band: &[BandSegment], name: &str, area: Area) {
     let font = Font::bold(12.0);
     let middle = area.middle().1;
     canvas.text((0.0, middle), ROW_FONT, Colour::Text, &ROW_FONT.truncate(name, area.x - 8.0));
@@ -180,7 +183,7 @@ pub(super) fn draw_band(canvas: &mut Canvas, band: &[Interval], name: &str, area
 }
 
 pub(super) fn draw_number(canvas: &mut Canvas, middle: (f64, f64), number: usize) {
-    let area = Area::around(middle, number_width(number), NUMBER_HEIGHT);
+    let area = Area::centred_at(middle, number_width(number), NUMBER_HEIGHT);
     canvas.rect(area, NUMBER_HEIGHT / 2.0, Style::fill(Colour::Text));
     canvas.centred_text(middle, NUMBER_FONT, Colour::Panel, &number.to_string());
     canvas.reserve(area);

@@ -43,7 +43,7 @@ impl<'h> Scene<'h> {
     pub fn new(judged: &JudgedHistory<'h>, options: &Options, width: f64) -> Self {
         let operations = &judged.labels.history.operations;
         let index = judged.index;
-        let key = judged.key(options);
+        let key = judged.shown_key(options);
         let is_shown = |&operation: &usize| key.is_none_or(|key| operations[operation].key == *key);
         let candidates: Vec<_> = (0..operations.len()).filter(is_shown).collect();
         let mut starts: Vec<_> =
@@ -51,10 +51,14 @@ impl<'h> Scene<'h> {
         starts.sort_unstable();
         let ends = candidates.iter().map(|&operation| end_time(&operations[operation]));
         let full_range = (starts[0], ends.fold(starts[0], i64::max));
-        let budget =
-            WindowBudget { show_all_max: 120, page_size: super::page_size(width), max: BARS_MAX };
-        let focus = if index.culprits.iter().any(is_shown) { judged.focus() } else { Vec::new() };
-        let window = budget.window(&starts, full_range, &focus, options.window);
+        let budget = WindowBudget {
+            show_all_max: 120,
+            page_size: super::page_size(width),
+            requested_max: BARS_MAX,
+        };
+        let focus =
+            if index.culprits.iter().any(is_shown) { judged.focus_times() } else { Vec::new() };
+        let window = budget.choose_window(&starts, full_range, &focus, options.window);
 
         let mut order_positions = vec![None; operations.len()];
         for (position, point) in
@@ -103,13 +107,13 @@ impl<'h> Scene<'h> {
         let left_out = in_window.len() - visible.len();
         let mut scene =
             Self { key, window, full_range, rows, bars, left_out, axis, violation_time };
-        scene.extend_open_bars(operations);
+        scene.set_bar_extents(operations);
         scene
     }
 
     /// Sets the horizontal extent of each bar. The bar of an unanswered operation extends to its
     /// client's next bar, or to the edge.
-    /*>>set_bar_extents*/ fn extend_open_bars(&mut self, operations: &[Operation]) {
+    fn set_bar_extents(&mut self, operations: &[Operation]) {
         let mut next = BTreeMap::new();
         for bar in self.bars.iter_mut().rev() {
             let operation = &operations[bar.operation];
@@ -162,7 +166,7 @@ fn axis(judged: &JudgedHistory, shown: &[usize], window: (i64, i64), edges: (f64
         .iter()
         .map(|&index| [operations[index].called, end_time(&operations[index])])
         .collect();
-    let to_scale = Axis::to_scale(window, edges);
+    let to_scale = Axis::linear(window, edges);
     let even = Axis::evenly_spaced(&intervals, window, edges);
     let min_width =
         if judged.labels.shows_keys || judged.labels.history.model == Model::Transactions {

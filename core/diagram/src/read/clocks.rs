@@ -5,16 +5,16 @@
 //! clock of another newly learned event already covers it. The time of an event is the length of
 //! the longest causal chain that leads to it.
 
-use super::{error, sanitised};
-use crate::{Mark, Message, Recording, Scale, Severity, Text, text};
+use super::{error_at, sanitised};
+use crate::{Mark, Message, Recording, Severity, Text, TimeScale, text};
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
-use switchyard_history::{Error, Place};
+use switchyard_history::{Error, SourcePosition};
 
 /// The maximum number of messages inferred for one receiving event.
 const SENDERS_MAX: usize = 16;
 
-/*>>VectorClock*/ pub(super) type Clock = BTreeMap<String, u64>;
+pub(super) type VectorClock = BTreeMap<String, u64>;
 
 /// The events of a log, collected during parsing.
 #[derive(Default)]
@@ -33,7 +33,7 @@ struct Event {
     /// The sum of the clock's entries, which is greater than that of every causally earlier event.
     clock_sum: u128,
     text: String,
-    position: Place,
+    position: SourcePosition,
 }
 
 impl Event {
@@ -48,12 +48,12 @@ impl Log {
     pub fn push(
         &mut self,
         name: &str,
-        clock: Clock,
+        clock: VectorClock,
         text: String,
-        position: Place,
+        position: SourcePosition,
     ) -> Result<(), Error> {
         let Some(&local_count) = clock.get(name) else {
-            return Err(error(
+            return Err(error_at(
                 position,
                 format!("the clock lacks its own host: expected a count for {}", sanitised(name)),
             ));
@@ -69,7 +69,7 @@ impl Log {
         if let Some(first) = self.by_count.insert((host, local_count), self.events.len()) {
             let name = sanitised(name);
             let line = self.events[first].position.line;
-            return Err(error(
+            return Err(error_at(
                 position,
                 format!(
                     "{name} has counted {local_count} in line {line} already: expected each count once"
@@ -82,7 +82,7 @@ impl Log {
     }
 
     pub fn into_recording(self) -> Result<Recording, Error> {
-        let mut recording = Recording { scale: Scale::Steps, ..Recording::default() };
+        let mut recording = Recording { scale: TimeScale::Steps, ..Recording::default() };
         let names: BTreeMap<_, _> =
             self.host_indices.iter().map(|(name, host_index)| (*host_index, name)).collect();
         let mut lanes = BTreeMap::new();
@@ -106,7 +106,7 @@ impl Log {
             let causes = || previous.iter().chain(&senders);
             if let Some(&cause) = causes().find(|&&cause| !is_after(event, &self.events[cause])) {
                 let line = self.events[cause].position.line;
-                return Err(error(
+                return Err(error_at(
                     event.position,
                     format!(
                         "this event follows that of line {line}: expected a later clock than there"

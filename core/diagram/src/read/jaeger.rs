@@ -4,8 +4,8 @@
 //! Spans are converted to the records of [`otlp`]. Jaeger's times are in microseconds. Only the
 //! `span.kind` tag and error tags are read.
 
-use super::otlp::{self, Event, Record, Time};
-use super::{START, error, json_error, sanitised};
+use super::otlp::{self, Event, SpanRecord, Time};
+use super::{START_OF_FILE, error_at, json_error, sanitised};
 use crate::Recording;
 use serde_json::{Value, json};
 use switchyard_history::Error;
@@ -20,7 +20,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
     let mut services = Vec::new();
     let mut records = Vec::new();
     for document in serde_json::Deserializer::from_str(text).into_iter::<Value>() {
-        let document = document.map_err(|cause| json_error(text, START, &cause))?;
+        let document = document.map_err(|cause| json_error(text, START_OF_FILE, &cause))?;
         let traces = document.get("data").unwrap_or(&document);
         for trace in traces.as_array().map_or(std::slice::from_ref(traces), Vec::as_slice) {
             for span in items(&trace["spans"]) {
@@ -33,14 +33,14 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
             }
         }
     }
-    otlp::recording(&services, records)
+    otlp::recording_from_spans(&services, records)
 }
 
-fn record(span: &Value) -> Result<Record, Error> {
+fn record(span: &Value) -> Result<SpanRecord, Error> {
     let id = str_or_empty(&span["spanID"]).to_owned();
     let Some(start) = nanoseconds(&span["startTime"]) else {
-        return Err(error(
-            START,
+        return Err(error_at(
+            START_OF_FILE,
             format!("span {} has no startTime: expected microseconds since 1970", sanitised(&id)),
         ));
     };
@@ -49,18 +49,19 @@ fn record(span: &Value) -> Result<Record, Error> {
         .iter()
         .find(|reference| reference["refType"] == "CHILD_OF")
         .or(references.first());
-    let tag = |key| field(&span["tags"], key);
+    let tag = |key| tag_value(&span["tags"], key);
     let is_error =
         tag("error") == true || tag("error") == "true" || tag("otel.status_code") == "ERROR";
     let event = |log: &Value| {
-        let name =
-            ["event", "message"].into_iter().find_map(|key| field(&log["fields"], key).as_str());
+        let name = ["event", "message"]
+            .into_iter()
+            .find_map(|key| tag_value(&log["fields"], key).as_str());
         Some(Event {
             time: Time(nanoseconds(&log["timestamp"])?),
             name: name.unwrap_or("log").to_owned(),
         })
     };
-    Ok(Record {
+    Ok(SpanRecord {
         trace: str_or_empty(&span["traceID"]).to_owned(),
         id,
         parent: Some(
@@ -85,7 +86,7 @@ fn str_or_empty(text: &Value) -> &str {
 }
 
 /// Returns the value of `key` in a list of tags, or null.
-/*>>tag_value*/ fn field<'v>(tags: &'v Value, key: &str) -> &'v Value {
+fn tag_value<'v>(tags: &'v Value, key: &str) -> &'v Value {
     static NULL: Value = Value::Null;
     items(tags).iter().find(|tag| tag["key"] == key).map_or(&NULL, |tag| &tag["value"])
 }

@@ -4,14 +4,14 @@
 //! service implies a request message. If that parent is a client span that outlasts the child, the
 //! child's end implies the reply. Attributes and links are ignored.
 
-use super::{START, error, json_error, sanitised};
-use crate::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
+use super::{START_OF_FILE, error_at, json_error, sanitised};
+use crate::{Mark, Message, Recording, Severity, Span, Text, TimeScale, text};
 use serde::Deserialize;
 use serde_json::Value;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_history::Error;
-use switchyard_text::count;
+use switchyard_text::count_with_noun;
 
 // The numeric values of OTLP's enums.
 pub(super) const STATUS_CODE_ERROR: i64 = 2;
@@ -43,11 +43,11 @@ struct ResourceSpans {
 #[derive(Deserialize)]
 struct ScopeSpans {
     #[serde(default)]
-    spans: Vec<Record>,
+    spans: Vec<SpanRecord>,
 }
 
 #[derive(Deserialize)]
-/*>>SpanRecord*/ pub(super) struct Record {
+pub(super) struct SpanRecord {
     #[serde(default, rename = "traceId", alias = "trace_id")]
     pub trace: String,
     #[serde(default, rename = "spanId", alias = "span_id")]
@@ -116,7 +116,7 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
     let mut records = Vec::new();
     for export in serde_json::Deserializer::from_str(text).into_iter::<Export>() {
         let Export { resources, result } =
-            export.map_err(|cause| json_error(text, START, &cause))?;
+            export.map_err(|cause| json_error(text, START_OF_FILE, &cause))?;
         for resource in
             resources.into_iter().chain(result.into_iter().flat_map(|result| result.resources))
         {
@@ -127,28 +127,30 @@ pub(super) fn read(text: &str) -> Result<Recording, Error> {
                     .flat_map(|scope| scope.spans)
                     .map(|record| (services.len(), record)),
             );
-            services.push(service(&resource.resource));
+            services.push(service_name(&resource.resource));
         }
     }
-    recording(&services, records)
+    recording_from_spans(&services, records)
 }
 
 /// Builds a recording from spans, each paired with the index of its service in `services`.
-/*>>recording_from_spans*/ pub(super) fn recording(
+pub(super) fn recording_from_spans(
     services: &[String],
-    mut records: Vec<(usize, Record)>,
+    mut records: Vec<(usize, SpanRecord)>,
 ) -> Result<Recording, Error> {
     let last = records
         .iter()
         .map(|(_, record)| record.end.map_or(0, |end| end.0).max(record.start.0))
         .max();
-    let end = |record: &Record| {
+    let end = |record: &SpanRecord| {
         record.end.map(|end| end.0).or(last).unwrap_or_default().max(record.start.0)
     };
     records.sort_by_key(|(_, record)| (record.start.0, Reverse(end(record))));
-    let (_, first_record) = records.first().ok_or_else(|| error(START, "there is no span here: expected a trace"))?;
-let origin = first_record.start.0;
-    let mut recording = Recording { scale: Scale::Nanoseconds, ..Recording::default() };
+    let (_, first_record) = records
+        .first()
+        .ok_or_else(|| error_at(START_OF_FILE, "there is no span here: expected a trace"))?;
+    let origin = first_record.start.0;
+    let mut recording = Recording { scale: TimeScale::Nanoseconds, ..Recording::default() };
     let mut lanes = BTreeMap::new();
     for (service, record) in &records {
         let lane = *lanes.entry(&services[*service]).or_insert_with(|| {
@@ -168,7 +170,7 @@ let origin = first_record.start.0;
             Text::untranslated(name)
         };
         if record.end.is_none() {
-            text = Text { en: text.en + Span::NO_END, zh: text.zh + "（未结束）" };
+            text = Text { en: text.en + Span::UNFINISHED_SUFFIX, zh: text.zh + "（未结束）" };
         }
         recording.spans.push(Span {
             lane,
@@ -193,8 +195,8 @@ let origin = first_record.start.0;
     recording.marks.sort_by_key(|mark| mark.at);
     let spans = records.len();
     let traces = records.iter().map(|record| &record.trace).collect::<BTreeSet<_>>().len();
-    let spans_text = count(spans, "span");
-    let traces_text = count(traces, "trace");
+    let spans_text = count_with_noun(spans, "span");
+    let traces_text = count_with_noun(traces, "trace");
     recording.facts.push(Text {
         en: format!("{spans_text} in {traces_text}. Times count from the first span, and messages are inferred from parent spans."),
         zh: format!("{traces} 条追踪，共 {spans} 个跨度。时间从第一个跨度算起，消息由父子关系推出。"),
@@ -202,7 +204,7 @@ let origin = first_record.start.0;
     Ok(recording)
 }
 
-/*>>service_name*/ fn service(resource: &Value) -> String {
+fn service_name(resource: &Value) -> String {
     let mut attributes = resource["attributes"].as_array().into_iter().flatten();
     let value = attributes
         .find(|attribute| attribute["key"] == "service.name")
@@ -216,7 +218,7 @@ let origin = first_record.start.0;
 
 /// Infers messages from parent and child spans in different services. No message arrives before it
 /// is sent, even if the services' clocks disagree.
-fn messages(records: &[Record], spans: &[Span]) -> Vec<Message> {
+fn messages(records: &[SpanRecord], spans: &[Span]) -> Vec<Message> {
     let pairs = || records.iter().zip(spans);
     let by_id: BTreeMap<_, _> =
         pairs().map(|(record, span)| ((&record.trace, &record.id), (record, span))).collect();

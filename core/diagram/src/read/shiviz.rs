@@ -8,15 +8,17 @@
 //! A banner such as `=== Execution #2 ===` separates executions only if a host's counter restarts
 //! after it. GoVector writes a banner into the file of each host, and those files are concatenated.
 
-use super::clocks::{Clock, Log};
-use super::expression::{Expression, WORK_MAX};
-use super::{START, Selection, error, json_error, position_at, sanitised, skipped_lines_note};
+use super::budgeted_regex::{BudgetedRegex, MATCH_COST_MAX};
+use super::clocks::{Log, VectorClock};
+use super::{
+    LogSelection, START_OF_FILE, error_at, json_error, position_at, sanitised, skipped_lines_note,
+};
 use crate::{Recording, text};
 use regex_lite::Regex;
 use serde_json::Value;
 use std::collections::BTreeSet;
 use std::ops::Range;
-use switchyard_history::{Error, Place};
+use switchyard_history::{Error, SourcePosition};
 
 /// The number of leading lines that are searched for a vector clock to detect the format.
 const HEAD_LINES_MAX: usize = 200;
@@ -27,9 +29,9 @@ const SWITCHYARD_EXPRESSION: &str = r"(?<event>.+)\n(?<host>\S*) (?<clock>{.*})"
 
 struct Event {
     host: String,
-    clock: Clock,
+    clock: VectorClock,
     text: String,
-    position: Place,
+    position: SourcePosition,
     /// The lines that the event occupies, counted from 0.
     lines: Range<usize>,
 }
@@ -54,7 +56,7 @@ pub(super) fn is_log(text: &str) -> bool {
         || text.lines().take(HEAD_LINES_MAX).any(has_clock)
 }
 
-pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error> {
+pub(super) fn read(text: &str, selection: &LogSelection) -> Result<Recording, Error> {
     let lines: Vec<_> = text.lines().collect();
     let parsed = match selection
         .pattern
@@ -68,8 +70,8 @@ pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error
         None => Parsed { events: parse_by_layout(&lines)?, ..Parsed::default() },
     };
     if parsed.events.is_empty() {
-        return Err(error(
-            START,
+        return Err(error_at(
+            START_OF_FILE,
             "no event matches: expected an expression that fits the lines below it",
         ));
     }
@@ -78,7 +80,10 @@ pub(super) fn read(text: &str, selection: &Selection) -> Result<Recording, Error
     let count = executions.len();
     let number = selection.execution.saturating_add(1);
     if number > count {
-        return Err(error(START, format!("there is no execution {number}: expected 1 to {count}")));
+        return Err(error_at(
+            START_OF_FILE,
+            format!("there is no execution {number}: expected 1 to {count}"),
+        ));
     }
     let mut log = Log::default();
     for Event { host, clock, text, position, .. } in executions.swap_remove(selection.execution) {
@@ -151,8 +156,11 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
     let first = lines.iter().position(|line| !line.trim().is_empty() && !is_banner(line));
     for (number, line) in lines.iter().enumerate() {
         let Some((host, json)) = split_host(line) else { continue };
-        let position =
-            position_at(line, Place { line: number + 1, column: 1 }, line.len() - json.len());
+        let position = position_at(
+            line,
+            SourcePosition { line: number + 1, column: 1 },
+            line.len() - json.len(),
+        );
         // An event's text may contain JSON too, so a parse error counts only if the JSON looks like
         // a clock.
         let is_clock =
@@ -188,12 +196,15 @@ fn parse_by_layout(lines: &[&str]) -> Result<Vec<Event>, Error> {
 
 fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
     let lines_per_event = (pattern.matches("\\n").count() + 1).min(EVENT_LINES_MAX);
-    let expression = Expression::new(pattern, START)?;
-    let mut budget = WORK_MAX;
+    let expression = BudgetedRegex::new(pattern, START_OF_FILE)?;
+    let mut budget = MATCH_COST_MAX;
     let is_missing =
         |group: &&str| !expression.regex.capture_names().any(|name| name == Some(group));
     if let Some(group) = ["host", "clock", "event"].into_iter().find(is_missing) {
-        return Err(error(START, format!("the expression lacks a group: expected (?<{group}>…)")));
+        return Err(error_at(
+            START_OF_FILE,
+            format!("the expression lacks a group: expected (?<{group}>…)"),
+        ));
     }
     let lines_from =
         |number: usize| lines[number..lines.len().min(number + lines_per_event)].join("\n");
@@ -206,9 +217,9 @@ fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
         // A file that was put together by hand may lack the second line.
         let is_blank = second.trim().is_empty();
         let excerpt = lines_from(1);
-        if is_blank || !expression.charge(&excerpt, &mut budget)?.is_match(&excerpt) {
+        if is_blank || !expression.charge_for_match(&excerpt, &mut budget)?.is_match(&excerpt) {
             delimiter = (!is_blank)
-                .then(|| Expression::new(second, Place { line: 2, column: 1 }))
+                .then(|| BudgetedRegex::new(second, SourcePosition { line: 2, column: 1 }))
                 .transpose()?;
             parsed.header_lines = 2;
         }
@@ -217,11 +228,11 @@ fn parse_by_expression(lines: &[&str], pattern: &str) -> Result<Parsed, Error> {
     while let Some(line) = lines.get(number) {
         let excerpt = lines_from(number);
         if delimiter.as_ref().map_or(Ok(false), |separator| {
-            separator.charge(line, &mut budget).map(|regex| regex.is_match(line))
+            separator.charge_for_match(line, &mut budget).map(|regex| regex.is_match(line))
         })? {
             parsed.delimiters.push(number);
         } else if let Some(event) =
-            event_at(expression.charge(&excerpt, &mut budget)?, &excerpt, number)?
+            event_at(expression.charge_for_match(&excerpt, &mut budget)?, &excerpt, number)?
         {
             number = event.lines.end - 1;
             parsed.events.push(event);
@@ -242,7 +253,8 @@ fn event_at(expression: &Regex, excerpt: &str, number: usize) -> Result<Option<E
     else {
         return Ok(None);
     };
-    let position = position_at(excerpt, Place { line: number + 1, column: 1 }, json.start());
+    let position =
+        position_at(excerpt, SourcePosition { line: number + 1, column: 1 }, json.start());
     // TLA+ traces have their clocks within strings.
     let json = json.as_str().replace("\\\"", "\"");
     let clock = serde_json::from_str(&json).map_err(|cause| json_error(&json, position, &cause))?;
@@ -267,8 +279,8 @@ fn split_host(line: &str) -> Option<(&str, &str)> {
 }
 
 /// Parses a clock at the start of `json`, and returns it with the remaining text.
-fn parse_clock(json: &str) -> Result<(Clock, &str), serde_json::Error> {
-    let mut values = serde_json::Deserializer::from_str(json).into_iter::<Clock>();
+fn parse_clock(json: &str) -> Result<(VectorClock, &str), serde_json::Error> {
+    let mut values = serde_json::Deserializer::from_str(json).into_iter::<VectorClock>();
     let clock = values.next().transpose()?.unwrap_or_default();
     Ok((clock, &json[values.byte_offset()..]))
 }

@@ -14,7 +14,7 @@ impl Area {
         Self { x, y, width, height }
     }
 
-    /*>>centred_at*/ pub fn around((x, y): (f64, f64), width: f64, height: f64) -> Self {
+    pub fn centred_at((x, y): (f64, f64), width: f64, height: f64) -> Self {
         Self { x: x - width / 2.0, y: y - height / 2.0, width, height }
     }
 

@@ -1,6 +1,8 @@
 //! A builder for SVG shapes and text with named colours.
 
-use super::{Anchor, Area, Colour, ColourScheme, Element, Style, TextStyle, escaped, number};
+use super::{
+    Anchor, Area, Colour, ColourScheme, Element, Style, TextStyle, escape_xml, svg_number,
+};
 use std::collections::BTreeSet;
 use std::fmt::Write as _;
 
@@ -11,7 +13,7 @@ pub const FONT_FAMILY: &str = "Inter, -apple-system, 'Segoe UI', Roboto, 'Helvet
 
 /// A collector of SVG elements, in painting order.
 pub struct SvgBuilder {
-    /*>>palette*/ paint: fn(Colour) -> &'static str,
+    palette: fn(Colour) -> &'static str,
     /// The colour scheme of a standalone file. If set, elements get CSS classes, through which a
     /// page or a print style can recolour them.
     colour_scheme: Option<ColourScheme>,
@@ -23,14 +25,14 @@ pub struct SvgBuilder {
 impl SvgBuilder {
     /// Creates a builder for a standalone file, which [`SvgBuilder::finish`] returns.
     pub fn new(colour_scheme: ColourScheme) -> Self {
-        Self { colour_scheme: Some(colour_scheme), ..Self::with_palette(colour_scheme.paint()) }
+        Self { colour_scheme: Some(colour_scheme), ..Self::with_palette(colour_scheme.palette()) }
     }
 
     /// Creates a builder that resolves colours with `paint`, such as [`Colour::variable`], and
     /// emits no CSS classes.
     pub fn with_palette(paint: fn(Colour) -> &'static str) -> Self {
         Self {
-            paint,
+            palette: paint,
             colour_scheme: None,
             elements: Vec::new(),
             fills: BTreeSet::new(),
@@ -48,7 +50,7 @@ impl SvgBuilder {
             ("rx", radius),
         ];
         // Square corners need no `rx`, the last attribute.
-self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
+        self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
     }
 
     pub fn circle(&mut self, x: f64, y: f64, radius: f64, style: Style) {
@@ -73,8 +75,8 @@ self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
                 data,
                 "{}{} {}",
                 if data.is_empty() { 'M' } else { 'L' },
-                number(*x),
-                number(*y)
+                svg_number(*x),
+                svg_number(*y)
             );
         }
         self.path(&data, style);
@@ -82,7 +84,7 @@ self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
 
     /// Draws a cubic Bézier curve.
     pub fn curve(&mut self, points: [(f64, f64); 4], style: Style) {
-        let [a, b, c, d] = points.map(|(x, y)| format!("{} {}", number(x), number(y)));
+        let [a, b, c, d] = points.map(|(x, y)| format!("{} {}", svg_number(x), svg_number(y)));
         self.path(&format!("M{a}C{b} {c} {d}"), style);
     }
 
@@ -107,7 +109,14 @@ self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
                 if offset < width { (x + offset, y) } else { (x + width, y + offset - width) };
             let (x2, y2) =
                 if offset < height { (x, y + offset) } else { (x + offset - height, y + height) };
-            let _ = write!(data, "M{} {}L{} {}", number(x1), number(y1), number(x2), number(y2));
+            let _ = write!(
+                data,
+                "M{} {}L{} {}",
+                svg_number(x1),
+                svg_number(y1),
+                svg_number(x2),
+                svg_number(y2)
+            );
             offset += step;
         }
         self.path(&data, style);
@@ -139,33 +148,33 @@ self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
             text,
             at,
             text_style,
-            Style::fill(text_style.colour).edge(background, 3.0),
+            Style::fill(text_style.colour).with_outline(background, 3.0),
         );
     }
 
     /// Wraps the output of `draw` in a group that is translated by `(x, y)` and scaled by `scale`.
     pub fn transformed(&mut self, x: f64, y: f64, scale: f64, draw: impl FnOnce(&mut Self)) {
-        let mut transform = format!("translate({} {})", number(x), number(y));
+        let mut transform = format!("translate({} {})", svg_number(x), svg_number(y));
         if scale != 1.0 {
-            let _ = write!(transform, " scale({}e-2)", number(scale * 100.0));
+            let _ = write!(transform, " scale({}e-2)", svg_number(scale * 100.0));
         }
-        self.within(Element::new("g").with("transform", transform), draw);
+        self.with_parent(Element::new("g").with("transform", transform), draw);
     }
 
     /// Wraps the output of `draw` in a link to `address`.
     pub fn linked(&mut self, address: &str, draw: impl FnOnce(&mut Self)) {
-        self.within(Element::new("a").with("href", address), draw);
+        self.with_parent(Element::new("a").with("href", address), draw);
     }
 
     /// Adds `parent`, with the output of `draw` appended to its children.
-    /*>>with_parent*/ pub fn within(&mut self, parent: Element, draw: impl FnOnce(&mut Self)) {
-        let first = self.count();
+    pub fn with_parent(&mut self, parent: Element, draw: impl FnOnce(&mut Self)) {
+        let first = self.element_count();
         draw(self);
         self.group_from(first, parent);
     }
 
     /// Returns the number of top-level elements so far, for [`SvgBuilder::group_from`].
-    /*>>element_count*/ pub fn count(&self) -> usize {
+    pub fn element_count(&self) -> usize {
         self.elements.len()
     }
 
@@ -176,7 +185,7 @@ self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
     }
 
     /// Removes and returns all elements.
-    /*>>take_elements*/ pub fn take(&mut self) -> Vec<Element> {
+    pub fn take_elements(&mut self) -> Vec<Element> {
         std::mem::take(&mut self.elements)
     }
 
@@ -192,15 +201,15 @@ self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
     ) -> String {
         self.rect([0.0, 0.0, width, height], 0.0, Style::fill(background));
         self.elements.rotate_right(1);
-        let w = number(width);
-        let h = number(height);
+        let w = svg_number(width);
+        let h = svg_number(height);
         let colour_scheme = self.colour_scheme.unwrap_or_default().class_name();
         let mut svg = format!(
             "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"switchyard-{colour_scheme}\" width=\"{w}\" height=\"{h}\" \
              viewBox=\"0 0 {w} {h}\" role=\"img\" xml:lang=\"{lang}\" font-family=\"{FONT_FAMILY}\">\n\
              <title>{}</title>\n<desc>{}</desc>\n",
-            escaped(title),
-            escaped(description)
+            escape_xml(title),
+            escape_xml(description)
         );
         if let Some(colour_scheme) = self.colour_scheme {
             svg += &format!(
@@ -223,9 +232,9 @@ self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
             return;
         }
         text = text
-            .with("x", number(x))
-            .with("y", number(y))
-            .with("font-size", number(text_style.size));
+            .with("x", svg_number(x))
+            .with("y", svg_number(y))
+            .with("font-size", svg_number(text_style.size));
         if text_style.bold {
             text = text.with("font-weight", "600");
         }
@@ -238,7 +247,7 @@ self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
     }
 
     fn shape(&mut self, name: &'static str, geometry: &[(&'static str, f64)], style: Style) {
-        let attributes = geometry.iter().map(|(name, value)| (*name, number(*value))).collect();
+        let attributes = geometry.iter().map(|(name, value)| (*name, svg_number(*value))).collect();
         self.add(Element { attributes, ..Element::new(name) }, style);
     }
 
@@ -259,19 +268,19 @@ self.shape("rect", &geometry[..if radius > 0.0 { 5 } else { 4 }], style);
             self.fills.extend(style.fill);
             self.strokes.extend(style.stroke);
         }
-        set("fill", style.fill.map_or("none", self.paint).to_owned());
+        set("fill", style.fill.map_or("none", self.palette).to_owned());
         if style.fill.is_some() && style.fill_opacity < 1.0 {
-            set("fill-opacity", number(style.fill_opacity));
+            set("fill-opacity", svg_number(style.fill_opacity));
         }
         if let Some(colour) = style.stroke {
-            set("stroke", (self.paint)(colour).to_owned());
-            set("stroke-width", number(style.width));
+            set("stroke", (self.palette)(colour).to_owned());
+            set("stroke-width", svg_number(style.width));
             if !style.dash.is_empty() {
                 set("stroke-dasharray", style.dash.to_owned());
             }
         }
         if style.opacity < 1.0 {
-            set("opacity", number(style.opacity));
+            set("opacity", svg_number(style.opacity));
         }
         self.elements.push(element);
     }

@@ -30,7 +30,7 @@ impl ColourScheme {
     }
 
     /// Returns a function that maps each colour to its hex code in this scheme.
-    /*>>palette*/ pub fn paint(self) -> fn(Colour) -> &'static str {
+    pub fn palette(self) -> fn(Colour) -> &'static str {
         match self {
             Self::Light => |colour| colour.hex(Self::Light),
             Self::Dark => |colour| colour.hex(Self::Dark),
@@ -71,7 +71,9 @@ impl ColourScheme {
 
 macro_rules! colours {
     ($($name:ident $key:literal $token:literal $light:literal $dark:literal $print:literal;)*) => {
-        /// A colour, named by its role. `Ground` is the page's background, `Soft` secondary text, `Strong` a prominent line, a `Wash` a pale fill, and `OnTerm` and `OnClass` text on those colours.
+        /// A colour, named by its role. `Ground` is the page's background, `Soft` secondary text,
+        /// `Strong` a prominent line, a `Wash` a pale fill, and `OnTerm` and `OnClass` text on
+        /// those colours.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         pub enum Colour { $($name),* }
 
@@ -146,7 +148,7 @@ colours! {
 
 impl Colour {
     /// Returns the colour of a consensus term, cycling through six colours. Term 0 is grey.
-    /*>>for_term*/ pub fn term(term: u64) -> Self {
+    pub fn for_term(term: u64) -> Self {
         const TERMS: [Colour; 6] = [
             Colour::Term0,
             Colour::Term1,
@@ -162,7 +164,7 @@ impl Colour {
     }
 
     /// Returns the colour of a task class.
-    /*>>for_class*/ pub fn class(class: u16) -> Self {
+    pub fn for_class(class: u16) -> Self {
         const CLASSES: [Colour; 8] = [
             Colour::Class0,
             Colour::Class1,

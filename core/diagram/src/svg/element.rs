@@ -34,20 +34,20 @@ impl Element {
     pub fn write(&self, out: &mut String) {
         let _ = write!(out, "<{}", self.name);
         for (name, value) in &self.attributes {
-            let _ = write!(out, " {name}=\"{}\"", escaped(value));
+            let _ = write!(out, " {name}=\"{}\"", escape_xml(value));
         }
         if self.text.is_empty() && self.children.is_empty() {
             return out.push_str("/>\n");
         }
         out.push_str(if self.children.is_empty() { ">" } else { ">\n" });
-        out.push_str(&escaped(&self.text));
+        out.push_str(&escape_xml(&self.text));
         self.children.iter().for_each(|child| child.write(out));
         let _ = writeln!(out, "</{}>", self.name);
     }
 }
 
 /// Formats `value` for SVG, rounded to two decimals and without trailing zeros.
-/*>>svg_number*/ pub fn number(value: f64) -> String {
+pub fn svg_number(value: f64) -> String {
     let hundredths = (value * 100.0).round() as i64;
     let sign = if hundredths < 0 { "-" } else { "" };
     let hundredths = hundredths.unsigned_abs();
@@ -60,7 +60,7 @@ impl Element {
 
 /// Escapes `text` for an SVG or HTML element or attribute, on one line. Characters that XML forbids
 /// become U+FFFD.
-/*>>escape_xml*/ pub fn escaped(text: &str) -> String {
+pub fn escape_xml(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for character in text.chars() {
         match character {
@@ -77,19 +77,25 @@ impl Element {
     out
 }
 
+/// The older name of [`escape_xml`].
+pub use self::escape_xml as escaped;
+
 #[cfg(test)]
 mod tests {
     use super::*;
 
     #[test]
     fn escaped_replaces_markup_and_control_characters() {
-        assert_eq!(escaped("<b a=\"1\">&'\u{1}\n"), "&lt;b a=&quot;1&quot;&gt;&amp;&#39;\u{fffd} ");
+        assert_eq!(
+            escape_xml("<b a=\"1\">&'\u{1}\n"),
+            "&lt;b a=&quot;1&quot;&gt;&amp;&#39;\u{fffd} "
+        );
     }
 
     #[test]
     fn numbers_are_short_and_never_exponents() {
         assert_eq!(
-            [0.1 + 0.2, -0.001, 12.046, 1e7, -3.5].map(number),
+            [0.1 + 0.2, -0.001, 12.046, 1e7, -3.5].map(svg_number),
             ["0.3", "0", "12.05", "10000000", "-3.5"]
         );
     }

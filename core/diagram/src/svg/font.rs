@@ -3,7 +3,7 @@
 //! The widths are those of a wide sans-serif typeface, so text that is estimated to fit also fits
 //! in the common ones.
 
-use switchyard_text::is_wide;
+use switchyard_text::is_full_width;
 
 /// Size and weight of a text.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -58,7 +58,7 @@ impl Font {
     pub fn wrap_evenly(self, text: &str, max_width: f64, max_lines: usize) -> Vec<String> {
         let lines = self.wrap(text, max_width, max_lines);
         let longest_word = text
-            .split(|ch| ch == ' ' || is_wide(ch))
+            .split(|ch| ch == ' ' || is_full_width(ch))
             .map(|word| self.width(word))
             .fold(0.0, f64::max);
         let balanced = self.wrap(
@@ -80,7 +80,7 @@ impl Font {
             let is_unit = previous.is_ascii_digit()
                 && [" ms", " µs", " ns"].iter().any(|unit| text[offset..].starts_with(unit));
             if offset > 0
-                && (ch == ' ' || is_wide(ch) || is_wide(previous))
+                && (ch == ' ' || is_full_width(ch) || is_full_width(previous))
                 && !forbids_break
                 && !is_unit
             {
@@ -97,7 +97,7 @@ impl Font {
 
     fn advance(self, ch: char) -> f64 {
         let ems = match ch {
-            _ if is_wide(ch) => return self.size,
+            _ if is_full_width(ch) => return self.size,
             'i' | 'j' | 'l' | 'I' | '\'' | '.' | ',' | ':' | ';' | '|' | '!' | ' ' => 0.3,
             'f' | 'r' | 't' | '(' | ')' | '[' | ']' | '-' | '/' | '"' => 0.39,
             'm' | 'M' | 'W' | '@' | '%' | '…' | '→' | '“' | '”' => 0.95,

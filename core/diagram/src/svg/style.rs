@@ -25,7 +25,7 @@ impl Style {
     }
 
     /// Adds an outline of `colour` and `width`.
-    /*>>with_outline*/ pub fn edge(self, colour: Colour, width: f64) -> Self {
+    pub fn with_outline(self, colour: Colour, width: f64) -> Self {
         Self { stroke: Some(colour), width, ..self }
     }
 
@@ -72,11 +72,11 @@ impl TextStyle {
         Self { bold: true, ..self }
     }
 
-    /*>>centred*/ pub fn middle(self) -> Self {
+    pub fn centred(self) -> Self {
         Self { anchor: Anchor::Middle, ..self }
     }
 
-    /*>>right_aligned*/ pub fn end(self) -> Self {
+    pub fn right_aligned(self) -> Self {
         Self { anchor: Anchor::End, ..self }
     }
 }

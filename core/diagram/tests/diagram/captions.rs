@@ -1,14 +1,19 @@
 //! Tests of the captions that explain verdicts.
 
-use crate::samples::{self, STALE, TWO_KEYS, UNFENCED, WRITE_SKEW, judged, judged_in_microseconds};
+use crate::samples::{
+    self, STALE_READ_HISTORY, TWO_KEYS, UNFENCED, WRITE_SKEW, judged_in_microseconds,
+    read_and_judge,
+};
 use std::collections::BTreeSet;
 use switchyard_diagram::Language::{En, Zh};
-use switchyard_diagram::{Judged, View, ViolatedProperty, definition_of, read, text};
-use switchyard_history::{Consistency, Criterion, Question, Work};
+use switchyard_diagram::{
+    JudgedRecording, View, ViolatedProperty, criterion_definition, read, text,
+};
+use switchyard_history::{Consistency, ConsistencyCheck, Criterion, WorkBudget};
 
 #[test]
 fn stale_read_caption_rules_out_each_source_of_the_value() {
-    let caption = judged_in_microseconds(STALE).caption(En);
+    let caption = judged_in_microseconds(STALE_READ_HISTORY).caption(En);
     assert_eq!(caption.holds, Some(false));
     assert_eq!(&*caption.headline, "Not linearizable: B reads 2 after it has read 3.");
     assert_eq!(
@@ -23,7 +28,7 @@ fn stale_read_caption_rules_out_each_source_of_the_value() {
     ];
     assert_eq!(reasons, expected);
     assert_eq!(
-        judged_in_microseconds(STALE).caption(Zh).headline,
+        judged_in_microseconds(STALE_READ_HISTORY).caption(Zh).headline,
         "不满足线性一致性：B 读到 3 之后又读到 2。"
     );
 }
@@ -70,50 +75,54 @@ fn the_headline_gives_the_plainest_reason() {
         (WRITE_SKEW, "snapshot-isolation", "Snapshot isolated."),
     ];
     for (history, consistency, headline) in cases {
-        assert_eq!(judged(history, consistency).caption(En).headline, headline);
+        assert_eq!(read_and_judge(history, consistency).caption(En).headline, headline);
     }
 }
 
 #[test]
 fn other_writes_are_ruled_out_only_when_all_are_named() {
     let writes: String = (0..6).map(|at| format!("A,write,x,1,{at}0,{at}5\n")).collect();
-    let caption = judged(&format!("{writes}A,write,x,2,70,75\nB,read,x,1,80,85"), "").caption(En);
+    let caption =
+        read_and_judge(&format!("{writes}A,write,x,2,70,75\nB,read,x,1,80,85"), "").caption(En);
     assert_eq!(caption.reasons.len(), 3, "{caption:?}");
     assert!(caption.reasons.iter().all(|(question, _)| !question.contains("another")));
 }
 
 #[test]
 fn a_cycle_is_described_once() {
-    assert_eq!(judged(WRITE_SKEW, "serializable").caption(En).reasons.len(), 3);
+    assert_eq!(read_and_judge(WRITE_SKEW, "serializable").caption(En).reasons.len(), 3);
 }
 
 #[test]
 fn recorded_violation_comes_first_in_the_caption_and_the_views() {
-    let mut recording = samples::elections(3, 7).recording;
+    let mut recording = samples::election_recording(3, 7).recording;
     recording.history = judged_in_microseconds("A,write,x,1,0,1").recording.history;
     recording.broken = Some(ViolatedProperty {
         promise: "one_leader",
         at: 7,
         text: text!("Two lead.", "两个领导者。"),
     });
-    let judged = Judged::new(recording.clone(), None).unwrap();
+    let judged = JudgedRecording::new(recording.clone(), None).unwrap();
     let caption = judged.caption(En);
     assert_eq!(caption.holds, Some(false));
     assert_eq!(&*caption.headline, "Two lead.");
     assert_eq!(&*caption.facts[0], "Linearizable.");
     assert_eq!(judged.views(), [View::Messages, View::Operations]);
     recording.broken = None;
-    assert_eq!(Judged::new(recording, None).unwrap().views(), [View::Operations, View::Messages]);
+    assert_eq!(
+        JudgedRecording::new(recording, None).unwrap().views(),
+        [View::Operations, View::Messages]
+    );
 }
 
 #[test]
 fn every_model_has_a_name_and_a_sentence_of_its_own_in_both_languages() {
-    let definitions: Vec<_> = Criterion::all().map(definition_of).collect();
+    let definitions: Vec<_> = Criterion::all().map(criterion_definition).collect();
     let all = definitions
         .iter()
         .flat_map(|(name, sentence)| [&name.en, &name.zh, &sentence.en, &sentence.zh]);
     // Each of the 18 models has four distinct texts.
-assert_eq!(all.collect::<BTreeSet<_>>().len(), 4 * 18);
+    assert_eq!(all.collect::<BTreeSet<_>>().len(), 4 * 18);
 }
 
 #[test]
@@ -125,26 +134,28 @@ fn the_weakest_and_the_strongest_isolation_level_have_verdicts_of_their_own() {
         (WRITE_SKEW, "strong-serializable", "Not strictly serializable: "),
     ];
     for (history, name, expected) in cases {
-        let headline = Judged::with_criterion(read(history).unwrap(), Criterion::named(name))
-            .unwrap()
-            .caption(En)
-            .headline;
+        let headline =
+            JudgedRecording::with_criterion(read(history).unwrap(), Criterion::from_name(name))
+                .unwrap()
+                .caption(En)
+                .headline;
         assert!(headline.starts_with(expected), "{name}: {headline}");
     }
 }
 
 #[test]
 fn eventual_consistency_holds_only_where_the_replicas_were_compared() {
-    let mut recording = read(STALE).unwrap();
-    let caption = Judged::new(recording.clone(), Some(Consistency::EVENTUAL)).unwrap().caption(En);
+    let mut recording = read(STALE_READ_HISTORY).unwrap();
+    let caption =
+        JudgedRecording::new(recording.clone(), Some(Consistency::EVENTUAL)).unwrap().caption(En);
     assert_eq!(caption.holds, None);
     assert_eq!(&*caption.facts[1], "A history does not show whether the replicas converge.");
-    let default_question = Question::about(recording.history.as_ref().unwrap());
-    for (work, eventual) in [(Work::DEFAULT, Some(true)), (Work(0), None)] {
+    let default_question = ConsistencyCheck::default_for(recording.history.as_ref().unwrap());
+    for (work, eventual) in [(WorkBudget::DEFAULT, Some(true)), (WorkBudget(0), None)] {
         recording.question =
-            Some(Question { consistency: Consistency::EVENTUAL, work, ..default_question });
+            Some(ConsistencyCheck { consistency: Consistency::EVENTUAL, work, ..default_question });
         let holds = |consistency| {
-            Judged::new(recording.clone(), Some(consistency)).unwrap().caption(En).holds
+            JudgedRecording::new(recording.clone(), Some(consistency)).unwrap().caption(En).holds
         };
         assert_eq!(
             [Consistency::EVENTUAL, Consistency::Linearizable].map(holds),
@@ -176,7 +187,7 @@ fn a_lost_append_is_described_as_missing() {
     let history = "{:process 0 :type :ok :value [[:append :x 1] [:append :y 1]]}
 {:process 1 :type :ok :value [[:append :x 2] [:append :y 2]]}
 {:process 2 :type :ok :value [[:r :x [2]] [:r :y [1 2]]]}";
-    let reasons = judged(history, "serializable").caption(En).reasons;
+    let reasons = read_and_judge(history, "serializable").caption(En).reasons;
     for expected in [
         "ww: a read of x has an item of client 1's transaction, but lacks the 1 of client 0's transaction.",
         "ww: a read of y has an item of client 0's transaction before one of client 1's transaction.",

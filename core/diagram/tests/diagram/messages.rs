@@ -1,9 +1,14 @@
 //! Space-time diagrams.
 
-use crate::samples::{STALE, elections, judged_in_microseconds};
-use crate::svg_helpers::{draw_at_width, find_part, find_stop, parse, path, rect, text_contents};
+use crate::samples::{STALE_READ_HISTORY, election_recording, judged_in_microseconds};
+use crate::svg_helpers::{
+    draw_at_width, find_focus_stop, find_part, first_path_coordinates, first_rect_bounds, parse,
+    text_contents,
+};
 use switchyard_diagram::View::Messages;
-use switchyard_diagram::{Judged, Mark, Message, Recording, Scale, Severity, Text, read};
+use switchyard_diagram::{
+    JudgedRecording, Mark, Message, Recording, Severity, Text, TimeScale, read,
+};
 
 fn message(from: usize, to: usize, sent: i64, arrived: Option<i64>) -> Message {
     Message { from, to, sent, arrived, label: "Ping".to_owned() }
@@ -14,13 +19,13 @@ fn cause_is_drawn_above_its_effect_within_one_step() {
     let mark =
         |lane, label| Mark { lane, at: 1, text: Text::untranslated(label), tone: Severity::Plain };
     let recording = Recording {
-        scale: Scale::Steps,
+        scale: TimeScale::Steps,
         lanes: vec!["a".into(), "b".into()],
         messages: vec![message(0, 1, 1, Some(1)), message(1, 0, 1, Some(2))],
         marks: vec![mark(1, "hears"), mark(0, "asks")],
         ..Recording::default()
     };
-    let drawing = draw_at_width(&Judged::new(recording, None).unwrap(), Messages, 390);
+    let drawing = draw_at_width(&JudgedRecording::new(recording, None).unwrap(), Messages, 390);
     let expected = [
         "At step 1, a: asks.",
         "At step 1, a sends Ping to b; it arrives at step 1.",
@@ -29,8 +34,9 @@ fn cause_is_drawn_above_its_effect_within_one_step() {
     ];
     assert_eq!(drawing.stops.iter().map(|stop| &stop.sentence).collect::<Vec<_>>(), expected);
     let document = parse(&drawing);
-    let [sender_mark, receiver_mark] = [0, 2].map(|id| rect(find_stop(&document, id)));
-    let [request, reply] = [1, 3].map(|id| path(find_stop(&document, id)));
+    let [sender_mark, receiver_mark] =
+        [0, 2].map(|id| first_rect_bounds(find_focus_stop(&document, id)));
+    let [request, reply] = [1, 3].map(|id| first_path_coordinates(find_focus_stop(&document, id)));
     // Elements 1 and 3 of an arrow's path are the y coordinates of its start and end.
     assert!(
         [
@@ -48,7 +54,7 @@ fn cause_is_drawn_above_its_effect_within_one_step() {
 
 #[test]
 fn short_recording_is_fully_shown_and_labelled_at_phone_width() {
-    let judged = elections(5, 16);
+    let judged = election_recording(5, 16);
     let drawing = draw_at_width(&judged, Messages, 390);
     let Recording { messages, marks, spans, .. } = &judged.recording;
     assert_eq!(drawing.stops.len(), messages.len() + marks.len() + spans.len() + 1);
@@ -65,7 +71,7 @@ fn short_recording_is_fully_shown_and_labelled_at_phone_width() {
 
 #[test]
 fn a_long_run_shows_a_window_up_to_the_violation() {
-    let drawing = draw_at_width(&elections(5, 3000), Messages, 700);
+    let drawing = draw_at_width(&election_recording(5, 3000), Messages, 700);
     assert!(drawing.stops.len() < 130);
     assert!(drawing.window.0 > 2900);
     assert!(drawing.window.1 == 3000);
@@ -74,7 +80,7 @@ fn a_long_run_shows_a_window_up_to_the_violation() {
 
 #[test]
 fn many_undelivered_messages_are_counted_and_omitted() {
-    let drawing = draw_at_width(&elections(5, 40), Messages, 700);
+    let drawing = draw_at_width(&election_recording(5, 40), Messages, 700);
     assert!(drawing.legend.contains("Undelivered messages left out: "), "{}", drawing.legend);
     assert!(drawing.stops.iter().all(|stop| !stop.sentence.contains("not delivered")));
 }
@@ -83,9 +89,11 @@ fn many_undelivered_messages_are_counted_and_omitted() {
 fn violating_operation_is_marked_on_the_lane_of_its_client() {
     let lanes = vec!["B".into(), "n1".into()];
     let messages = vec![message(0, 1, 71_000, Some(75_000))];
-    let judged =
-        Judged::new(Recording { lanes, messages, ..judged_in_microseconds(STALE).recording }, None)
-            .unwrap();
+    let judged = JudgedRecording::new(
+        Recording { lanes, messages, ..judged_in_microseconds(STALE_READ_HISTORY).recording },
+        None,
+    )
+    .unwrap();
     assert_eq!(
         draw_at_width(&judged, Messages, 700).stops.last().unwrap().sentence,
         "At 83 ms, B: read 2."
@@ -97,7 +105,7 @@ fn thousands_of_lanes_at_one_instant_make_a_small_picture() {
     let lanes = (0..3000).map(|lane| format!("node {lane}")).collect();
     let messages = (0..9000).map(|i| message(i % 2, i / 2, 5, Some(5))).collect();
     let drawing = draw_at_width(
-        &Judged::new(Recording { lanes, messages, ..Recording::default() }, None).unwrap(),
+        &JudgedRecording::new(Recording { lanes, messages, ..Recording::default() }, None).unwrap(),
         Messages,
         390,
     );
@@ -112,7 +120,7 @@ fn a_finished_span_of_a_trace_shows_its_duration() {
     let trace =
         read(&format!(r#"{{"resourceSpans": [{{"scopeSpans": [{{"spans": {spans}}}]}}]}}"#))
             .unwrap();
-    let drawing = draw_at_width(&Judged::new(trace, None).unwrap(), Messages, 700);
+    let drawing = draw_at_width(&JudgedRecording::new(trace, None).unwrap(), Messages, 700);
     let labels = text_contents(parse(&drawing).root());
     assert!(
         ["12.3 ms · pay", "wait (error) (no end)"]

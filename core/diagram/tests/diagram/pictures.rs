@@ -1,12 +1,12 @@
 //! Properties of every picture.
 
-use crate::samples::{self, Lcg, curve, judged};
-use crate::svg_helpers::{assert_is_tidy, elements_by_tag, parse, text_contents};
+use crate::samples::{self, Lcg, failure_estimates, read_and_judge};
+use crate::svg_helpers::{assert_valid_layout, elements_by_tag, parse, text_contents};
 use switchyard_diagram::{
-    Judged, Language, Mark, Message, Options, Recording, Scale, Severity, Span, Text, Theme,
-    ViolatedProperty,
+    JudgedRecording, Language, Mark, Message, Options, Recording, Severity, Span, Text, Theme,
+    TimeScale, ViolatedProperty,
 };
-use switchyard_diagram::{View, chances, point_of_no_return, read};
+use switchyard_diagram::{View, draw_failure_probability, point_of_no_return, read};
 use switchyard_history::Consistency;
 
 #[test]
@@ -21,12 +21,19 @@ fn no_text_overlaps_another_or_leaves_the_picture() {
     for (width, theme, language) in settings {
         let options = Options { width, theme, language, ..Options::default() };
         for (name, judged) in &samples {
-            assert_is_tidy(
+            assert_valid_layout(
                 &judged.draw(&Options { view: judged.views()[0], ..options.clone() }),
                 &format!("{name} {width}"),
             );
         }
-        assert_is_tidy(&chances(&curve(&[40, 3, 9, 40]), Scale::Nanoseconds, &options), "chances");
+        assert_valid_layout(
+            &draw_failure_probability(
+                &failure_estimates(&[40, 3, 9, 40]),
+                TimeScale::Nanoseconds,
+                &options,
+            ),
+            "chances",
+        );
     }
 }
 
@@ -66,7 +73,7 @@ fn page_theme_uses_css_variables_and_standalone_themes_use_their_values() {
 fn markup_in_names_and_values_stays_text() {
     let markup = "<b>&\"'\u{1}\u{ffff}]]>";
     let mut recording =
-        judged("<b>&,write,<i>,<u>&amp;,0,1\n<b>&,read,<i>,</text>,2,3", "").recording;
+        read_and_judge("<b>&,write,<i>,<u>&amp;,0,1\n<b>&,read,<i>,</text>,2,3", "").recording;
     recording.lanes = vec![markup.into(), "b".into()];
     recording.messages.push(Message {
         from: 0,
@@ -83,7 +90,7 @@ fn markup_in_names_and_values_stays_text() {
     });
     recording.broken =
         Some(ViolatedProperty { promise: "p", at: 1, text: Text::untranslated(markup) });
-    let judged = Judged::new(recording, None).unwrap();
+    let judged = JudgedRecording::new(recording, None).unwrap();
     for (view, theme) in
         judged.views().into_iter().flat_map(|view| [(view, Theme::Page), (view, Theme::Print)])
     {
@@ -102,7 +109,7 @@ fn markup_in_names_and_values_stays_text() {
 
 const TIMES: [i64; 8] = [i64::MIN, -1, 0, 1, 2, 7, i64::MAX - 1, i64::MAX];
 
-/*>>random_options*/ fn options(rng: &mut Lcg, view: View) -> Options {
+fn random_options(rng: &mut Lcg, view: View) -> Options {
     let window =
         (rng.below(3) == 0).then(|| (TIMES[rng.below(8)], [3, 20, i64::MAX][rng.below(3)]));
     let width = [0, 390, 700, u32::MAX][rng.below(4)];
@@ -149,13 +156,16 @@ fn random_histories_are_drawn_tidily_under_every_model() {
                 operation.called = stretch(operation.called);
                 operation.answered = operation.answered.map(stretch);
             }
-            recording.scale = Scale::Microseconds;
+            recording.scale = TimeScale::Microseconds;
         }
         let consistency = Consistency::ALL[if round % 2 == 0 { 0 } else { rng.below(12) }].1;
-        let Ok(judged) = Judged::new(recording, Some(consistency)) else { continue };
+        let Ok(judged) = JudgedRecording::new(recording, Some(consistency)) else { continue };
         verdicts[usize::from(judged.caption(Language::En).holds == Some(true))] += 1;
-        let options = options(&mut rng, View::Operations);
-        assert_is_tidy(&judged.draw(&options), &format!("{consistency:?} {options:?}\n{table}"));
+        let options = random_options(&mut rng, View::Operations);
+        assert_valid_layout(
+            &judged.draw(&options),
+            &format!("{consistency:?} {options:?}\n{table}"),
+        );
     }
     assert!(verdicts.iter().all(|count| *count > 30), "{verdicts:?}");
 }
@@ -165,7 +175,7 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
     let mut rng = Lcg(2);
     for _ in 0..200 {
         let lanes = rng.below(14);
-        let scale = [Scale::Plain, Scale::Steps, Scale::Microseconds][rng.below(3)];
+        let scale = [TimeScale::Plain, TimeScale::Steps, TimeScale::Microseconds][rng.below(3)];
         let mut recording = Recording {
             scale,
             lanes: (0..lanes).map(|i| "lane".repeat(i)).collect(),
@@ -196,10 +206,10 @@ fn disorderly_recordings_with_extreme_times_are_drawn_tidily() {
                 }),
             }
         }
-        let options = options(&mut rng, View::Messages);
+        let options = random_options(&mut rng, View::Messages);
         let name = format!("{recording:?}");
-        assert_is_tidy(
-            &Judged::new(recording, None).unwrap().draw(&options),
+        assert_valid_layout(
+            &JudgedRecording::new(recording, None).unwrap().draw(&options),
             &format!("{options:?} {name}"),
         );
     }
@@ -215,12 +225,18 @@ fn point_of_no_return_is_where_failure_becomes_certain_or_rises_most() {
         (&[], None),
     ];
     for (hits, expected_index) in cases {
-        assert_eq!(point_of_no_return(&curve(hits)), expected_index, "{hits:?}");
+        assert_eq!(point_of_no_return(&failure_estimates(hits)), expected_index, "{hits:?}");
     }
-    let drawing = chances(&curve(&[3, 40, 40]), Scale::Microseconds, &Options::default());
+    let drawing = draw_failure_probability(
+        &failure_estimates(&[3, 40, 40]),
+        TimeScale::Microseconds,
+        &Options::default(),
+    );
     let expected = "From 20 ms, 40 of 40 futures go wrong. Just before: n1 crashes. This is the point of no return.";
     assert_eq!(drawing.stops[1].sentence, expected);
     assert!(
-        chances(&[], Scale::Steps, &Options::default()).svg.contains("No futures were sampled.")
+        draw_failure_probability(&[], TimeScale::Steps, &Options::default())
+            .svg
+            .contains("No futures were sampled.")
     );
 }

@@ -1,8 +1,8 @@
 //! Tests of parsing logs and traces.
 
-use crate::samples::{GOVECTOR, OTLP, STALE, WRITE_SKEW};
+use crate::samples::{GOVECTOR, OTLP, STALE_READ_HISTORY, WRITE_SKEW};
 use switchyard_diagram::{
-    Judged, Language, Options, Recording, Selection, Severity, View, read, read_with,
+    JudgedRecording, Language, LogSelection, Options, Recording, Severity, View, read, read_with,
 };
 
 /// Formats each message as `from@sent>to@arrived`.
@@ -90,7 +90,11 @@ fn services_are_lanes_and_calls_between_them_messages() {
 #[test]
 fn histories_are_not_taken_for_logs() {
     let json = r#"{"process":0,"type":"invoke","f":"read"} {"process":0,"type":"ok","f":"read","value":1}"#;
-    assert!([STALE, WRITE_SKEW, json].iter().all(|text| read(text).unwrap().history.is_some()));
+    assert!(
+        [STALE_READ_HISTORY, WRITE_SKEW, json]
+            .iter()
+            .all(|text| read(text).unwrap().history.is_some())
+    );
 }
 
 #[test]
@@ -154,11 +158,12 @@ fn truncated_file_gives_a_recording_or_an_error_within_it() {
 #[test]
 fn selection_chooses_execution_and_pattern_and_skipped_lines_are_reported() {
     let log = "=== one ===\nfirst@a@{\"a\":1}\nnoise\n=== two ===\nsecond@a@{\"a\":1}";
-    let mut selection = Selection::default();
+    let mut selection = LogSelection::default();
     selection.execution = 1;
     selection.pattern = Some("(?<event>.*)@(?<host>.*)@(?<clock>.*)".to_owned());
-    let caption =
-        Judged::new(read_with(log, &selection).unwrap(), None).unwrap().caption(Language::En);
+    let caption = JudgedRecording::new(read_with(log, &selection).unwrap(), None)
+        .unwrap()
+        .caption(Language::En);
     assert_eq!(read_with(log, &selection).unwrap().marks[0].text.en, "second");
     assert_eq!(caption.summary, "Nothing was checked: a trace specifies no property.");
     let facts = [
@@ -203,7 +208,7 @@ fn the_pages_of_a_long_recording_show_all_of_it() {
     let table: String =
         (1..=100).map(|i| format!("A,write,x,{i},{},{}\n", 2 * i, 2 * i + 1)).collect();
     for (text, view, event_count) in [(log, View::Messages, 300), (table, View::Operations, 100)] {
-        let judged = Judged::new(read(&text).unwrap(), None).unwrap();
+        let judged = JudgedRecording::new(read(&text).unwrap(), None).unwrap();
         let options = Options { view, ..Options::default() };
         let pages = judged.pages(&options);
         let stops = pages.iter().flat_map(|page| {
@@ -219,7 +224,7 @@ fn the_pages_of_a_long_recording_show_all_of_it() {
 fn a_long_log_opens_on_its_first_page() {
     let log: String =
         (1..=300).map(|count| format!("event-{count}-\na {{\"a\":{count}}}\n")).collect();
-    let judged = Judged::new(read(&log).unwrap(), None).unwrap();
+    let judged = JudgedRecording::new(read(&log).unwrap(), None).unwrap();
     let options = Options { view: View::Messages, ..Options::default() };
     let drawing = judged.draw(&options);
     let pages = judged.pages(&options);

@@ -1,12 +1,13 @@
 //! Recordings of every kind that is drawn.
 
 use switchyard_diagram::{
-    Chance, Judged, Mark, Message, Recording, Scale, Severity, Span, ViolatedProperty, read, text,
+    FailureEstimate, JudgedRecording, Mark, Message, Recording, Severity, Span, TimeScale,
+    ViolatedProperty, read, text,
 };
 use switchyard_history::Consistency;
 
 /// A history in which B reads 2 after it has read 3. Times are in microseconds.
-/*>>STALE_READ_HISTORY*/ pub const STALE: &str =
+pub const STALE_READ_HISTORY: &str =
     "A,write,x,1,4000,17000\nB,read,x,0,5000,16000\nC,read,x,1,13000,25000\nA,read,x,1,21000,32000
 B,write,x,2,22000,37000\nC,read,x,2,31000,43000\nA,write,x,3,44000,60000\nC,read,x,2,47000,58000
 B,read,x,3,52000,66000\nC,read,x,3,66000,78000\nB,read,x,2,71000,83000\nA,read,x,3,74000,89000";
@@ -62,18 +63,22 @@ impl Lcg {
     }
 }
 
-/*>>read_and_judge*/ pub fn judged(text: &str, consistency: &str) -> Judged {
-    Judged::new(read(text).expect("a sample"), Consistency::named(consistency)).expect("a sample")
+pub fn read_and_judge(text: &str, consistency: &str) -> JudgedRecording {
+    JudgedRecording::new(read(text).expect("a sample"), Consistency::from_name(consistency))
+        .expect("a sample")
 }
 
-pub fn judged_in_microseconds(text: &str) -> Judged {
-    Judged::new(Recording { scale: Scale::Microseconds, ..read(text).expect("a sample") }, None)
-        .expect("a sample")
+pub fn judged_in_microseconds(text: &str) -> JudgedRecording {
+    JudgedRecording::new(
+        Recording { scale: TimeScale::Microseconds, ..read(text).expect("a sample") },
+        None,
+    )
+    .expect("a sample")
 }
 
 /// Returns a CSV history of a register whose operations take effect a millisecond apart. The
 /// operation at index `stale`, if any, reads the first value written.
-/*>>register_history*/ pub fn register(clients: usize, operations: usize, stale: Option<usize>) -> String {
+pub fn register_history(clients: usize, operations: usize, stale: Option<usize>) -> String {
     let mut rng = Lcg(7);
     let mut value = 0;
     let mut table = String::new();
@@ -93,9 +98,9 @@ pub fn judged_in_microseconds(text: &str) -> Judged {
 
 /// Returns a recording of elections among `nodes` nodes, one every three steps, with some lost
 /// messages.
-/*>>election_recording*/ pub fn elections(nodes: usize, steps: i64) -> Judged {
+pub fn election_recording(nodes: usize, steps: i64) -> JudgedRecording {
     let lanes = (1..=nodes).map(|node| format!("n{node}")).collect();
-    let mut recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
+    let mut recording = Recording { scale: TimeScale::Steps, lanes, ..Recording::default() };
     let mut rng = Lcg(3);
     for at in (1..steps).step_by(3) {
         let lane = rng.below(nodes);
@@ -140,41 +145,41 @@ pub fn judged_in_microseconds(text: &str) -> Judged {
     });
     let text = text!("Two nodes lead in one term.", "同一任期出现了两个领导者。");
     recording.broken = Some(ViolatedProperty { promise: "election_safety", at: steps, text });
-    Judged::new(recording, None).expect("no history")
+    JudgedRecording::new(recording, None).expect("no history")
 }
 
-/*>>failure_estimates*/ pub fn curve(hits: &[u32]) -> Vec<Chance> {
+pub fn failure_estimates(hits: &[u32]) -> Vec<FailureEstimate> {
     let estimate = |(index, &hits): (usize, &u32)| {
         let causes =
             Vec::from_iter((index % 2 == 1).then(|| text!("n{index} crashes", "n{index} 崩溃")));
-        Chance { at: 20_000 * index as i64, hits, samples: 40, causes }
+        FailureEstimate { at: 20_000 * index as i64, hits, samples: 40, causes }
     };
     hits.iter().enumerate().map(estimate).collect()
 }
 
-pub fn all() -> Vec<(&'static str, Judged)> {
+pub fn all() -> Vec<(&'static str, JudgedRecording)> {
     let queue =
         "client,operation,value,called,answered,result\nA,enqueue,1,0,10,ok\nA,enqueue,2,12,22,ok
 C,enqueue,3,3,15,fail\nC,enqueue,4,18,,unknown\nB,dequeue,2,25,35,ok";
     vec![
-        ("stale", judged_in_microseconds(STALE)),
-        ("hundred", judged_in_microseconds(&register(5, 100, Some(88)))),
-        ("long", judged_in_microseconds(&register(50, 3000, Some(2000)))),
-        ("kept", judged_in_microseconds(&register(3, 24, None))),
-        ("sequential", judged(TWO_KEYS, "sequential")),
+        ("stale", judged_in_microseconds(STALE_READ_HISTORY)),
+        ("hundred", judged_in_microseconds(&register_history(5, 100, Some(88)))),
+        ("long", judged_in_microseconds(&register_history(50, 3000, Some(2000)))),
+        ("kept", judged_in_microseconds(&register_history(3, 24, None))),
+        ("sequential", read_and_judge(TWO_KEYS, "sequential")),
         (
             "session",
-            judged(
+            read_and_judge(
                 "A,write,x,1,0,10\nA,write,x,2,1020,1030\nB,write,y,1,5,25\nA,read,x,1,2040,2050",
                 "read-your-writes",
             ),
         ),
-        ("fencing", judged(UNFENCED, "fencing")),
-        ("skew", judged(WRITE_SKEW, "serializable")),
-        ("queue", judged(queue, "linearizable")),
-        ("three", elections(3, 7)),
-        ("five", elections(5, 10)),
-        ("govector", judged(GOVECTOR, "")),
-        ("otlp", judged(OTLP, "")),
+        ("fencing", read_and_judge(UNFENCED, "fencing")),
+        ("skew", read_and_judge(WRITE_SKEW, "serializable")),
+        ("queue", read_and_judge(queue, "linearizable")),
+        ("three", election_recording(3, 7)),
+        ("five", election_recording(5, 10)),
+        ("govector", read_and_judge(GOVECTOR, "")),
+        ("otlp", read_and_judge(OTLP, "")),
     ]
 }

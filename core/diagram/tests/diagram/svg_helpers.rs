@@ -1,7 +1,7 @@
 //! Helpers that read a drawing back from its SVG.
 
 use roxmltree::{Document, Node};
-use switchyard_diagram::{Drawing, Judged, Options, View};
+use switchyard_diagram::{Drawing, JudgedRecording, Options, View};
 
 /// A bounding box.
 #[derive(Debug)]
@@ -12,7 +12,7 @@ pub struct Bounds {
     pub bottom: f64,
 }
 
-pub fn draw_at_width(judged: &Judged, view: View, width: u32) -> Drawing {
+pub fn draw_at_width(judged: &JudgedRecording, view: View, width: u32) -> Drawing {
     judged.draw(&Options { view, width, ..Options::default() })
 }
 
@@ -20,7 +20,7 @@ pub fn parse(drawing: &Drawing) -> Document<'_> {
     Document::parse(&drawing.svg).unwrap_or_else(|error| panic!("{error}: {}", drawing.svg))
 }
 
-/*>>numeric_attribute*/ pub fn number(node: Node, name: &str) -> f64 {
+pub fn numeric_attribute(node: Node, name: &str) -> f64 {
     node.attribute(name)
         .and_then(|value| value.parse().ok())
         .unwrap_or_else(|| panic!("no {name} in {node:?}"))
@@ -30,7 +30,7 @@ pub fn find_part<'d>(document: &'d Document, name: &str) -> Option<Node<'d, 'd>>
     document.descendants().find(|node| node.attribute("data-part") == Some(name))
 }
 
-/*>>find_focus_stop*/ pub fn find_stop<'d>(document: &'d Document, id: usize) -> Node<'d, 'd> {
+pub fn find_focus_stop<'d>(document: &'d Document, id: usize) -> Node<'d, 'd> {
     document
         .descendants()
         .find(|node| node.attribute("data-stop") == Some(&id.to_string()))
@@ -52,15 +52,16 @@ pub fn text_contents(node: Node) -> Vec<String> {
 }
 
 /// Returns the bounds of the first rectangle within `node`.
-/*>>first_rect_bounds*/ pub fn rect(node: Node) -> Bounds {
+pub fn first_rect_bounds(node: Node) -> Bounds {
     let rect =
         node.descendants().find(|element| element.has_tag_name("rect")).expect("a rectangle");
-    let [x, y, width, height] = ["x", "y", "width", "height"].map(|name| number(rect, name));
+    let [x, y, width, height] =
+        ["x", "y", "width", "height"].map(|name| numeric_attribute(rect, name));
     Bounds { left: x, top: y, right: x + width, bottom: y + height }
 }
 
 /// Returns the coordinates of the first path within `node`.
-/*>>first_path_coordinates*/ pub fn path(node: Node) -> Vec<f64> {
+pub fn first_path_coordinates(node: Node) -> Vec<f64> {
     let data = node.descendants().find_map(|element| element.attribute("d")).expect("a path");
     data.split(['M', 'L', 'C', ' ']).filter_map(|part| part.parse().ok()).collect()
 }
@@ -75,27 +76,27 @@ pub fn text_bounds(text: Node) -> Bounds {
         '\u{2e80}'.. => 1.0,
         _ => 0.55,
     };
-    let size = number(text, "font-size");
+    let size = numeric_attribute(text, "font-size");
     let width = size * text.text().unwrap_or("").chars().map(ems).sum::<f64>();
     let translation =
         text.ancestors().find_map(|element| element.attribute("transform")).unwrap_or("(0 0)");
     let translation: Vec<f64> =
         translation.split(['(', ' ', ')']).filter_map(|part| part.parse().ok()).collect();
-    let x = number(text, "x") + translation[0]
+    let x = numeric_attribute(text, "x") + translation[0]
         - if text.has_attribute("text-anchor") { width / 2.0 } else { 0.0 };
-    let y = number(text, "y") + translation[1];
+    let y = numeric_attribute(text, "y") + translation[1];
     Bounds { left: x, top: y - 0.8 * size, right: x + width, bottom: y + 0.2 * size }
 }
 
 /// Asserts that no text overlaps another or leaves the picture, and that every keyboard focus stop
 /// has exactly one element.
-/*>>assert_valid_layout*/ pub fn assert_is_tidy(drawing: &Drawing, name: &str) {
+pub fn assert_valid_layout(drawing: &Drawing, name: &str) {
     let document = parse(drawing);
     let root = document.root_element();
     let texts: Vec<_> =
         elements_by_tag(root, "text").map(|text| (text.text(), text_bounds(text))).collect();
-    let width = number(root, "width");
-    let height = number(root, "height");
+    let width = numeric_attribute(root, "width");
+    let height = numeric_attribute(root, "height");
     for (index, (text, a)) in texts.iter().enumerate() {
         assert!(a.left >= -0.1, "{name}: {text:?} at {a:?}");
         assert!(a.top >= 0.0, "{name}: {text:?} at {a:?}");

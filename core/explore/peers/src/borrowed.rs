@@ -5,7 +5,7 @@ use stateright::Expectation;
 use std::hash::Hash;
 use switchyard_explore::{Expect, Model, Property, fingerprint};
 
-/*>>StaterightAdapter*/ pub struct Borrowed<M: stateright::Model> {
+pub struct Borrowed<M: stateright::Model> {
     model: M,
     properties: Vec<stateright::Property<M>>,
 }

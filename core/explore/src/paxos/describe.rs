@@ -2,21 +2,22 @@
 //! round and leader: `2.1` is round 2 of `S1`.
 
 use super::{Ballot, Envelope, Message, Paxos, Proposal, SERVERS, State, Value};
-use crate::{Describe, Description, Model};
+use crate::{Describe, Model, StepDescription};
 
 impl Describe for Paxos {
     fn lanes(&self) -> Vec<String> {
-        (0..SERVERS + self.client_count()).map(name).collect()
+        (0..SERVERS + self.client_count()).map(node_name).collect()
     }
 
-    fn tell(&self, before: &State, step: &Envelope) -> Description {
+    fn tell(&self, before: &State, step: &Envelope) -> StepDescription {
         let label = label(step.message);
         // Two nodes exchange at most one message of each kind in each direction.
         let kind = label.split(' ').next().unwrap_or_default();
-        let text = format!("deliver {kind} {} {}", name(step.from), name(step.to));
+        let text = format!("deliver {kind} {} {}", node_name(step.from), node_name(step.to));
         let lane = step.to.into();
         let received = Some((step.from.into(), label));
-        let mut description = Description { words: text, lane, received, ..Description::default() };
+        let mut description =
+            StepDescription { words: text, lane, received, ..StepDescription::default() };
         if let Some((after, outbox)) = self.deliver(before, step) {
             description.sent =
                 outbox.iter().map(|&(to, message)| (to.into(), self::label(message))).collect();
@@ -46,8 +47,8 @@ fn describe_change(before: &State, step: &Envelope, after: &State) -> Option<(St
     let old = before.servers[usize::from(step.to)];
     let new = after.servers[usize::from(step.to)];
     match step.message {
-        Message::Put(_) => Some(bilingual("leads ballot", "发起提案", ballot(new.ballot))),
-        Message::Prepare(promised) => Some(bilingual("promises", "承诺", ballot(promised))),
+        Message::Put(_) => Some(bilingual("leads ballot", "发起提案", ballot_name(new.ballot))),
+        Message::Prepare(promised) => Some(bilingual("promises", "承诺", ballot_name(promised))),
         _ if new.decided != old.decided => {
             Some(bilingual("decides", "选定", value_name(new.accepted?.value)))
         }
@@ -59,17 +60,18 @@ fn describe_change(before: &State, step: &Envelope, after: &State) -> Option<(St
 }
 
 fn label(message: Message) -> String {
-    let proposal =
-        |proposal: Proposal| format!("{} {}", ballot(proposal.ballot), value_name(proposal.value));
+    let proposal = |proposal: Proposal| {
+        format!("{} {}", ballot_name(proposal.ballot), value_name(proposal.value))
+    };
     match message {
         Message::Put(value) => format!("Put {}", value_name(value)),
-        Message::Prepare(number) => format!("Prepare {}", ballot(number)),
-        Message::Promise(number, None) => format!("Promise {}", ballot(number)),
+        Message::Prepare(number) => format!("Prepare {}", ballot_name(number)),
+        Message::Promise(number, None) => format!("Promise {}", ballot_name(number)),
         Message::Promise(number, Some(accepted)) => {
-            format!("Promise {} ({})", ballot(number), proposal(accepted))
+            format!("Promise {} ({})", ballot_name(number), proposal(accepted))
         }
         Message::Accept(proposed) => format!("Accept {}", proposal(proposed)),
-        Message::Accepted(number) => format!("Accepted {}", ballot(number)),
+        Message::Accepted(number) => format!("Accepted {}", ballot_name(number)),
         Message::Decided(chosen) => format!("Decided {}", value_name(chosen.value)),
         Message::PutOk => "PutOk".to_owned(),
         Message::Get => "Get".to_owned(),
@@ -77,11 +79,11 @@ fn label(message: Message) -> String {
     }
 }
 
-/*>>node_name*/ fn name(node: u8) -> String {
+fn node_name(node: u8) -> String {
     if node < SERVERS { format!("S{}", node + 1) } else { format!("C{}", node - SERVERS + 1) }
 }
 
-/*>>ballot_name*/ fn ballot(ballot: Ballot) -> String {
+fn ballot_name(ballot: Ballot) -> String {
     format!("{}.{}", ballot / SERVERS, ballot % SERVERS + 1)
 }
 

@@ -1,11 +1,11 @@
 //! The tree of shortest paths, at about a byte for each node.
 //!
 //! A level lists its nodes in the order of their parents, so a node needs only the distance from
-//! the previous node's parent to its own, and the index of its step. A [`Walk`] recomputes the
-//! states of the last level from left to right. It holds one state per level, which suffices
+//! the previous node's parent to its own, and the index of its step. A [`FrontierWalk`] recomputes
+//! the states of the last level from left to right. It holds one state per level, which suffices
 //! because neighbours share most of their ancestors.
 
-use crate::{Model, set_bits};
+use crate::{Model, set_bit_indices};
 
 /// The maximum width of a level whose states are cached as starting points for walks. Without the
 /// cache, a long and narrow search would take time quadratic in its depth.
@@ -23,7 +23,7 @@ pub struct Node<M: Model> {
 impl<M: Model> Node<M> {
     /// Creates the node for `state`, given the properties that were `unmet` on the path before it.
     pub fn new(model: &M, state: M::State, unmet: u64) -> Self {
-        let unmet = set_bits(unmet)
+        let unmet = set_bit_indices(unmet)
             .filter(|index| !model.holds(*index, &state))
             .map(|index| 1 << index)
             .sum();
@@ -77,7 +77,7 @@ impl<M: Model> Tree<M> {
     }
 
     /// Returns the number of nodes in the last level.
-    /*>>frontier_size*/ pub fn width(&self) -> usize {
+    pub fn frontier_size(&self) -> usize {
         self.levels.last().map_or(1, Level::width)
     }
 
@@ -87,9 +87,9 @@ impl<M: Model> Tree<M> {
     }
 
     pub fn cache_if_narrow(&mut self, model: &M) {
-        if self.width() <= CACHED_WIDTH_MAX {
-            let mut walk = Walk::new();
-            self.cached = (0..self.width())
+        if self.frontier_size() <= CACHED_WIDTH_MAX {
+            let mut walk = FrontierWalk::new();
+            self.cached = (0..self.frontier_size())
                 .map(|index| walk.advance_to(model, self, index).clone())
                 .collect();
             self.cached_depth = self.depth();
@@ -191,7 +191,7 @@ impl Cursor {
 }
 
 /// A path from the cached level to a node of the last level. The path only moves to the right.
-/*>>FrontierWalk*/ pub struct Walk<M: Model> {
+pub struct FrontierWalk<M: Model> {
     /// One frame for each level below the cached one.
     frames: Vec<Frame<M>>,
 }
@@ -205,7 +205,7 @@ struct Frame<M: Model> {
     parent_index: Option<usize>,
 }
 
-impl<M: Model> Walk<M> {
+impl<M: Model> FrontierWalk<M> {
     pub fn new() -> Self {
         Self { frames: Vec::new() }
     }

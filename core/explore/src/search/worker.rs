@@ -1,11 +1,11 @@
 //! The part of the search that runs on several threads: it takes steps, and changes nothing that is
 //! shared.
 
-use super::OpenProperties;
-use super::seen::Seen;
-use super::tree::{Edge, Node, Tree, Walk};
+use super::UndecidedProperties;
+use super::fingerprint_set::FingerprintSet;
+use super::tree::{Edge, FrontierWalk, Node, Tree};
 use crate::Model;
-use crate::fingerprint::mix;
+use crate::fingerprint::splitmix64;
 use std::ops::Range;
 use std::sync::atomic::{AtomicUsize, Ordering};
 use std::{panic, thread};
@@ -19,8 +19,8 @@ const RECENT_SLOTS: usize = 2048;
 pub struct Batch<'a, M: Model> {
     pub model: &'a M,
     pub tree: &'a Tree<M>,
-    pub seen: &'a Seen,
-    /*>>undecided*/ pub open: OpenProperties,
+    pub seen: &'a FingerprintSet,
+    pub undecided: UndecidedProperties,
 }
 
 /// The result of expanding one chunk of parents.
@@ -29,17 +29,17 @@ pub struct Expansion {
     pub transitions: u64,
     /// The indices of parents at which a path ends, each with the bitset of its unmet `Eventually`
     /// properties.
-    /*>>terminal_nodes*/ pub ends: Vec<(usize, u64)>,
-    pub candidates: Vec<Candidate>,
+    pub terminal_nodes: Vec<(usize, u64)>,
+    pub candidates: Vec<CandidateNode>,
 }
 
 /// A node that no earlier batch has found.
-/*>>CandidateNode*/ pub struct Candidate {
+pub struct CandidateNode {
     pub key: u64,
     pub fingerprint: u64,
     pub edge: Edge,
     /// A bitset of the undecided properties that the node's state proves or refutes.
-    /*>>decided_properties*/ pub settles: u64,
+    pub decided_properties: u64,
 }
 
 impl<M: Model> Batch<'_, M> {
@@ -84,7 +84,7 @@ impl<M: Model> Batch<'_, M> {
 
 /// The state that one thread keeps between batches.
 pub struct Worker<M: Model> {
-    walk: Walk<M>,
+    walk: FrontierWalk<M>,
     steps: Vec<M::Step>,
     /// A direct-mapped cache of the mixed keys that this worker has seen, indexed by their low
     /// bits. Neighbours in a level share most successors, so the cache saves look-ups and
@@ -97,19 +97,19 @@ impl<M: Model> Worker<M> {
         // Each slot starts with the complement of its index, which cannot equal a key that maps to
         // that slot.
         Self {
-            walk: Walk::new(),
+            walk: FrontierWalk::new(),
             steps: Vec::new(),
             recent: (0..RECENT_SLOTS as u64).map(|slot| !slot).collect(),
         }
     }
 
     /// Prepares for the next level.
-    /*>>start_level*/ pub fn rewind(&mut self) {
-        self.walk = Walk::new();
+    pub fn start_level(&mut self) {
+        self.walk = FrontierWalk::new();
     }
 
     fn expand(&mut self, batch: &Batch<M>, parents: Range<usize>) -> Expansion {
-        let Batch { model, tree, seen, open } = *batch;
+        let Batch { model, tree, seen, undecided: open } = *batch;
         let mut expansion = Expansion::default();
         for parent in parents {
             let from = self.walk.advance_to(model, tree, parent);
@@ -122,22 +122,22 @@ impl<M: Model> Worker<M> {
                 let fingerprint = model.fingerprint(&state);
                 let node = Node::new(model, state, from.unmet);
                 let key = node.key(fingerprint);
-                let mixed_key = mix(key);
+                let mixed_key = splitmix64(key);
                 if std::mem::replace(&mut self.recent[mixed_key as usize % RECENT_SLOTS], mixed_key)
                     != mixed_key
                     && !seen.contains(key)
                 {
-                    let settles = open.settled_by(model, &node.state);
-                    expansion.candidates.push(Candidate {
+                    let settles = open.decided_by(model, &node.state);
+                    expansion.candidates.push(CandidateNode {
                         key,
                         fingerprint,
                         edge: Edge { parent, step: step_index },
-                        settles,
+                        decided_properties: settles,
                     });
                 }
             }
             if expansion.transitions == before && from.unmet != 0 {
-                expansion.ends.push((parent, from.unmet));
+                expansion.terminal_nodes.push((parent, from.unmet));
             }
         }
         expansion

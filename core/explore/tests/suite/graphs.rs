@@ -1,7 +1,9 @@
 //! The search, on seeded random graphs and on a few that are made to be awkward.
 
-use crate::reference::{levels, successors};
-use switchyard_explore::{Expect, Limits, Model, Progress, Property, Report, explore, fingerprint};
+use crate::reference::{states_by_depth, successors};
+use switchyard_explore::{
+    Expect, Model, Progress, Property, Report, SearchLimits, explore, fingerprint,
+};
 
 /// A directed graph as a model. A step is its target node, and each property marks the nodes at
 /// which its condition holds.
@@ -39,7 +41,7 @@ impl Model for Graph {
 
     fn holds(&self, property: usize, state: &u32) -> bool {
         let (_, holds_at) = &self.properties[property];
-holds_at[*state as usize]
+        holds_at[*state as usize]
     }
 }
 
@@ -70,7 +72,7 @@ impl Graph {
         self
     }
 
-    fn explore(&self, limits: Limits) -> Report<u32> {
+    fn explore(&self, limits: SearchLimits) -> Report<u32> {
         explore(self, &limits, &mut |_| true)
     }
 
@@ -78,8 +80,9 @@ impl Graph {
     /// reference search.
     fn shortest(&self, property: usize) -> Option<usize> {
         let (expect, _) = self.properties[property];
-        let levels =
-            levels(self, |node| expect != Expect::Eventually || !self.holds(property, node));
+        let levels = states_by_depth(self, |node| {
+            expect != Expect::Eventually || !self.holds(property, node)
+        });
         levels.iter().position(|level| level.iter().any(|node| self.is_settled_at(property, *node)))
     }
 
@@ -125,7 +128,7 @@ fn counts_and_shortest_paths_match_the_reference_search() {
                 .with_property(Expect::Eventually, one_in(4, seed))
                 .with_property(Expect::Eventually, one_in(5, !seed)),
         };
-        let report = graph.explore(Limits::default());
+        let report = graph.explore(SearchLimits::default());
         let shortest: Vec<_> =
             (0..graph.properties.len()).map(|property| graph.shortest(property)).collect();
         let first = shortest.iter().flatten().min().copied();
@@ -135,9 +138,9 @@ fn counts_and_shortest_paths_match_the_reference_search() {
             finding.path.iter().for_each(|path| graph.check_path(property, path));
         }
         assert_eq!(report.complete, kind == 1 || first.is_none(), "seed {seed}");
-        let mut levels = levels(&graph, |_| true);
+        let mut levels = states_by_depth(&graph, |_| true);
         // A refuted `Eventually` is noticed while its node is expanded, which adds one level.
-levels.truncate(
+        levels.truncate(
             first.filter(|_| kind != 1).map_or(usize::MAX, |length| length + 1 + kind / 2),
         );
         assert_eq!(report.states, levels.concat().len() as u64, "seed {seed}");
@@ -162,11 +165,13 @@ fn the_report_does_not_depend_on_the_number_of_threads() {
         base_graph().with_property(Expect::Eventually, one_in(3, 2)),
     ];
     for graph in graphs {
-        for limits in [Limits::default(), Limits { states: 7777, ..Limits::default() }] {
+        for limits in
+            [SearchLimits::default(), SearchLimits { states: 7777, ..SearchLimits::default() }]
+        {
             let single_threaded = graph.explore(limits);
             assert!(single_threaded.states > 2000, "{}", single_threaded.states);
             for threads in [0, 2, 5] {
-                assert_eq!(graph.explore(Limits { threads, ..limits }), single_threaded);
+                assert_eq!(graph.explore(SearchLimits { threads, ..limits }), single_threaded);
             }
         }
     }
@@ -176,7 +181,7 @@ fn the_report_does_not_depend_on_the_number_of_threads() {
 fn a_path_that_misses_the_goal_is_found_although_a_shorter_one_passes_it() {
     let graph = Graph::from_edges(&[&[1, 2], &[4], &[3], &[4], &[]])
         .with_property(Expect::Eventually, |node| node == 1);
-    let report = graph.explore(Limits::default());
+    let report = graph.explore(SearchLimits::default());
     assert_eq!(report.states, 5);
     assert_eq!(report.findings[0].path.clone(), Some(vec![2, 3, 4]));
 }
@@ -185,7 +190,7 @@ fn a_path_that_misses_the_goal_is_found_although_a_shorter_one_passes_it() {
 fn a_cycle_is_no_counterexample_to_eventually() {
     let report = Graph::from_edges(&[&[1], &[0, 2], &[]])
         .with_property(Expect::Eventually, |node| node == 2)
-        .explore(Limits::default());
+        .explore(SearchLimits::default());
     assert_eq!(report.findings[0].holds(report.complete), Some(true));
 }
 
@@ -194,7 +199,7 @@ fn a_search_is_complete_exactly_when_its_limits_leave_nothing_out() {
     let graph = Graph::from_edges(&[&[1, 2], &[3], &[3], &[0]])
         .with_property(Expect::Eventually, |node| node == 0);
     let within = |depth, states| {
-        let report = graph.explore(Limits { depth, states, threads: 1 });
+        let report = graph.explore(SearchLimits { depth, states, threads: 1 });
         (report.states, report.depth, report.findings[0].holds(report.complete))
     };
     assert_eq!(
@@ -211,7 +216,11 @@ fn a_search_is_complete_exactly_when_its_limits_leave_nothing_out() {
 fn a_path_that_the_depth_cuts_off_has_not_ended() {
     let graph = Graph::from_edges(&[&[1], &[2], &[]]).with_property(Expect::Eventually, |_| false);
     let path = |depth| {
-        graph.explore(Limits { depth: Some(depth), ..Limits::default() }).findings.remove(0).path
+        graph
+            .explore(SearchLimits { depth: Some(depth), ..SearchLimits::default() })
+            .findings
+            .remove(0)
+            .path
     };
     assert_eq!([path(1), path(2)], [None, Some(vec![1, 2])]);
 }
@@ -220,7 +229,7 @@ fn a_path_that_the_depth_cuts_off_has_not_ended() {
 fn cancelling_stops_at_the_last_reported_counts() {
     let mut reported = Progress::default();
     let report =
-        explore(&Graph::random(2, 20_000, u64::MAX), &Limits::default(), &mut |progress| {
+        explore(&Graph::random(2, 20_000, u64::MAX), &SearchLimits::default(), &mut |progress| {
             reported = progress;
             progress.states < 5000
         });
@@ -235,13 +244,14 @@ fn a_long_chain_and_a_wide_fan_give_their_paths() {
     let chain =
         Graph { edges: (1..=30_000).map(|next| vec![next]).collect(), properties: Vec::new() };
     let mut report =
-        chain.with_property(Expect::Always, |node| node != 29_999).explore(Limits::default());
+        chain.with_property(Expect::Always, |node| node != 29_999).explore(SearchLimits::default());
     assert_eq!(report.findings.remove(0).path, Some((1..30_000).collect()));
 
     let mut fan = Graph { edges: vec![Vec::new(); 20_001], properties: Vec::new() };
     fan.edges[0] = (1..20_000).collect();
     fan.edges[19_000] = vec![20_000];
-    let mut report =
-        fan.with_property(Expect::Sometimes, |node| node == 20_000).explore(Limits::default());
+    let mut report = fan
+        .with_property(Expect::Sometimes, |node| node == 20_000)
+        .explore(SearchLimits::default());
     assert_eq!(report.findings.remove(0).path, Some(vec![19_000, 20_000]));
 }

@@ -1,21 +1,21 @@
 //! Two-phase commit and Paxos.
 
-use crate::reference::levels;
+use crate::reference::states_by_depth;
 use std::collections::BTreeSet;
 use std::fmt::Debug;
 use switchyard_explore::paxos::Paxos;
 use switchyard_explore::two_phase_commit::{Step, TwoPhaseCommit};
-use switchyard_explore::{Describe, Limits, Model, Report, explore};
+use switchyard_explore::{Describe, Model, Report, SearchLimits, explore};
 
 fn explore_fully<M: Model>(model: &M) -> Report<M::Step> {
-    explore(model, &Limits::default(), &mut |_| true)
+    explore(model, &SearchLimits::default(), &mut |_| true)
 }
 
 fn verdicts<S>(report: &Report<S>) -> Vec<Option<bool>> {
     report.findings.iter().map(|finding| finding.holds(report.complete)).collect()
 }
 
-/*>>two_phase_commit*/ fn commit(managers: u8) -> TwoPhaseCommit {
+fn two_phase_commit(managers: u8) -> TwoPhaseCommit {
     TwoPhaseCommit { managers, ..TwoPhaseCommit::default() }
 }
 
@@ -61,7 +61,7 @@ fn counterexample<M: Describe<Step: Debug>>(model: &M) -> Vec<String> {
 #[test]
 fn two_phase_commit_has_the_published_numbers_of_states() {
     for (managers, states) in [(3, 288), (5, 8_832), (7, 296_448)] {
-        let report = explore_fully(&commit(managers));
+        let report = explore_fully(&two_phase_commit(managers));
         assert_eq!(report.states, states);
         assert_eq!(verdicts(&report), vec![Some(true); 3]);
         // Each manager prepares, is counted and learns; the coordinator decides once.
@@ -83,7 +83,10 @@ fn paxos_has_as_many_states_as_the_example_of_stateright() {
 #[test]
 fn no_two_states_of_paxos_share_a_fingerprint() {
     let paxos = Paxos::default();
-    assert_eq!(explore_fully(&paxos).states, levels(&paxos, |_| true).concat().len() as u64);
+    assert_eq!(
+        explore_fully(&paxos).states,
+        states_by_depth(&paxos, |_| true).concat().len() as u64
+    );
 }
 
 /// Takes each step in one copy of the state per permutation of the managers' names. The states of
@@ -91,7 +94,7 @@ fn no_two_states_of_paxos_share_a_fingerprint() {
 #[test]
 fn symmetry_leaves_one_state_of_each_orbit() {
     for managers in 1..=4_u8 {
-        let model = commit(managers);
+        let model = two_phase_commit(managers);
         let size = u32::from(managers);
         let names = |code: u32| {
             (0..size).map(|digit| (code / size.pow(digit) % size) as u8).collect::<Vec<_>>()
@@ -148,8 +151,8 @@ fn a_leader_that_insists_on_its_own_value_lets_each_client_read_the_other_s() {
 
 #[test]
 fn sizes_outside_the_bounds_count_as_the_nearest_bound() {
-    assert_eq!(explore_fully(&commit(0)), explore_fully(&commit(1)));
-    let largest = TwoPhaseCommit { symmetry: true, ..commit(u8::MAX) };
+    assert_eq!(explore_fully(&two_phase_commit(0)), explore_fully(&two_phase_commit(1)));
+    let largest = TwoPhaseCommit { symmetry: true, ..two_phase_commit(u8::MAX) };
     assert_eq!(largest.lanes().len(), 16);
     assert_eq!(verdicts(&explore_fully(&largest)), vec![Some(true); 3]);
     assert_eq!(

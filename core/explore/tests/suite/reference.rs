@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 use switchyard_explore::Model;
 
 /// Returns the states at each distance from the initial state, on paths that stay within `allowed`.
-/*>>states_by_depth*/ pub fn levels<M: Model<State: Ord>>(
+pub fn states_by_depth<M: Model<State: Ord>>(
     model: &M,
     allowed: impl Fn(&M::State) -> bool,
 ) -> Vec<Vec<M::State>> {

@@ -12,7 +12,7 @@ pub trait Translated: Model {
     fn translate(operation: &ours::Operation) -> Self::Op;
 }
 
-/*>>porcupine_operations*/ pub fn operations<M: Translated>(history: &History) -> Vec<Operation<M>> {
+pub fn operations<M: Translated>(history: &History) -> Vec<Operation<M>> {
     let is_relevant = |operation: &&ours::Operation| {
         operation.answer().is_some()
             || (operation.outcome == Outcome::Unknown && operation.action != Action::Read)
@@ -27,7 +27,7 @@ pub trait Translated: Model {
     history.operations.iter().filter(is_relevant).map(translate).collect()
 }
 
-/*>>todc_history*/ pub fn actions(operations: &[Operation<Register>]) -> todc_utils::History<Step> {
+pub fn actions(operations: &[Operation<Register>]) -> todc_utils::History<Step> {
     use todc_utils::Action::{Call, Response};
     let call_and_response = |(number, operation): (usize, &Operation<Register>)| {
         [

@@ -1,14 +1,17 @@
 //! Solvers for exercises on session guarantees, causal consistency, staleness and transaction
 //! anomalies.
 
-use super::linearizability::holds;
+use super::linearizability::verdict_as_json;
 use super::{JsonInput, Problem};
-use crate::causal::Causal;
+use crate::causal::CausalVariant;
 use crate::read::verbs::{self, Verb};
 use crate::session::Guarantee;
 use crate::transactions::{self, Isolation, VersionOrder};
 use crate::verdict::{Anomaly, Finding};
-use crate::{Access, Action, Error, History, Model, Operation, Outcome, Place, Value, Work, order};
+use crate::{
+    Access, Action, Error, History, Model, Operation, Outcome, SourcePosition, Value, WorkBudget,
+    order,
+};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
@@ -48,9 +51,9 @@ pub(super) fn session(case: &JsonInput) -> Result<Json, Problem> {
                 &builder.history,
                 &order,
                 guarantees,
-                Work::DEFAULT,
+                WorkBudget::DEFAULT,
             ))
-            .map(|verdict| holds(&verdict))
+            .map(|verdict| verdict_as_json(&verdict))
     };
     Ok(json!({
         "readYourWrites": satisfies(&[Guarantee::ReadYourWrites])?,
@@ -78,16 +81,18 @@ pub(super) fn causal(case: &JsonInput) -> Result<Json, Problem> {
     }
     let satisfies = |variant| {
         builder
-            .locate_error(crate::causal::check(&builder.history, variant, Work::DEFAULT))
-            .map(|verdict| holds(&verdict))
+            .locate_error(crate::causal::check(&builder.history, variant, WorkBudget::DEFAULT))
+            .map(|verdict| verdict_as_json(&verdict))
     };
-    let causal = satisfies(Causal::Weak)?;
-    let convergent = satisfies(Causal::Convergent)?;
-    let memory = satisfies(Causal::Memory)?;
+    let causal = satisfies(CausalVariant::Weak)?;
+    let convergent = satisfies(CausalVariant::Convergent)?;
+    let memory = satisfies(CausalVariant::Memory)?;
     let sequential = if convergent == false || memory == false {
         Json::Bool(false)
     } else {
-        holds(&builder.locate_error(order::sequential(&builder.history, Work::DEFAULT))?)
+        verdict_as_json(
+            &builder.locate_error(order::sequential(&builder.history, WorkBudget::DEFAULT))?,
+        )
     };
     Ok(
         json!({"causal": causal, "convergent": convergent, "memory": memory, "sequential": sequential}),
@@ -124,7 +129,8 @@ pub(super) fn staleness(case: &JsonInput) -> Result<Json, Problem> {
         read.answered = Some(read.called);
     }
     builder.history.operations.sort_by_key(|operation| operation.called);
-    let lags = builder.locate_error(crate::staleness::lags(&builder.history, Work::DEFAULT))?;
+    let lags =
+        builder.locate_error(crate::staleness::lags(&builder.history, WorkBudget::DEFAULT))?;
     let mut lags =
         lags.ok_or_else(|| case.problem("the reads miss too many writes to count them"))?;
     lags.sort_by_key(|lag| builder.history.operations[lag.read].place.line);
@@ -165,7 +171,7 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
         &builder.history,
         Some(&order),
         Isolation::Serializable,
-        Work::DEFAULT,
+        WorkBudget::DEFAULT,
     ))?;
     if let Some(Finding::ThinAir { read }) = verdict.findings.first() {
         return Err(builder.steps[*read].problem("a value is read that no operation wrote"));
@@ -189,7 +195,7 @@ pub(super) fn anomalies(case: &JsonInput) -> Result<Json, Problem> {
 }
 
 pub(super) fn is_write(verb_input: &JsonInput) -> Result<bool, Problem> {
-    match verbs::verb(verb_input.text()?) {
+    match verbs::parse_verb(verb_input.text()?) {
         Ok((verb @ (Verb::Read | Verb::Write), _)) => Ok(verb == Verb::Write),
         _ => Err(verb_input.expected_error("read or write")),
     }
@@ -224,7 +230,7 @@ impl<'a> Builder<'a> {
         let client = self.history.clients.len() - 1;
         let name = if matches!(action, Action::Write(_)) { "write" } else { "read" };
         let outcome = Outcome::Ok(answer);
-        let position = Place { line, column: 0 };
+        let position = SourcePosition { line, column: 0 };
         self.steps.push(step.clone());
         self.history.operations.push(Operation {
             client,

@@ -12,7 +12,7 @@ pub(super) struct JsonInput<'a> {
 }
 
 impl<'a> JsonInput<'a> {
-    /*>>root*/ pub(super) fn case(json: &'a Json, on_lookup: OnLookup<'a>) -> Self {
+    pub(super) fn root(json: &'a Json, on_lookup: OnLookup<'a>) -> Self {
         Self { json, path: String::new(), on_lookup }
     }
 
@@ -63,7 +63,7 @@ impl<'a> JsonInput<'a> {
     }
 
     /// Returns a string of limited length, for names that an answer may repeat many times.
-    /*>>short_text*/ pub(super) fn name(&self) -> Result<&'a str, Problem> {
+    pub(super) fn short_text(&self) -> Result<&'a str, Problem> {
         self.json
             .as_str()
             .filter(|text| text.len() <= 200)
@@ -81,12 +81,12 @@ impl<'a> JsonInput<'a> {
     pub(super) fn integer(&self) -> Result<i64, Problem> {
         match self.value() {
             // The bound keeps the sum or difference of two such numbers within `i64`.
-Value::Int(number) if number.unsigned_abs() < 1 << 62 => Ok(number),
+            Value::Int(number) if number.unsigned_abs() < 1 << 62 => Ok(number),
             _ => Err(self.expected_error("a whole number")),
         }
     }
 
-    /*>>non_negative_integer*/ pub(super) fn count(&self) -> Result<u64, Problem> {
+    pub(super) fn non_negative_integer(&self) -> Result<u64, Problem> {
         u64::try_from(self.integer()?).map_err(|_| self.expected_error("a whole number from 0"))
     }
 

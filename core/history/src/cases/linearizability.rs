@@ -7,30 +7,33 @@
 use super::{JsonInput, Problem};
 use crate::read::events::{Call, HistoryBuilder};
 use crate::read::verbs::{self, Verb};
-use crate::{Error, History, Holds, Model, Outcome, Place, Value, Verdict, Work, order};
+use crate::{
+    Error, History, Holds, Model, Outcome, SourcePosition, Value, Verdict, WorkBudget, order,
+};
 use serde_json::{Value as Json, json};
 
-/// The work budget for sequential consistency, a few hundredths of a second. That model cannot be checked key by key, and is intractable for many long histories.
-const SEQUENTIAL_WORK: Work = Work(Work::DEFAULT.0 / 20);
+/// The work budget for sequential consistency, a few hundredths of a second. That model cannot be
+/// checked key by key, and is intractable for many long histories.
+const SEQUENTIAL_WORK: WorkBudget = WorkBudget(WorkBudget::DEFAULT.0 / 20);
 
 pub(super) fn check(case: &JsonInput) -> Result<Json, Problem> {
     let model = case.field("model")?;
     let events = case.field("events")?.items()?;
     let names = || Model::ALL.map(|(name, _)| name).join(", ");
-    let model = Model::named(model.text()?)
+    let model = Model::from_name(model.text()?)
         .ok_or_else(|| model.expected_error(&format!("one of {}", names())))?;
     let history = History { initial: case.field("init")?.value(), ..history(model, &events)? };
     let problem = |error: Error| events[error.place.line].problem(error.message);
-    let linearizable = order::linearizable(&history, Work::DEFAULT).map_err(problem)?;
+    let linearizable = order::linearizable(&history, WorkBudget::DEFAULT).map_err(problem)?;
     // No two events share an instant, so a linearization keeps each client's order.
     let sequential = match linearizable.holds {
         Holds::Yes => Json::Bool(true),
-        _ => holds(&order::sequential(&history, SEQUENTIAL_WORK).map_err(problem)?),
+        _ => verdict_as_json(&order::sequential(&history, SEQUENTIAL_WORK).map_err(problem)?),
     };
-    Ok(json!({"linearizable": holds(&linearizable), "sequential": sequential}))
+    Ok(json!({"linearizable": verdict_as_json(&linearizable), "sequential": sequential}))
 }
 
-/*>>verdict_as_json*/ pub(super) fn holds(verdict: &Verdict) -> Json {
+pub(super) fn verdict_as_json(verdict: &Verdict) -> Json {
     json!((verdict.holds != Holds::Unknown).then_some(verdict.holds == Holds::Yes))
 }
 
@@ -43,7 +46,7 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
         let time = line as i64;
         let added = match kind.text()? {
             "call" => {
-                let verb = verbs::verb(verb_or_result.text()?)
+                let verb = verbs::parse_verb(verb_or_result.text()?)
                     .map_err(|message| verb_or_result.problem(message))?;
                 let argument = match second_argument.optional() {
                     Some(second_argument) => {
@@ -52,15 +55,15 @@ fn history(model: Model, events: &[JsonInput]) -> Result<History, Problem> {
                     None => argument.value(),
                 };
                 let (key, argument) = split_key(model, verb.0, argument);
-                builder.call(
+                builder.add_call(
                     &client,
-                    Call { verb, key, argument, position: Place { line, column: 0 } },
+                    Call { verb, key, argument, position: SourcePosition { line, column: 0 } },
                     time,
                 )
             }
-            "ret" => builder.answer(&client, Outcome::Ok(verb_or_result.value()), time),
-            "fail" => builder.answer(&client, Outcome::Failed, time),
-            "info" => builder.answer(&client, Outcome::Unknown, time),
+            "ret" => builder.add_response(&client, Outcome::Ok(verb_or_result.value()), time),
+            "fail" => builder.add_response(&client, Outcome::Failed, time),
+            "info" => builder.add_response(&client, Outcome::Unknown, time),
             _ => return Err(kind.expected_error("call or ret")),
         };
         added.map_err(|message| event.problem(message))?;

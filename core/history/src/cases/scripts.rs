@@ -27,7 +27,7 @@ pub(super) fn zookeeper(case: &JsonInput) -> Result<Json, Problem> {
             continue;
         }
         let command = command(&verb, &options)?;
-        results.push(match tree.apply((session, path.name()?), command, &mut events) {
+        results.push(match tree.apply((session, path.short_text()?), command, &mut events) {
             Ok(Answer::Created(path)) => json!(path),
             Ok(Answer::Deleted) => json!("ok"),
             Ok(Answer::Set(version) | Answer::Data(_, version)) => json!(version),

@@ -3,8 +3,8 @@
 use super::histories::is_write;
 use super::{JsonInput, Problem};
 use crate::store::lock::{Lock, Resource};
-use crate::store::quorum::{Quorum, Repair, Stamped};
-use crate::store::version_vector::{Clock, Rule, Siblings};
+use crate::store::quorum::{Quorum, Repair, TimestampedValue};
+use crate::store::version_vector::{Clock, Siblings, SupersedeRule};
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 
@@ -17,9 +17,9 @@ const STEPS_MAX: usize = 2_000;
 
 pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
     let mut key = Siblings::new(if case.field("dotted")?.flag_or_false()? {
-        Rule::Dotted
+        SupersedeRule::Dotted
     } else {
-        Rule::Plain
+        SupersedeRule::Plain
     });
     let mut clocks: BTreeMap<&str, Clock> = BTreeMap::new();
     for put in case.field("puts")?.items_at_most(PUTS_MAX)? {
@@ -28,11 +28,14 @@ pub(super) fn version_vectors(case: &JsonInput) -> Result<Json, Problem> {
         for read in read.items_at_most(PUTS_MAX)? {
             context.merge(
                 clocks
-                    .get(read.name()?)
+                    .get(read.short_text()?)
                     .ok_or_else(|| read.expected_error("a value that was put before"))?,
             );
         }
-        if clocks.insert(value.name()?, key.put(value.value(), node.name()?, &context)).is_some() {
+        if clocks
+            .insert(value.short_text()?, key.put(value.value(), node.short_text()?, &context))
+            .is_some()
+        {
             return Err(value.expected_error("a value that is put once"));
         }
     }
@@ -47,15 +50,16 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
     let nodes: Vec<_> = nodes_input
         .items_at_most(NODES_MAX)?
         .iter()
-        .map(JsonInput::name)
+        .map(JsonInput::short_text)
         .collect::<Result<_, _>>()?;
     if nodes.iter().collect::<BTreeSet<_>>().len() < nodes.len() {
         return Err(nodes_input.expected_error("each node once"));
     }
     let size = |name| {
         let size = case.field(name)?;
-        let within =
-            usize::try_from(size.count()?).ok().filter(|size| (1..=nodes.len()).contains(size));
+        let within = usize::try_from(size.non_negative_integer()?)
+            .ok()
+            .filter(|size| (1..=nodes.len()).contains(size));
         within.ok_or_else(|| {
             size.expected_error(&format!("a whole number from 1 to {}", nodes.len()))
         })
@@ -75,10 +79,14 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
     for step in case.field("steps")?.items_at_most(STEPS_MAX)? {
         let [verb, first, second, third] = step.tuple()?;
         if is_write(&verb)? {
-            let value = if first.json.is_number() { first.value() } else { first.name()?.into() };
+            let value =
+                if first.json.is_number() { first.value() } else { first.short_text()?.into() };
             acknowledged.push(
                 store
-                    .write(&Stamped { timestamp: second.integer()?, value }, &reached(&third)?)
+                    .write(
+                        &TimestampedValue { timestamp: second.integer()?, value },
+                        &reached(&third)?,
+                    )
                     .is_ok(),
             );
         } else {
@@ -98,7 +106,7 @@ pub(super) fn quorum(case: &JsonInput) -> Result<Json, Problem> {
 }
 
 pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
-    let mut lock = Lock::new(case.field("ttlMs")?.count()?);
+    let mut lock = Lock::new(case.field("ttlMs")?.non_negative_integer()?);
     let mut resource =
         if case.field("fencing")?.flag()? { Resource::Fenced(0) } else { Resource::Trusting };
     let mut tokens = BTreeMap::new();
@@ -106,7 +114,7 @@ pub(super) fn lock(case: &JsonInput) -> Result<Json, Problem> {
     let mut last_ms = 0;
     for step in case.field("steps")?.items()? {
         let [time, client, verb] = step.tuple()?;
-        let now_ms = time.count()?;
+        let now_ms = time.non_negative_integer()?;
         let client = client.required_value("a client")?;
         if now_ms < std::mem::replace(&mut last_ms, now_ms) {
             return Err(time.expected_error("a time that is not before the last"));

@@ -1,6 +1,6 @@
 //! Rendering of a checker's findings as English text.
 
-use super::{Describer, duration, key_name, pluralise};
+use super::{Describer, format_duration, key_name, pluralise};
 use crate::transactions::WriteEvidence;
 use crate::verdict::{Anomaly, Dependency, Edge, Finding};
 
@@ -8,8 +8,8 @@ use crate::verdict::{Anomaly, Dependency, Edge, Finding};
 const STEPS_MAX: usize = 12;
 
 impl Describer<'_> {
-    /*>>describe_finding*/ pub(super) fn finding(&self, finding: &Finding) -> Vec<String> {
-        let name = |operation: &usize| self.name(*operation);
+    pub(super) fn describe_finding(&self, finding: &Finding) -> Vec<String> {
+        let name = |operation: &usize| self.operation_label(*operation);
         let line = match finding {
             Finding::ThinAir { read } => {
                 format!("{} returns a value that no operation had written.", name(read))
@@ -29,7 +29,7 @@ impl Describer<'_> {
                 name(read),
                 pluralise(*versions, "version"),
                 name(missed),
-                duration(self.history, *behind),
+                format_duration(self.history, *behind),
             ),
             Finding::TokenNotHigher { earlier, later } => {
                 format!("{} got no higher token than {}.", name(later), name(earlier))
@@ -52,11 +52,11 @@ impl Describer<'_> {
     }
 
     fn anomaly(&self, finding: &Finding, anomaly: Anomaly, edges: &[Edge]) -> Vec<String> {
-        let real_time = finding.real_time();
+        let real_time = finding.real_time_edges();
         let heading = finding
             .elle_name()
             .filter(|_| !real_time.is_empty())
-            .map(|name| format!("{name}: {}.", self.real_time_meaning(edges)));
+            .map(|name| format!("{name}: {}.", self.real_time_heading(edges)));
         let mut real_time_edges = real_time.iter().peekable();
         let mut lines = Vec::new();
         for edge in edges {
@@ -67,18 +67,18 @@ impl Describer<'_> {
                 |(earlier, later)| {
                     format!(
                         "{} was answered before {} was called (real time)",
-                        self.name(*earlier),
+                        self.operation_label(*earlier),
                         self.location(*later)
                     )
                 },
             ));
         }
-        format_steps(heading.as_deref().unwrap_or(meaning(anomaly)), lines.into_iter())
+        format_steps(heading.as_deref().unwrap_or(anomaly_heading(anomaly)), lines.into_iter())
     }
 
     fn edge(&self, edge: &Edge) -> String {
-        let from = self.name(edge.from);
-        let to = self.name(edge.to);
+        let from = self.operation_label(edge.from);
+        let to = self.operation_label(edge.to);
         let key = key_name(&edge.key);
         match edge.dependency {
             _ if edge.from == edge.to => format!("{from}, on {key}"),
@@ -128,7 +128,7 @@ impl Describer<'_> {
 
     /// Summarises a cycle that contains real-time edges. Only a cycle with a single data dependency
     /// shows which transactions are at fault.
-    /*>>real_time_heading*/ fn real_time_meaning(&self, edges: &[Edge]) -> &'static str {
+    fn real_time_heading(&self, edges: &[Edge]) -> &'static str {
         const CYCLE: &str =
             "no order of these transactions agrees with both the reads and real time";
         let [edge] = edges else { return CYCLE };
@@ -159,7 +159,7 @@ fn format_steps(heading: &str, steps: impl ExactSizeIterator<Item = String>) -> 
     [heading.to_owned()].into_iter().chain(steps).collect()
 }
 
-/*>>anomaly_heading*/ fn meaning(anomaly: Anomaly) -> &'static str {
+fn anomaly_heading(anomaly: Anomaly) -> &'static str {
     match anomaly {
         Anomaly::G0 => {
             "G0, dirty write: no order of these transactions explains what became of their writes."

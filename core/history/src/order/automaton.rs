@@ -42,7 +42,7 @@ pub(super) struct Automaton<'h> {
     /// The operations evaluated by the model, each with a cache of its state transitions.
     transitions: Vec<(&'h Operation, BTreeMap<State, Option<State>>)>,
     /// Work that has been done but not yet deducted from the budget.
-    /*>>uncharged_work*/ pub(super) unpaid_work: usize,
+    pub(super) uncharged_work: usize,
 }
 
 impl<'h> Automaton<'h> {
@@ -57,7 +57,7 @@ impl<'h> Automaton<'h> {
             numbers,
             values,
             transitions,
-            unpaid_work: 0,
+            uncharged_work: 0,
         }
     }
 
@@ -65,14 +65,18 @@ impl<'h> Automaton<'h> {
         let is_register = matches!(self.model, Model::Register | Model::KeyValue);
         match (&operation.action, operation.answer(), &self.prefixes) {
             (Action::Read, Some(value), _) if is_register => {
-                let state = self.state(value);
+                let state = self.state_number(value);
                 Rule::Swap(state, state)
             }
-            (Action::Write(value), ..) => Rule::Set(self.state(value)),
-            (Action::Cas(from, _), ..) if operation.was_refused() => Rule::IsNot(self.state(from)),
+            (Action::Write(value), ..) => Rule::Set(self.state_number(value)),
+            (Action::Cas(from, _), ..) if operation.was_refused() => {
+                Rule::IsNot(self.state_number(from))
+            }
             // Without a response, a failed compare-and-set is equivalent to one that never took
             // effect.
-            (Action::Cas(from, to), ..) => Rule::Swap(self.state(from), self.state(to)),
+            (Action::Cas(from, to), ..) => {
+                Rule::Swap(self.state_number(from), self.state_number(to))
+            }
             (Action::Append(value), _, Some(prefixes)) => {
                 self.suffixes.push(prefixes.suffix(value));
                 Rule::Append(self.suffixes.len() as u32 - 1)
@@ -94,14 +98,14 @@ impl<'h> Automaton<'h> {
             Rule::Append(index) => {
                 let (next, cost) =
                     self.prefixes.as_ref()?.append(state, &self.suffixes[index as usize]);
-                self.unpaid_work += cost;
+                self.uncharged_work += cost;
                 Some(next)
             }
             Rule::AskModel(index) => self.cached_step(state, index as usize),
         }
     }
 
-    /*>>state_number*/ pub(super) fn state(&mut self, value: &Value) -> State {
+    pub(super) fn state_number(&mut self, value: &Value) -> State {
         match &self.prefixes {
             Some(prefixes) => prefixes.state(value),
             None => self.intern(self.model.canonical_state(value)),
@@ -128,13 +132,13 @@ impl<'h> Automaton<'h> {
 
     fn cached_step(&mut self, state: State, index: usize) -> Option<State> {
         let (operation, cache) = &self.transitions[index];
-        self.unpaid_work += 2;
+        self.uncharged_work += 2;
         if let Some(next) = cache.get(&state) {
             return *next;
         }
         let mut value = Value::clone(&self.values[state as usize]);
         let is_valid = self.model.apply(&mut value, operation);
-        self.unpaid_work += 64 + 2 * value.copy_cost();
+        self.uncharged_work += 64 + 2 * value.copy_cost();
         let next = is_valid.then(|| self.intern(value));
         self.transitions[index].1.insert(state, next);
         next

@@ -13,13 +13,13 @@ use crate::{Action, History, Value};
 use std::collections::BTreeMap;
 
 /// The index that means "no item". It sorts after every real index.
-/*>>NO_ITEM*/ pub(super) const NONE: usize = usize::MAX;
+pub(super) const NO_ITEM: usize = usize::MAX;
 
 #[derive(Clone, Copy)]
-/*>>SearchItem*/ pub(super) struct Item {
+pub(super) struct SearchItem {
     /// The operation's index in the history.
     pub(super) operation: usize,
-    /// The index of the operation's key in `Items::states`.
+    /// The index of the operation's key in `SearchItems::states`.
     pub(super) key_index: usize,
     pub(super) rule: Rule,
     pub(super) is_read_only: bool,
@@ -38,9 +38,9 @@ use std::collections::BTreeMap;
     pub(super) earlier_duplicate: usize,
 }
 
-/*>>SearchItems*/ pub(super) struct Items {
+pub(super) struct SearchItems {
     /// The completed operations in response order, followed by the others in call order.
-    pub(super) all: Vec<Item>,
+    pub(super) all: Vec<SearchItem>,
     pub(super) answered_count: usize,
     /// The first item of each lane.
     pub(super) lane_heads: Vec<usize>,
@@ -48,7 +48,7 @@ use std::collections::BTreeMap;
     pub(super) states: Vec<State>,
 }
 
-impl Items {
+impl SearchItems {
     /// Builds the items for the operations at `indices`, which must be ascending and, under
     /// real-time constraints, have a single key.
     pub(super) fn new<'h>(
@@ -75,9 +75,9 @@ impl Items {
                 *objects.entry(&operation.key).or_insert(states.len())
             };
             if key_index == states.len() {
-                states.push(automaton.state(&history.start(&operation.key)));
+                states.push(automaton.state_number(&history.initial_state(&operation.key)));
             }
-            Item {
+            SearchItem {
                 operation: indices[call],
                 key_index,
                 rule: automaton.rule(operation),
@@ -88,10 +88,10 @@ impl Items {
                 } else {
                     i64::MAX
                 },
-                lane: NONE,
-                next_in_lane: NONE,
-                predecessor: NONE,
-                earlier_duplicate: NONE,
+                lane: NO_ITEM,
+                next_in_lane: NO_ITEM,
+                predecessor: NO_ITEM,
+                earlier_duplicate: NO_ITEM,
             }
         };
         let all: Vec<_> = by_answer.iter().enumerate().map(item).collect();
@@ -120,7 +120,7 @@ impl Items {
             let client_predecessor =
                 last.filter(|&last| !self.all[last].precedes(&self.all[item_index]));
             if is_answered {
-                while self.all[first_end].next_in_lane != NONE {
+                while self.all[first_end].next_in_lane != NO_ITEM {
                     first_end += 1;
                 }
                 self.append(
@@ -134,7 +134,7 @@ impl Items {
             } else {
                 self.all[item_index].earlier_duplicate = last_duplicate
                     .insert((&operation.key, &operation.action), item_index)
-                    .unwrap_or(NONE);
+                    .unwrap_or(NO_ITEM);
             }
         }
     }
@@ -151,7 +151,7 @@ impl Items {
     }
 }
 
-impl Item {
+impl SearchItem {
     fn precedes(&self, other: &Self) -> bool {
         self.deadline < other.called
     }

@@ -5,7 +5,7 @@
 
 use super::OrderConstraints;
 use super::search::DeadEnd;
-use crate::verdict::{Alternative, Mismatch, Obstacle};
+use crate::verdict::{Mismatch, Obstacle, RuledOutSource};
 use crate::{Action, History, Model, Operation, Outcome, Value};
 
 /// Maximum number of listed sources that were called before the mismatched operation returned.
@@ -19,7 +19,7 @@ pub(super) fn explain(
     constraints: OrderConstraints,
 ) -> Mismatch {
     let mismatched = &history.operations[dead_end.operation];
-    let mut reached = history.start(&mismatched.key);
+    let mut reached = history.initial_state(&mismatched.key);
     for operation in dead_end
         .prefix
         .iter()
@@ -55,7 +55,7 @@ struct Explainer<'h> {
 }
 
 impl Explainer<'_> {
-    fn alternatives(&self, required: &Value) -> Vec<Alternative> {
+    fn alternatives(&self, required: &Value) -> Vec<RuledOutSource> {
         let operations = &self.history.operations;
         let model = self.history.model;
         let mismatched = &operations[self.mismatch];
@@ -68,12 +68,12 @@ impl Explainer<'_> {
         let (later, earlier): (Vec<_>, Vec<_>) = (0..operations.len())
             .filter(provides)
             .partition(|&source| self.is_before(self.mismatch, source));
-        let initial = (self.history.start(&mismatched.key) == *required).then_some(None);
+        let initial = (self.history.initial_state(&mismatched.key) == *required).then_some(None);
         let earlier: Vec<_> = initial.into_iter().chain(earlier.into_iter().map(Some)).collect();
         let nearest = earlier[earlier.len().saturating_sub(EARLIER_MAX)..].iter().copied();
         let sources = nearest.chain(later.into_iter().take(LATER_MAX).map(Some));
         sources
-            .map(|source| Alternative { source, obstacle: self.obstacle(source, required) })
+            .map(|source| RuledOutSource { source, obstacle: self.obstacle(source, required) })
             .collect()
     }
 

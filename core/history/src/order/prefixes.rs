@@ -1,5 +1,5 @@
 //! State numbering for keys that are appended to. A state is an offset into a value that some
-//! operation reads, or [`UNREAD`].
+//! operation reads, or [`NEVER_READ_STATE`].
 //!
 //! No response can distinguish states that are not a prefix of any read value, so they are merged,
 //! and k concurrent appends have 2^k states instead of k!. The read values are sorted and numbered
@@ -12,7 +12,7 @@ use std::borrow::Cow;
 pub(super) type State = u32;
 
 /// The state of a string or list that no read returns, whatever is appended to it.
-/*>>NEVER_READ_STATE*/ pub(super) const UNREAD: State = State::MAX;
+pub(super) const NEVER_READ_STATE: State = State::MAX;
 
 pub(super) struct Prefixes<'h> {
     holds_lists: bool,
@@ -52,7 +52,7 @@ impl<'h> Prefixes<'h> {
                 _ => (None, None),
             };
             let mut values =
-                read.into_iter().chain(written).chain([history.initial_of(&operation.key)]);
+                read.into_iter().chain(written).chain([history.initial_value(&operation.key)]);
             if !values.all(has_expected_type) || makes_list(operation) == Some(!holds_lists) {
                 return None;
             }
@@ -78,12 +78,12 @@ impl<'h> Prefixes<'h> {
         let bytes = encode(value);
         let index = self.read_values.partition_point(|other| *other < bytes);
         let found = self.read_values.get(index).is_some_and(|other| other.starts_with(&bytes));
-        if found { self.starts[index] + bytes.len() as State } else { UNREAD }
+        if found { self.starts[index] + bytes.len() as State } else { NEVER_READ_STATE }
     }
 
     /// Returns the state after appending `suffix`, and the work spent on finding it.
     pub(super) fn append(&self, state: State, suffix: &[u8]) -> (State, usize) {
-        let Some((first, length)) = self.locate(state) else { return (UNREAD, 0) };
+        let Some((first, length)) = self.locate(state) else { return (NEVER_READ_STATE, 0) };
         let (prefix, rest) = self.read_values[first].split_at(length);
         if rest.starts_with(suffix) {
             return (state + suffix.len() as State, 4 + suffix.len() / 32);
@@ -97,10 +97,14 @@ impl<'h> Prefixes<'h> {
             .and_then(|other| other.strip_prefix(prefix))
             .is_some_and(|tail| tail.starts_with(suffix));
         let length = length + suffix.len();
-        (if found { self.starts[index] + length as State } else { UNREAD }, 12 + length / 32)
+        (
+            if found { self.starts[index] + length as State } else { NEVER_READ_STATE },
+            12 + length / 32,
+        )
     }
 
-    /// Returns the string that `state` represents, or `None` for [`UNREAD`] and for lists.
+    /// Returns the string that `state` represents, or `None` for [`NEVER_READ_STATE`] and for
+    /// lists.
     pub(super) fn value(&self, state: State) -> Option<Value> {
         let (first, length) = self.locate(state).filter(|_| !self.holds_lists)?;
         Some(
@@ -110,7 +114,7 @@ impl<'h> Prefixes<'h> {
     }
 
     fn locate(&self, state: State) -> Option<(usize, usize)> {
-        (state != UNREAD).then(|| {
+        (state != NEVER_READ_STATE).then(|| {
             let first = self.starts.partition_point(|start| *start <= state) - 1;
             (first, (state - self.starts[first]) as usize)
         })

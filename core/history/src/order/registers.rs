@@ -7,8 +7,8 @@
 //! 1. A version with waiting readers is not overwritten, unless it can be written again.
 //! 2. A version is not written for the last time while another write of its key has to come before
 //!    one of its reads.
-//! 3. A completed transaction that neither writes nor overwrites a version with waiting readers is added to
-//!    the order at once.
+//! 3. A completed transaction that neither writes nor overwrites a version with waiting readers is
+//!    added to the order at once.
 //! 4. Search positions that differ only in versions without waiting readers are treated as equal.
 //!
 //! If each value is written once, a search position is therefore just the set of ordered
@@ -16,20 +16,24 @@
 
 use super::OrderConstraints;
 use super::automaton::Automaton;
-use super::items::{Items, NONE};
+use super::items::{NO_ITEM, SearchItems};
 use super::visited::{PositionHash, VisitedSet, zobrist_hash};
-use crate::{Access, History, Value, Work};
+use crate::{Access, History, Value, WorkBudget};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the operations at `indices` in an order that explains their reads. Returns `None` if
 /// there is no such order, the budget runs out, or there are appends.
-/*>>find_serial_order*/ pub(super) fn order(history: &History, indices: &[usize], mut work: Work) -> Option<Vec<usize>> {
+pub(super) fn find_serial_order(
+    history: &History,
+    indices: &[usize],
+    mut work: WorkBudget,
+) -> Option<Vec<usize>> {
     let mut search = Search::new(history, indices)?;
     // Each move is an item, with the length of the path that it continues.
     let mut visited = VisitedSet::default();
     let mut moves = Vec::new();
     while let Some(front) =
-        search.items.lane_heads.iter().copied().min().filter(|front| *front != NONE)
+        search.items.lane_heads.iter().copied().min().filter(|front| *front != NO_ITEM)
     {
         let mut cost = 0;
         if visited.insert_if_new(search.hash, &[], &mut cost) {
@@ -74,7 +78,7 @@ struct Register {
 }
 
 struct Search {
-    items: Items,
+    items: SearchItems,
     /// The transaction of each item.
     transactions: Vec<Transaction>,
     versions: Vec<Version>,
@@ -94,7 +98,7 @@ impl Transaction {
 
 impl Search {
     fn new(history: &History, indices: &[usize]) -> Option<Self> {
-        let items = Items::new(
+        let items = SearchItems::new(
             history,
             indices,
             OrderConstraints::RealTime,
@@ -111,8 +115,11 @@ impl Search {
             for access in operation.accesses() {
                 let key = *keys.entry(access.key()).or_insert(search.registers.len());
                 if key == search.registers.len() {
-                    let initial =
-                        search.intern_version(&mut numbers, key, history.initial_of(access.key()));
+                    let initial = search.intern_version(
+                        &mut numbers,
+                        key,
+                        history.initial_value(access.key()),
+                    );
                     search
                         .registers
                         .push(Register { versions: vec![initial], writers: BTreeSet::new() });
@@ -172,7 +179,7 @@ impl Search {
             self.registers[self.versions[*write].key].writers.insert(item);
         }
         self.transactions.push(transaction);
-        if item >= self.items.answered_count && self.is_awaited(item) {
+        if item >= self.items.answered_count && self.has_waiting_readers(item) {
             self.optional.insert(item);
         }
     }
@@ -194,7 +201,7 @@ impl Search {
                 continue;
             }
             let Transaction { writes, .. } = &self.transactions[item];
-            match (self.is_awaited(item), item < self.items.answered_count) {
+            match (self.has_waiting_readers(item), item < self.items.answered_count) {
                 (false, false) => {}
                 (false, true) if !writes.iter().any(|write| self.hides_version(item, *write)) => {
                     return vec![item];
@@ -224,7 +231,7 @@ impl Search {
         reads.iter().all(|read| self.current(*read) == *read) && writes.iter().all(is_allowed)
     }
 
-    /*>>has_waiting_readers*/ fn is_awaited(&self, item: usize) -> bool {
+    fn has_waiting_readers(&self, item: usize) -> bool {
         self.transactions[item].writes.iter().any(|write| self.versions[*write].readers > 0)
     }
 
@@ -309,6 +316,6 @@ impl Search {
     fn key_hash(&self, version: usize) -> PositionHash {
         let current = self.current(version);
         // Bit 32 keeps the hashes of versions apart from those of items.
-if self.versions[current].readers > 0 { zobrist_hash(1 << 32 | current as u64) } else { 0 }
+        if self.versions[current].readers > 0 { zobrist_hash(1 << 32 | current as u64) } else { 0 }
     }
 }

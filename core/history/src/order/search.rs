@@ -15,10 +15,10 @@
 
 use super::OrderConstraints;
 use super::automaton::{Automaton, Rule};
-use super::items::{Items, NONE};
-use super::prefixes::{State, UNREAD};
+use super::items::{NO_ITEM, SearchItems};
+use super::prefixes::{NEVER_READ_STATE, State};
 use super::visited::{PositionHash, VisitedSet, zobrist_hash};
-use crate::{History, Value, Work};
+use crate::{History, Value, WorkBudget};
 
 /// Maximum number of states that a [`DeadEnd`] reports.
 const STATES_MAX: usize = 8;
@@ -41,7 +41,7 @@ pub(super) struct Search<'h> {
     automaton: Automaton<'h>,
     constraints: OrderConstraints,
     /// The items to order. Their lane heads and states reflect the current position.
-    items: Items,
+    items: SearchItems,
     /// A bitset of the placed items that have no response.
     used: Vec<u64>,
     /// Number of completed items that are placed.
@@ -84,7 +84,7 @@ impl<'h> Search<'h> {
         constraints: OrderConstraints,
     ) -> Self {
         let mut automaton = Automaton::new(history, indices);
-        let items = Items::new(history, indices, constraints, &mut automaton);
+        let items = SearchItems::new(history, indices, constraints, &mut automaton);
         Self {
             automaton,
             constraints,
@@ -122,7 +122,11 @@ impl<'h> Search<'h> {
 
     /// Searches until there is a result or `work` falls to `pause_at`. Another call resumes the
     /// search.
-    pub(super) fn run(&mut self, work: &mut Work, pause_at: Work) -> Option<SearchOutcome> {
+    pub(super) fn run(
+        &mut self,
+        work: &mut WorkBudget,
+        pause_at: WorkBudget,
+    ) -> Option<SearchOutcome> {
         while work.0 > pause_at.0 {
             if std::mem::replace(&mut self.has_begun, true) {
                 let Some(next) = self.moves.pop() else {
@@ -132,31 +136,32 @@ impl<'h> Search<'h> {
                 self.push_item(next.item, next.state);
             }
             let front = self.place_reads(*work);
-            if front == NONE {
+            if front == NO_ITEM {
                 return Some(SearchOutcome::Found(
                     self.path.iter().map(|(item, _)| self.items.all[*item].operation).collect(),
                 ));
             }
-            if self.visited.insert_if_new(self.hash, &self.used, &mut self.automaton.unpaid_work) {
-                self.note_progress(front);
+            if self.visited.insert_if_new(self.hash, &self.used, &mut self.automaton.uncharged_work)
+            {
+                self.record_progress(front);
                 self.add_moves(front, *work);
             }
-            work.spend(std::mem::take(&mut self.automaton.unpaid_work)).ok()?;
+            work.spend(std::mem::take(&mut self.automaton.uncharged_work)).ok()?;
         }
         None
     }
 
     /// Places all ready, valid read-only items (rule 2). Returns the *front*: the first completed
     /// item that is not yet placed.
-    fn place_reads(&mut self, work: Work) -> usize {
+    fn place_reads(&mut self, work: WorkBudget) -> usize {
         loop {
-            let front = self.items.lane_heads.iter().copied().min().unwrap_or(NONE);
-            if front == NONE || self.is_over_budget(work) {
+            let front = self.items.lane_heads.iter().copied().min().unwrap_or(NO_ITEM);
+            if front == NO_ITEM || self.is_over_budget(work) {
                 return front;
             }
             let deadline = self.items.all[front].deadline;
             let depth = self.path.len();
-            self.automaton.unpaid_work += 4 + self.items.lane_heads.len();
+            self.automaton.uncharged_work += 4 + self.items.lane_heads.len();
             for lane in 0..self.items.lane_heads.len() {
                 while let Some(item) = self.items.all.get(self.items.lane_heads[lane])
                     && item.is_read_only
@@ -175,7 +180,7 @@ impl<'h> Search<'h> {
     }
 
     /// Pushes the moves that are possible from the current position (rules 4 and 5).
-    fn add_moves(&mut self, front: usize, work: Work) {
+    fn add_moves(&mut self, front: usize, work: WorkBudget) {
         let first = self.moves.len();
         let front_item = self.items.all[front];
         for lane in 0..self.items.lane_heads.len() {
@@ -194,8 +199,8 @@ impl<'h> Search<'h> {
             if item.called > front_item.deadline || self.is_over_budget(work) {
                 break;
             }
-            self.automaton.unpaid_work += 1;
-            let is_unplaced = |other| other != NONE && !self.is_placed(other);
+            self.automaton.uncharged_work += 1;
+            let is_unplaced = |other| other != NO_ITEM && !self.is_placed(other);
             if !self.is_placed(index)
                 && !is_unplaced(item.predecessor)
                 && !is_unplaced(item.earlier_duplicate)
@@ -207,7 +212,12 @@ impl<'h> Search<'h> {
         let answered = self.items.answered_count;
         self.moves[first..].sort_unstable_by_key(|next| {
             let helps = next.item == front || Some(next.state) == needed;
-            std::cmp::Reverse((next.item >= answered, next.state == UNREAD, !helps, next.item))
+            std::cmp::Reverse((
+                next.item >= answered,
+                next.state == NEVER_READ_STATE,
+                !helps,
+                next.item,
+            ))
         });
     }
 
@@ -225,14 +235,14 @@ impl<'h> Search<'h> {
         {
             return;
         }
-        self.automaton.unpaid_work += 8;
+        self.automaton.uncharged_work += 8;
         self.moves.push(Move { depth: self.path.len(), item: index, state });
     }
 
     /// Returns whether the work not yet deducted exhausts `work`. A single position can cost more
     /// than the whole budget; it is then left unfinished, and the search is never resumed.
-    fn is_over_budget(&self, work: Work) -> bool {
-        self.automaton.unpaid_work as u64 >= work.0
+    fn is_over_budget(&self, work: WorkBudget) -> bool {
+        self.automaton.uncharged_work as u64 >= work.0
     }
 
     fn is_placed(&self, item: usize) -> bool {
@@ -245,7 +255,7 @@ impl<'h> Search<'h> {
     fn push_item(&mut self, item: usize, state: State) {
         let before = self.toggle_item(item, state);
         self.path.push((item, before));
-        self.automaton.unpaid_work += 2;
+        self.automaton.uncharged_work += 2;
         if item < self.items.answered_count {
             self.items.lane_heads[self.items.all[item].lane] = self.items.all[item].next_in_lane;
             self.placed += 1;
@@ -283,7 +293,7 @@ impl<'h> Search<'h> {
         before
     }
 
-    /*>>record_progress*/ fn note_progress(&mut self, front: usize) {
+    fn record_progress(&mut self, front: usize) {
         let progress =
             Some(if self.constraints == OrderConstraints::RealTime { front } else { self.placed });
         let furthest = &mut self.furthest;

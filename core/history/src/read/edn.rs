@@ -1,7 +1,7 @@
 //! A parser for EDN that also accepts JSON, by treating commas and the colon after a string key as
 //! whitespace. Tags are dropped.
 
-use crate::{Error, Place, Value};
+use crate::{Error, SourcePosition, Value};
 
 /// Maximum nesting depth of lists and tags. Histories need five levels.
 const DEPTH_MAX: usize = 64;
@@ -10,12 +10,12 @@ pub(super) struct Reader<'t> {
     text: &'t str,
     offset: usize,
     /// The last computed position, with its byte offset. Invariant: not beyond `offset`.
-    last_position: (usize, Place),
+    last_position: (usize, SourcePosition),
 }
 
 /// Returns whether `text` begins with a map or a list of maps.
-/*>>starts_with_map*/ pub(super) fn has_maps(text: &str) -> bool {
-    let mut reader = Reader::new(text, Place::default());
+pub(super) fn starts_with_map(text: &str) -> bool {
+    let mut reader = Reader::new(text, SourcePosition::default());
     let closer = reader.open_list();
     reader.skip_blanks();
     match reader.rest().as_bytes() {
@@ -28,7 +28,7 @@ pub(super) struct Reader<'t> {
 }
 
 /// Parses `text` as exactly one value. `start` is the text's position in its file.
-pub(super) fn parse_single(text: &str, start: Place) -> Result<Value, Error> {
+pub(super) fn parse_single(text: &str, start: SourcePosition) -> Result<Value, Error> {
     let mut reader = Reader::new(text, start);
     let value = reader.value(0)?;
     reader.skip_blanks();
@@ -40,7 +40,7 @@ pub(super) fn parse_single(text: &str, start: Place) -> Result<Value, Error> {
 }
 
 impl<'t> Reader<'t> {
-    pub(super) fn new(text: &'t str, start: Place) -> Self {
+    pub(super) fn new(text: &'t str, start: SourcePosition) -> Self {
         Self { text, offset: 0, last_position: (0, start) }
     }
 
@@ -108,17 +108,20 @@ impl<'t> Reader<'t> {
             [closer @ (b']' | b')' | b'}'), ..] => {
                 Err(self.position().error(format!("expected a value, not {}", char::from(*closer))))
             }
-            _ => Ok(atom(self.word())),
+            _ => Ok(parse_atom(self.word())),
         }
     }
 
     /// Returns the current line and column. Counting resumes from the previous call, so all calls
     /// together take one pass.
-    pub(super) fn position(&mut self) -> Place {
+    pub(super) fn position(&mut self) -> SourcePosition {
         let (from, mut position) = self.last_position;
         let mut passed = &self.text[from..self.offset];
         if let Some((before, last)) = passed.rsplit_once('\n') {
-            position = Place { line: position.line + 1 + before.matches('\n').count(), column: 1 };
+            position = SourcePosition {
+                line: position.line + 1 + before.matches('\n').count(),
+                column: 1,
+            };
             passed = last;
         }
         position.column += passed.chars().count();
@@ -215,7 +218,7 @@ impl<'t> Reader<'t> {
     }
 }
 
-/*>>parse_atom*/ pub(super) fn atom(word: &str) -> Value {
+pub(super) fn parse_atom(word: &str) -> Value {
     match word {
         "nil" | "null" => Value::Nil,
         "true" => Value::Flag(true),

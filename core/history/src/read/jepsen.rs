@@ -1,13 +1,16 @@
 //! Jepsen's events, as maps or as lines of its log. Elle's histories and porcupine's key-value logs
 //! are such maps.
 //!
-//! `:ok` means that the operation took effect, `:fail` that it did not, and `:info` that it may have. As in Knossos, the order of events in the file defines time. `:time` is used only if every event has one and it strictly increases in that order, because threads take the timestamp before they write.
+//! `:ok` means that the operation took effect, `:fail` that it did not, and `:info` that it may
+//! have. As in Knossos, the order of events in the file defines time. `:time` is used only if every
+//! event has one and it strictly increases in that order, because threads take the timestamp before
+//! they write.
 
-use super::edn::{Reader, atom};
+use super::edn::{Reader, parse_atom};
 use super::events::{Call, HistoryBuilder};
 use super::verbs::{self, Verb};
-use super::{START, with_operations};
-use crate::{Error, History, Model, Outcome, Place, Value};
+use super::{START_OF_FILE, require_operations};
+use crate::{Error, History, Model, Outcome, SourcePosition, Value};
 
 /// The decimal places with which `:time`, which counts nanoseconds, is shown in milliseconds.
 const DECIMALS: u32 = 6;
@@ -27,12 +30,12 @@ struct Event {
     key: Value,
     value: Value,
     time: Option<i64>,
-    position: Place,
+    position: SourcePosition,
 }
 
 /// Parses events written as maps, either in sequence or inside a list.
 pub(super) fn read_maps(text: &str, left_out: &mut Vec<usize>) -> Result<History, Error> {
-    let mut reader = Reader::new(text, START);
+    let mut reader = Reader::new(text, START_OF_FILE);
     let mut events = Vec::new();
     let closer = reader.open_list();
     while reader.has_more(closer, 0)? {
@@ -50,11 +53,11 @@ pub(super) fn read_maps(text: &str, left_out: &mut Vec<usize>) -> Result<History
     let has_only_faults = events.is_empty() && !left_out.is_empty();
     name_anonymous_clients(&mut events)?;
     let history = pair_events(events, left_out)?;
-    if has_only_faults { Ok(history) } else { with_operations(history) }
+    if has_only_faults { Ok(history) } else { require_operations(history) }
 }
 
 pub(super) fn is_log(text: &str) -> bool {
-    text.lines().filter_map(fields).any(|(process, ..)| process.parse::<i64>().is_ok())
+    text.lines().filter_map(split_log_line).any(|(process, ..)| process.parse::<i64>().is_ok())
 }
 
 /// Parses the client events of a log, and adds all other non-empty lines to `left_out`.
@@ -62,29 +65,29 @@ pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History,
     let mut events = Vec::new();
     for (number, line) in (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty()) {
         // A keyword in the process field is the nemesis, or a map key in quoted analysis output.
-        let client_fields =
-            fields(line).filter(|(process, ..)| !process.starts_with(':') && *process != "nemesis");
+        let client_fields = split_log_line(line)
+            .filter(|(process, ..)| !process.starts_with(':') && *process != "nemesis");
         let Some((process, kind, word, rest)) = client_fields else {
             left_out.push(number);
             continue;
         };
-        let position = Place { line: number, column: 1 };
+        let position = SourcePosition { line: number, column: 1 };
         if !process.ends_with(char::is_alphanumeric) {
             return Err(
                 position.error("this event has no process: expected its client before its type")
             );
         }
-        let verb = verbs::verb(word).map_err(|message| position.error(message))?;
+        let verb = verbs::parse_verb(word).map_err(|message| position.error(message))?;
         // An error may follow the value or replace it.
         let value = match kind {
             Kind::Invoke | Kind::Ok if !rest.trim().is_empty() => {
                 let column = line[..line.len() - rest.len()].chars().count() + 1;
-                Reader::new(rest, Place { column, ..position }).value(0)?
+                Reader::new(rest, SourcePosition { column, ..position }).value(0)?
             }
             _ => Value::Nil,
         };
         events.push(Event {
-            process: atom(process),
+            process: parse_atom(process),
             kind,
             verb,
             key: Value::Nil,
@@ -98,7 +101,7 @@ pub(super) fn read_log(text: &str, left_out: &mut Vec<usize>) -> Result<History,
 
 /// Splits a log line such as `3 :ok :read 4`, after any logger prefix, into process, kind, function
 /// and the remainder.
-/*>>split_log_line*/ fn fields(line: &str) -> Option<(&str, Kind, &str, &str)> {
+fn split_log_line(line: &str) -> Option<(&str, Kind, &str, &str)> {
     const BLANKS: [char; 2] = [' ', '\t'];
     line.match_indices(':').filter(|(colon, _)| line[..*colon].ends_with(BLANKS)).find_map(
         |(colon, _)| {
@@ -123,7 +126,7 @@ fn kind_of(word: &str) -> Option<Kind> {
 }
 
 /// Converts a map to an event. Returns `None` for events of the nemesis (the fault injector).
-fn event_of_map(mut map: Value, position: Place) -> Result<Option<Event>, String> {
+fn event_of_map(mut map: Value, position: SourcePosition) -> Result<Option<Event>, String> {
     let Some(kind) = map.field("type").and_then(Value::as_text).and_then(kind_of) else {
         return Err(format!(
             "expected an event with a :type of :invoke, :ok, :fail or :info, not {map}"
@@ -137,12 +140,12 @@ fn event_of_map(mut map: Value, position: Place) -> Result<Option<Event>, String
     let word = match map.field("f") {
         Some(Value::Text(word)) => word,
         // Elle ignores `:f`, so its histories may omit it.
-        _ if verbs::accesses(&value).is_ok() => "txn",
+        _ if verbs::parse_accesses(&value).is_ok() => "txn",
         _ => return Err("this event has no :f: expected its operation, such as :read".to_owned()),
     };
     let time =
         if let Value::Int(time) = time { Some(time).filter(|time| *time < i64::MAX) } else { None };
-    Ok(Some(Event { process, kind, verb: verbs::verb(word)?, key, value, time, position }))
+    Ok(Some(Event { process, kind, verb: verbs::parse_verb(word)?, key, value, time, position }))
 }
 
 /// Assigns a separate client to each operation without a `:process`. Elle's examples name no
@@ -173,8 +176,8 @@ fn pair_events(mut events: Vec<Event>, left_out: &mut Vec<usize>) -> Result<Hist
         let time = event.time.filter(|_| has_times).unwrap_or(number as i64);
         // An operation that was never called and did not succeed carries no information.
         let (verb, _) = event.verb;
-let needs_call = matches!(event.kind, Kind::Fail | Kind::Info) && verb != Verb::Transaction;
-        if needs_call && builder.open_call(&event.process).is_none() {
+        let needs_call = matches!(event.kind, Kind::Fail | Kind::Info) && verb != Verb::Transaction;
+        if needs_call && builder.pending_call(&event.process).is_none() {
             left_out.push(position.line);
             continue;
         }
@@ -190,9 +193,9 @@ fn add(builder: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), Stri
     let Event { process, kind, verb: (verb, name), key, value, position, .. } = event;
     let call = |argument| Call { verb: (verb, name), key, argument, position };
     if kind == Kind::Invoke {
-        return builder.call(&process, call(value), time);
+        return builder.add_call(&process, call(value), time);
     }
-    match builder.open_call(&process) {
+    match builder.pending_call(&process) {
         Some(open) if open.name != name => {
             return Err(format!(
                 "expected the answer to the {} of line {}, not to a {name}",
@@ -200,7 +203,9 @@ fn add(builder: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), Stri
             ));
         }
         // Cycle detection needs no times, so histories for Elle often omit the calls.
-        None if verb == Verb::Transaction => builder.call(&process, call(value.clone()), time)?,
+        None if verb == Verb::Transaction => {
+            builder.add_call(&process, call(value.clone()), time)?
+        }
         Some(_) | None => {}
     }
     // Other answers only repeat the argument.
@@ -210,7 +215,7 @@ fn add(builder: &mut HistoryBuilder, event: Event, time: i64) -> Result<(), Stri
         Kind::Fail => Outcome::Failed,
         Kind::Info | Kind::Invoke => Outcome::Unknown,
     };
-    builder.answer(&process, outcome, time)
+    builder.add_response(&process, outcome, time)
 }
 
 /// Splits `[key, value]` pairs, with which Jepsen tests many independent registers at once. They

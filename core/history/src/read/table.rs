@@ -50,7 +50,7 @@ const DECIMALS_MAX: usize = 9;
 pub(super) fn read(text: &str) -> Result<History, Error> {
     let rows = cells::rows(text)?;
     let (columns, rows) = columns(&rows)?;
-    let rows = without_remarks(rows, &columns);
+    let rows = without_units_and_totals(rows, &columns);
     let mut rows: Vec<_> =
         rows.iter().map(|row| Row::new(row, &columns)).collect::<Result<_, _>>()?;
     times::normalise(
@@ -73,8 +73,11 @@ pub(super) fn read(text: &str) -> Result<History, Error> {
         _ => false,
     };
     let has_items = has(Verb::Add) && !rows.iter().all(is_counter_row);
-    let style =
-        Style { decimals: decimals.min(DECIMALS_MAX), has_appends: has(Verb::Append), has_items };
+    let style = RowFormat {
+        decimals: decimals.min(DECIMALS_MAX),
+        has_appends: has(Verb::Append),
+        is_collection: has_items,
+    };
     let mut clients = NameInterner::default();
     let mut operations: Vec<_> =
         rows.iter().map(|row| row.operation(&style, &mut clients)).collect::<Result<_, _>>()?;
@@ -106,7 +109,7 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
     let Some((first, rest)) = rows.split_first() else {
         return Ok((Columns { indices: [None; 7], width: 0 }, rows));
     };
-    if first.len() >= cells::CELLS_MIN && verbs::verb(&first[OPERATION].text).is_ok() {
+    if first.len() >= cells::CELLS_MIN && verbs::parse_verb(&first[OPERATION].text).is_ok() {
         return Ok((
             Columns {
                 indices: [Some(0), Some(1), Some(2), Some(3), Some(4), Some(5), None],
@@ -141,7 +144,7 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
 }
 
 /// Drops a leading row of units and a trailing row of totals, which have no operation.
-/*>>without_units_and_totals*/ fn without_remarks<'r>(
+fn without_units_and_totals<'r>(
     mut rows: &'r [Vec<Cell>],
     Columns { indices, .. }: &Columns,
 ) -> &'r [Vec<Cell>] {
@@ -166,14 +169,14 @@ fn columns(rows: &[Vec<Cell>]) -> Result<(Columns, &[Vec<Cell>]), Error> {
 }
 
 /// Settings for parsing rows, inferred from the whole table.
-/*>>RowFormat*/ struct Style {
+struct RowFormat {
     decimals: usize,
     /// Whether the table has appends. Values are then strings, so that appending `1` and `2` gives
     /// `12`.
     has_appends: bool,
     /// Whether the object is a collection rather than a counter or register. Reads then return a
     /// list, whose brackets are optional.
-    /*>>is_collection*/ has_items: bool,
+    is_collection: bool,
 }
 
 struct Row {
@@ -201,13 +204,18 @@ impl Row {
                 .position
                 .error("this row has no client: expected a name or a number"));
         }
-        let plain: String =
-            operation.text.trim_end_matches('.').chars().map(switchyard_text::to_half_width).collect();
-        let verb = verbs::verb(&plain).map_err(|message| operation.position.error(message))?;
+        let plain: String = operation
+            .text
+            .trim_end_matches('.')
+            .chars()
+            .map(switchyard_text::to_half_width)
+            .collect();
+        let verb =
+            verbs::parse_verb(&plain).map_err(|message| operation.position.error(message))?;
         Ok(Self { client, verb, key, value, called, answered, result })
     }
 
-    fn operation(&self, style: &Style, clients: &mut NameInterner) -> Result<Operation, Error> {
+    fn operation(&self, style: &RowFormat, clients: &mut NameInterner) -> Result<Operation, Error> {
         let (verb, name) = self.verb;
         let value = self.value(style)?;
         let called = time(&self.called, style.decimals)?;
@@ -265,7 +273,7 @@ impl Row {
         })
     }
 
-    fn value(&self, style: &Style) -> Result<Value, Error> {
+    fn value(&self, style: &RowFormat) -> Result<Value, Error> {
         let text = &self.value.text;
         let (verb, verb_name) = self.verb;
         let single = |text: &str| match scalar(text) {
@@ -282,14 +290,14 @@ impl Row {
             .map(single);
         let is_list = verb == Verb::Cas
             || ((verb == Verb::Read || verb_name == "drain")
-                && style.has_items
+                && style.is_collection
                 && single(text) != Value::Nil);
         Ok(if is_list { Value::List(items.collect()) } else { single(text) })
     }
 }
 
 fn scalar(text: &str) -> Value {
-    match edn::atom(text) {
+    match edn::parse_atom(text) {
         Value::Text(_) if text.is_empty() => Value::Nil,
         Value::Text(_) => text.into(),
         value => value,

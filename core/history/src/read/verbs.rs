@@ -38,7 +38,7 @@ const VERB_NAMES: &[(Verb, &[&str])] = &[
 
 /// Looks up an operation name case-insensitively. Returns its verb and its spelling in
 /// `VERB_NAMES`.
-/*>>parse_verb*/ pub(crate) fn verb(word: &str) -> Result<(Verb, &'static str), String> {
+pub(crate) fn parse_verb(word: &str) -> Result<(Verb, &'static str), String> {
     let mut all =
         VERB_NAMES.iter().flat_map(|(verb, names)| names.iter().map(|word| (*verb, *word)));
     all.find(|(_, name)| name.eq_ignore_ascii_case(word)).ok_or_else(|| {
@@ -70,7 +70,7 @@ impl Verb {
             Self::Len => Action::Len,
             Self::Acquire => Action::Acquire,
             Self::Release => Action::Release,
-            Self::Transaction => Action::Transaction(accesses(&argument)?),
+            Self::Transaction => Action::Transaction(parse_accesses(&argument)?),
         })
     }
 
@@ -81,14 +81,14 @@ impl Verb {
     }
 }
 
-/*>>parse_accesses*/ pub(crate) fn accesses(transaction: &Value) -> Result<Vec<Access>, String> {
+pub(crate) fn parse_accesses(transaction: &Value) -> Result<Vec<Access>, String> {
     let error = |found: &Value| {
         format!("expected reads, writes and appends such as [[:r :x 1] [:w :x 2]], not {found}")
     };
     let Value::List(entries) = transaction else { return Err(error(transaction)) };
     let access = |access: &Value| {
         let [Value::Text(word), key, value] = access.items() else { return Err(error(access)) };
-        match verb(word) {
+        match parse_verb(word) {
             Ok((Verb::Read, _)) => Ok(Access::Read(key.clone(), value.clone())),
             Ok((Verb::Write, _)) => Ok(Access::Write(key.clone(), value.clone())),
             Ok((Verb::Append, _)) => Ok(Access::Append(key.clone(), value.clone())),

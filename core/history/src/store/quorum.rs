@@ -11,12 +11,15 @@ use std::collections::BTreeSet;
 /// A value with its writer's timestamp. The later timestamp wins, and ties go to the greater value,
 /// as in Cassandra.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-/*>>TimestampedValue*/ pub struct Stamped {
+pub struct TimestampedValue {
     /// The time on the writer's clock.
     pub timestamp: i64,
     /// The written value.
     pub value: Value,
 }
+
+/// The older name of [`TimestampedValue`].
+pub use self::TimestampedValue as Stamped;
 
 /// The read-repair policy for stale replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -35,7 +38,7 @@ pub struct NoQuorum;
 /// The replicas of one key, indexed from 0. Out-of-range indices are ignored.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Quorum {
-    replicas: Vec<Option<Stamped>>,
+    replicas: Vec<Option<TimestampedValue>>,
     r: usize,
     w: usize,
 }
@@ -47,7 +50,7 @@ impl Quorum {
     }
 
     /// Returns the value stored on each replica.
-    pub fn replicas(&self) -> &[Option<Stamped>] {
+    pub fn replicas(&self) -> &[Option<TimestampedValue>] {
         &self.replicas
     }
 
@@ -60,7 +63,11 @@ impl Quorum {
     ///
     /// # Errors
     /// Returns an error if fewer than W replicas are reached. Those replicas still keep the value.
-    pub fn write(&mut self, stamped: &Stamped, reached: &BTreeSet<usize>) -> Result<(), NoQuorum> {
+    pub fn write(
+        &mut self,
+        stamped: &TimestampedValue,
+        reached: &BTreeSet<usize>,
+    ) -> Result<(), NoQuorum> {
         let reached = reached.range(..self.replicas.len());
         for &replica in reached.clone() {
             if self.replicas[replica].as_ref() < Some(stamped) {
@@ -78,7 +85,7 @@ impl Quorum {
         &mut self,
         reached: &BTreeSet<usize>,
         repair: Repair,
-    ) -> Result<Option<Stamped>, NoQuorum> {
+    ) -> Result<Option<TimestampedValue>, NoQuorum> {
         let answers = reached.range(..self.replicas.len()).map(|&replica| &self.replicas[replica]);
         if answers.clone().count() < self.r {
             return Err(NoQuorum);

@@ -31,12 +31,15 @@ impl Clock {
 
 /// The rule that decides when a new write supersedes a version.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>SupersedeRule*/ pub enum Rule {
+pub enum SupersedeRule {
     /// A version is superseded if the new write's clock covers its clock.
     Plain,
     /// A version is superseded if the context that the new writer had read covers its dot.
     Dotted,
 }
+
+/// The older name of [`SupersedeRule`].
+pub use self::SupersedeRule as Rule;
 
 /// A value with its causal history.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -53,7 +56,7 @@ pub struct Version {
 /// The concurrent versions of a key once all replicas have synchronised.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Siblings {
-    rule: Rule,
+    rule: SupersedeRule,
     writes: Clock,
     /// The current versions. Invariant: none supersedes another.
     versions: Vec<Version>,
@@ -61,7 +64,7 @@ pub struct Siblings {
 
 impl Siblings {
     /// Creates a key that has never been written.
-    pub fn new(rule: Rule) -> Self {
+    pub fn new(rule: SupersedeRule) -> Self {
         Self { rule, writes: Clock::default(), versions: Vec::new() }
     }
 
@@ -78,8 +81,8 @@ impl Siblings {
         let mut clock = context.clone();
         clock.0.insert(node.to_owned(), count);
         self.versions.retain(|old| match self.rule {
-            Rule::Plain => !clock.covers(&old.clock),
-            Rule::Dotted => context.get(&old.node) < old.clock.get(&old.node),
+            SupersedeRule::Plain => !clock.covers(&old.clock),
+            SupersedeRule::Dotted => context.get(&old.node) < old.clock.get(&old.node),
         });
         self.versions.push(Version { value, node: node.to_owned(), clock: clock.clone() });
         clock

@@ -4,8 +4,8 @@
 use super::versions::{KeyVersions, Versions};
 use crate::verdict::Dependency::{self, Rr, Rw, Wr, Ww};
 use crate::verdict::{Anomaly, Edge, Finding};
-use crate::work::Exhausted;
-use crate::{Access, History, Value, Work};
+use crate::work_budget::BudgetExhausted;
+use crate::{Access, History, Value, WorkBudget};
 use std::collections::{BTreeMap, BTreeSet};
 
 #[derive(Default)]
@@ -15,7 +15,7 @@ pub(super) struct Dependencies {
     /// The first example of each anomaly.
     pub(super) anomalies: BTreeMap<Anomaly, Vec<Edge>>,
     /// The first read of a value that was never written.
-    /*>>thin_air_read*/ pub(super) thin_air: Option<Finding>,
+    pub(super) thin_air_read: Option<Finding>,
 }
 
 /// One read of a committed transaction.
@@ -38,8 +38,8 @@ impl Dependencies {
         &mut self,
         history: &History,
         versions: &Versions,
-        work: &mut Work,
-    ) -> Result<(), Exhausted> {
+        work: &mut WorkBudget,
+    ) -> Result<(), BudgetExhausted> {
         for (name, key) in &versions.keys {
             for (version, next) in
                 key.successors.iter().filter_map(|(version, next)| Some(((*version)?, next)))
@@ -63,7 +63,7 @@ impl Dependencies {
             for access in operation.accesses() {
                 if let Access::Write(name, value) | Access::Append(name, value) = access {
                     let (written_values, _) = own_writes.entry(name).or_default();
-written_values.push(value);
+                    written_values.push(value);
                 }
             }
             for access in operation.accesses() {
@@ -75,7 +75,7 @@ written_values.push(value);
                     continue;
                 };
                 let is_initial =
-                    value == history.initial_of(name) && !key.writes.contains_key(value);
+                    value == history.initial_value(name) && !key.writes.contains_key(value);
                 let seen = if is_initial { &[] } else { key.values_read(value) };
                 let read = Read {
                     reader,
@@ -89,11 +89,11 @@ written_values.push(value);
                 work.spend(
                     own_writes.len() + if read.is_valid_prefix { 0 } else { 8 * seen.len() },
                 )?;
-                self.check_shape(&read);
+                self.check_read_contents(&read);
                 if self.is_committed_read(&read, versions) {
                     self.add_edges(&read, work)?;
-                    self.check_update(&read, &mut updaters);
-                    self.check_repeat(&read, &mut first_reads);
+                    self.check_lost_update(&read, &mut updaters);
+                    self.check_fuzzy_read(&read, &mut first_reads);
                 }
             }
         }
@@ -104,13 +104,13 @@ written_values.push(value);
     /// that was never written.
     pub(super) fn findings(self, is_forbidden: impl Fn(Anomaly) -> bool) -> Vec<Finding> {
         let anomalies = self.anomalies.into_iter().filter(|(anomaly, _)| is_forbidden(*anomaly));
-        self.thin_air
+        self.thin_air_read
             .into_iter()
             .chain(anomalies.map(|(anomaly, edges)| Finding::Anomaly { anomaly, edges }))
             .collect()
     }
 
-    /*>>check_read_contents*/ fn check_shape(&mut self, read: &Read) {
+    fn check_read_contents(&mut self, read: &Read) {
         let Read { reader, name, key, seen, .. } = *read;
         let (before, after) = read.own_writes.split_at(read.written_count);
         let expected_suffix =
@@ -139,7 +139,7 @@ written_values.push(value);
         let verified_len = if read.is_valid_prefix { read.seen.len().saturating_sub(1) } else { 0 };
         for (index, value) in read.seen.iter().enumerate().skip(verified_len) {
             let Some(write) = read.key.writes.get(value) else {
-                self.thin_air.get_or_insert(Finding::ThinAir { read: read.reader });
+                self.thin_air_read.get_or_insert(Finding::ThinAir { read: read.reader });
                 return false;
             };
             let is_intermediate = index + 1 == read.seen.len() && !write.is_final;
@@ -160,7 +160,7 @@ written_values.push(value);
         is_version
     }
 
-    fn add_edges(&mut self, read: &Read, work: &mut Work) -> Result<(), Exhausted> {
+    fn add_edges(&mut self, read: &Read, work: &mut WorkBudget) -> Result<(), BudgetExhausted> {
         let Read { reader, name, key, seen, .. } = *read;
         if let Some(version) = seen.last() {
             self.add(edge(key.writes[version].writer, Wr, reader, name));
@@ -172,7 +172,7 @@ written_values.push(value);
         Ok(())
     }
 
-    /*>>check_lost_update*/ fn check_update<'h>(
+    fn check_lost_update<'h>(
         &mut self,
         read: &Read<'_, 'h>,
         updaters: &mut BTreeMap<(&'h Value, Option<&'h Value>), usize>,
@@ -203,7 +203,7 @@ written_values.push(value);
 
     /// Detects a fuzzy read: two versions of a register in one transaction. Whichever version is
     /// later, the transaction both read it and missed it, so their order need not be known.
-    /*>>check_fuzzy_read*/ fn check_repeat<'h>(
+    fn check_fuzzy_read<'h>(
         &mut self,
         read: &Read<'_, 'h>,
         first_reads: &mut BTreeMap<&'h Value, &'h Value>,

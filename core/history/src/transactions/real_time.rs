@@ -6,26 +6,26 @@
 
 use super::dependencies::Dependencies;
 use super::versions::Versions;
-use super::{Isolation, close_cycle, cycles, verdict, with_pass_budget};
+use super::{Isolation, build_verdict, close_cycle, plus_linear_pass_cost, record_cycle_anomalies};
 use crate::graph::Graph;
 use crate::verdict::Dependency::{self, Rw, Wr, Ww};
 use crate::verdict::{Anomaly, Edge, Finding};
-use crate::work::Exhausted;
-use crate::{Error, History, Operation, Verdict, Work};
+use crate::work_budget::BudgetExhausted;
+use crate::{Error, History, Operation, Verdict, WorkBudget};
 
 /// The label of every real-time edge.
 const REAL_TIME: usize = usize::MAX;
 
 /// Checks strict serializability. This takes nearly linear time if the history satisfies it.
 ///
-/// A cycle that needs real time is the first finding; see [`Finding::real_time`]. The others break
-/// serializability itself.
+/// A cycle that needs real time is the first finding; see [`Finding::real_time_edges`]. The others
+/// break serializability itself.
 ///
 /// # Errors
 /// Returns an error in the same cases as [`super::check`].
-pub fn strictly_serializable(history: &History, work: Work) -> Result<Verdict, Error> {
+pub fn strictly_serializable(history: &History, work: WorkBudget) -> Result<Verdict, Error> {
     let mut versions = Versions::new(history, None)?;
-    versions.follow_real_time(history);
+    versions.add_real_time_order(history);
     Ok(judge(history, &versions, work))
 }
 
@@ -33,31 +33,36 @@ pub fn strictly_serializable(history: &History, work: Work) -> Result<Verdict, E
 /// Maelstrom's checker does.
 pub(crate) fn strictly_serializable_by_reads(
     history: &History,
-    work: Work,
+    work: WorkBudget,
 ) -> Result<Verdict, Error> {
     Ok(judge(history, &Versions::new(history, None)?, work))
 }
 
-fn judge(history: &History, versions: &Versions, work: Work) -> Verdict {
+fn judge(history: &History, versions: &Versions, work: WorkBudget) -> Verdict {
     let mut dependencies = Dependencies::default();
-    let mut work = with_pass_budget(history, work);
+    let mut work = plus_linear_pass_cost(history, work);
     let mut cycle_finding = None;
     let searched = dependencies.collect(history, versions, &mut work).and_then(|()| {
         cycle_finding = cycle(history, &versions.committed, &dependencies.edges, &mut work)?;
         if cycle_finding.is_some() {
             // The verdict is already certain, so running out of work for further findings is
             // harmless.
-            _ = cycles(history, &mut dependencies, Isolation::Serializable, &mut Work(work.0 / 2));
+            _ = record_cycle_anomalies(
+                history,
+                &mut dependencies,
+                Isolation::Serializable,
+                &mut WorkBudget(work.0 / 2),
+            );
         }
         Ok(())
     });
     let mut findings = dependencies.findings(|_| true);
     if let Some(cycle_finding) = cycle_finding
-        .filter(|cycle_finding| findings.is_empty() || !cycle_finding.real_time().is_empty())
+        .filter(|cycle_finding| findings.is_empty() || !cycle_finding.real_time_edges().is_empty())
     {
         findings.insert(0, cycle_finding);
     }
-    verdict(findings, searched, versions.is_order_partial)
+    build_verdict(findings, searched, versions.is_order_partial)
 }
 
 /// Finds a cycle with as few anti-dependencies as the work budget allows.
@@ -65,12 +70,12 @@ fn cycle(
     history: &History,
     committed: &[bool],
     edges: &[Edge],
-    work: &mut Work,
-) -> Result<Option<Finding>, Exhausted> {
+    work: &mut WorkBudget,
+) -> Result<Option<Finding>, BudgetExhausted> {
     let operations = &history.operations;
     let with_edges = |mut graph: Graph, kinds: &[Dependency]| {
         let chosen = edges.iter().enumerate().filter(|(_, edge)| kinds.contains(&edge.dependency));
-        chosen.for_each(|(edge_index, edge)| graph.add(edge.from, edge.to, edge_index));
+        chosen.for_each(|(edge_index, edge)| graph.add_edge(edge.from, edge.to, edge_index));
         graph
     };
     let flow_graph = with_edges(real_time(history, committed), &[Ww, Wr]);
@@ -98,7 +103,7 @@ fn cycle(
     let candidates =
         circular.copied().map_or_else(|| anti_dependencies(edges, candidates.clone()), |i| vec![i]);
     let simplest_cycle =
-        close_cycle(&flow_graph, edges, &candidates, &mut Work(work.0 / 2)).ok().flatten();
+        close_cycle(&flow_graph, edges, &candidates, &mut WorkBudget(work.0 / 2)).ok().flatten();
     Ok(simplest_cycle.or(any_cycle).map(|edge_indices| {
         let edges = shorten_cycle(
             operations,
@@ -122,21 +127,21 @@ fn real_time(history: &History, committed: &[bool]) -> Graph {
     let mut latest = vec![None::<usize>; history.clients.len()];
     for (index, operation) in operations.iter().enumerate() {
         if index > 0 {
-            graph.add(count + index - 1, count + index, REAL_TIME);
+            graph.add_edge(count + index - 1, count + index, REAL_TIME);
         }
         if committed[index] {
-            graph.add(count + index, index, REAL_TIME);
+            graph.add_edge(count + index, index, REAL_TIME);
             // A response and a call at the same instant are ordered only if they belong to the same
             // client.
             let before = latest[operation.client]
                 .filter(|&i| operations[i].answered == Some(operation.called));
-            before.into_iter().for_each(|before| graph.add(before, index, REAL_TIME));
+            before.into_iter().for_each(|before| graph.add_edge(before, index, REAL_TIME));
         }
         if operation.answer().is_some() {
             latest[operation.client] = Some(index);
             let next = operations.partition_point(|other| !operation.precedes(other));
             if next < count {
-                graph.add(index, count + next, REAL_TIME);
+                graph.add_edge(index, count + next, REAL_TIME);
             }
         }
     }

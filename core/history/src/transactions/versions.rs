@@ -35,7 +35,8 @@ pub(super) struct Write {
     pub(super) writer: usize,
     /// Whether this is its transaction's last write of the key.
     pub(super) is_final: bool,
-    /// The write's position in the caller's version order or in a list's longest read; `None` if it is in neither.
+    /// The write's position in the caller's version order or in a list's longest read; `None` if it
+    /// is in neither.
     pub(super) rank: Option<usize>,
 }
 
@@ -47,8 +48,8 @@ impl<'h> Versions<'h> {
         let committed =
             history.operations.iter().map(|operation| operation.answer().is_some()).collect();
         let mut versions = Self { keys: BTreeMap::new(), committed, is_order_partial: false };
-        versions.note_writes(history)?;
-        versions.note_reads(history);
+        versions.record_writes(history)?;
+        versions.record_reads(history);
         let prior_reads =
             if order.is_none() { reads_before_writes(history) } else { BTreeMap::new() };
         for (name, key) in &mut versions.keys {
@@ -75,7 +76,7 @@ impl<'h> Versions<'h> {
     /// Adds the version order that real time implies under strict serializability: a register's
     /// version precedes those whose writers were called after its writer returned. Only the
     /// successor that completed first is recorded, because real time leads on from there.
-    /*>>add_real_time_order*/ pub(super) fn follow_real_time(&mut self, history: &History) {
+    pub(super) fn add_real_time_order(&mut self, history: &History) {
         for key in self.keys.values_mut().filter(|key| !key.is_list) {
             let operation = |write: &Write| &history.operations[write.writer];
             let mut versions: Vec<_> = key.unranked(&self.committed).collect();
@@ -98,7 +99,7 @@ impl<'h> Versions<'h> {
         }
     }
 
-    /*>>record_writes*/ fn note_writes(&mut self, history: &'h History) -> Result<(), Error> {
+    fn record_writes(&mut self, history: &'h History) -> Result<(), Error> {
         for (writer, operation) in history.operations.iter().enumerate() {
             let error = |message| Err(operation.place.error(message));
             let Action::Transaction(accesses) = &operation.action else {
@@ -135,7 +136,7 @@ impl<'h> Versions<'h> {
         Ok(())
     }
 
-    /*>>record_reads*/ fn note_reads(&mut self, history: &'h History) {
+    fn record_reads(&mut self, history: &'h History) {
         for (reader, operation) in history
             .operations
             .iter()

@@ -3,19 +3,19 @@
 
 use super::report::{Finding, Rules};
 use super::{Entry, Failure, Kind, Process};
-use crate::{Action, History, Model, Operation, Outcome, Place, Value};
+use crate::{Action, History, Model, Operation, Outcome, SourcePosition, Value};
 use serde_json::Value as Json;
 use std::collections::BTreeMap;
 
 /// Maximum number of characters of a node's data shown in a message.
-/*>>DISPLAY_LENGTH_MAX*/ const SHOWN_MAX: usize = 60;
+const DISPLAY_LENGTH_MAX: usize = 60;
 
 /// An operation of a client.
 #[derive(Clone, Copy)]
 pub(super) struct Call<'h> {
     pub(super) invoke: &'h Entry,
     /// The completion entry, or the invocation again if the history ends first.
-    /*>>completion*/ pub(super) end: &'h Entry,
+    pub(super) completion: &'h Entry,
     /// The index of `invoke` in the history. Events are ordered by index, because many can share an
     /// instant of virtual time.
     pub(super) invoke_index: usize,
@@ -24,7 +24,7 @@ pub(super) struct Call<'h> {
 
 /// Returns the indices of the invocation and the completion of each client operation, in invocation
 /// order.
-/*>>operation_entry_indices*/ pub fn operations(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
+pub fn operation_entry_indices(history: &[Entry]) -> Vec<(usize, Option<usize>)> {
     let mut operations = Vec::new();
     let mut open = BTreeMap::new();
     for (index, entry) in
@@ -35,20 +35,23 @@ pub(super) struct Call<'h> {
             operations.push((index, None));
         } else if let Some(operation_index) = open.remove(&entry.process) {
             let (_, completion_index) = &mut operations[operation_index];
-*completion_index = Some(index);
+            *completion_index = Some(index);
         }
     }
     operations
 }
 
+/// The older name of [`operation_entry_indices`].
+pub use self::operation_entry_indices as operations;
+
 pub(super) fn pair_calls(history: &[Entry]) -> Vec<Call<'_>> {
     let call = |invoke_index: usize, end_index: usize| Call {
         invoke: &history[invoke_index],
-        end: &history[end_index],
+        completion: &history[end_index],
         invoke_index,
         end_index,
     };
-    operations(history)
+    operation_entry_indices(history)
         .into_iter()
         .map(|(invoke_index, end_index)| call(invoke_index, end_index.unwrap_or(invoke_index)))
         .collect()
@@ -57,11 +60,11 @@ pub(super) fn pair_calls(history: &[Entry]) -> Vec<Call<'_>> {
 impl<'h> Call<'h> {
     /// Returns the outcome, which is never [`Kind::Invoke`]: an incomplete call counts as `Info`.
     pub(super) fn outcome(&self) -> Kind {
-        if self.end.kind == Kind::Invoke { Kind::Info } else { self.end.kind }
+        if self.completion.kind == Kind::Invoke { Kind::Info } else { self.completion.kind }
     }
 
     pub(super) fn answer(&self) -> Option<&'h Json> {
-        (self.end.kind == Kind::Ok).then_some(&self.end.value)
+        (self.completion.kind == Kind::Ok).then_some(&self.completion.value)
     }
 
     pub(super) fn node(&self) -> Value {
@@ -70,20 +73,20 @@ impl<'h> Call<'h> {
 
     /// Formats the completion time, such as `4.2 s`.
     pub(super) fn time_text(&self) -> String {
-        let milliseconds = self.end.time / 1_000_000;
+        let milliseconds = self.completion.time / 1_000_000;
         let seconds = format!("{}.{:03}", milliseconds / 1_000, milliseconds % 1_000);
         format!("{} s", seconds.trim_end_matches('0').trim_end_matches('.'))
     }
 
     /// Describes why the call is not `ok`, such as `n1 did not answer in time`.
     pub(super) fn failure_text(&self) -> String {
-        let failure = match &self.end.error {
+        let failure = match &self.completion.error {
             None | Some(Failure::Timeout) => "did not answer in time".to_owned(),
             Some(error @ Failure::Error(code, _)) => {
                 format!("answered with error {code} ({})", error.name())
             }
             Some(Failure::Malformed(reason)) => {
-                format!("gave a malformed answer ({})", printable(reason, 2 * SHOWN_MAX))
+                format!("gave a malformed answer ({})", printable(reason, 2 * DISPLAY_LENGTH_MAX))
             }
         };
         format!("{} {failure}", self.node())
@@ -94,7 +97,7 @@ impl<'h> Call<'h> {
         let f = self.invoke.f;
         let node = self.node();
         let time = self.time_text();
-        let value = format_json(&self.end.value);
+        let value = format_json(&self.completion.value);
         let sentence =
             format!("the {f} on {node} at {time} has the value {value}: expected {expected}");
         Finding::new("malformed", sentence, [self.end_index]).with_rules(Rules::Strict)
@@ -102,10 +105,10 @@ impl<'h> Call<'h> {
 
     /// Converts the call to an operation for the crate's general checkers. Its source position is
     /// its line in `history.edn`.
-    /*>>to_operation*/ pub(super) fn operation(&self, key: Value, action: Action, outcome: Outcome) -> Operation {
+    pub(super) fn to_operation(&self, key: Value, action: Action, outcome: Outcome) -> Operation {
         let called = self.invoke_index as i64;
         let answered = (outcome != Outcome::Unknown).then_some(self.end_index as i64);
-        let position = Place { line: self.invoke_index + 1, column: 1 };
+        let position = SourcePosition { line: self.invoke_index + 1, column: 1 };
         Operation {
             client: 0,
             name: self.invoke.f,
@@ -121,7 +124,7 @@ impl<'h> Call<'h> {
 
 /// Builds a history for the general checkers, in which each process is a client named after its
 /// node.
-/*>>build_history*/ pub(super) fn history<'c>(
+pub(super) fn build_history<'c>(
     model: Model,
     pairs: impl IntoIterator<Item = (&'c Call<'c>, Operation)>,
 ) -> History {
@@ -185,13 +188,13 @@ pub(super) fn canonical_value(json: &Json) -> Value {
 }
 
 /// Returns the items of an array, or an empty slice for any other value.
-/*>>array_items*/ pub(super) fn items(json: &Json) -> &[Json] {
+pub(super) fn array_items(json: &Json) -> &[Json] {
     json.as_array().map_or(&[], Vec::as_slice)
 }
 
 /// Formats a node's data as JSON, truncated for display.
 pub(super) fn format_json(json: &Json) -> String {
-    printable(&json.to_string(), SHOWN_MAX)
+    printable(&json.to_string(), DISPLAY_LENGTH_MAX)
 }
 
 fn printable(text: &str, length_max: usize) -> String {

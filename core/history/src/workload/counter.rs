@@ -8,14 +8,14 @@
 use super::calls::{Call, check_final_reads};
 use super::report::{CheckResult, EXAMPLES_MAX, Finding, Rules};
 use super::{Edn, Kind};
-use crate::Work;
-use crate::work::Exhausted;
+use crate::WorkBudget;
+use crate::work_budget::BudgetExhausted;
 
 /// Inclusive ranges. Invariant: ascending, and no two touch. No history is long enough for 64-bit
 /// deltas to overflow 128 bits.
 type Ranges = Vec<(i128, i128)>;
 
-pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
+pub(super) fn check(calls: &[Call], work: WorkBudget) -> CheckResult {
     let mut result = CheckResult::default();
     let mut adds = Vec::new();
     let mut reads = Vec::new();
@@ -35,7 +35,7 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
     result.fields.push(("final-reads", Edn::list(finals.iter().map(|(_, value)| number(*value)))));
     match subset_sums(&adds, work) {
         Ok(ranges) => check_finals(&finals, &ranges, &mut result),
-        Err(Exhausted) => {
+        Err(BudgetExhausted) => {
             let sentence = "the adds without an answer have too many sums to try".to_owned();
             result.findings.push(Finding::new("out-of-work", sentence, []).undecided());
         }
@@ -73,7 +73,7 @@ fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, result: &mut CheckRes
         .map(finding)
         .collect();
     result.fields.extend([
-        ("errors", Edn::list(errors.iter().map(Finding::example))),
+        ("errors", Edn::list(errors.iter().map(Finding::to_edn))),
         (
             "acceptable",
             Edn::list(ranges.iter().map(|&(low, high)| Edn::list([low, high].map(number)))),
@@ -84,7 +84,7 @@ fn check_finals(finals: &[(&Call, i128)], ranges: &Ranges, result: &mut CheckRes
 
 /// Returns all sums of the acknowledged adds plus a subset of the indeterminate ones. Small deltas
 /// are added first, because they close gaps and keep the number of ranges low.
-fn subset_sums(adds: &[(&Call, i128)], mut work: Work) -> Result<Ranges, Exhausted> {
+fn subset_sums(adds: &[(&Call, i128)], mut work: WorkBudget) -> Result<Ranges, BudgetExhausted> {
     let (acknowledged, mut indeterminate): (Vec<_>, Vec<_>) =
         adds.iter().partition(|(call, _)| call.answer().is_some());
     let sum = acknowledged.iter().map(|(_, delta): &(_, i128)| delta).sum();
@@ -112,7 +112,7 @@ fn impossible_read(adds: &[(&Call, i128)], reads: &[(&Call, i128)]) -> Option<Fi
     let mut bounds = vec![(0, 0)];
     for (index, &(_, delta)) in adds.iter().enumerate() {
         let (low, high) = bounds[index];
-bounds.push((low + delta.min(0), high + delta.max(0)));
+        bounds.push((low + delta.min(0), high + delta.max(0)));
     }
     reads.iter().find_map(|(read, value)| {
         let (low, high) = bounds[adds.partition_point(|(add, _)| add.invoke_index < read.end_index)];

@@ -8,7 +8,7 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     let failed = calls.iter().filter(|call| call.answer() != Some(&call.invoke.value));
     let errors: Vec<_> = failed.take(EXAMPLES_MAX).map(finding).collect();
     CheckResult {
-        fields: vec![("errors", Edn::list(errors.iter().map(Finding::example)))],
+        fields: vec![("errors", Edn::list(errors.iter().map(Finding::to_edn)))],
         findings: errors.into_iter().take(1).collect(),
         summary: "every payload came back".to_owned(),
         ..CheckResult::default()

@@ -58,7 +58,7 @@ impl<T: Into<Json>> From<T> for Edn {
 impl fmt::Display for Edn {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::Data(json) => Data(json, 0).fmt(out),
+            Self::Data(json) => JsonAsEdn(json, 0).fmt(out),
             Self::Keyword(name) if is_keyword(name) => write!(out, ":{name}"),
             Self::Keyword(name) => Quoted(name).fmt(out),
             Self::List(items) => write_list(out, ["[", " ", "]"], items),
@@ -72,9 +72,9 @@ impl fmt::Display for Edn {
 }
 
 /// A JSON value to display as EDN, with its nesting depth.
-/*>>JsonAsEdn*/ pub(super) struct Data<'j>(pub(super) &'j Json, pub(super) usize);
+pub(super) struct JsonAsEdn<'j>(pub(super) &'j Json, pub(super) usize);
 
-impl fmt::Display for Data<'_> {
+impl fmt::Display for JsonAsEdn<'_> {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         let Self(json, depth) = *self;
         match json {
@@ -82,13 +82,15 @@ impl fmt::Display for Data<'_> {
             Json::Bool(_) | Json::Number(_) => write!(out, "{json}"),
             Json::String(text) => Quoted(text).fmt(out),
             _ if depth >= DEPTH_MAX => Quoted("…").fmt(out),
-            Json::Array(items) => {
-                write_list(out, ["[", " ", "]"], items.iter().map(|item| Data(item, depth + 1)))
-            }
+            Json::Array(items) => write_list(
+                out,
+                ["[", " ", "]"],
+                items.iter().map(|item| JsonAsEdn(item, depth + 1)),
+            ),
             Json::Object(fields) => write_list(
                 out,
                 ["{", ", ", "}"],
-                fields.iter().map(|(key, value)| Pair(Quoted(key), Data(value, depth + 1))),
+                fields.iter().map(|(key, value)| Pair(Quoted(key), JsonAsEdn(value, depth + 1))),
             ),
         }
     }

@@ -1,6 +1,7 @@
-//! Rendering of `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) can parse the first two if it knows the workload's operations, as for `lin-kv` and transactions.
+//! Rendering of `history.edn`, `history.txt` and `results.edn`. [`read`](crate::read()) can parse
+//! the first two if it knows the workload's operations, as for `lin-kv` and transactions.
 
-use super::edn::Data;
+use super::edn::JsonAsEdn;
 use super::{Edn, Entry, Failure, Process};
 use serde_json::Value as Json;
 
@@ -90,7 +91,7 @@ fn value(entry: &Entry) -> String {
         ("txn" | "send" | "poll", Json::Array(steps)) => {
             Edn::list(steps.iter().map(step)).to_string()
         }
-        (_, value) => Data(value, 0).to_string(),
+        (_, value) => JsonAsEdn(value, 0).to_string(),
     }
 }
 

@@ -48,7 +48,7 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     );
     let indeterminate = calls.iter().filter(|call| call.outcome() == Kind::Info);
     let causes: BTreeSet<_> =
-        indeterminate.filter_map(|call| Some(call.end.error.as_ref()?.name())).collect();
+        indeterminate.filter_map(|call| Some(call.completion.error.as_ref()?.name())).collect();
     result.fields = vec![
         ("error-types", types.clone()),
         ("bad-error-types", types),
@@ -58,7 +58,7 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
     for (name, (count, examples)) in
         ERROR_TYPES.into_iter().filter_map(|name| errors.0.remove_entry(name))
     {
-        let errs = Edn::list(examples.iter().map(Finding::example));
+        let errs = Edn::list(examples.iter().map(Finding::to_edn));
         result.fields.push((name, Edn::map([("count", count.into()), ("errs", errs)])));
         result.findings.extend(examples.into_iter().take(1));
     }

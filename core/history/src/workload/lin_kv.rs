@@ -3,13 +3,13 @@
 //! Maelstrom ignores failed operations. But errors 20 and 22 are observations, of an empty register
 //! and of one that does not hold `from`, so the strict rules require them to be linearizable too.
 
-use super::calls::{self, Call, canonical_value, format_json, items};
-use super::report::{CheckResult, Finding, Rules, validity};
+use super::calls::{self, Call, array_items, canonical_value, format_json};
+use super::report::{CheckResult, Finding, Rules, verdict_as_edn};
 use super::{Edn, Failure, Kind};
 use crate::verdict::Mismatch;
 use crate::{
-    Action, Consistency, History, Holds, Model, Operation, Outcome, Value, Verdict, Work, describe,
-    order,
+    Action, Consistency, History, Holds, Model, Operation, Outcome, Value, Verdict, WorkBudget,
+    describe, order,
 };
 use std::collections::BTreeMap;
 
@@ -18,7 +18,7 @@ const PRECONDITION_FAILED: i64 = 22;
 
 type Register<'c> = Vec<(&'c Call<'c>, Operation)>;
 
-pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
+pub(super) fn check(calls: &[Call], work: WorkBudget) -> CheckResult {
     let mut check_result = CheckResult::default();
     let mut registers: BTreeMap<Value, Register> = BTreeMap::new();
     for call in calls {
@@ -33,10 +33,10 @@ pub(super) fn check(calls: &[Call], work: Work) -> CheckResult {
     let mut results = Vec::new();
     let mut failures = Vec::new();
     for register in registers.values() {
-        let budget = Work(work.0 / calls.len() as u64 * register.len() as u64);
+        let budget = WorkBudget(work.0 / calls.len() as u64 * register.len() as u64);
         let (holds, result) = check_register(register, budget, &mut check_result);
         let (first_call, _) = &register[0];
-let key = Edn::from(first_call.invoke.value[0].clone());
+        let key = Edn::from(first_call.invoke.value[0].clone());
         failures.extend((holds == Holds::No).then(|| key.clone()));
         results.push((key, result));
     }
@@ -46,7 +46,11 @@ let key = Edn::from(first_call.invoke.value[0].clone());
 }
 
 /// Checks one key. Returns the verdict under Maelstrom's rules, and the key's result map.
-fn check_register(register: &Register, work: Work, check_result: &mut CheckResult) -> (Holds, Edn) {
+fn check_register(
+    register: &Register,
+    work: WorkBudget,
+    check_result: &mut CheckResult,
+) -> (Holds, Edn) {
     let (_, strict) = judge(register, work);
     if strict.holds == Holds::Yes {
         return (Holds::Yes, Edn::map([("valid?", true.into())]));
@@ -55,7 +59,7 @@ fn check_register(register: &Register, work: Work, check_result: &mut CheckResul
         register.iter().filter(|(call, _)| call.outcome() != Kind::Fail).cloned().collect();
     let (history, verdict) = judge(&lenient, work);
     let (first_call, _) = &register[0];
-let key = format_json(&first_call.invoke.value[0]);
+    let key = format_json(&first_call.invoke.value[0]);
     for (rules, register, verdict) in
         [(Rules::Maelstrom, &lenient, &verdict), (Rules::Strict, register, &strict)]
     {
@@ -79,7 +83,7 @@ let key = format_json(&first_call.invoke.value[0]);
             break;
         }
     }
-    let mut result = vec![("valid?", validity(verdict.holds))];
+    let mut result = vec![("valid?", verdict_as_edn(verdict.holds))];
     if let Some(mismatch) = &verdict.misfit {
         let lines = describe(&history, Consistency::Linearizable, &verdict);
         result.extend([
@@ -90,8 +94,8 @@ let key = format_json(&first_call.invoke.value[0]);
     (verdict.holds, Edn::map(result))
 }
 
-fn judge(register: &Register, work: Work) -> (History, Verdict) {
-    let history = calls::history(Model::Register, register.iter().cloned());
+fn judge(register: &Register, work: WorkBudget) -> (History, Verdict) {
+    let history = calls::build_history(Model::Register, register.iter().cloned());
     let verdict =
         order::linearizable(&history, work).expect("a register knows read, write and cas");
     (history, verdict)
@@ -100,17 +104,18 @@ fn judge(register: &Register, work: Work) -> (History, Verdict) {
 /// Converts `call` to an operation under the strict rules, in which errors 20 and 22 are
 /// observations.
 fn operation(call: &Call) -> Option<Operation> {
-    let [key, argument] = items(&call.invoke.value) else { return None };
-    let action = match (call.invoke.f, items(argument)) {
+    let [key, argument] = array_items(&call.invoke.value) else { return None };
+    let action = match (call.invoke.f, array_items(argument)) {
         ("read", _) => Action::Read,
         ("write", _) => Action::Write(canonical_value(argument)),
         ("cas", [from, to]) => Action::Cas(canonical_value(from), canonical_value(to)),
         _ => return None,
     };
-    let code = if let Some(Failure::Error(code, _)) = call.end.error { Some(code) } else { None };
+    let code =
+        if let Some(Failure::Error(code, _)) = call.completion.error { Some(code) } else { None };
     let (action, outcome) = match (call.outcome(), action, code) {
         (Kind::Ok, Action::Read, _) => {
-            (Action::Read, Outcome::Ok(canonical_value(call.end.value.get(1)?)))
+            (Action::Read, Outcome::Ok(canonical_value(call.completion.value.get(1)?)))
         }
         (Kind::Ok, action, _) => (action, Outcome::Ok(Value::Nil)),
         (Kind::Fail, Action::Read | Action::Cas(..), Some(KEY_DOES_NOT_EXIST)) => {
@@ -122,12 +127,12 @@ fn operation(call: &Call) -> Option<Operation> {
         (Kind::Fail, action, _) => (action, Outcome::Failed),
         (_, action, _) => (action, Outcome::Unknown),
     };
-    Some(call.operation(canonical_value(key), action, outcome))
+    Some(call.to_operation(canonical_value(key), action, outcome))
 }
 
 fn finding(rules: Rules, key: &str, call: &Call, mismatch: &Mismatch) -> Finding {
     let node = call.node();
-    let argument = &call.end.value[1];
+    let argument = &call.completion.value[1];
     let request = match call.invoke.f {
         "cas" => {
             format!("a cas from {} to {}", format_json(&argument[0]), format_json(&argument[1]))

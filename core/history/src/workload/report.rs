@@ -43,13 +43,13 @@ pub struct Finding {
     /// The indices of the history entries that demonstrate the finding.
     pub entries: Vec<usize>,
     /// The missing value, if the fault is that a value did not reach a node.
-    pub missing: Option<Missing>,
+    pub missing: Option<MissingValue>,
 }
 
 /// A value of `broadcast` or `g-set` that a node lacks in the end.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-/*>>MissingValue*/ pub struct Missing {
+pub struct MissingValue {
     /// The node whose read lacks the value.
     pub node: String,
     /// The missing value.
@@ -57,6 +57,9 @@ pub struct Finding {
     /// The index of the entry that invoked the value's `broadcast` or `add`.
     pub invoked: usize,
 }
+
+/// The older name of [`MissingValue`].
+pub use self::MissingValue as Missing;
 
 /// The rule set under which a verdict is reached.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -104,21 +107,23 @@ impl Report {
     /// Returns the map for `results.edn`: the report's parts, the caller's `extra_parts` such as
     /// `net`, and both verdicts.
     pub fn results(&self, extra_parts: impl IntoIterator<Item = (&'static str, Edn)>) -> Edn {
-        let verdicts =
-            [("strict-valid?", validity(self.strict)), ("valid?", validity(self.verdict))];
+        let verdicts = [
+            ("strict-valid?", verdict_as_edn(self.strict)),
+            ("valid?", verdict_as_edn(self.verdict)),
+        ];
         Edn::map(self.parts.iter().cloned().chain(extra_parts).chain(verdicts))
     }
 
     /// Combines the results of the checkers. The first must be the workload's.
     pub(super) fn from_parts(parts: [(&'static str, CheckResult); 3]) -> Self {
         let (_, workload_result) = &parts[0];
-let summary = workload_result.summary.clone();
+        let summary = workload_result.summary.clone();
         let stable_latencies = workload_result.stable_latencies;
         let mut findings: Vec<_> =
             parts.iter().flat_map(|(_, part)| part.findings.iter().cloned()).collect();
         findings.sort_by_key(|finding| (finding.holds != Holds::No, finding.rules));
-        let verdict = worst(&findings, Rules::Maelstrom);
-        let strict = worst(&findings, Rules::Strict);
+        let verdict = worst_verdict(&findings, Rules::Maelstrom);
+        let strict = worst_verdict(&findings, Rules::Strict);
         let parts = parts.into_iter().map(|(name, part)| (name, part.into_map())).collect();
         Self { verdict, strict, findings, summary, stable_latencies, parts }
     }
@@ -143,7 +148,7 @@ impl Finding {
         Self { holds: Holds::Unknown, ..self }
     }
 
-    /*>>to_edn*/ pub(super) fn example(&self) -> Edn {
+    pub(super) fn to_edn(&self) -> Edn {
         Edn::map([
             ("explanation", self.sentence.as_str().into()),
             ("indexes", self.entries.clone().into()),
@@ -176,16 +181,16 @@ impl CheckResult {
     }
 
     fn into_map(self) -> Edn {
-        let verdict = worst(&self.findings, Rules::Maelstrom);
-        let strict = worst(&self.findings, Rules::Strict);
-        let mut fields = vec![("valid?", validity(verdict))];
+        let verdict = worst_verdict(&self.findings, Rules::Maelstrom);
+        let strict = worst_verdict(&self.findings, Rules::Strict);
+        let mut fields = vec![("valid?", verdict_as_edn(verdict))];
         fields.extend(self.fields);
         let strict_only = self.findings.iter().filter(|finding| finding.rules == Rules::Strict);
         let strict_only: Vec<_> =
-            strict_only.map(|finding| (finding.name.as_str(), finding.example())).collect();
+            strict_only.map(|finding| (finding.name.as_str(), finding.to_edn())).collect();
         if !strict_only.is_empty() {
             fields.extend([
-                ("strict-valid?", validity(strict)),
+                ("strict-valid?", verdict_as_edn(strict)),
                 ("strict-findings", Edn::map(strict_only)),
             ]);
         }
@@ -193,11 +198,11 @@ impl CheckResult {
     }
 }
 
-/*>>verdict_as_edn*/ pub(super) fn validity(holds: Holds) -> Edn {
+pub(super) fn verdict_as_edn(holds: Holds) -> Edn {
     if holds == Holds::Unknown { Edn::keyword("unknown") } else { (holds == Holds::Yes).into() }
 }
 
-/*>>worst_verdict*/ fn worst(findings: &[Finding], rules: Rules) -> Holds {
+fn worst_verdict(findings: &[Finding], rules: Rules) -> Holds {
     let has =
         |holds| findings.iter().any(|finding| finding.rules <= rules && finding.holds == holds);
     [Holds::No, Holds::Unknown].into_iter().find(|&holds| has(holds)).unwrap_or(Holds::Yes)

@@ -11,7 +11,7 @@
 //! also reject values that nobody added, and values that a read contains twice.
 
 use super::calls::{Call, canonical_value, check_final_reads, format_json};
-use super::report::{CheckResult, EXAMPLES_MAX, Finding, Latencies, Missing, Rules};
+use super::report::{CheckResult, EXAMPLES_MAX, Finding, Latencies, MissingValue, Rules};
 use super::{Edn, Kind};
 use crate::Value;
 use serde_json::Value as Json;
@@ -136,7 +136,7 @@ fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<
     let mut seen = vec![(usize::MAX, 0); elements.len()];
     for read in calls.iter().rev().filter(|call| call.invoke.f == "read" && call.answer().is_some())
     {
-        let Json::Array(values) = &read.end.value else {
+        let Json::Array(values) = &read.completion.value else {
             result.add_finding("malformed", || read.malformed_finding("a list"));
             continue;
         };
@@ -151,9 +151,9 @@ fn elements<'c>(calls: &'c [Call<'c>], result: &mut CheckResult) -> Vec<Element<
                 continue;
             };
             let (last_read, earlier_copies) = seen[index];
-let copies = if last_read == read.invoke_index { earlier_copies + 1 } else { 1 };
-seen[index] = (read.invoke_index, copies);
-elements[index].on_present(read, copies, result);
+            let copies = if last_read == read.invoke_index { earlier_copies + 1 } else { 1 };
+            seen[index] = (read.invoke_index, copies);
+            elements[index].on_present(read, copies, result);
         }
         let is_absent = |index: &usize| seen[*index].0 != read.invoke_index;
         for index in never_absent.range(..added).copied().filter(is_absent).collect::<Vec<_>>() {
@@ -217,7 +217,7 @@ impl<'c> Element<'c> {
     /// `read`.
     fn latency(&self, read: Option<&Call>) -> u64 {
         let Some((read, confirmation)) = read.zip(self.confirmed_by) else { return 0 };
-        read.invoke.time.saturating_add(1).saturating_sub(confirmation.end.time) / 1_000_000
+        read.invoke.time.saturating_add(1).saturating_sub(confirmation.completion.time) / 1_000_000
     }
 
     /// Returns the finding that `read` lacks this value, which is the first of `count` such values.
@@ -238,7 +238,7 @@ impl<'c> Element<'c> {
         let sentence = format!(
             "{node} lacks {value} in its {read_description}, though {witness} {verb} it at {time}{others}"
         );
-        let missing = Missing {
+        let missing = MissingValue {
             node: read.invoke.node.clone(),
             value: self.value().clone(),
             invoked: self.add.invoke_index,

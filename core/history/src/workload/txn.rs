@@ -4,9 +4,9 @@
 //! nobody wrote, `internal` under read committed, and cycles that appear only when real time orders
 //! a register's versions. They also do not count a search that exhausted its budget as a pass.
 
-mod interleaved;
+mod dirty_writes;
 
-use super::calls::{self, Call, canonical_value, items};
+use super::calls::{self, Call, array_items, canonical_value};
 use super::report::{CheckResult, Finding, Rules};
 use super::{Edn, Kind, Options, Workload};
 use crate::transactions::{self, Isolation};
@@ -97,11 +97,11 @@ impl<'c> Run<'c> {
                 });
             }
             operations
-                .push((call, call.operation(Value::Nil, Action::Transaction(steps), outcome)));
+                .push((call, call.to_operation(Value::Nil, Action::Transaction(steps), outcome)));
         }
         let calls = operations.iter().map(|(call, _)| *call).collect();
         Self {
-            history: calls::history(Model::Transactions, operations),
+            history: calls::build_history(Model::Transactions, operations),
             calls,
             has_registers,
             level,
@@ -130,7 +130,7 @@ impl<'c> Run<'c> {
             if finding.rules == Rules::Maelstrom
                 && anomalies.iter().all(|(name, _)| *name != finding.name)
             {
-                anomalies.push((finding.name.clone(), finding.example()));
+                anomalies.push((finding.name.clone(), finding.to_edn()));
                 weakest = weakest.min(level);
             }
             result.add_finding(&finding.name.clone(), || finding);
@@ -142,8 +142,10 @@ impl<'c> Run<'c> {
             }
             caveat = real_time_verdict.caveat;
         }
-        if let Some(finding) =
-            self.has_registers.then(|| interleaved::find(history, &self.calls)).flatten()
+        if let Some(finding) = self
+            .has_registers
+            .then(|| dirty_writes::find_dirty_write(history, &self.calls))
+            .flatten()
         {
             result.add_finding("G0", || finding);
         }
@@ -200,8 +202,8 @@ impl<'c> Run<'c> {
                 READ_UNCOMMITTED,
             );
         };
-        let level = match (anomaly, anomaly.forbidden_from()) {
-            _ if !found.real_time().is_empty() => STRICT_SERIALIZABLE,
+        let level = match (anomaly, anomaly.weakest_forbidding_level()) {
+            _ if !found.real_time_edges().is_empty() => STRICT_SERIALIZABLE,
             (Anomaly::G0 | Anomaly::Duplicate, _) => READ_UNCOMMITTED,
             (Anomaly::Internal, _) | (_, Isolation::Snapshot) => SNAPSHOT,
             (_, Isolation::ReadCommitted) => READ_COMMITTED,
@@ -245,7 +247,7 @@ impl<'c> Run<'c> {
 
 fn accesses(steps: &Json) -> Option<Vec<Access>> {
     let access = |step| {
-        let [f, key, value] = items(step) else { return None };
+        let [f, key, value] = array_items(step) else { return None };
         let kind = match f.as_str()? {
             "r" => Access::Read,
             "w" => Access::Write,

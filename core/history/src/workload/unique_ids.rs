@@ -11,11 +11,11 @@ const DUPLICATED_MAX: usize = 48;
 pub(super) fn check(calls: &[Call]) -> CheckResult {
     let mut ids: BTreeMap<_, Vec<&Call>> = BTreeMap::new();
     for call in calls.iter().filter(|call| call.answer().is_some()) {
-        ids.entry(canonical_value(&call.end.value)).or_default().push(call);
+        ids.entry(canonical_value(&call.completion.value)).or_default().push(call);
     }
     let mut duplicated: Vec<_> = ids.values().filter(|calls| calls.len() > 1).collect();
     duplicated.sort_by_key(|calls| calls[1].end_index);
-    let id = |calls: &Vec<&Call>| Edn::from(calls[0].end.value.clone());
+    let id = |calls: &Vec<&Call>| Edn::from(calls[0].completion.value.clone());
     let counts =
         duplicated.iter().take(DUPLICATED_MAX).map(|calls| (id(calls), calls.len().into()));
     let acknowledged: usize = ids.values().map(Vec::len).sum();
@@ -39,7 +39,7 @@ pub(super) fn check(calls: &[Call]) -> CheckResult {
 }
 
 fn finding(first: &Call, second: &Call) -> Finding {
-    let id = &first.end.value;
+    let id = &first.completion.value;
     let entries = [first.end_index, second.end_index];
     let [first_source, second_source] =
         [first, second].map(|call| format!("{} at {}", call.node(), call.time_text()));

@@ -116,7 +116,7 @@ fn an_error_has_its_path() {
 }
 
 /// Returns the JSON pointers of `value` and of everything nested in it, except `then` fields.
-/*>>json_pointers*/ fn parts(value: &Value, pointer: &str) -> Vec<String> {
+fn json_pointers(value: &Value, pointer: &str) -> Vec<String> {
     let inner: Vec<_> = match value {
         Value::Array(items) => {
             items.iter().enumerate().map(|(index, item)| (index.to_string(), item)).collect()
@@ -130,7 +130,7 @@ fn an_error_has_its_path() {
     };
     inner
         .into_iter()
-        .flat_map(|(key, item)| parts(item, &format!("{pointer}/{key}")))
+        .flat_map(|(key, item)| json_pointers(item, &format!("{pointer}/{key}")))
         .chain([pointer.to_owned()])
         .collect()
 }
@@ -140,7 +140,7 @@ fn a_case_with_any_part_replaced_is_answered_or_refused() {
     let mut refused = 0;
     for document in documents() {
         for case in document["cases"].as_array().unwrap() {
-            for pointer in parts(case, "") {
+            for pointer in json_pointers(case, "") {
                 for replacement in
                     [json!(null), json!(1), json!(i64::MIN), json!("/"), json!([]), json!({})]
                 {

@@ -1,13 +1,16 @@
 //! Tests of the English descriptions of verdicts.
 
 use switchyard_history::transactions::strictly_serializable;
-use switchyard_history::{Consistency, Question, Work, describe, judge, read};
+use switchyard_history::{Consistency, ConsistencyCheck, WorkBudget, describe, judge, read};
 
 fn described(consistency: &str, text: &str) -> String {
     let history = read(text).expect("a history");
-    let consistency = Consistency::named(consistency).expect("a name");
-    let verdict =
-        judge(&history, &Question { consistency, ..Question::about(&history) }).expect("a verdict");
+    let consistency = Consistency::from_name(consistency).expect("a name");
+    let verdict = judge(
+        &history,
+        &ConsistencyCheck { consistency, ..ConsistencyCheck::default_for(&history) },
+    )
+    .expect("a verdict");
     describe(&history, consistency, &verdict).join("\n")
 }
 
@@ -89,7 +92,7 @@ fn describe_serial(transactions: &[&str]) -> String {
     describe(
         &history,
         Consistency::Linearizable,
-        &strictly_serializable(&history, Work(1_000_000)).expect("a verdict"),
+        &strictly_serializable(&history, WorkBudget(1_000_000)).expect("a verdict"),
     )
     .join("\n")
 }

@@ -1,12 +1,12 @@
 //! Compares the linearizability and sequential consistency checkers with their definitions,
 //! evaluated by trying every order without caching.
 
-use crate::random::{Rng, VerdictCounts, history, operation};
+use crate::random::{Rng, VerdictCounts, history, ok_operation};
 use std::collections::BTreeMap;
 use switchyard_history::order::{linearizable, sequential};
 use switchyard_history::verdict::Caveat;
 use switchyard_history::{
-    Access, Action, History, Holds, Model, Operation, Outcome, Value, Verdict, Work,
+    Access, Action, History, Holds, Model, Operation, Outcome, Value, Verdict, WorkBudget,
 };
 
 type Before = fn(&History, usize, usize) -> bool;
@@ -36,8 +36,9 @@ fn has_order(
     let can_come_next = |&next: &usize| {
         let operation = &history.operations[next];
         let mut states = states.clone();
-        let state =
-            states.entry(operation.key.clone()).or_insert_with(|| history.start(&operation.key));
+        let state = states
+            .entry(operation.key.clone())
+            .or_insert_with(|| history.initial_state(&operation.key));
         let rest: Vec<_> = remaining.iter().copied().filter(|&other| other != next).collect();
         !rest.iter().any(|&other| before(history, other, next))
             && history.model.apply(state, operation)
@@ -63,7 +64,8 @@ fn assert_is_an_order(history: &History, before: Before, verdict: &Verdict) {
     let mut states = BTreeMap::new();
     for (position, point) in verdict.order.iter().enumerate() {
         let operation = &history.operations[point.operation];
-        let state = states.entry(&operation.key).or_insert_with(|| history.start(&operation.key));
+        let state =
+            states.entry(&operation.key).or_insert_with(|| history.initial_state(&operation.key));
         assert!(history.model.apply(state, operation), "{history:?}");
         for later in &verdict.order[position + 1..] {
             assert!(!before(history, later.operation, point.operation), "{history:?}");
@@ -86,50 +88,54 @@ fn assert_is_an_order(history: &History, before: Before, verdict: &Verdict) {
     );
 }
 
-/*>>random_action*/ fn action(rng: &mut Rng, model: Model) -> (Action, Value) {
+fn random_action(rng: &mut Rng, model: Model) -> (Action, Value) {
     let flag = Value::Flag(rng.below(3) > 0);
     let text = Value::from(["a", "b", "", "ab", "ba", "aa"][rng.below(6)]);
     let ch = Value::from(["a", "b", "c"][rng.below(3)]);
-    let or_nil = if rng.below(3) == 0 { Value::Nil } else { rng.int(2) };
+    let or_nil = if rng.below(3) == 0 { Value::Nil } else { rng.int_value_below(2) };
     match (model, rng.below(5)) {
         (Model::Register, 0 | 1) => (Action::Read, or_nil),
-        (Model::Register, 2) => (Action::Cas(rng.int(2), rng.int(3)), flag),
-        (Model::Register, _) => (Action::Write(rng.int(2)), Value::Nil),
+        (Model::Register, 2) => (Action::Cas(rng.int_value_below(2), rng.int_value_below(3)), flag),
+        (Model::Register, _) => (Action::Write(rng.int_value_below(2)), Value::Nil),
         (Model::KeyValue, 0) => (Action::Read, text),
         (Model::KeyValue, 1) => (Action::Cas(text, ch), Value::Flag(rng.below(3) == 0)),
         (Model::KeyValue, 2) => (Action::Write(text), Value::Nil),
         (Model::KeyValue, _) => (Action::Append(ch), Value::Nil),
         (Model::Queue | Model::Stack, 0 | 1) => (Action::Take, or_nil),
-        (Model::Queue | Model::Stack, 2) => (Action::Len, rng.int(2)),
-        (Model::Set, 0) => (Action::Contains(rng.int(2)), flag),
-        (Model::Set, 1) => (Action::Remove(rng.int(2)), flag),
-        (Model::Counter, 0 | 1) => (Action::Read, rng.int(3)),
+        (Model::Queue | Model::Stack, 2) => (Action::Len, rng.int_value_below(2)),
+        (Model::Set, 0) => (Action::Contains(rng.int_value_below(2)), flag),
+        (Model::Set, 1) => (Action::Remove(rng.int_value_below(2)), flag),
+        (Model::Counter, 0 | 1) => (Action::Read, rng.int_value_below(3)),
         (Model::Lock, 0..3) => (Action::Acquire, flag),
         (Model::Lock, _) => (Action::Release, flag),
         (Model::Transactions, 0 | 1) => {
-            (Action::Transaction(vec![Access::Read(rng.int(2), or_nil)]), Value::Nil)
+            (Action::Transaction(vec![Access::Read(rng.int_value_below(2), or_nil)]), Value::Nil)
         }
         (Model::Transactions, _) => (
-            Action::Transaction((0..2).map(|_| Access::Write(rng.int(2), rng.int(2))).collect()),
+            Action::Transaction(
+                (0..2)
+                    .map(|_| Access::Write(rng.int_value_below(2), rng.int_value_below(2)))
+                    .collect(),
+            ),
             Value::Nil,
         ),
-        _ => (Action::Add(rng.int(2)), Value::Nil),
+        _ => (Action::Add(rng.int_value_below(2)), Value::Nil),
     }
 }
 
-/*>>random_history*/ fn random(rng: &mut Rng, model: Model) -> History {
+fn random_history(rng: &mut Rng, model: Model) -> History {
     let mut idle_at = [0; 4];
     let keys = if model == Model::Transactions { 1 } else { 1 + rng.below(3) / 2 };
     let unanswered = 1 + rng.below(4);
     let mut generate = |rng: &mut Rng| {
         let client = rng.below(4);
-        let (action, answer) = action(rng, model);
+        let (action, answer) = random_action(rng, model);
         let called = idle_at[client] + rng.below(4) as i64;
         idle_at[client] = called + rng.below(5) as i64;
         let completed = Operation {
             called,
             answered: Some(idle_at[client]),
-            ..operation(client, rng.int(keys), action, answer)
+            ..ok_operation(client, rng.int_value_below(keys), action, answer)
         };
         match rng.below(12) {
             0 => Operation { outcome: Outcome::Failed, ..completed },
@@ -173,9 +179,11 @@ fn the_search_agrees_with_trying_every_order() {
         let mut rng = Rng(19);
         let mut counts = [VerdictCounts::default(), VerdictCounts::default()];
         for _ in 0..if matches!(model, Model::Register | Model::KeyValue) { 2_000 } else { 400 } {
-            let history = random(&mut rng, model);
-            let verdicts =
-                [linearizable(&history, Work::DEFAULT), sequential(&history, Work::DEFAULT)];
+            let history = random_history(&mut rng, model);
+            let verdicts = [
+                linearizable(&history, WorkBudget::DEFAULT),
+                sequential(&history, WorkBudget::DEFAULT),
+            ];
             for ((verdict, before), counts) in verdicts
                 .into_iter()
                 .zip([precedes_in_real_time as Before, precedes_in_client])
@@ -192,7 +200,7 @@ fn the_search_agrees_with_trying_every_order() {
                 counts.record(holds);
             }
         }
-        assert!(counts.iter().all(|counts| counts.has_both(20)), "{name}: {counts:?}");
+        assert!(counts.iter().all(|counts| counts.has_at_least_of_each(20)), "{name}: {counts:?}");
     }
 }
 
@@ -202,11 +210,11 @@ fn small_work_budget_gives_the_same_verdict_or_unknown() {
     let mut unknown = 0;
     let mut early_violations = 0;
     for round in 0..6_000 {
-        let history = random(
+        let history = random_history(
             &mut rng,
             [Model::Register, Model::Register, Model::KeyValue, Model::Lock][round % 4],
         );
-        let [limited, full] = [Work(rng.below(400) as u64), Work::DEFAULT]
+        let [limited, full] = [WorkBudget(rng.below(400) as u64), WorkBudget::DEFAULT]
             .map(|work| linearizable(&history, work).unwrap());
         assert!(limited.holds == full.holds || limited.holds == Holds::Unknown, "{history:?}");
         if let Some(mismatch) = &limited.misfit {
@@ -225,11 +233,12 @@ fn small_work_budget_gives_the_same_verdict_or_unknown() {
 
 #[test]
 fn many_lost_answers_do_not_hide_a_late_violation() {
-    // The unanswered writes explain the reads in countless ways; the last read needs a compare-and-set that cannot succeed.
+    // The unanswered writes explain the reads in countless ways; the last read needs a
+    // compare-and-set that cannot succeed.
     let mut operations = Vec::new();
     let mut add = |action, answer: Option<i64>| {
         let time = 2 * operations.len() as i64;
-        let completed = operation(operations.len(), Value::Nil, action, Value::Nil);
+        let completed = ok_operation(operations.len(), Value::Nil, action, Value::Nil);
         let outcome = answer.map_or(Outcome::Unknown, |answer| Outcome::Ok(Value::Int(answer)));
         operations.push(Operation {
             called: time,
@@ -247,7 +256,8 @@ fn many_lost_answers_do_not_hide_a_late_violation() {
     (0..30).for_each(|read| add(Action::Read, Some(read % 6)));
     add(Action::Cas(Value::Int(8), Value::Int(9)), None);
     add(Action::Read, Some(9));
-    let verdict = linearizable(&history(Model::Register, operations), Work(1_000_000)).unwrap();
+    let verdict =
+        linearizable(&history(Model::Register, operations), WorkBudget(1_000_000)).unwrap();
     assert_eq!(verdict.caveat, None);
     assert_eq!(verdict.misfit.unwrap().operation, 103);
 }
@@ -257,8 +267,8 @@ fn mismatch_is_the_first_response_that_rules_out_every_order() {
     let mut rng = Rng(7);
     let mut mismatches = 0;
     for _ in 0..1_500 {
-        let history = random(&mut rng, Model::Register);
-        if let Some(mismatch) = linearizable(&history, Work::DEFAULT).unwrap().misfit {
+        let history = random_history(&mut rng, Model::Register);
+        if let Some(mismatch) = linearizable(&history, WorkBudget::DEFAULT).unwrap().misfit {
             let answered = history.operations[mismatch.operation].answered.unwrap();
             assert!(by_definition(&history, precedes_in_real_time, answered - 1), "{history:?}");
             assert!(!by_definition(&history, precedes_in_real_time, answered), "{history:?}");
@@ -270,7 +280,7 @@ fn mismatch_is_the_first_response_that_rules_out_every_order() {
 
 /// Generates a history of a correct store, in which each operation takes effect atomically between
 /// its call and response.
-/*>>correct_store_history*/ fn recorded(clients: usize, keys: usize, count: usize) -> History {
+fn correct_store_history(clients: usize, keys: usize, count: usize) -> History {
     let mut rng = Rng(3);
     let mut idle_at = vec![0; clients];
     let mut states = vec![String::new(); keys];
@@ -300,7 +310,7 @@ fn mismatch_is_the_first_response_that_rules_out_every_order() {
         Operation {
             called,
             answered: Some(answered),
-            ..operation(client, Value::Int(key as i64), action, answer)
+            ..ok_operation(client, Value::Int(key as i64), action, answer)
         }
     };
     let mut operations: Vec<_> = timed.into_iter().enumerate().map(generate).collect();
@@ -310,8 +320,8 @@ fn mismatch_is_the_first_response_that_rules_out_every_order() {
 
 #[test]
 fn fifty_clients_need_a_twentieth_of_the_default_budget() {
-    let mut history = recorded(50, 10, 5_000);
-    let work = Work(Work::DEFAULT.0 / 20);
+    let mut history = correct_store_history(50, 10, 5_000);
+    let work = WorkBudget(WorkBudget::DEFAULT.0 / 20);
     assert_eq!(linearizable(&history, work).unwrap().holds, Holds::Yes);
     let corrupted =
         history.operations.iter().rposition(|operation| operation.action == Action::Read).unwrap();
@@ -322,17 +332,17 @@ fn fifty_clients_need_a_twentieth_of_the_default_budget() {
 #[test]
 fn a_search_that_is_too_long_ends_as_unknown_and_hides_no_other_key() {
     let add = |client| {
-        operation(client, "hard".into(), Action::Add(Value::Int(client as i64)), Value::Nil)
+        ok_operation(client, "hard".into(), Action::Add(Value::Int(client as i64)), Value::Nil)
     };
     let take = |key: &str| Operation {
         called: 1,
         answered: Some(2),
-        ..operation(0, key.into(), Action::Take, "x".into())
+        ..ok_operation(0, key.into(), Action::Take, "x".into())
     };
     let mut history = history(Model::Queue, (1..30).map(add).chain([take("hard")]).collect());
-    let verdict = linearizable(&history, Work(200_000)).unwrap();
+    let verdict = linearizable(&history, WorkBudget(200_000)).unwrap();
     assert_eq!(verdict.holds, Holds::Unknown);
     assert_eq!(verdict.caveat, Some(Caveat::OutOfWork));
     history.operations.push(Operation { client: 1, ..take("plain") });
-    assert_eq!(linearizable(&history, Work(200_000)).unwrap().misfit.unwrap().operation, 30);
+    assert_eq!(linearizable(&history, WorkBudget(200_000)).unwrap().misfit.unwrap().operation, 30);
 }

@@ -1,6 +1,6 @@
 //! Seeded randomness and small histories for the tests that compare a checker with its definition.
 
-use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
+use switchyard_history::{Action, History, Model, Operation, Outcome, SourcePosition, Value};
 
 pub struct Rng(pub u64);
 
@@ -11,7 +11,7 @@ impl Rng {
         (self.0 >> 33) as usize % bound
     }
 
-    /*>>int_value_below*/ pub fn int(&mut self, bound: usize) -> Value {
+    pub fn int_value_below(&mut self, bound: usize) -> Value {
         Value::Int(self.below(bound) as i64)
     }
 
@@ -21,9 +21,9 @@ impl Rng {
 }
 
 /// Creates a successful operation at time 0.
-/*>>ok_operation*/ pub fn operation(client: usize, key: Value, action: Action, answer: Value) -> Operation {
+pub fn ok_operation(client: usize, key: Value, action: Action, answer: Value) -> Operation {
     let outcome = Outcome::Ok(answer);
-    let position = Place::default();
+    let position = SourcePosition::default();
     Operation {
         client,
         name: "test",
@@ -85,7 +85,7 @@ impl VerdictCounts {
         }
     }
 
-    /*>>has_at_least_of_each*/ pub fn has_both(&self, min: usize) -> bool {
+    pub fn has_at_least_of_each(&self, min: usize) -> bool {
         self.violated >= min && self.satisfied >= min
     }
 }

@@ -3,7 +3,8 @@
 
 use crate::random::Rng;
 use switchyard_history::{
-    Consistency, Holds, Model, Question, Value, describe, judge, read, read_all,
+    Consistency, ConsistencyCheck, Holds, Model, Value, describe, judge, read,
+    read_with_skipped_lines,
 };
 
 /// One history in every format: a write of 1, a compare-and-set to 2 without a response, a failed
@@ -49,7 +50,10 @@ fn every_format_gives_the_same_operations() {
         assert_eq!(shown, expected, "{text}");
         assert_eq!(history.clients.len(), 3);
         assert_eq!(history.model, Model::Register);
-        assert_eq!(judge(&history, &Question::about(&history)).unwrap().holds, Holds::Yes);
+        assert_eq!(
+            judge(&history, &ConsistencyCheck::default_for(&history)).unwrap().holds,
+            Holds::Yes
+        );
     }
 }
 
@@ -101,7 +105,7 @@ fn model_and_initial_value_are_inferred_from_the_operations() {
         assert_eq!(history.model, model, "{rows}");
         assert_eq!(&history.initial, &initial, "{rows}");
         assert_eq!(
-            judge(&history, &Question::about(&history)).unwrap().holds,
+            judge(&history, &ConsistencyCheck::default_for(&history)).unwrap().holds,
             Holds::Yes,
             "{rows}"
         );
@@ -112,8 +116,11 @@ fn model_and_initial_value_are_inferred_from_the_operations() {
 fn a_run_in_which_only_the_nemesis_acted_satisfies_every_model() {
     let history = read("[{:process :nemesis, :type :info, :f :kill, :value nil}]").unwrap();
     for (name, consistency, _) in Consistency::ALL {
-        let verdict =
-            judge(&history, &Question { consistency, ..Question::about(&history) }).unwrap();
+        let verdict = judge(
+            &history,
+            &ConsistencyCheck { consistency, ..ConsistencyCheck::default_for(&history) },
+        )
+        .unwrap();
         assert_eq!(verdict.holds, Holds::Yes, "{name}");
         assert!(describe(&history, consistency, &verdict)[1].starts_with("0 operations"), "{name}");
     }
@@ -181,7 +188,10 @@ fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
         }
         let consistency = Consistency::ALL[rng.below(Consistency::ALL.len())].1;
         let described = read(&text.iter().collect::<String>()).and_then(|history| {
-            let verdict = judge(&history, &Question { consistency, ..Question::about(&history) })?;
+            let verdict = judge(
+                &history,
+                &ConsistencyCheck { consistency, ..ConsistencyCheck::default_for(&history) },
+            )?;
             judged += 1;
             Ok(describe(&history, consistency, &verdict).concat())
         });
@@ -191,9 +201,9 @@ fn a_damaged_file_gets_a_verdict_or_an_error_without_control_characters() {
     assert!(judged > 500, "{judged}");
 }
 
-/*>>verdict_headline*/ fn described(text: &str) -> String {
+fn verdict_headline(text: &str) -> String {
     let history = read(text).expect("the text is a history");
-    let question = Question::about(&history);
+    let question = ConsistencyCheck::default_for(&history);
     describe(&history, question.consistency, &judge(&history, &question).expect("it can be judged"))
         .remove(0)
 }
@@ -208,12 +218,14 @@ WARN n1 :closed - jepsen.util final :invoke :read nil
 7 :fail :read nil
 final :ok :read 2
  {:process 1 :type :ok :f :read :value 2}";
-    assert_eq!(read_all(log).unwrap().left_out, [3, 6, 8]);
-    assert_eq!(described(log), "Not linearizable: final's read → 2 (line 5) fits nowhere.");
+    assert_eq!(read_with_skipped_lines(log).unwrap().left_out, [3, 6, 8]);
+    assert_eq!(verdict_headline(log), "Not linearizable: final's read → 2 (line 5) fits nowhere.");
     assert_eq!(
-        read_all("Run 3\nclient,op,value,called,answered\nA,write,1,0,1\nTotal,,1,,")
-            .unwrap()
-            .left_out,
+        read_with_skipped_lines(
+            "Run 3\nclient,op,value,called,answered\nA,write,1,0,1\nTotal,,1,,"
+        )
+        .unwrap()
+        .left_out,
         [1, 4]
     );
 }
@@ -222,7 +234,7 @@ final :ok :read 2
 fn operations_on_one_line_are_distinguished_by_column() {
     let text = "[{:type :invoke :f :write :value 1} {:type :ok :f :write} {:type :invoke :f :read} {:type :ok :f :read}]";
     assert_eq!(
-        described(text),
+        verdict_headline(text),
         "Not linearizable: T2's read → nil (line 1, column 59) fits nowhere."
     );
 }
@@ -237,6 +249,6 @@ fn a_drain_takes_every_item_in_order() {
         ("0 :invoke :drain nil\n0 :ok :drain [1]\n1 :ok :drain [2]", true),
         ("0 :invoke :drain nil\n0 :ok :drain [2]\n1 :ok :drain [1 2]", false),
     ] {
-        assert_eq!(described(&format!("{filled}{end}")) == "Linearizable.", holds, "{end}");
+        assert_eq!(verdict_headline(&format!("{filled}{end}")) == "Linearizable.", holds, "{end}");
     }
 }

@@ -1,45 +1,45 @@
 //! Compares the isolation checker with brute force: executing the transactions in every order, each
 //! on every snapshot that the level allows.
 
-use crate::random::{Rng, VerdictCounts, history, operation, permutations, transitive_closure};
+use crate::random::{Rng, VerdictCounts, history, ok_operation, permutations, transitive_closure};
 use switchyard_history::transactions::{self, Isolation};
 use switchyard_history::verdict::{Anomaly, Finding};
 use switchyard_history::{
-    Access, Action, Consistency, History, Holds, Model, Question, Value, Verdict, Work, describe,
-    judge, order, read,
+    Access, Action, Consistency, ConsistencyCheck, History, Holds, Model, Value, Verdict,
+    WorkBudget, describe, judge, order, read,
 };
 
-/*>>TRANSACTION_COUNT*/ const COUNT: usize = 4;
+const TRANSACTION_COUNT: usize = 4;
 
 /// Generates transactions that each read some of two lists and then append their number to some.
 /// Returns the history and each list's order of writers. A read returns a prefix of that order, and
 /// a final transaction reads both lists in full.
-/*>>random_history*/ fn random(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
+fn random_history(rng: &mut Rng) -> (History, [Vec<usize>; 2]) {
     let mut versions =
-        [(); 2].map(|()| (0..COUNT).filter(|_| rng.below(3) == 0).collect::<Vec<_>>());
+        [(); 2].map(|()| (0..TRANSACTION_COUNT).filter(|_| rng.below(3) == 0).collect::<Vec<_>>());
     rng.shuffle(&mut versions[0]);
     let generate = |transaction: usize| {
         let mut accesses = Vec::new();
         for (key, writers) in versions.iter().enumerate() {
             let name = Value::Int(key as i64);
             let write_position = writers.iter().position(|writer| *writer == transaction);
-            let length = if transaction == COUNT {
+            let length = if transaction == TRANSACTION_COUNT {
                 writers.len()
             } else {
                 rng.below(write_position.unwrap_or(writers.len()) + 1)
             };
             let list = writers[..length].iter().map(|writer| Value::Int(*writer as i64)).collect();
             accesses.extend(
-                (transaction == COUNT || rng.below(3) > 0)
+                (transaction == TRANSACTION_COUNT || rng.below(3) > 0)
                     .then(|| Access::Read(name.clone(), Value::List(list))),
             );
             accesses.extend(
                 write_position.map(|_| Access::Append(name, Value::Int(transaction as i64))),
             );
         }
-        operation(transaction, Value::Nil, Action::Transaction(accesses), Value::Nil)
+        ok_operation(transaction, Value::Nil, Action::Transaction(accesses), Value::Nil)
     };
-    (history(Model::Transactions, (0..=COUNT).map(generate).collect()), versions)
+    (history(Model::Transactions, (0..=TRANSACTION_COUNT).map(generate).collect()), versions)
 }
 
 fn is_valid_execution(
@@ -76,7 +76,7 @@ fn is_valid_execution(
     versions
         .iter()
         .all(|writers| order.iter().filter(|transaction| writers.contains(transaction)).eq(writers))
-        && (0..COUNT).all(commits)
+        && (0..TRANSACTION_COUNT).all(commits)
 }
 
 #[test]
@@ -86,10 +86,10 @@ fn cycles_agree_with_running_the_transactions() {
     let orders = permutations(&[0, 1, 2, 3]);
     let mut kinds = std::collections::BTreeSet::new();
     for _ in 0..2_000 {
-        let (history, versions) = random(&mut rng);
+        let (history, versions) = random_history(&mut rng);
         let levels = [Isolation::ReadCommitted, Isolation::Snapshot, Isolation::Serializable];
         for (level, counts) in levels.into_iter().zip(&mut counts) {
-            let verdict = transactions::check(&history, None, level, Work::DEFAULT).unwrap();
+            let verdict = transactions::check(&history, None, level, WorkBudget::DEFAULT).unwrap();
             let holds =
                 orders.iter().any(|order| is_valid_execution(&history, &versions, order, level));
             assert_eq!(
@@ -100,7 +100,7 @@ fn cycles_agree_with_running_the_transactions() {
             counts.record(holds);
             for finding in verdict.findings {
                 let Finding::Anomaly { anomaly, edges } = finding else { panic!("{finding:?}") };
-                let mut before = vec![vec![false; COUNT + 1]; COUNT + 1];
+                let mut before = vec![vec![false; TRANSACTION_COUNT + 1]; TRANSACTION_COUNT + 1];
                 edges.iter().for_each(|edge| before[edge.from][edge.to] = true);
                 transitive_closure(&mut before);
                 assert!(edges.iter().all(|edge| before[edge.to][edge.from]), "no cycle: {edges:?}");
@@ -108,7 +108,7 @@ fn cycles_agree_with_running_the_transactions() {
             }
         }
     }
-    assert!(counts.iter().all(|counts| counts.has_both(50)), "{counts:?} {kinds:?}");
+    assert!(counts.iter().all(|counts| counts.has_at_least_of_each(50)), "{counts:?} {kinds:?}");
     assert!(kinds.len() == 7, "{counts:?} {kinds:?}");
 }
 
@@ -135,7 +135,7 @@ fn list_reads_reveal_anomalies_without_cycles() {
             format!("{{:process 0 :f :txn :type :{}}}\n", event.replacen(' ', " :value ", 1))
         };
         let history = read(&events.iter().map(event).collect::<String>()).unwrap();
-        let findings = judge(&history, &Question::about(&history)).unwrap().findings;
+        let findings = judge(&history, &ConsistencyCheck::default_for(&history)).unwrap().findings;
         let kind = |finding: &Finding| {
             if let Finding::Anomaly { anomaly, .. } = finding { Some(*anomaly) } else { None }
         };
@@ -153,19 +153,19 @@ fn cycles_with_real_time_agree_with_the_search() {
     let mut counts = VerdictCounts::default();
     let mut names = std::collections::BTreeSet::new();
     for _ in 0..2_000 {
-        let (mut history, _) = random(&mut rng);
+        let (mut history, _) = random_history(&mut rng);
         for (called, operation) in (0..).zip(&mut history.operations) {
             operation.called = called;
             operation.answered = Some(called + rng.below(4) as i64);
         }
-        let verdict = transactions::strictly_serializable(&history, Work::DEFAULT).unwrap();
+        let verdict = transactions::strictly_serializable(&history, WorkBudget::DEFAULT).unwrap();
         assert_eq!(
             verdict.holds,
-            order::linearizable(&history, Work::DEFAULT).unwrap().holds,
+            order::linearizable(&history, WorkBudget::DEFAULT).unwrap().holds,
             "{history:?}"
         );
         counts.record(verdict.holds == Holds::Yes);
-        let mut steps = verdict.findings.iter().flat_map(Finding::real_time);
+        let mut steps = verdict.findings.iter().flat_map(Finding::real_time_edges);
         assert!(steps.all(|(earlier, later)| {
             history.operations[earlier].precedes(&history.operations[later])
         }));
@@ -177,25 +177,25 @@ fn cycles_with_real_time_agree_with_the_search() {
                 .filter(|name| name.ends_with("-realtime")),
         );
     }
-    assert!(counts.has_both(50), "{counts:?} {names:?}");
+    assert!(counts.has_at_least_of_each(50), "{counts:?} {names:?}");
     assert!(names.len() >= 3, "{counts:?} {names:?}");
 }
 
 /// Builds a history of transactions without process IDs, each of which completes before the next is
 /// called.
-/*>>serial_history*/ fn serial(transactions: impl IntoIterator<Item = impl std::fmt::Display>) -> History {
+fn serial_history(transactions: impl IntoIterator<Item = impl std::fmt::Display>) -> History {
     let events =
         |steps| format!("{{:type :invoke :value [{steps}]}}\n{{:type :ok :value [{steps}]}}\n");
     read(&transactions.into_iter().map(events).collect::<String>())
         .expect("the events are a history")
 }
 
-/*>>verdict_under*/ fn judged(history: &History, name: &str) -> Verdict {
+fn verdict_under(history: &History, name: &str) -> Verdict {
     judge(
         history,
-        &Question {
-            consistency: Consistency::named(name).expect("a known model"),
-            ..Question::about(history)
+        &ConsistencyCheck {
+            consistency: Consistency::from_name(name).expect("a known model"),
+            ..ConsistencyCheck::default_for(history)
         },
     )
     .expect("it can be judged")
@@ -206,12 +206,12 @@ fn a_stale_read_in_a_long_history_is_named_with_the_write_that_it_misses() {
     for (write, stale, fresh) in [("append", "[1]", "[1 2]"), ("w", "1", "2")] {
         let history_reading = |last: &str| {
             let round = |key| [1, 2].map(|item| format!("[:{write} {key} {item}]"));
-            serial((0..500).flat_map(round).chain([format!("[:r 3 {last}]")]))
+            serial_history((0..500).flat_map(round).chain([format!("[:r 3 {last}]")]))
         };
-        assert_ne!(judged(&history_reading(fresh), "strict-serializable").holds, Holds::No);
-        let verdict = judged(&history_reading(stale), "strict-serializable");
+        assert_ne!(verdict_under(&history_reading(fresh), "strict-serializable").holds, Holds::No);
+        let verdict = verdict_under(&history_reading(stale), "strict-serializable");
         assert_eq!(verdict.findings[0].elle_name().unwrap(), "G-single-realtime");
-        assert_eq!(verdict.findings[0].real_time(), [(7, 1_000)]);
+        assert_eq!(verdict.findings[0].real_time_edges(), [(7, 1_000)]);
         let described =
             describe(&history_reading(stale), Consistency::Linearizable, &verdict).concat();
         assert!(
@@ -223,27 +223,32 @@ fn a_stale_read_in_a_long_history_is_named_with_the_write_that_it_misses() {
 
 #[test]
 fn a_short_history_of_registers_is_decided() {
-    let fuzzy = serial(["[:w :x 1]", "[:w :x 2]", "[:r :x 1] [:r :x 2]"]);
+    let fuzzy = serial_history(["[:w :x 1]", "[:w :x 2]", "[:r :x 1] [:r :x 2]"]);
     assert_eq!(
-        ["serializable", "snapshot-isolation"].map(|name| judged(&fuzzy, name).holds),
+        ["serializable", "snapshot-isolation"].map(|name| verdict_under(&fuzzy, name).holds),
         [Holds::No; 2]
     );
-    let fractured = serial(["[:w :x 1] [:w :y 1]", "[:w :x 2] [:w :y 2]", "[:r :x 1] [:r :y 2]"]);
-    assert_eq!(judged(&fractured, "serializable").holds, Holds::No);
+    let fractured =
+        serial_history(["[:w :x 1] [:w :y 1]", "[:w :x 2] [:w :y 2]", "[:r :x 1] [:r :y 2]"]);
+    assert_eq!(verdict_under(&fractured, "serializable").holds, Holds::No);
     let late =
         read("A,txn,,[[:w :x 1]],0,1\nA,txn,,[[:w :x 2]],2,3\nA,txn,,[[:r :x 1]],4,5").unwrap();
-    assert_eq!(judged(&late, "serializable").holds, Holds::Yes);
+    assert_eq!(verdict_under(&late, "serializable").holds, Holds::Yes);
 }
 
 #[test]
 fn read_uncommitted_forbids_only_dirty_writes() {
-    let holds =
-        |history: &History| transactions::read_uncommitted(history, Work::DEFAULT).unwrap().holds;
-    assert_eq!(holds(&serial(["[:append :x 1] [:append :x 2]", "[:r :x [1]]"])), Holds::Yes);
+    let holds = |history: &History| {
+        transactions::read_uncommitted(history, WorkBudget::DEFAULT).unwrap().holds
+    };
+    assert_eq!(
+        holds(&serial_history(["[:append :x 1] [:append :x 2]", "[:r :x [1]]"])),
+        Holds::Yes
+    );
     let dirty = [
         "[:append :x 1] [:append :y 1]",
         "[:append :x 2] [:append :y 2]",
         "[:r :x [1 2]] [:r :y [2 1]]",
     ];
-    assert_eq!(holds(&serial(dirty)), Holds::No);
+    assert_eq!(holds(&serial_history(dirty)), Holds::No);
 }

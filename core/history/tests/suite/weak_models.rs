@@ -1,27 +1,32 @@
 //! Compares the checkers for causal consistency, session guarantees, staleness and fencing with
 //! brute-force evaluations of their definitions.
 
-use crate::random::{Rng, VerdictCounts, history, operation, permutations, transitive_closure};
-use switchyard_history::causal::{self, Causal};
+use crate::random::{Rng, VerdictCounts, history, ok_operation, permutations, transitive_closure};
+use switchyard_history::causal::{self, CausalVariant};
 use switchyard_history::session::{self, Guarantee};
 use switchyard_history::{
-    Access, Action, History, Holds, Model, Operation, Value, Work, fencing, staleness,
+    Access, Action, History, Holds, Model, Operation, Value, WorkBudget, fencing, staleness,
 };
 
 /// Generates random reads and writes of two keys. A write's value is its index in the history.
-/*>>random_history*/ fn random(rng: &mut Rng, count: usize, clients: usize) -> History {
-    let plan: Vec<_> =
-        (0..count).map(|_| (rng.below(clients), rng.int(2), rng.below(2) == 0)).collect();
+fn random_history(rng: &mut Rng, count: usize, clients: usize) -> History {
+    let plan: Vec<_> = (0..count)
+        .map(|_| (rng.below(clients), rng.int_value_below(2), rng.below(2) == 0))
+        .collect();
     let generate = |(index, (client, key, writes)): (usize, &(usize, Value, bool))| {
-        let sources: Vec<_> =
-            (0..count).filter(|&other| { let (_, other_key, other_writes) = &plan[other]; *other_writes && other_key == key }).collect();
+        let sources: Vec<_> = (0..count)
+            .filter(|&other| {
+                let (_, other_key, other_writes) = &plan[other];
+                *other_writes && other_key == key
+            })
+            .collect();
         let read = sources
             .get(rng.below(sources.len() + 1))
             .map_or(Value::Nil, |source| Value::Int(*source as i64));
         if *writes {
-            operation(*client, key.clone(), Action::Write(Value::Int(index as i64)), Value::Nil)
+            ok_operation(*client, key.clone(), Action::Write(Value::Int(index as i64)), Value::Nil)
         } else {
-            operation(*client, key.clone(), Action::Read, read)
+            ok_operation(*client, key.clone(), Action::Read, read)
         }
     };
     history(Model::Register, plan.iter().enumerate().map(generate).collect())
@@ -102,11 +107,12 @@ fn bad_patterns_agree_with_the_causal_definitions() {
     let mut not_convergent = 0;
     let mut not_memory = 0;
     for _ in 0..2_500 {
-        let history = random(&mut rng, 6, 2);
-        let holds =
-            |variant| causal::check(&history, variant, Work::DEFAULT).unwrap().holds == Holds::Yes;
+        let history = random_history(&mut rng, 6, 2);
+        let holds = |variant| {
+            causal::check(&history, variant, WorkBudget::DEFAULT).unwrap().holds == Holds::Yes
+        };
         let [weak, convergent, memory] =
-            [Causal::Weak, Causal::Convergent, Causal::Memory].map(holds);
+            [CausalVariant::Weak, CausalVariant::Convergent, CausalVariant::Memory].map(holds);
         assert_eq!(
             [weak, convergent, memory],
             causal_by_definition(&history, &orders),
@@ -116,7 +122,7 @@ fn bad_patterns_agree_with_the_causal_definitions() {
         not_convergent += usize::from(weak && !convergent);
         not_memory += usize::from(weak && !memory);
     }
-    assert!(counts.has_both(100), "{counts:?} {not_convergent} {not_memory}");
+    assert!(counts.has_at_least_of_each(100), "{counts:?} {not_convergent} {not_memory}");
     assert!(not_convergent > 5, "{counts:?} {not_convergent} {not_memory}");
     assert!(not_memory > 0, "{counts:?} {not_convergent} {not_memory}");
 }
@@ -161,7 +167,7 @@ fn session_checker_agrees_with_trying_every_write_set() {
     let mut rng = Rng(2);
     let mut counts = <[VerdictCounts; 5]>::default();
     for _ in 0..1_500 {
-        let mut history = random(&mut rng, 7, 3);
+        let mut history = random_history(&mut rng, 7, 3);
         let others = history.operations.clone();
         for read in history.operations.iter_mut().filter(|operation| !is_write(operation)) {
             if let Some(other) =
@@ -182,8 +188,9 @@ fn session_checker_agrees_with_trying_every_write_set() {
         for (guarantees, counts) in
             Guarantee::ALL.chunks(1).chain([&Guarantee::ALL[..]]).zip(&mut counts)
         {
-            let holds = session::check(&history, &order, guarantees, Work::DEFAULT).unwrap().holds
-                == Holds::Yes;
+            let holds =
+                session::check(&history, &order, guarantees, WorkBudget::DEFAULT).unwrap().holds
+                    == Holds::Yes;
             assert_eq!(
                 holds,
                 session_by_definition(&history, &order, guarantees),
@@ -192,7 +199,7 @@ fn session_checker_agrees_with_trying_every_write_set() {
             counts.record(holds);
         }
     }
-    assert!(counts.iter().all(|counts| counts.has_both(100)), "{counts:?}");
+    assert!(counts.iter().all(|counts| counts.has_at_least_of_each(100)), "{counts:?}");
 }
 
 /// Assigns non-decreasing call times, and response times that make different clients' operations
@@ -213,9 +220,9 @@ fn a_lag_counts_the_newer_writes_that_were_answered() {
     let mut rng = Rng(3);
     let mut counts = VerdictCounts::default();
     for _ in 0..500 {
-        let mut history = random(&mut rng, 10, 3);
+        let mut history = random_history(&mut rng, 10, 3);
         assign_times(&mut rng, &mut history);
-        for lag in staleness::lags(&history, Work::DEFAULT).unwrap().unwrap() {
+        for lag in staleness::lags(&history, WorkBudget::DEFAULT).unwrap().unwrap() {
             let read = &history.operations[lag.read];
             let old = reads(read)[0].1.map(|source| &history.operations[source]);
             let missed = history.operations.iter().filter(|write| {
@@ -231,7 +238,7 @@ fn a_lag_counts_the_newer_writes_that_were_answered() {
             counts.record(behind.is_empty());
         }
     }
-    assert!(counts.has_both(100), "{counts:?}");
+    assert!(counts.has_at_least_of_each(100), "{counts:?}");
 }
 
 #[test]
@@ -251,7 +258,7 @@ fn fencing_agrees_with_looking_at_every_pair() {
             }
             tokens.push(held[client]);
             let action = if acquires { Action::Acquire } else { Action::Write(Value::Nil) };
-            operation(client, Value::Nil, action, Value::Int(held[client]))
+            ok_operation(client, Value::Nil, action, Value::Int(held[client]))
         };
         let mut history = history(Model::Lock, (0..7).map(generate).collect());
         assign_times(&mut rng, &mut history);
@@ -266,5 +273,5 @@ fn fencing_agrees_with_looking_at_every_pair() {
         assert_eq!(fencing::check(&history).unwrap().holds == Holds::Yes, holds, "{history:?}");
         counts.record(holds);
     }
-    assert!(counts.has_both(100), "{counts:?}");
+    assert!(counts.has_at_least_of_each(100), "{counts:?}");
 }

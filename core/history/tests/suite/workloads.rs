@@ -22,7 +22,7 @@ use switchyard_history::workload::{
     Entry, Failure, Kind, Options, Process, Report, Rules, Workload, check,
 };
 
-/*>>history_from_script*/ fn history(script: &'static str) -> Vec<Entry> {
+fn history_from_script(script: &'static str) -> Vec<Entry> {
     let mut history = Vec::<Entry>::new();
     let mut is_final = false;
     let json = |text: &str| serde_json::from_str::<Json>(text).unwrap();
@@ -59,8 +59,8 @@ use switchyard_history::workload::{
     history
 }
 
-/*>>check_script*/ fn report(workload: Workload, script: &'static str) -> Report {
-    check(workload, &history(script), &Options::default())
+fn check_script(workload: Workload, script: &'static str) -> Report {
+    check(workload, &history_from_script(script), &Options::default())
 }
 
 /// Returns the names of the findings. Strict-only findings are in brackets, and undecided ones end
@@ -77,7 +77,7 @@ fn finding_names(report: &Report) -> String {
 fn assert_findings(workload: Workload, cases: &[(&'static str, &str)]) {
     let found: Vec<_> = cases
         .iter()
-        .map(|&(script, _)| (script, finding_names(&report(workload, script))))
+        .map(|&(script, _)| (script, finding_names(&check_script(workload, script))))
         .collect();
     let mismatches: Vec<_> = found
         .iter()
@@ -88,6 +88,6 @@ fn assert_findings(workload: Workload, cases: &[(&'static str, &str)]) {
     assert!(mismatches.is_empty(), "{mismatches:#?}");
 }
 
-/*>>first_finding_sentence*/ fn sentence(workload: Workload, script: &'static str) -> String {
-    report(workload, script).reason(Rules::Strict).unwrap().sentence.clone()
+fn first_finding_sentence(workload: Workload, script: &'static str) -> String {
+    check_script(workload, script).reason(Rules::Strict).unwrap().sentence.clone()
 }

@@ -2,11 +2,11 @@
 //! shares.
 
 use super::files::{Files, is_same_file};
-use super::text::flag;
-use crate::tree::{entries, field, one_of, read, read_each, text};
+use super::scalars::parse_bool;
+use crate::tree::{field, map_entries, read_choice, read_each, read_optional, read_string};
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_base::hint::{hint, short};
-use switchyard_base::yaml::{Mark, Node, Pair, ReadError, Value};
+use switchyard_base::hint::{spelling_hint, truncate_for_message};
+use switchyard_base::yaml::{Node, Pair, ReadError, SourcePosition, Value};
 use switchyard_scenario::Condition;
 
 const CONDITIONS: [(&str, Condition); 3] = [
@@ -30,13 +30,13 @@ pub(super) fn read_dependencies(
     files: &mut Files,
 ) -> Result<Dependencies, ReadError> {
     let mut reader = Reader { service, names, files, dependencies: Dependencies::default() };
-    reader.add_shared()?;
+    reader.add_implicit()?;
     if let Some(node) = field(&service.node, "depends_on") {
         let result = match node.value {
             Value::Map(_) => reader.read_map(node),
             _ => reader.read_list(node, |name| name),
         };
-        result.map_err(|error| error.within("depends_on"))?;
+        result.map_err(|error| error.with_parent_key("depends_on"))?;
     }
     Ok(reader.dependencies)
 }
@@ -49,8 +49,15 @@ struct Reader<'r, 'b> {
 }
 
 impl Reader<'_, '_> {
-    /// Adds a dependency on the service `name`. An undefined service is an error, unless an included file is missing or the dependency comes from another file than the service; then it is skipped with a note.
-    fn add(&mut self, mark: Mark, name: &str, condition: Condition) -> Result<(), ReadError> {
+    /// Adds a dependency on the service `name`. An undefined service is an error, unless an
+    /// included file is missing or the dependency comes from another file than the service; then it
+    /// is skipped with a note.
+    fn add(
+        &mut self,
+        mark: SourcePosition,
+        name: &str,
+        condition: Condition,
+    ) -> Result<(), ReadError> {
         if self.names.contains(name) {
             self.dependencies.conditions.insert(name.to_owned(), condition);
             return Ok(());
@@ -59,7 +66,7 @@ impl Reader<'_, '_> {
             self.files.ignored.add(format!(
                 "{} depends on {}, which is not defined",
                 self.service.key,
-                short(name)
+                truncate_for_message(name)
             ));
             return Ok(());
         }
@@ -67,26 +74,28 @@ impl Reader<'_, '_> {
         let message = format!(
             "there is no service {name:?}: they are {}{}",
             defined.join(", "),
-            hint(name, &defined)
+            spelling_hint(name, &defined)
         );
         Err(ReadError::at(mark, message))
     }
 
     fn read_list(&mut self, node: &Node, name_of: fn(&str) -> &str) -> Result<(), ReadError> {
-        let listed = read_each(node, |item| Ok((item.mark, text(item)?)))?;
+        let listed = read_each(node, |item| Ok((item.mark, read_string(item)?)))?;
         let mut listed = listed.iter().enumerate();
         listed.try_for_each(|(index, (mark, entry))| {
             self.add(*mark, name_of(entry), Condition::Started)
-                .map_err(|error| error.within_list(index))
+                .map_err(|error| error.with_parent_index(index))
         })
     }
 
     fn read_map(&mut self, node: &Node) -> Result<(), ReadError> {
-        for pair in entries(node)? {
-            let within = |error: ReadError| error.within(&pair.key);
-            let required = read(&pair.node, "required", flag).map_err(within)?.unwrap_or(true);
-            let condition = read(&pair.node, "condition", |value| one_of(value, &CONDITIONS))
-                .map_err(within)?;
+        for pair in map_entries(node)? {
+            let within = |error: ReadError| error.with_parent_key(&pair.key);
+            let required =
+                read_optional(&pair.node, "required", parse_bool).map_err(within)?.unwrap_or(true);
+            let condition =
+                read_optional(&pair.node, "condition", |value| read_choice(value, &CONDITIONS))
+                    .map_err(within)?;
             if field(&pair.node, "restart").is_some() {
                 let message = "restart in depends_on is not used: a service is not restarted with those it depends on";
                 self.files.ignored.add(message);
@@ -104,17 +113,20 @@ impl Reader<'_, '_> {
         Ok(())
     }
 
-    /// Adds implicit dependencies on the services that this service links to, or whose network, volumes or processes it shares.
-    /*>>add_implicit*/ fn add_shared(&mut self) -> Result<(), ReadError> {
+    /// Adds implicit dependencies on the services that this service links to, or whose network,
+    /// volumes or processes it shares.
+    fn add_implicit(&mut self) -> Result<(), ReadError> {
         let node = &self.service.node;
         if let Some(links) = field(node, "links") {
             // A link has the form `service` or `service:alias`.
             self.read_list(links, |link| link.split(':').next().unwrap_or(link))
-                .map_err(|error| error.within("links"))?;
+                .map_err(|error| error.with_parent_key("links"))?;
         }
-        let modes = ["network_mode", "ipc", "pid", "net"].map(|key| read(node, key, text));
+        let modes =
+            ["network_mode", "ipc", "pid", "net"].map(|key| read_optional(node, key, read_string));
         let modes = modes.into_iter().collect::<Result<Vec<_>, _>>()?;
-        let volumes = read(node, "volumes_from", |list| read_each(list, text))?.unwrap_or_default();
+        let volumes = read_optional(node, "volumes_from", |list| read_each(list, read_string))?
+            .unwrap_or_default();
         // Modes have the form `service:name`, and volumes `name` or `name:ro`. Containers of other
         // projects are skipped.
         let from_modes = modes.iter().flatten().filter_map(|mode| mode.strip_prefix("service:"));

@@ -2,17 +2,18 @@
 //! placement.
 
 use super::restart;
-use super::text::integer;
+use super::scalars::parse_integer;
 use crate::defaults::NODE_COUNT;
 use crate::quantity::parse_memory;
 use crate::tree::{
-    Ignored, field, labels, note_unused_keys, one_of, read, read_each, text, unexpected,
+    ImportNotes, field, note_unused_keys, read_choice, read_each, read_label_map, read_optional,
+    read_string, unexpected_value_error,
 };
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{
-    Amounts, CONTAINERS, Expression, HOSTNAME, Operator, Portion, ServiceKind, ServiceSpec, Spread,
-    Unsatisfied, UpdateStrategy,
+    Amounts, Expression, HOSTNAME, Operator, Portion, SCENARIO_CONTAINERS_MAX, ServiceKind,
+    ServiceSpec, Spread, Unsatisfied, UpdateStrategy,
 };
 
 /// The value of `deploy.mode`.
@@ -32,15 +33,17 @@ const MODES: [(&str, Mode); 4] = [
     ("global-job", Mode::GlobalJob),
 ];
 
-/*>>read_deploy*/ pub(super) fn deploy(
+pub(super) fn read_deploy(
     node: &Node,
     spec: &mut ServiceSpec,
-    ignored: &mut Ignored,
+    ignored: &mut ImportNotes,
 ) -> Result<(), ReadError> {
-    if let Some(replicas) = read(node, "replicas", replica_count)? {
+    if let Some(replicas) = read_optional(node, "replicas", replica_count)? {
         spec.replicas = replicas;
     }
-    match read(node, "mode", |value| one_of(value, &MODES))?.unwrap_or(Mode::Replicated) {
+    match read_optional(node, "mode", |value| read_choice(value, &MODES))?
+        .unwrap_or(Mode::Replicated)
+    {
         Mode::Replicated => {}
         Mode::Global => {
             spec.kind = ServiceKind::Daemon;
@@ -48,7 +51,8 @@ const MODES: [(&str, Mode); 4] = [
         }
         Mode::Job => {
             spec.kind = ServiceKind::Job;
-            spec.parallelism = read(node, "max_concurrent", replica_count)?.filter(|max| *max > 0);
+            spec.parallelism =
+                read_optional(node, "max_concurrent", replica_count)?.filter(|max| *max > 0);
         }
         Mode::GlobalJob => {
             spec.kind = ServiceKind::Job;
@@ -58,20 +62,25 @@ const MODES: [(&str, Mode); 4] = [
     }
     if let Some(resources) = field(node, "resources") {
         for (key, amounts) in [("limits", &mut spec.limits), ("reservations", &mut spec.requests)] {
-            read(resources, key, |part| read_amounts(part, amounts, ignored))
-                .map_err(|error| error.within("resources"))?;
+            read_optional(resources, key, |part| read_amounts(part, amounts, ignored))
+                .map_err(|error| error.with_parent_key("resources"))?;
         }
         let devices = field(resources, "reservations").and_then(|part| field(part, "devices"));
-        devices
-            .map_or(Ok(()), |devices| self::devices(devices, spec))
-            .map_err(|error| error.within("devices").within("reservations").within("resources"))?;
+        devices.map_or(Ok(()), |devices| self::devices(devices, spec)).map_err(|error| {
+            error
+                .with_parent_key("devices")
+                .with_parent_key("reservations")
+                .with_parent_key("resources")
+        })?;
     }
-    read(node, "restart_policy", |part| restart::policy(part, &mut spec.restart, ignored))?;
-    if let Some(update) = read(node, "update_config", |part| update(part, ignored))? {
+    read_optional(node, "restart_policy", |part| {
+        restart::read_restart_policy(part, &mut spec.restart, ignored)
+    })?;
+    if let Some(update) = read_optional(node, "update_config", |part| update(part, ignored))? {
         spec.update = update;
     }
-    read(node, "placement", |part| placement(part, spec, ignored))?;
-    if let Some(labels) = read(node, "labels", labels)? {
+    read_optional(node, "placement", |part| placement(part, spec, ignored))?;
+    if let Some(labels) = read_optional(node, "labels", read_label_map)? {
         spec.labels.extend(labels);
     }
     let used = ["resources", "restart_policy", "update_config", "placement", "labels"];
@@ -85,34 +94,40 @@ const MODES: [(&str, Mode); 4] = [
 
 /// Parses a number of replicas.
 pub(super) fn replica_count(node: &Node) -> Result<u16, ReadError> {
-    Ok(integer(node, CONTAINERS as u32)? as u16)
+    Ok(parse_integer(node, SCENARIO_CONTAINERS_MAX as u32)? as u16)
 }
 
 /// Parses a number of CPUs, given as a number or a string.
-/*>>parse_cpus*/ pub(super) fn cpus(node: &Node) -> Result<f64, ReadError> {
-    let parsed =
-        text(node)?.trim().parse::<f64>().ok().filter(|cpus| cpus.is_finite() && *cpus >= 0.0);
-    parsed.ok_or_else(|| unexpected(node, "a number of processors from 0 up, such as 0.5"))
+pub(super) fn parse_cpus(node: &Node) -> Result<f64, ReadError> {
+    let parsed = read_string(node)?
+        .trim()
+        .parse::<f64>()
+        .ok()
+        .filter(|cpus| cpus.is_finite() && *cpus >= 0.0);
+    parsed.ok_or_else(|| {
+        unexpected_value_error(node, "a number of processors from 0 up, such as 0.5")
+    })
 }
 
 fn read_amounts(
     node: &Node,
     amounts: &mut Amounts,
-    ignored: &mut Ignored,
+    ignored: &mut ImportNotes,
 ) -> Result<(), ReadError> {
-    amounts.cpu = read(node, "cpus", cpus)?.or(amounts.cpu);
-    amounts.memory = read(node, "memory", parse_memory)?.or(amounts.memory);
+    amounts.cpu = read_optional(node, "cpus", parse_cpus)?.or(amounts.cpu);
+    amounts.memory = read_optional(node, "memory", parse_memory)?.or(amounts.memory);
     note_unused_keys(node, &["cpus", "memory", "devices"], "deploy.resources", ignored)
 }
 
 /// Reads the devices that a container needs, such as a GPU. Docker lets containers share devices,
 /// so they only restrict the eligible nodes.
 fn devices(node: &Node, spec: &mut ServiceSpec) -> Result<(), ReadError> {
-    let capabilities = |device: &Node| read(device, "capabilities", |list| read_each(list, text));
+    let capabilities =
+        |device: &Node| read_optional(device, "capabilities", |list| read_each(list, read_string));
     for device in read_each(node, capabilities)?.into_iter().flatten().flatten() {
         // Other capabilities, such as `utility`, are driver features.
         if ["gpu", "tpu"].contains(&device.as_str()) {
-            require(
+            require_node_label(
                 spec,
                 Expression { key: device, operator: Operator::Exists, values: Vec::new() },
             );
@@ -122,7 +137,7 @@ fn devices(node: &Node, spec: &mut ServiceSpec) -> Result<(), ReadError> {
 }
 
 /// Adds `expression` to the required node affinity of the service.
-/*>>require_node_label*/ pub(super) fn require(spec: &mut ServiceSpec, expression: Expression) {
+pub(super) fn require_node_label(spec: &mut ServiceSpec, expression: Expression) {
     let required = &mut spec.affinity.node.required;
     match required.first_mut() {
         Some(term) if !term.contains(&expression) => term.push(expression),
@@ -131,7 +146,8 @@ fn devices(node: &Node, spec: &mut ServiceSpec) -> Result<(), ReadError> {
     }
 }
 
-/// Caps each resource request at its limit. A missing request becomes 0 if there is a limit, because in Docker a limit reserves nothing. A limit of 0 means unlimited and is removed.
+/// Caps each resource request at its limit. A missing request becomes 0 if there is a limit,
+/// because in Docker a limit reserves nothing. A limit of 0 means unlimited and is removed.
 pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
     let limits = &mut spec.limits;
     let requests = &mut spec.requests;
@@ -147,16 +163,16 @@ pub(super) fn clamp_requests(spec: &mut ServiceSpec) {
 
 /// Returns Docker's default update strategy: replace one container at a time, stopping the old one
 /// first.
-/*>>default_update_strategy*/ pub(super) fn one_by_one() -> UpdateStrategy {
+pub(super) fn default_update_strategy() -> UpdateStrategy {
     UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) }
 }
 
-fn update(node: &Node, ignored: &mut Ignored) -> Result<UpdateStrategy, ReadError> {
-    let parallelism = read(node, "parallelism", replica_count)?.unwrap_or(1);
+fn update(node: &Node, ignored: &mut ImportNotes) -> Result<UpdateStrategy, ReadError> {
+    let parallelism = read_optional(node, "parallelism", replica_count)?.unwrap_or(1);
     let portion =
         if parallelism == 0 { Portion::Percent(100) } else { Portion::Count(parallelism) };
-    let start_first = read(node, "order", |value| {
-        one_of(value, &[("stop-first", false), ("start-first", true)])
+    let start_first = read_optional(node, "order", |value| {
+        read_choice(value, &[("stop-first", false), ("start-first", true)])
     })?;
     note_unused_keys(node, &["parallelism", "order"], "deploy.update_config", ignored)?;
     Ok(if start_first.unwrap_or(false) {
@@ -166,24 +182,32 @@ fn update(node: &Node, ignored: &mut Ignored) -> Result<UpdateStrategy, ReadErro
     })
 }
 
-fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Result<(), ReadError> {
+fn placement(
+    node: &Node,
+    spec: &mut ServiceSpec,
+    ignored: &mut ImportNotes,
+) -> Result<(), ReadError> {
     let constraints = match field(node, "constraints") {
         // The specification once also allowed a map, such as `disktype: ssd`.
         Some(map @ Node { value: Value::Map(_), .. }) => {
-            let pairs = labels(map).map_err(|error| error.within("constraints"))?;
+            let pairs =
+                read_label_map(map).map_err(|error| error.with_parent_key("constraints"))?;
             pairs.into_iter().map(|(key, value)| format!("{key}=={value}")).collect()
         }
-        _ => read(node, "constraints", |list| read_each(list, text))?.unwrap_or_default(),
+        _ => read_optional(node, "constraints", |list| read_each(list, read_string))?
+            .unwrap_or_default(),
     };
     for constraint in constraints {
         match expression(&constraint) {
-            Some(expression) => require(spec, expression),
-            None => ignored
-                .add(format!("the placement constraint {:?} is not used", short(&constraint))),
+            Some(expression) => require_node_label(spec, expression),
+            None => ignored.add(format!(
+                "the placement constraint {:?} is not used",
+                truncate_for_message(&constraint)
+            )),
         }
     }
-    let spread = |node: &Node| read(node, "spread", text);
-    for label in read(node, "preferences", |list| read_each(list, spread))?
+    let spread = |node: &Node| read_optional(node, "spread", read_string);
+    for label in read_optional(node, "preferences", |list| read_each(list, spread))?
         .unwrap_or_default()
         .into_iter()
         .flatten()
@@ -191,7 +215,9 @@ fn placement(node: &Node, spec: &mut ServiceSpec, ignored: &mut Ignored) -> Resu
         let unsatisfied = Unsatisfied::ScheduleAnyway;
         spec.spread.push(Spread { topology: label_of(&label), unsatisfied, ..Spread::default() });
     }
-    if let Some(max) = read(node, "max_replicas_per_node", replica_count)?.filter(|max| *max > 0) {
+    if let Some(max) =
+        read_optional(node, "max_replicas_per_node", replica_count)?.filter(|max| *max > 0)
+    {
         let min_domains = Some(spec.replicas.div_ceil(max).max(1));
         spec.spread.push(Spread { max_skew: max, min_domains, ..Spread::default() });
     }

@@ -5,7 +5,7 @@
 
 /// A variable of a `.env` file.
 #[derive(Debug, PartialEq)]
-/*>>EnvVariable*/ pub(super) struct Line<'t> {
+pub(super) struct EnvVariable<'t> {
     pub name: &'t str,
     pub value: String,
     /// Whether the value is exempt from variable interpolation.
@@ -13,7 +13,7 @@
 }
 
 /// Parses a `.env` file. Returns its variables and the number of the first invalid line, if any.
-/*>>parse_env_file*/ pub(super) fn lines(text: &str) -> (Vec<Line<'_>>, Option<usize>) {
+pub(super) fn parse_env_file(text: &str) -> (Vec<EnvVariable<'_>>, Option<usize>) {
     let mut lines = Vec::new();
     let mut first_invalid = None;
     let mut rest = text;
@@ -44,11 +44,13 @@
             Some((quote, (value, length))) => {
                 // The rest of the line after the closing quote is a comment.
                 rest = text[start + length..].split_once('\n').map_or("", |(_, after)| after);
-                lines.push(Line { name, value, literal: quote == '\'' });
+                lines.push(EnvVariable { name, value, literal: quote == '\'' });
             }
-            None => {
-                lines.push(Line { name, value: strip_comment(value).to_owned(), literal: false })
-            }
+            None => lines.push(EnvVariable {
+                name,
+                value: strip_comment(value).to_owned(),
+                literal: false,
+            }),
         }
     }
     (lines, first_invalid.map(|begin| text[..begin].matches('\n').count() + 1))
@@ -105,7 +107,7 @@ mod tests {
             ("J", "", false),
             ("K", "a=b", false),
         ];
-        let (found, first_invalid) = lines(text);
+        let (found, first_invalid) = parse_env_file(text);
         let found: Vec<_> =
             found.iter().map(|line| (line.name, line.value.as_str(), line.literal)).collect();
         assert_eq!(found, expected.to_vec());
@@ -114,6 +116,6 @@ mod tests {
 
     #[test]
     fn many_unclosed_quotes_parse_quickly() {
-        assert_eq!(lines(&"A=\"\n".repeat(100_001)).0.len(), 50_001);
+        assert_eq!(parse_env_file(&"A=\"\n".repeat(100_001)).0.len(), 50_001);
     }
 }

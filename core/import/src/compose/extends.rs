@@ -1,11 +1,11 @@
 //! `extends`: a service that inherits from another one, of this file or another.
 
-use super::files::{Files, is_same_file, join};
+use super::files::{Files, is_same_file, join_path};
 use super::merge::{merge, value_count};
 use super::project::Project;
-use crate::tree::{entries, field, required, text};
+use crate::tree::{field, map_entries, read_required, read_string};
 use std::borrow::Cow;
-use switchyard_base::hint::{hint, short};
+use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
 
 /// The maximum length of a chain of `extends`.
@@ -37,8 +37,13 @@ pub(super) fn resolve(
             continue;
         }
         let mut chain = Vec::new();
-        let mut node = resolve_service(services, pair, path, &mut chain, project, files)
-            .map_err(|error| error.within("extends").within(&pair.key).within("services"))?;
+        let mut node =
+            resolve_service(services, pair, path, &mut chain, project, files).map_err(|error| {
+                error
+                    .with_parent_key("extends")
+                    .with_parent_key(&pair.key)
+                    .with_parent_key("services")
+            })?;
         node.mark = pair.node.mark;
         values_left = values_left.checked_sub(value_count(&node)).ok_or_else(|| {
             ReadError::at(
@@ -80,19 +85,22 @@ fn resolve_service<'a>(
         ));
     }
     let name = match extends.value {
-        Value::Map(_) => required(extends, "service", text)?,
-        _ => text(extends)?,
+        Value::Map(_) => read_required(extends, "service", read_string)?,
+        _ => read_string(extends)?,
     };
-    let file =
-        field(extends, "file").map(text).transpose().map_err(|error| error.within("file"))?;
-    let base_path =
-        file.as_ref().map_or_else(|| path.to_owned(), |file| join(project.folder_of(path), file));
+    let file = field(extends, "file")
+        .map(read_string)
+        .transpose()
+        .map_err(|error| error.with_parent_key("file"))?;
+    let base_path = file
+        .as_ref()
+        .map_or_else(|| path.to_owned(), |file| join_path(project.extends_base_folder(path), file));
     if let Some(index) = chain.iter().position(|link| link.name == name && link.file == base_path) {
         let names: Vec<_> = chain[index..]
             .iter()
             .map(|link| &link.name)
             .chain([&name])
-            .map(|name| short(name))
+            .map(|name| truncate_for_message(name))
             .collect();
         return Err(ReadError::at(
             extends.mark,
@@ -143,13 +151,17 @@ fn find<'n, 'a>(
     name: &str,
     extends: &Node,
 ) -> Result<&'n Pair<'a>, ReadError> {
-    let pairs = entries(services)?;
+    let pairs = map_entries(services)?;
     pairs.iter().find(|other| other.key == name).ok_or_else(|| {
         let names: Vec<_> = pairs.iter().map(|other| other.key.as_ref()).collect();
         let location = if is_same_file(services.mark, extends.mark) { "" } else { " in that file" };
         ReadError::at(
             extends.mark,
-            format!("there is no service {:?}{location}{}", short(name), hint(name, &names)),
+            format!(
+                "there is no service {:?}{location}{}",
+                truncate_for_message(name),
+                spelling_hint(name, &names)
+            ),
         )
     })
 }

@@ -1,16 +1,16 @@
 //! The files that a Compose file refers to, and the positions of errors in them.
 
-use crate::tree::Ignored;
-use crate::{FileLoader, text};
+use crate::tree::ImportNotes;
+use crate::{FileLoader, decode_file};
 use std::borrow::Cow;
-use switchyard_base::hint::short;
-use switchyard_base::yaml::{self, Mark, Node, Pair, ReadError, Value};
+use switchyard_base::hint::truncate_for_message;
+use switchyard_base::yaml::{self, Node, Pair, ReadError, SourcePosition, Value};
 use switchyard_scenario::{ScenarioError, TEXT_LIMIT, repair_yaml};
 
 /// The maximum number of files parsed for one import.
 const FILES_MAX: usize = 200;
-/// The stride that encodes a file's index in a source position: `Mark::line` is offset by the index
-/// times this value. No file has this many lines.
+/// The stride that encodes a file's index in a source position: `SourcePosition::line` is offset by
+/// the index times this value. No file has this many lines.
 const LINES_PER_FILE: u32 = 1 << 24;
 
 /// The files read so far for one Compose import, and the notes for the user.
@@ -22,7 +22,7 @@ pub(super) struct Files<'b> {
     bytes_left: usize,
     /// Whether an included file was not found.
     pub has_missing_file: bool,
-    pub ignored: Ignored,
+    pub ignored: ImportNotes,
 }
 
 impl<'b> Files<'b> {
@@ -32,19 +32,24 @@ impl<'b> Files<'b> {
             names: Vec::new(),
             bytes_left: TEXT_LIMIT,
             has_missing_file: false,
-            ignored: Ignored::default(),
+            ignored: ImportNotes::default(),
         }
     }
 
     /// Returns the text of the file at `path`, relative to the root file, or `None` if it is not
     /// available.
-    /*>>load_text*/ pub fn text(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
+    pub fn load_text(
+        &mut self,
+        path: &str,
+        mark: SourcePosition,
+    ) -> Result<Option<String>, ReadError> {
         let is_relative = !path.starts_with(['/', '\\', '~']) && !path.contains(':');
         let Some(bytes) = is_relative.then(|| (self.loader)(path)).flatten() else {
             return Ok(None);
         };
-        let decoded = text(&bytes)
-            .map_err(|error| ReadError::at(mark, format!("{}: {error}", short(path))))?;
+        let decoded = decode_file(&bytes).map_err(|error| {
+            ReadError::at(mark, format!("{}: {error}", truncate_for_message(path)))
+        })?;
         self.bytes_left = self.bytes_left.checked_sub(bytes.len()).ok_or_else(|| {
             ReadError::at(
                 mark,
@@ -55,8 +60,12 @@ impl<'b> Files<'b> {
     }
 
     /// Loads a YAML file, if it is available, and applies `repair_yaml` as for the root file.
-    /*>>load_yaml*/ pub fn yaml(&mut self, path: &str, mark: Mark) -> Result<Option<String>, ReadError> {
-        Ok(self.text(path, mark)?.map(|text| repair_yaml(&text).into_owned()))
+    pub fn load_yaml(
+        &mut self,
+        path: &str,
+        mark: SourcePosition,
+    ) -> Result<Option<String>, ReadError> {
+        Ok(self.load_text(path, mark)?.map(|text| repair_yaml(&text).into_owned()))
     }
 
     /// Parses the YAML documents of a file, and encodes the file's index in the position of each
@@ -69,15 +78,18 @@ impl<'b> Files<'b> {
             )));
         }
         self.names.push(path.to_owned());
-        let with_file_index = |mark: Mark| Mark { line: mark.line + file * LINES_PER_FILE, ..mark };
-        let mut documents = yaml::documents(text).map_err(|error| {
+        let with_file_index = |mark: SourcePosition| SourcePosition {
+            line: mark.line + file * LINES_PER_FILE,
+            ..mark
+        };
+        let mut documents = yaml::parse_documents(text).map_err(|error| {
             let ScenarioError { line, column, path, mut message } = error.into();
             if text.lines().any(is_template_line) {
                 message =
                     format!("this is a template for a Compose file, with {{{{ }}}} or {{% %}} to fill in: {message}");
             }
-            let error = ReadError::at(with_file_index(Mark { line, column }), message);
-            if path.is_empty() { error } else { error.within(&path) }
+            let error = ReadError::at(with_file_index(SourcePosition { line, column }), message);
+            if path.is_empty() { error } else { error.with_parent_key(&path) }
         })?;
         if file > 0 {
             documents.iter_mut().for_each(|document| renumber(document, &with_file_index));
@@ -92,7 +104,10 @@ impl<'b> Files<'b> {
             return error;
         }
         let local_error = ScenarioError { line: error.line % LINES_PER_FILE, ..error };
-        ScenarioError::without_position(format!("{}, {local_error}", short(&self.names[file])))
+        ScenarioError::without_position(format!(
+            "{}, {local_error}",
+            truncate_for_message(&self.names[file])
+        ))
     }
 }
 
@@ -102,11 +117,11 @@ fn is_template_line(line: &str) -> bool {
 }
 
 /// Returns whether two source positions are in the same file.
-pub(super) fn is_same_file(left: Mark, right: Mark) -> bool {
+pub(super) fn is_same_file(left: SourcePosition, right: SourcePosition) -> bool {
     left.line / LINES_PER_FILE == right.line / LINES_PER_FILE
 }
 
-fn renumber(node: &mut Node, with_file_index: &dyn Fn(Mark) -> Mark) {
+fn renumber(node: &mut Node, with_file_index: &dyn Fn(SourcePosition) -> SourcePosition) {
     node.mark = with_file_index(node.mark);
     match &mut node.value {
         Value::List(items) => items.iter_mut().for_each(|item| renumber(item, with_file_index)),
@@ -121,7 +136,7 @@ fn renumber(node: &mut Node, with_file_index: &dyn Fn(Mark) -> Mark) {
 }
 
 /// Converts `node` into a tree that does not borrow from the source text.
-/*>>into_owned_node*/ pub(super) fn owned(node: Node<'_>) -> Node<'static> {
+pub(super) fn into_owned_node(node: Node<'_>) -> Node<'static> {
     let text = |text: Cow<'_, str>| Cow::Owned(text.into_owned());
     let value = match node.value {
         Value::Null => Value::Null,
@@ -130,12 +145,12 @@ fn renumber(node: &mut Node, with_file_index: &dyn Fn(Mark) -> Mark) {
         Value::Negative(value) => Value::Negative(value),
         Value::Real(value) => Value::Real(value),
         Value::Text(value) => Value::Text(text(value)),
-        Value::List(items) => Value::List(items.into_iter().map(owned).collect()),
+        Value::List(items) => Value::List(items.into_iter().map(into_owned_node).collect()),
         Value::Map(pairs) => {
             let pair = |pair: Pair<'_>| Pair {
                 key: text(pair.key),
                 key_mark: pair.key_mark,
-                node: owned(pair.node),
+                node: into_owned_node(pair.node),
             };
             Value::Map(pairs.into_iter().map(pair).collect())
         }
@@ -144,13 +159,13 @@ fn renumber(node: &mut Node, with_file_index: &dyn Fn(Mark) -> Mark) {
 }
 
 /// Returns the directory part of `path`, which is empty for a bare file name.
-/*>>parent_folder*/ pub(super) fn folder(path: &str) -> &str {
+pub(super) fn parent_folder(path: &str) -> &str {
     path.rsplit_once('/').map_or("", |(folder, _)| folder)
 }
 
 /// Joins `path` to `folder` and resolves `.` and `..`. Absolute paths and URLs are returned
 /// unchanged.
-/*>>join_path*/ pub(super) fn join(folder: &str, path: &str) -> String {
+pub(super) fn join_path(folder: &str, path: &str) -> String {
     if path.starts_with(['/', '~']) || path.contains(':') {
         return path.to_owned();
     }
@@ -180,9 +195,9 @@ mod tests {
             ("x", "/etc/a.yaml", "/etc/a.yaml"),
             ("x", "oci://a/b", "oci://a/b"),
         ] {
-            assert_eq!(join(folder, path), joined, "{folder} {path}");
+            assert_eq!(join_path(folder, path), joined, "{folder} {path}");
         }
-        assert_eq!(folder("a.yaml"), "");
-        assert_eq!(folder("x/y/a.yaml"), "x/y");
+        assert_eq!(parent_folder("a.yaml"), "");
+        assert_eq!(parent_folder("x/y/a.yaml"), "x/y");
     }
 }

@@ -1,14 +1,14 @@
 //! The `healthcheck` of a Compose service, with Docker's defaults.
 
-use super::text::{duration, flag, integer};
-use crate::tree::{Ignored, field, note_unused_keys, read, text};
+use super::scalars::{parse_bool, parse_duration, parse_integer};
+use crate::tree::{ImportNotes, field, note_unused_keys, read_optional, read_string};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Health, Unhealthy};
 
 /// Returns Docker's default health check. A container that fails it is marked unhealthy and keeps
 /// running.
-/*>>default_health_check*/ pub(super) fn default_health() -> Health {
+pub(super) fn default_health_check() -> Health {
     Health { unhealthy: Unhealthy::Mark, ..Health::default() }
 }
 
@@ -16,27 +16,30 @@ use switchyard_scenario::{Health, Unhealthy};
 const START_INTERVAL: Duration = Duration::from_secs(5);
 
 /// Parses a `healthcheck`. Returns `None` if it is disabled.
-/*>>read_health_check*/ pub(super) fn health(node: &Node, ignored: &mut Ignored) -> Result<Option<Health>, ReadError> {
+pub(super) fn read_health_check(
+    node: &Node,
+    ignored: &mut ImportNotes,
+) -> Result<Option<Health>, ReadError> {
     let is_none_test = |test: &Node| match &test.value {
         Value::List(items) => {
-            items.first().is_some_and(|first| text(first).is_ok_and(|word| word == "NONE"))
+            items.first().is_some_and(|first| read_string(first).is_ok_and(|word| word == "NONE"))
         }
         Value::Text(word) => word == "NONE",
         _ => false,
     };
-    if read(node, "disable", flag)?.unwrap_or(false)
+    if read_optional(node, "disable", parse_bool)?.unwrap_or(false)
         || field(node, "test").is_some_and(is_none_test)
     {
         return Ok(None);
     }
-    let defaults = default_health();
+    let defaults = default_health_check();
     // Docker treats 0 as unset.
     let time = |key: &str, default: Duration| {
-        let time = read(node, key, duration)?.filter(|time| !time.is_zero());
+        let time = read_optional(node, key, parse_duration)?.filter(|time| !time.is_zero());
         Ok::<_, ReadError>(time.unwrap_or(default))
     };
-    let retries =
-        read(node, "retries", |value| integer(value, 1_000_000))?.filter(|retries| *retries > 0);
+    let retries = read_optional(node, "retries", |value| parse_integer(value, 1_000_000))?
+        .filter(|retries| *retries > 0);
     let start_interval = time("start_interval", START_INTERVAL)?;
     let start_period = time("start_period", Duration::ZERO)?;
     let health = Health {

@@ -1,14 +1,17 @@
 //! Merge rules of Compose, for `extends` and for override files.
 //!
-//! Maps are merged, and lists are concatenated, except `command`, `entrypoint` and `test`. Any other value but null replaces the base value. A value tagged `!override` always replaces the base value, and `!reset` removes it.
+//! Maps are merged, and lists are concatenated, except `command`, `entrypoint` and `test`. Any
+//! other value but null replaces the base value. A value tagged `!override` always replaces the
+//! base value, and `!reset` removes it.
 
 use std::borrow::Cow;
 use switchyard_base::yaml::{Node, Pair, Value};
 
 /// Lists that are replaced as a whole.
-/*>>REPLACED_LIST_KEYS*/ const REPLACED: [&str; 3] = ["command", "entrypoint", "test"];
+const REPLACED_LIST_KEYS: [&str; 3] = ["command", "entrypoint", "test"];
 
-/// The maximum number of list entries converted to a map for merging; further entries are dropped. The conversion takes quadratic time.
+/// The maximum number of list entries converted to a map for merging; further entries are dropped.
+/// The conversion takes quadratic time.
 const ENTRIES_MAX: usize = 512;
 
 /// Merges `overlay` into `base`. The values of `overlay` take precedence.
@@ -29,7 +32,7 @@ fn merge_pair<'a>(base: &mut Vec<Pair<'a>>, overlay: &Pair<'a>) {
         base.push(overlay.clone());
         return;
     };
-    if REPLACED.contains(&overlay.key.as_ref()) || tag(&overlay.node).is_some() {
+    if REPLACED_LIST_KEYS.contains(&overlay.key.as_ref()) || tag(&overlay.node).is_some() {
         existing.node = overlay.node.clone();
         return;
     }

@@ -6,13 +6,13 @@
 //! activated, because an empty simulation is of little use.
 
 use super::Service;
-use crate::tree::Ignored;
+use crate::tree::ImportNotes;
 use std::collections::BTreeSet;
 use switchyard_scenario::ServiceKind;
 
 /// Scales the services of inactive profiles to zero replicas. `active` is a comma-separated list of
 /// profiles.
-pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &mut Ignored) {
+pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &mut ImportNotes) {
     // An empty list activates the profile named "", which files use for services that start unless
     // another profile is chosen.
     let mut active: BTreeSet<&str> = active.split(',').map(str::trim).collect();

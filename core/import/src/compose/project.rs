@@ -1,16 +1,16 @@
 //! A Compose project: its files merged into one, with their includes and variables.
 
 use super::extends;
-use super::files::{Files, folder, join, owned};
+use super::files::{Files, into_owned_node, join_path, parent_folder};
 use super::merge::merge;
 use super::variables::Variables;
-use crate::tree::{entries, field, read_each, text};
+use crate::tree::{field, map_entries, read_each, read_string};
 use std::borrow::Cow;
 use std::collections::BTreeMap;
 use std::rc::Rc;
-use switchyard_base::hint::short;
-use switchyard_base::yaml::{Mark, Node, Pair, ReadError, Value};
-use switchyard_scenario::SERVICES;
+use switchyard_base::hint::truncate_for_message;
+use switchyard_base::yaml::{Node, Pair, ReadError, SourcePosition, Value};
+use switchyard_scenario::SCENARIO_SERVICES_MAX;
 
 /// The maximum nesting depth of `include`.
 const DEPTH_MAX: usize = 16;
@@ -39,7 +39,7 @@ impl Project {
     /// Creates the project of the root file and loads its `.env`.
     pub fn for_root_file(name: &str, files: &mut Files) -> Result<Self, ReadError> {
         let mut project = Self { chain: vec![name.to_owned()], ..Self::default() };
-        project.load_env_file(".env", Mark::default(), files)?;
+        project.load_env_file(".env", SourcePosition::default(), files)?;
         Ok(project)
     }
 
@@ -56,8 +56,8 @@ impl Project {
             name.strip_prefix(stem).is_some_and(|extension| [".yaml", ".yml"].contains(&extension))
         });
         for override_name in OVERRIDES.iter().filter(|_| has_default_name) {
-            if let Some(text) = files.yaml(override_name, root.mark)? {
-                merge(&mut root, &owned(self.read(override_name, &text, files)?));
+            if let Some(text) = files.load_yaml(override_name, root.mark)? {
+                merge(&mut root, &into_owned_node(self.read(override_name, &text, files)?));
                 files.ignored.add(format!("{override_name} was found too: it overrides {name}"));
                 break;
             }
@@ -89,16 +89,17 @@ impl Project {
     /// variables. Labels are not interpolated: the simulation does not depend on them, and values
     /// from `.env` may be secret.
     fn prepare(&mut self, root: &mut Node) -> Result<(), ReadError> {
-        if is_first_version(root) {
+        if is_version_1_format(root) {
             let services =
                 Node { mark: root.mark, value: std::mem::replace(&mut root.value, Value::Null) };
             let pair = Pair { key: Cow::Borrowed("services"), key_mark: root.mark, node: services };
             root.value = Value::Map(vec![pair]);
         }
-        if let Some(name) =
-            field(root, "name").and_then(|name| text(name).ok()).filter(|name| !name.contains('$'))
+        if let Some(name) = field(root, "name")
+            .and_then(|name| read_string(name).ok())
+            .filter(|name| !name.contains('$'))
         {
-            self.variables.set("COMPOSE_PROJECT_NAME", name);
+            self.variables.set_if_absent("COMPOSE_PROJECT_NAME", name);
         }
         let raw_labels: Vec<_> = labels(root)
             .into_iter()
@@ -113,27 +114,27 @@ impl Project {
     }
 
     /// Returns the directory against which the `extends` paths in the file at `path` are resolved.
-    /*>>extends_base_folder*/ pub fn folder_of<'p>(&'p self, path: &'p str) -> &'p str {
-        if self.extended_files.contains_key(path) { folder(path) } else { &self.folder }
+    pub fn extends_base_folder<'p>(&'p self, path: &'p str) -> &'p str {
+        if self.extended_files.contains_key(path) { parent_folder(path) } else { &self.folder }
     }
 
     /// Loads and caches a file named by `extends`. Returns `None` if it is missing or empty.
     pub fn load_extended_file(
         &mut self,
         path: &str,
-        mark: Mark,
+        mark: SourcePosition,
         files: &mut Files,
     ) -> Result<Option<Rc<Node<'static>>>, ReadError> {
         if let Some(cached) = self.extended_files.get(path) {
             return Ok(cached.clone());
         }
-        let found = match files.yaml(path, mark)? {
+        let found = match files.load_yaml(path, mark)? {
             Some(text) => {
                 let Some(mut root) = files.parse(path, &text)?.into_iter().next() else {
                     return Ok(None);
                 };
                 self.prepare(&mut root)?;
-                Some(Rc::new(owned(root)))
+                Some(Rc::new(into_owned_node(root)))
             }
             None => None,
         };
@@ -150,19 +151,20 @@ impl Project {
             _ => vec![list.clone()],
         };
         for (index, entry) in listed.iter().enumerate() {
-            let within = |error: ReadError| error.within_list(index).within("include");
+            let within =
+                |error: ReadError| error.with_parent_index(index).with_parent_key("include");
             let entry = Entry::read(entry).map_err(within)?;
             if let Some(included) = self.read_included(&entry, files)? {
                 add_services(root, included);
             }
             if root
                 .get("services")
-                .and_then(|node| entries(node).ok())
-                .is_some_and(|services| services.len() > SERVICES)
+                .and_then(|node| map_entries(node).ok())
+                .is_some_and(|services| services.len() > SCENARIO_SERVICES_MAX)
             {
                 return Err(ReadError::at(
                     entry.mark,
-                    format!("more than {SERVICES} services in all"),
+                    format!("more than {SCENARIO_SERVICES_MAX} services in all"),
                 ));
             }
         }
@@ -175,20 +177,23 @@ impl Project {
         entry: &Entry,
         files: &mut Files,
     ) -> Result<Option<Node<'static>>, ReadError> {
-        let paths: Vec<_> = entry.paths.iter().map(|path| join(&self.folder, path)).collect();
+        let paths: Vec<_> = entry.paths.iter().map(|path| join_path(&self.folder, path)).collect();
         let Some(first) = paths.first() else { return Ok(None) };
         let mut project = Self {
             folder: entry
                 .folder
                 .as_ref()
-                .map_or(folder(first).to_owned(), |path| join(&self.folder, path)),
+                .map_or(parent_folder(first).to_owned(), |path| join_path(&self.folder, path)),
             variables: self.variables.clone(),
             chain: self.chain.clone(),
             extended_files: BTreeMap::new(),
         };
         if let Some(index) = project.chain.iter().position(|file| file == first) {
-            let names: Vec<_> =
-                project.chain[index..].iter().chain([first]).map(|name| short(name)).collect();
+            let names: Vec<_> = project.chain[index..]
+                .iter()
+                .chain([first])
+                .map(|name| truncate_for_message(name))
+                .collect();
             return Err(ReadError::at(
                 entry.mark,
                 format!("files include each other: {}", names.join(" → ")),
@@ -203,28 +208,30 @@ impl Project {
         }
         if entry.env_files.is_empty() {
             // The default `.env` is optional, so its absence needs no note.
-            project.load_env_file(&join(&project.folder, ".env"), entry.mark, files)?;
+            project.load_env_file(&join_path(&project.folder, ".env"), entry.mark, files)?;
         } else {
             // The last file takes precedence. A variable keeps its first value, so load the files
             // in reverse.
             for path in entry.env_files.iter().rev().filter(|path| *path != "/dev/null") {
-                let path = join(&self.folder, path);
+                let path = join_path(&self.folder, path);
                 if !project.load_env_file(&path, entry.mark, files)? {
-                    files.ignored.add(format!("the env file {} is missing", short(&path)));
+                    files
+                        .ignored
+                        .add(format!("the env file {} is missing", truncate_for_message(&path)));
                 }
             }
         }
         let mut merged: Option<Node> = None;
         for path in &paths {
-            let Some(text) = files.yaml(path, entry.mark)? else {
+            let Some(text) = files.load_yaml(path, entry.mark)? else {
                 files.has_missing_file = true;
                 files.ignored.add(format!(
                     "{} is included but missing: its services are left out",
-                    short(path)
+                    truncate_for_message(path)
                 ));
                 continue;
             };
-            let included = owned(project.read(path, &text, files)?);
+            let included = into_owned_node(project.read(path, &text, files)?);
             match &mut merged {
                 Some(merged) => merge(merged, &included),
                 None => merged = Some(included),
@@ -238,10 +245,10 @@ impl Project {
     fn load_env_file(
         &mut self,
         path: &str,
-        mark: Mark,
+        mark: SourcePosition,
         files: &mut Files,
     ) -> Result<bool, ReadError> {
-        let text = files.text(path, mark)?;
+        let text = files.load_text(path, mark)?;
         if let Some(text) = &text {
             self.variables.load_dotenv(path, text, &mut files.ignored);
         }
@@ -251,7 +258,7 @@ impl Project {
 
 /// One entry of `include`.
 struct Entry {
-    mark: Mark,
+    mark: SourcePosition,
     /// The path of the included file, followed by those of its override files.
     paths: Vec<String>,
     folder: Option<String>,
@@ -262,11 +269,11 @@ struct Entry {
 impl Entry {
     fn read(node: &Node) -> Result<Self, ReadError> {
         let read_paths = |node: &Node| match node.value {
-            Value::List(_) => read_each(node, text),
-            _ => text(node).map(|path| vec![path]),
+            Value::List(_) => read_each(node, read_string),
+            _ => read_string(node).map(|path| vec![path]),
         };
         let part = |key: &str| match field(node, key) {
-            Some(part) => read_paths(part).map_err(|error| error.within(key)),
+            Some(part) => read_paths(part).map_err(|error| error.with_parent_key(key)),
             None => Ok(Vec::new()),
         };
         let mark = node.mark;
@@ -283,7 +290,12 @@ impl Entry {
                     env_files: part("env_file")?,
                 })
             }
-            _ => Ok(Self { mark, paths: vec![text(node)?], folder: None, env_files: Vec::new() }),
+            _ => Ok(Self {
+                mark,
+                paths: vec![read_string(node)?],
+                folder: None,
+                env_files: Vec::new(),
+            }),
         }
     }
 }
@@ -335,8 +347,8 @@ fn labels<'n, 'a>(root: &'n mut Node<'a>) -> Vec<&'n mut Node<'a>> {
 }
 
 /// Returns whether a file uses version 1 of the format, which has the services at the top level.
-/*>>is_version_1_format*/ pub(super) fn is_first_version(root: &Node) -> bool {
-    let Ok(pairs) = entries(root) else { return false };
+pub(super) fn is_version_1_format(root: &Node) -> bool {
+    let Ok(pairs) = map_entries(root) else { return false };
     let is_service =
         |pair: &Pair| ["image", "build", "extends"].iter().any(|key| pair.node.get(key).is_some());
     let newer_keys = ["services", "include", "version"];

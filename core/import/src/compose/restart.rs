@@ -1,9 +1,11 @@
 //! The restart policy of a Compose service, and its delay.
 
-use super::text::{duration, integer};
-use crate::tree::{Ignored, note_unused_keys, one_of, read, text, unexpected};
+use super::scalars::{parse_duration, parse_integer};
+use crate::tree::{
+    ImportNotes, note_unused_keys, read_choice, read_optional, read_string, unexpected_value_error,
+};
 use switchyard_base::clock::Duration;
-use switchyard_base::hint::{hint, short};
+use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Restart, RestartPolicy};
 
@@ -21,18 +23,19 @@ pub(super) fn docker_default() -> Restart {
 
 /// Parses a service's `restart`: a policy name, or `on-failure:N` with the maximum number of
 /// restarts, where 0 means unlimited.
-/*>>read_restart*/ pub(super) fn restart(node: &Node, restart: &mut Restart) -> Result<(), ReadError> {
+pub(super) fn read_restart(node: &Node, restart: &mut Restart) -> Result<(), ReadError> {
     let name = match node.value {
         Value::Bool(false) => "no".to_owned(),
-        _ => text(node)?,
+        _ => read_string(node)?,
     };
     let (name, retries) = match name.split_once(':') {
         Some((name, retries)) => {
             let retries = retries.trim().parse();
             (
                 name,
-                retries
-                    .map_err(|_| unexpected(node, "on-failure:3, or another number of restarts"))?,
+                retries.map_err(|_| {
+                    unexpected_value_error(node, "on-failure:3, or another number of restarts")
+                })?,
             )
         }
         None => (name.as_str(), 0),
@@ -44,7 +47,7 @@ pub(super) fn docker_default() -> Restart {
         "on-failure" => RestartPolicy::OnFailure,
         other => {
             let choices = ["no", "always", "on-failure", "unless-stopped"];
-            let (other, hint) = (short(other), hint(other, &choices));
+            let (other, hint) = (truncate_for_message(other), spelling_hint(other, &choices));
             let message = format!(
                 "there is no restart policy {other:?}: expected one of {}{hint}",
                 choices.join(", ")
@@ -56,10 +59,10 @@ pub(super) fn docker_default() -> Restart {
 }
 
 /// Parses `deploy.restart_policy`, which takes precedence over `restart`.
-/*>>read_restart_policy*/ pub(super) fn policy(
+pub(super) fn read_restart_policy(
     node: &Node,
     restart: &mut Restart,
-    ignored: &mut Ignored,
+    ignored: &mut ImportNotes,
 ) -> Result<(), ReadError> {
     let choices = [
         ("none", RestartPolicy::Never),
@@ -70,14 +73,17 @@ pub(super) fn docker_default() -> Restart {
         ("unless-stopped", RestartPolicy::Always),
     ];
     restart.policy = Some(
-        read(node, "condition", |value| one_of(value, &choices))?.unwrap_or(RestartPolicy::Always),
+        read_optional(node, "condition", |value| read_choice(value, &choices))?
+            .unwrap_or(RestartPolicy::Always),
     );
-    if let Some(delay) = read(node, "delay", duration)?.filter(|delay| !delay.is_zero()) {
+    if let Some(delay) =
+        read_optional(node, "delay", parse_duration)?.filter(|delay| !delay.is_zero())
+    {
         // Use a constant delay instead of exponential backoff.
         restart.backoff = delay;
         restart.max = delay;
     }
-    restart.retries = read(node, "max_attempts", |value| integer(value, u32::MAX))?
+    restart.retries = read_optional(node, "max_attempts", |value| parse_integer(value, u32::MAX))?
         .filter(|retries| *retries > 0);
     note_unused_keys(
         node,

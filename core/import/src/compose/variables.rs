@@ -7,10 +7,10 @@
 //! files are often imported without their `.env`.
 
 use super::dotenv;
-use crate::tree::Ignored;
+use crate::tree::ImportNotes;
 use std::borrow::Cow;
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::TEXT_LIMIT;
 
@@ -38,19 +38,20 @@ impl Variables {
     }
 
     /// Sets a variable, unless it already has a value.
-    /*>>set_if_absent*/ pub fn set(&mut self, name: &str, value: String) {
+    pub fn set_if_absent(&mut self, name: &str, value: String) {
         self.values.entry(name.to_owned()).or_insert(value);
     }
 
     /// Loads the variables of a `.env` file. Variables that were already set keep their values.
     /// Within the file, the last assignment wins.
-    pub fn load_dotenv(&mut self, path: &str, text: &str, ignored: &mut Ignored) {
+    pub fn load_dotenv(&mut self, path: &str, text: &str, ignored: &mut ImportNotes) {
         let mut updated = self.clone();
-        let (lines, invalid_line) = dotenv::lines(text);
+        let (lines, invalid_line) = dotenv::parse_env_file(text);
         if let Some(number) = invalid_line {
-            ignored.add(format!("line {number} of {} is not NAME=value", short(path)));
+            ignored
+                .add(format!("line {number} of {} is not NAME=value", truncate_for_message(path)));
         }
-        for dotenv::Line { name, value, literal } in lines {
+        for dotenv::EnvVariable { name, value, literal } in lines {
             let value = if literal { value } else { updated.expand(&value, DEPTH_MAX) };
             if !self.values.contains_key(name) {
                 updated.values.insert(name.to_owned(), value);
@@ -68,16 +69,20 @@ impl Variables {
     }
 
     /// Adds notes about the variables that were referenced but unset.
-    pub fn note_unset(&self, ignored: &mut Ignored) {
+    pub fn note_unset(&self, ignored: &mut ImportNotes) {
         for (name, message) in self.required.iter().take(NAMES_MAX) {
-            let message =
-                if message.is_empty() { String::new() } else { format!(" ({:?})", short(message)) };
+            let message = if message.is_empty() {
+                String::new()
+            } else {
+                format!(" ({:?})", truncate_for_message(message))
+            };
             ignored.add(format!(
                 "{} must have a value{message}, and none is known here: it is empty",
-                short(name)
+                truncate_for_message(name)
             ));
         }
-        let names: Vec<_> = self.unset.iter().take(NAMES_MAX).map(|name| short(name)).collect();
+        let names: Vec<_> =
+            self.unset.iter().take(NAMES_MAX).map(|name| truncate_for_message(name)).collect();
         let ellipsis = if self.unset.len() > NAMES_MAX { ", ..." } else { "" };
         if !names.is_empty() {
             ignored.add(format!(
@@ -134,7 +139,7 @@ impl Variables {
             if let Some(inner) = after.strip_prefix('{') {
                 // Without a closing brace, the rest of the text is not expanded.
                 let Some(end) = closing_brace(inner) else { break };
-                let name = name_of(inner);
+                let name = leading_name(inner);
                 let value = (!name.is_empty() && depth_left > 0)
                     .then(|| self.expand_braced(name, &inner[name.len()..end], depth_left));
                 match value.flatten() {
@@ -144,7 +149,7 @@ impl Variables {
                 rest = &inner[end + 1..];
                 continue;
             }
-            let name = name_of(after);
+            let name = leading_name(after);
             if name.is_empty() {
                 out.push('$')
             } else {
@@ -191,7 +196,7 @@ impl Variables {
 }
 
 /// Returns the variable name at the start of `text`, or an empty string.
-/*>>leading_name*/ fn name_of(text: &str) -> &str {
+fn leading_name(text: &str) -> &str {
     let end = text.find(|c: char| !c.is_ascii_alphanumeric() && c != '_').unwrap_or(text.len());
     if text.starts_with(|c: char| c.is_ascii_digit()) { "" } else { &text[..end] }
 }
@@ -218,8 +223,8 @@ mod tests {
 
     fn variables() -> Variables {
         let mut variables = Variables::default();
-        variables.set("A", "a".to_owned());
-        variables.set("EMPTY", String::new());
+        variables.set_if_absent("A", "a".to_owned());
+        variables.set_if_absent("EMPTY", String::new());
         variables
     }
 
@@ -250,10 +255,10 @@ mod tests {
     fn unset_variables_are_reported_by_name() {
         let mut variables = variables();
         variables.expand("$X ${Y} ${Z:-z} ${W:+w} ${V:?say V} ${EMPTY} ${EMPTY:?}", DEPTH_MAX);
-        let mut ignored = Ignored::default();
+        let mut ignored = ImportNotes::default();
         variables.note_unset(&mut ignored);
         assert_eq!(
-            ignored.sentences(),
+            ignored.into_notes(),
             [
                 "EMPTY must have a value, and none is known here: it is empty",
                 "V must have a value (\"say V\"), and none is known here: it is empty",
@@ -277,7 +282,7 @@ mod tests {
             text += &format!("A{level}=$A{0}$A{0}$A{0}$A{0}\n", level - 1);
         }
         let mut variables = Variables::default();
-        variables.load_dotenv(".env", &text, &mut Ignored::default());
+        variables.load_dotenv(".env", &text, &mut ImportNotes::default());
         assert!(variables.values.values().map(String::len).sum::<usize>() <= 2 * TEXT_LIMIT);
     }
 }

@@ -7,9 +7,9 @@
 //! never end, so a later `until` yields more jobs.
 
 use super::CLASSES_MAX;
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_scenario::{
-    Arrivals, Distribution, NodeSpec, SOURCES, ScenarioError, Source, TaskSpec,
+    Arrivals, Distribution, NodeSpec, ScenarioError, Source, TaskSpec, WORKLOAD_SOURCES_MAX,
 };
 
 /// The approximate maximum number of jobs in a run of default length. Coprime periods can have a
@@ -17,7 +17,7 @@ use switchyard_scenario::{
 const JOBS_MAX: f64 = 100_000.0;
 
 /// Returns the end time of the run. Adds notes about it and about the assumed deadlines.
-/*>>end_time*/ pub(super) fn horizon(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
+pub(super) fn end_time(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
     let periods = || tasks.iter().filter_map(|task| task.period).map(|period| period.0);
     let hyperperiod =
         periods().fold(1, |lcm: u64, period| (lcm / gcd(lcm, period)).saturating_mul(period));
@@ -25,7 +25,7 @@ const JOBS_MAX: f64 = 100_000.0;
     let full_length =
         if phase == 0 { hyperperiod } else { hyperperiod.saturating_mul(2).saturating_add(phase) };
     let rate: f64 = periods().map(|period| 1.0 / period as f64).sum();
-    let limit = ((JOBS_MAX / rate) as u64).saturating_add(phase).min(LONGEST);
+    let limit = ((JOBS_MAX / rate) as u64).saturating_add(phase).min(LONGEST_MICROS);
     let until = Time(full_length.min(limit));
     let hyperperiod = Duration(hyperperiod);
     notes.push(if full_length <= limit {
@@ -72,7 +72,7 @@ fn gcd(a: u64, b: u64) -> u64 {
 /// later jobs. The first jobs are separate because deterministic arrivals begin only after one
 /// interval.
 pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioError> {
-    let limit = SOURCES - 1;
+    let limit = WORKLOAD_SOURCES_MAX - 1;
     if tasks.iter().filter(|task| task.period.is_some()).count() > limit {
         return Err(ScenarioError::without_position(format!("more than {limit} periodic tasks")));
     }

@@ -23,7 +23,7 @@ const LEGACY_LABELS: [(&str, &str); 5] = [
 
 /// Adds the default kubelet labels that are not set yet. If a label has a deprecated and a current
 /// key, also adds the missing one.
-/*>>add_kubelet_labels*/ pub fn label_as_kubelet(labels: &mut Labels) {
+pub fn add_kubelet_labels(labels: &mut Labels) {
     let copy = |labels: &mut Labels, from: &str, to: &str| {
         if !labels.contains_key(to)
             && let Some(value) = labels.get(from).cloned()
@@ -33,7 +33,7 @@ const LEGACY_LABELS: [(&str, &str); 5] = [
     };
     LEGACY_LABELS.iter().for_each(|(older, newer)| copy(labels, older, newer));
     for (key, [default, _]) in KUBELET_LABELS {
-labels.entry(key.to_owned()).or_insert_with(|| default.to_owned());
+        labels.entry(key.to_owned()).or_insert_with(|| default.to_owned());
     }
     LEGACY_LABELS.iter().for_each(|(older, newer)| copy(labels, newer, older));
 }
@@ -51,7 +51,7 @@ pub fn is_default_label(key: &str, value: &str) -> bool {
 }
 
 /// Returns a possible value of the kubelet label `key` that is not among `excluded`.
-/*>>label_value_not_in*/ pub fn other_value(key: &str, excluded: &[String]) -> Option<String> {
+pub fn label_value_not_in(key: &str, excluded: &[String]) -> Option<String> {
     let (_, values) =
         KUBELET_LABELS.iter().find(|(candidate, _)| *candidate == canonical_key(key))?;
     values

@@ -1,10 +1,15 @@
 //! Generates machines with the labels that services require, so that every service can be
 //! scheduled.
 //!
-//! There are three identical machines, or more if the number of pods, a service's anti-affinity to itself or its `min_domains` requires it. If no machine has the labels that a service requires, they are added to every machine, unless the machine has conflicting labels or would no longer match an earlier service. If no machine can accept them, new machines are added. Finally, all machines get the topology labels used by affinity and spread rules, such as zones. If containers are already bound to nodes that no file describes, those nodes are the initial machines.
+//! There are three identical machines, or more if the number of pods, a service's anti-affinity to
+//! itself or its `min_domains` requires it. If no machine has the labels that a service requires,
+//! they are added to every machine, unless the machine has conflicting labels or would no longer
+//! match an earlier service. If no machine can accept them, new machines are added. Finally, all
+//! machines get the topology labels used by affinity and spread rules, such as zones. If containers
+//! are already bound to nodes that no file describes, those nodes are the initial machines.
 
 use super::NODE_COUNT;
-use super::labels::{Labels, canonical_key, label_as_kubelet, other_value};
+use super::labels::{Labels, add_kubelet_labels, canonical_key, label_value_not_in};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_scenario::{Expression, HOSTNAME, Match, Operator, ServiceSpec, Unsatisfied};
 
@@ -32,14 +37,14 @@ impl Machine {
 
     fn refresh_labels(&mut self, index: usize) {
         self.effective_labels = self.labels.clone();
-        label_as_kubelet(&mut self.effective_labels);
+        add_kubelet_labels(&mut self.effective_labels);
         let name = self.name.clone().unwrap_or_else(|| format!("w{}", index + 1));
         self.effective_labels.insert(HOSTNAME.to_owned(), name);
     }
 
     /// Returns whether the machine matches at least one of the node selector `terms`, or `terms` is
     /// empty.
-    /*>>matches_terms*/ pub fn meets(&self, terms: &[Match]) -> bool {
+    pub fn matches_terms(&self, terms: &[Match]) -> bool {
         terms.is_empty()
             || terms
                 .iter()
@@ -75,7 +80,7 @@ impl Machine {
                 Operator::Lt => {
                     number().and_then(|bound| bound.checked_sub(1)).map(|value| value.to_string())
                 }
-                Operator::NotIn => other_value(&expression.key, values),
+                Operator::NotIn => label_value_not_in(&expression.key, values),
                 Operator::DoesNotExist => None,
             };
             if changed.labels.insert(canonical_key(&expression.key).to_owned(), value?).is_some() {
@@ -88,8 +93,8 @@ impl Machine {
 }
 
 /// Generates machines on which all `services` can be scheduled.
-/*>>generate_machines*/ pub fn machines(services: &[ServiceSpec]) -> Vec<Machine> {
-    let mut machines = unlabelled(services);
+pub fn generate_machines(services: &[ServiceSpec]) -> Vec<Machine> {
+    let mut machines = initial_machines(services);
     let mut earlier_requirements: Vec<Vec<Match>> = Vec::new();
     for service in services {
         let terms = required_terms(service);
@@ -101,9 +106,9 @@ impl Machine {
         if !machines
             .iter()
             .filter(|machine| is_eligible(machine))
-            .any(|machine| machine.meets(&terms))
+            .any(|machine| machine.matches_terms(&terms))
         {
-            let new_count = anti_affinity_count(service).max(NODE_COUNT);
+            let new_count = min_machine_count(service).max(NODE_COUNT);
             terms.iter().any(|term| {
                 add_labels_or_nodes(
                     &mut machines,
@@ -142,7 +147,7 @@ impl Machine {
 
 /// Returns the initial, unlabelled machines: those to which containers are already bound, or else
 /// enough for all containers.
-/*>>initial_machines*/ fn unlabelled(services: &[ServiceSpec]) -> Vec<Machine> {
+fn initial_machines(services: &[ServiceSpec]) -> Vec<Machine> {
     let names: BTreeSet<&String> = services.iter().flat_map(|service| &service.placed_on).collect();
     if !names.is_empty() {
         let named = names.into_iter().filter(|name| !name.is_empty()).enumerate();
@@ -154,7 +159,7 @@ impl Machine {
         u16::try_from(containers.div_ceil(100)).unwrap_or(MACHINES_MAX).min(MACHINES_MAX);
     let count = services
         .iter()
-        .map(anti_affinity_count)
+        .map(min_machine_count)
         .max()
         .unwrap_or(0)
         .max(NODE_COUNT)
@@ -184,7 +189,10 @@ fn add_labels_or_nodes(
         machines.iter_mut().enumerate().filter(|(_, machine)| is_eligible(machine))
     {
         let Some(changed) = machine.with_term(index, term, &names) else { continue };
-        if earlier_requirements.iter().all(|terms| !machine.meets(terms) || changed.meets(terms)) {
+        if earlier_requirements
+            .iter()
+            .all(|terms| !machine.matches_terms(terms) || changed.matches_terms(terms))
+        {
             names.insert(changed.effective_labels[HOSTNAME].clone());
             *machine = changed;
             has_match = true;
@@ -205,7 +213,7 @@ pub fn eligible_machines(service: &ServiceSpec, machines: &[Machine]) -> Vec<usi
     let terms = required_terms(service);
     let is_eligible = |machine: &Machine| {
         if service.placed_on.is_empty() {
-            machine.meets(&terms)
+            machine.matches_terms(&terms)
         } else {
             is_bound_to(service, machine)
         }
@@ -231,7 +239,7 @@ fn required_terms(service: &ServiceSpec) -> Vec<Match> {
 
 /// Returns the number of machines that `service` needs to satisfy its anti-affinity and spread
 /// constraints.
-/*>>min_machine_count*/ fn anti_affinity_count(service: &ServiceSpec) -> u16 {
+fn min_machine_count(service: &ServiceSpec) -> u16 {
     let hard =
         service.spread.iter().filter(|spread| spread.unsatisfied == Unsatisfied::DoNotSchedule);
     let domains = hard.filter_map(|spread| spread.min_domains).max().unwrap_or(0);
@@ -258,7 +266,7 @@ fn domains(services: &[ServiceSpec]) -> BTreeMap<String, u16> {
             service.spread.iter().filter(|spread| !spread.optional).map(|spread| &spread.topology);
         for key in preferred.chain(required).chain(spread).filter(|key| *key != HOSTNAME) {
             let count = domains.entry(key.clone()).or_insert(NODE_COUNT);
-            *count = anti_affinity_count(service).max(*count);
+            *count = min_machine_count(service).max(*count);
         }
     }
     domains

@@ -4,7 +4,7 @@ use super::parser::{Graph, Vertex};
 use std::collections::BTreeSet;
 
 /// Returns a unique name for each vertex. Repeated labels get a number appended.
-/*>>unique_names*/ pub(super) fn names(graph: &Graph) -> Vec<String> {
+pub(super) fn unique_names(graph: &Graph) -> Vec<String> {
     let mut taken = BTreeSet::new();
     let mut counts = std::collections::BTreeMap::new();
     let name = |vertex: &Vertex| {
@@ -32,14 +32,14 @@ fn display_name(vertex: &Vertex, graph: &str) -> String {
     let mut texts = labels
         .into_iter()
         .flatten()
-        .map(|label| one_line(&unescaped(label, &vertex.name, graph, is_record)));
+        .map(|label| one_line(&unescape(label, &vertex.name, graph, is_record)));
     texts.find(|text| !text.is_empty()).unwrap_or_else(|| "?".to_owned())
 }
 
 /// Expands the escapes in `label`: `\N` is the vertex name, `\G` the graph name, and `\n`, `\l` and
 /// `\r` end a line. A record label, such as `{<in> align|{reads|index}}`, yields the text of its
 /// fields without their ports.
-/*>>unescape*/ fn unescaped(label: &str, vertex: &str, graph: &str, is_record: bool) -> String {
+fn unescape(label: &str, vertex: &str, graph: &str, is_record: bool) -> String {
     let mut text = String::with_capacity(label.len());
     let mut in_port = false;
     let mut chars = label.chars();
@@ -81,7 +81,7 @@ pub(super) fn html_text(html: &str) -> String {
         } else {
             // An entity has at most 10 bytes, so a later semicolon does not belong to this `&`.
             match rest.find(';').filter(|end| *end < 10) {
-                Some(end) => (end + 1, entity(&rest[1..end])),
+                Some(end) => (end + 1, decode_entity(&rest[1..end])),
                 None => (1, Some('&')),
             }
         };
@@ -91,7 +91,7 @@ pub(super) fn html_text(html: &str) -> String {
     text + rest
 }
 
-/*>>decode_entity*/ fn entity(name: &str) -> Option<char> {
+fn decode_entity(name: &str) -> Option<char> {
     match name {
         "lt" => Some('<'),
         "gt" => Some('>'),

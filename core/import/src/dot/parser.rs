@@ -1,16 +1,16 @@
 //! The parser of DOT. Subgraphs are kept on an explicit stack, so that their depth has a bound.
 
 use super::Attributes;
-use super::token::{Token, Tokens};
+use super::lexer::{Lexer, Token};
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_base::hint::short;
-use switchyard_base::yaml::{Mark, ReadError};
-use switchyard_scenario::TASKS;
+use switchyard_base::hint::truncate_for_message;
+use switchyard_base::yaml::{ReadError, SourcePosition};
+use switchyard_scenario::LISTED_TASKS_MAX;
 
 /// The maximum nesting depth of subgraphs.
 const DEPTH_MAX: usize = 64;
 /// The maximum number of edges. An edge between two subgraphs counts once per pair of vertices.
-/*>>EDGES_MAX*/ const ARROWS_MAX: usize = 1_000_000;
+const EDGES_MAX: usize = 1_000_000;
 
 #[derive(Default)]
 pub(super) struct Graph {
@@ -30,11 +30,11 @@ pub(super) struct Vertex {
 
 pub(super) fn parse(text: &str) -> Result<Graph, ReadError> {
     let mut parser = Parser {
-        tokens: Tokens::new(text),
+        tokens: Lexer::new(text),
         next: None,
         graph: Graph::default(),
-        positions: BTreeMap::new(),
-        arrows: 0,
+        vertex_indices: BTreeMap::new(),
+        edge_count: 0,
         legend: BTreeSet::new(),
     };
     parser.read()?;
@@ -43,12 +43,12 @@ pub(super) fn parse(text: &str) -> Result<Graph, ReadError> {
 }
 
 struct Parser<'a> {
-    tokens: Tokens<'a>,
+    tokens: Lexer<'a>,
     /// The lookahead token, which has been peeked at but not consumed.
-    next: Option<(Token, Mark)>,
+    next: Option<(Token, SourcePosition)>,
     graph: Graph,
-    /*>>vertex_indices*/ positions: BTreeMap<String, usize>,
-    /*>>edge_count*/ arrows: usize,
+    vertex_indices: BTreeMap<String, usize>,
+    edge_count: usize,
     /// The indices of the vertices in a legend subgraph.
     legend: BTreeSet<usize>,
 }
@@ -89,11 +89,11 @@ struct Block {
 /// far.
 #[derive(Default)]
 struct Chain {
-    /*>>endpoints*/ ends: Vec<BTreeSet<usize>>,
+    endpoints: Vec<BTreeSet<usize>>,
 }
 
 impl<'a> Parser<'a> {
-    fn take(&mut self) -> Result<Option<(Token, Mark)>, ReadError> {
+    fn take(&mut self) -> Result<Option<(Token, SourcePosition)>, ReadError> {
         match self.next.take() {
             Some(token) => Ok(Some(token)),
             None => self.tokens.next(),
@@ -117,7 +117,7 @@ impl<'a> Parser<'a> {
 
     /// Consumes the next token if it is `keyword`, ignoring case. Returns whether it did.
     fn eat_keyword(&mut self, keyword: &str) -> Result<bool, ReadError> {
-        let is_next = matches!(self.peek()?, Some(Token::Name { text, plain: true }) if text.eq_ignore_ascii_case(keyword));
+        let is_next = matches!(self.peek()?, Some(Token::Name { text, is_bare: true }) if text.eq_ignore_ascii_case(keyword));
         if is_next {
             self.next = None;
         }
@@ -135,7 +135,7 @@ impl<'a> Parser<'a> {
     }
 
     /// Parses a name, if one is next, and concatenates strings joined by `+`.
-    fn name(&mut self) -> Result<Option<(String, Mark)>, ReadError> {
+    fn name(&mut self) -> Result<Option<(String, SourcePosition)>, ReadError> {
         if !matches!(self.peek()?, Some(Token::Name { .. })) {
             return Ok(None);
         }
@@ -178,7 +178,7 @@ impl<'a> Parser<'a> {
                 }
                 let Some(outer) = blocks.last_mut() else { break };
                 outer.members.extend(&members);
-                outer.chain.ends.push(members);
+                outer.chain.endpoints.push(members);
                 self.after_endpoint(&mut blocks)?;
                 continue;
             }
@@ -254,14 +254,16 @@ impl<'a> Parser<'a> {
             }
         }
         let Some(block) = blocks.last_mut() else { return Ok(()) };
-        let vertex = match self.positions.get(&name) {
+        let vertex = match self.vertex_indices.get(&name) {
             Some(index) => *index,
             None => {
                 let index = self.graph.vertices.len();
-                if index == TASKS {
-                    return Err(ReadError::unlocated(format!("more than {TASKS} vertices")));
+                if index == LISTED_TASKS_MAX {
+                    return Err(ReadError::unlocated(format!(
+                        "more than {LISTED_TASKS_MAX} vertices"
+                    )));
                 }
-                self.positions.insert(name.clone(), index);
+                self.vertex_indices.insert(name.clone(), index);
                 self.graph.vertices.push(Vertex {
                     name,
                     predecessors: BTreeSet::new(),
@@ -271,7 +273,7 @@ impl<'a> Parser<'a> {
             }
         };
         block.members.insert(vertex);
-        block.chain.ends.push([vertex].into());
+        block.chain.endpoints.push([vertex].into());
         Ok(())
     }
 
@@ -286,12 +288,12 @@ impl<'a> Parser<'a> {
                 None => return self.expected("a vertex"),
             }
         }
-        if self.peek()? == Some(&Token::Line) {
+        if self.peek()? == Some(&Token::UndirectedEdge) {
             return self.expected("an arrow ->");
         }
         let attributes = self.attributes()?;
         let Some(block) = blocks.last_mut() else { return Ok(()) };
-        let ends = std::mem::take(&mut block.chain).ends;
+        let ends = std::mem::take(&mut block.chain).endpoints;
         if let [only] = &ends[..]
             && only.len() == 1
             && let Some(vertex) = only.first()
@@ -300,9 +302,9 @@ impl<'a> Parser<'a> {
         }
         for pair in ends.windows(2) {
             for to in &pair[1] {
-                self.arrows += pair[0].len();
-                if self.arrows > ARROWS_MAX {
-                    return Err(ReadError::unlocated(format!("more than {ARROWS_MAX} arrows")));
+                self.edge_count += pair[0].len();
+                if self.edge_count > EDGES_MAX {
+                    return Err(ReadError::unlocated(format!("more than {EDGES_MAX} arrows")));
                 }
                 self.graph.vertices[*to].predecessors.extend(&pair[0]);
             }
@@ -338,9 +340,9 @@ impl<'a> Parser<'a> {
 
 fn format_token(token: &Token) -> String {
     match token {
-        Token::Name { text, .. } => format!("{:?}", short(text)),
+        Token::Name { text, .. } => format!("{:?}", truncate_for_message(text)),
         Token::Arrow => "->".to_owned(),
-        Token::Line => "--".to_owned(),
+        Token::UndirectedEdge => "--".to_owned(),
         Token::Punctuation(sign) => sign.to_string(),
     }
 }

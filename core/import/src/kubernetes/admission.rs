@@ -7,12 +7,12 @@
 
 use super::limits::{self, LimitRangeItem};
 use super::object::Object;
-use super::placement::tolerations;
-use super::priority;
+use super::placement::read_tolerations;
 use super::quota::QuotaCharge;
-use super::spec::{PodSpec, pin};
-use super::value::{quantities, text_at};
-use crate::tree::{labels, read};
+use super::read_priority;
+use super::spec::{PodSpec, bind_to_node};
+use super::value::{read_quantities, text_at};
+use crate::tree::{read_label_map, read_optional};
 use switchyard_algorithms::kube::PodTemplate;
 use switchyard_base::yaml::ReadError;
 
@@ -99,20 +99,22 @@ impl Admission {
         match object.kind.as_str() {
             PRIORITY_CLASS => {
                 template.never_preempts = text_at(node, &["preemptionPolicy"]) == Some("Never");
-                template.priority = read(node, "value", priority)?.unwrap_or(0);
+                template.priority = read_optional(node, "value", read_priority)?.unwrap_or(0);
                 if text_at(node, &["globalDefault"]) == Some("true") {
                     self.priorities.push(Class { name: String::new(), template: template.clone() });
                 }
                 self.priorities.push(Class { name: object.name()?, template });
             }
             RUNTIME_CLASS => {
-                template.overhead =
-                    read(node, "overhead", |overhead| quantities(overhead, "podFixed"))?
-                        .unwrap_or_default();
-                read(node, "scheduling", |scheduling| {
+                template.overhead = read_optional(node, "overhead", |overhead| {
+                    read_quantities(overhead, "podFixed")
+                })?
+                .unwrap_or_default();
+                read_optional(node, "scheduling", |scheduling| {
                     template.node_selector =
-                        read(scheduling, "nodeSelector", labels)?.unwrap_or_default();
-                    tolerations(scheduling).map(|parsed| template.tolerations = parsed)
+                        read_optional(scheduling, "nodeSelector", read_label_map)?
+                            .unwrap_or_default();
+                    read_tolerations(scheduling).map(|parsed| template.tolerations = parsed)
                 })?;
                 self.runtimes.push(Class { name: object.name()?, template });
             }
@@ -131,7 +133,7 @@ impl Admission {
         ];
         pod.denial = denials.into_iter().flatten().next();
         if let Some(name) = spec.node_name.as_ref().filter(|_| stage == PodStage::New) {
-            pin(&mut pod.template, name);
+            bind_to_node(&mut pod.template, name);
         }
         pod
     }
@@ -147,7 +149,8 @@ impl Admission {
         let class = match name {
             "system-cluster-critical" => Some((2_000_000_000, false)),
             "system-node-critical" => Some((2_000_001_000, false)),
-            _ => find(&self.priorities, name).map(|class| (class.priority, class.never_preempts)),
+            _ => find_class(&self.priorities, name)
+                .map(|class| (class.priority, class.never_preempts)),
         };
         let (priority, never_preempts) = class.unwrap_or_default();
         let is_readmitted = stage == PodStage::New && spec.was_admitted && class.is_some();
@@ -157,7 +160,7 @@ impl Admission {
         if class.is_some() || name.is_empty() {
             return None;
         }
-        if self.has_all(&self.priorities) {
+        if self.is_complete_list(&self.priorities) {
             return Some(Denial::NoSuchClass { kind: PRIORITY_CLASS, name: name.to_owned() });
         }
         pod.unknown_classes
@@ -172,8 +175,8 @@ impl Admission {
         pod: &mut AdmittedPod,
     ) -> Option<Denial> {
         let name = &spec.runtime_class;
-        let seen = find(&self.seen_runtimes, name);
-        match find(&self.runtimes, name) {
+        let seen = find_class(&self.seen_runtimes, name);
+        match find_class(&self.runtimes, name) {
             _ if name.is_empty() => {}
             _ if spec.was_admitted && stage == PodStage::Existing => {
                 let template = PodTemplate {
@@ -192,7 +195,7 @@ impl Admission {
                     .filter(|toleration| !spec.template.tolerations.contains(toleration));
                 pod.template.tolerations.extend(additions.cloned());
             }
-            None if self.has_all(&self.runtimes) => {
+            None if self.is_complete_list(&self.runtimes) => {
                 return Some(Denial::NoSuchClass { kind: RUNTIME_CLASS, name: name.clone() });
             }
             None if spec.was_admitted => {}
@@ -223,15 +226,15 @@ impl Admission {
         let total = amounts.apply_to_template(&mut pod.template);
         let denial = limits().find_map(|limit| limit.denial(&amounts, &total));
         pod.charge = QuotaCharge::new(spec, &pod.template, &amounts, total);
-        denial.or_else(|| limits::above_limit(&amounts))
+        denial.or_else(|| limits::request_above_limit_denial(&amounts))
     }
 
     /// Returns whether `classes` can be taken as the cluster's complete list of that kind.
-    /*>>is_complete_list*/ fn has_all(&self, classes: &[Class]) -> bool {
+    fn is_complete_list(&self, classes: &[Class]) -> bool {
         !self.is_partial && !classes.is_empty()
     }
 }
 
-/*>>find_class*/ fn find<'a>(classes: &'a [Class], name: &str) -> Option<&'a PodTemplate> {
+fn find_class<'a>(classes: &'a [Class], name: &str) -> Option<&'a PodTemplate> {
     classes.iter().rfind(|class| class.name == name).map(|class| &class.template)
 }

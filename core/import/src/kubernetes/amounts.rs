@@ -2,8 +2,8 @@
 
 use super::read_list;
 use super::spec::OnError;
-use super::value::{at, condition, list_at, quantities, text_at};
-use crate::tree::{field, read, read_each, required, text};
+use super::value::{list_at, read_quantities, status_condition, text_at, value_at};
+use crate::tree::{field, read_each, read_optional, read_required, read_string};
 use switchyard_algorithms::kube::{Container, PodTemplate};
 use switchyard_base::yaml::{Node, ReadError};
 
@@ -26,18 +26,18 @@ pub struct NamedContainer {
 
 /// The containers of a pod, and its pod-level resources.
 #[derive(Clone, Debug, PartialEq)]
-/*>>PodResources*/ pub struct Amounts {
+pub struct PodResources {
     /// The main containers, followed by the init containers.
     pub containers: Vec<NamedContainer>,
     pub pod_level: Option<Container>,
 }
 
-impl Amounts {
+impl PodResources {
     /// Parses the resources of a pod `spec` with the API server's defaults. A container's request
     /// defaults to its limit. A pod-level request defaults to the pod-level limit if no container
     /// requests that resource.
     pub(super) fn from_spec(spec: &Node, on_error: OnError) -> Result<Self, ReadError> {
-        let mut containers = required(spec, "containers", |list| {
+        let mut containers = read_required(spec, "containers", |list| {
             read_each(list, |container| read_container(container, Role::Main))
         })?;
         containers.extend(read_list(spec, "initContainers", |container| {
@@ -50,8 +50,8 @@ impl Amounts {
                 },
             )
         })?);
-        let pod_level =
-            read(spec, "resources", resources).or_else(|error| on_error(error).map(|()| None))?;
+        let pod_level = read_optional(spec, "resources", resources)
+            .or_else(|error| on_error(error).map(|()| None))?;
         let mut pod_level = pod_level.filter(|amounts| *amounts != Container::default());
         if let Some(Container { requests, limits, .. }) = &mut pod_level {
             for (name, limit) in limits.iter() {
@@ -67,7 +67,7 @@ impl Amounts {
     /// Applies an in-place resize from the status of `pod`: each container holds the larger of its
     /// desired and actual requests. Desired requests that the kubelet found infeasible are ignored.
     pub fn resize(&mut self, pod: &Node) -> Result<(), ReadError> {
-        let is_infeasible = condition(pod, "PodResizePending")
+        let is_infeasible = status_condition(pod, "PodResizePending")
             .and_then(|pending| text_at(pending, &["reason"]))
             == Some("Infeasible")
             || text_at(pod, &["status", "resize"]) == Some("Infeasible");
@@ -78,16 +78,18 @@ impl Amounts {
             let container = self.containers.iter_mut().find(|container| {
                 container.role != Role::Init && text_at(status, &["name"]) == Some(&container.name)
             });
-            let (Some(container), Some(actual)) = (container, at(status, &["resources"])) else {
+            let (Some(container), Some(actual)) = (container, value_at(status, &["resources"]))
+            else {
                 continue;
             };
             if is_infeasible {
                 container.amounts.requests.clear();
             }
-            for requests in
-                [quantities(actual, "requests")?, quantities(status, "allocatedResources")?]
-            {
-                merge(
+            for requests in [
+                read_quantities(actual, "requests")?,
+                read_quantities(status, "allocatedResources")?,
+            ] {
+                merge_resources(
                     &mut container.amounts,
                     &Container { requests, ..Container::default() },
                     i64::max,
@@ -102,7 +104,7 @@ impl Amounts {
     pub fn covers(&self, template: &Self) -> bool {
         let includes = |actual: &Container, expected: &Container| {
             let mut merged = actual.clone();
-            merge(&mut merged, expected, |_, expected| expected);
+            merge_resources(&mut merged, expected, |_, expected| expected);
             merged == *actual
         };
         let is_covered = |(index, expected): (usize, &NamedContainer)| {
@@ -118,7 +120,9 @@ impl Amounts {
             })
     }
 
-    /// Adds the containers to `pod`, without their limits. Returns the pod's effective requests and limits, excluding overhead: the sum over main containers and sidecars, or an init container's or the pod-level amount if that is larger.
+    /// Adds the containers to `pod`, without their limits. Returns the pod's effective requests and
+    /// limits, excluding overhead: the sum over main containers and sidecars, or an init
+    /// container's or the pod-level amount if that is larger.
     pub fn apply_to_template(&self, pod: &mut PodTemplate) -> Container {
         let mut sidecars = Container::default();
         let mut total = Container::default();
@@ -126,8 +130,8 @@ impl Amounts {
             let mut amounts = amounts.clone();
             match role {
                 Role::Main => {}
-                Role::Sidecar => merge(&mut sidecars, &amounts, i64::saturating_add),
-                Role::Init => merge(&mut amounts, &sidecars, i64::saturating_add),
+                Role::Sidecar => merge_resources(&mut sidecars, &amounts, i64::saturating_add),
+                Role::Init => merge_resources(&mut amounts, &sidecars, i64::saturating_add),
             }
             (if *role == Role::Init { &mut pod.init_containers } else { &mut pod.containers })
                 .push(amounts);
@@ -137,8 +141,10 @@ impl Amounts {
         pod.init_containers.extend(self.pod_level.clone());
         pod.containers
             .iter()
-            .for_each(|container| merge(&mut total, container, i64::saturating_add));
-        pod.init_containers.iter().for_each(|container| merge(&mut total, container, i64::max));
+            .for_each(|container| merge_resources(&mut total, container, i64::saturating_add));
+        pod.init_containers
+            .iter()
+            .for_each(|container| merge_resources(&mut total, container, i64::max));
         pod.containers
             .iter_mut()
             .chain(&mut pod.init_containers)
@@ -164,12 +170,12 @@ impl Amounts {
 }
 
 fn read_container(node: &Node, role: Role) -> Result<NamedContainer, ReadError> {
-    let mut amounts = read(node, "resources", resources)?.unwrap_or_default();
-    amounts.image = read(node, "image", text)?.unwrap_or_default();
+    let mut amounts = read_optional(node, "resources", resources)?.unwrap_or_default();
+    amounts.image = read_optional(node, "image", read_string)?.unwrap_or_default();
     let implied = Container { requests: amounts.limits.clone(), ..Container::default() };
-    merge(&mut amounts, &implied, |explicit, _| explicit);
+    merge_resources(&mut amounts, &implied, |explicit, _| explicit);
     Ok(NamedContainer {
-        name: field(node, "name").and_then(|name| text(name).ok()).unwrap_or_default(),
+        name: field(node, "name").and_then(|name| read_string(name).ok()).unwrap_or_default(),
         amounts,
         role,
     })
@@ -178,12 +184,16 @@ fn read_container(node: &Node, role: Role) -> Result<NamedContainer, ReadError> 
 fn resources(node: &Node) -> Result<Container, ReadError> {
     Ok(Container {
         image: String::new(),
-        requests: quantities(node, "requests")?,
-        limits: quantities(node, "limits")?,
+        requests: read_quantities(node, "requests")?,
+        limits: read_quantities(node, "limits")?,
     })
 }
 
-/*>>merge_resources*/ pub(super) fn merge(into: &mut Container, other: &Container, combine: fn(i64, i64) -> i64) {
+pub(super) fn merge_resources(
+    into: &mut Container,
+    other: &Container,
+    combine: fn(i64, i64) -> i64,
+) {
     for (target, source) in
         [(&mut into.requests, &other.requests), (&mut into.limits, &other.limits)]
     {

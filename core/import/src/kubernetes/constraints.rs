@@ -2,7 +2,7 @@
 //!
 //! A scenario has only labels, so namespaces, host ports and the names of nodes become labels too.
 
-use super::spec::{HOST_PORT_CAPACITY, NOT_READY, PodSpec, UNREACHABLE};
+use super::spec::{HOST_PORT_CAPACITY, NOT_READY_TAINT, PodSpec, UNREACHABLE_TAINT};
 use super::{Context, ENTRIES_MAX, NAMESPACE_LABEL};
 use switchyard_algorithms::kube::{
     self, Effect, NodePolicy, NodeTerm, PodTemplate, Selector, SpreadConstraint, WhenUnsatisfiable,
@@ -34,14 +34,14 @@ pub fn apply(service: &mut ServiceSpec, spec: &PodSpec, pod: &PodTemplate, cx: &
     affinity.pod = pod_affinity(&pod.affinity, &pod.preferred_affinity, cx);
     affinity.anti = pod_affinity(&pod.anti_affinity, &pod.preferred_anti_affinity, cx);
     if !spec.ports.is_empty() {
-        take_ports(service, spec, cx);
+        add_host_ports(service, spec, cx);
     }
     if cx.namespaces.len() > 1 {
         service.labels.insert(NAMESPACE_LABEL.to_owned(), cx.namespace.clone());
     }
 }
 
-/*>>selector_expressions*/ pub fn expressions(selector: &Selector) -> Match {
+pub fn selector_expressions(selector: &Selector) -> Match {
     let expression = |(key, operator, values): (&str, _, _)| {
         let operator = match operator {
             kube::Operator::In => Operator::In,
@@ -53,7 +53,7 @@ pub fn apply(service: &mut ServiceSpec, spec: &PodSpec, pod: &PodTemplate, cx: &
         };
         Expression { key: key.to_owned(), operator, values }
     };
-    selector.parts().map(expression).collect()
+    selector.requirement_parts().map(expression).collect()
 }
 
 pub fn scenario_taint(taint: &kube::Taint) -> Taint {
@@ -61,21 +61,21 @@ pub fn scenario_taint(taint: &kube::Taint) -> Taint {
 }
 
 /// Returns an expression that requires the label `key` to have one of `values`.
-/*>>label_in*/ pub fn one_of(key: &str, values: Vec<String>) -> Expression {
+pub fn label_in(key: &str, values: Vec<String>) -> Expression {
     Expression { key: key.to_owned(), values, ..Expression::default() }
 }
 
 /// Adds an anti-affinity rule so that no two containers of `service` share a node.
-/*>>add_self_anti_affinity*/ pub fn add_anti_affinity(service: &mut ServiceSpec) {
+pub fn add_self_anti_affinity(service: &mut ServiceSpec) {
     let mut labels = service.labels.clone();
     labels.entry("service".to_owned()).or_insert_with(|| service.name.clone());
-    let selector = labels.into_iter().map(|(key, value)| one_of(&key, vec![value])).collect();
+    let selector = labels.into_iter().map(|(key, value)| label_in(&key, vec![value])).collect();
     service.affinity.anti.required.push(PodTerm { labels: selector, ..PodTerm::default() });
 }
 
 /// Models host ports: a pod gets a label for each port, and has anti-affinity to that label if it
 /// needs the port exclusively.
-/*>>add_host_ports*/ fn take_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
+fn add_host_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
     let entries = service.labels.len().max(service.affinity.anti.required.len()) + spec.ports.len();
     // The number of generated machines depends on each service's anti-affinity to itself, so use
     // that form if there are no nodes.
@@ -86,7 +86,7 @@ pub fn scenario_taint(taint: &kube::Taint) -> Taint {
                 service.name
             ));
         }
-        return add_anti_affinity(service);
+        return add_self_anti_affinity(service);
     }
     for (port, shares) in &spec.ports {
         service.labels.insert(port.clone(), String::new());
@@ -101,12 +101,12 @@ pub fn scenario_taint(taint: &kube::Taint) -> Taint {
 /// Converts a node selector term. The only selectable field is the node's name, which becomes the
 /// hostname label.
 fn node_term(term: &NodeTerm, cx: &Context) -> Match {
-    let mut fields = expressions(&term.fields);
+    let mut fields = selector_expressions(&term.fields);
     for field in fields.iter_mut().filter(|field| field.key == "metadata.name") {
         HOSTNAME.clone_into(&mut field.key);
         field.values.iter_mut().for_each(|name| *name = cx.hostname(name));
     }
-    [expressions(&term.labels), fields].concat()
+    [selector_expressions(&term.labels), fields].concat()
 }
 
 fn pod_affinity(
@@ -132,7 +132,7 @@ fn pod_affinity(
 fn pod_term(term: &kube::PodTerm, cx: &mut Context) -> PodTerm {
     PodTerm {
         labels: [
-            term.selector.as_ref().map_or_else(match_nothing, expressions),
+            term.selector.as_ref().map_or_else(match_nothing, selector_expressions),
             namespaces(term, cx),
         ]
         .concat(),
@@ -153,12 +153,12 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
     };
     let (selected, others): (Vec<_>, Vec<_>) = cx.namespaces.iter().partition(is_selected);
     let names = |namespaces: Vec<(&String, _)>| {
-        one_of(NAMESPACE_LABEL, namespaces.into_iter().map(|(name, _)| name.clone()).collect())
+        label_in(NAMESPACE_LABEL, namespaces.into_iter().map(|(name, _)| name.clone()).collect())
     };
     let needs_labels = term
         .namespace_selector
         .iter()
-        .flat_map(Selector::parts)
+        .flat_map(Selector::requirement_parts)
         .any(|(key, ..)| key != NAMESPACE_LABEL);
     // The namespaces of a manifest may have labels that it does not show.
     if needs_labels && cx.nodes.is_empty() || selected.len().min(others.len()) > ENTRIES_MAX {
@@ -183,7 +183,8 @@ pub fn match_nothing() -> Match {
 fn tolerations(spec: &PodSpec, pod: &PodTemplate, cx: &Context) -> Vec<Toleration> {
     // A time-limited toleration of a lost node becomes the service's eviction delay instead.
     let is_delay = |toleration: &&kube::Toleration| {
-        let is_for_lost_node = [NOT_READY, UNREACHABLE].contains(&toleration.key.as_str())
+        let is_for_lost_node = [NOT_READY_TAINT, UNREACHABLE_TAINT]
+            .contains(&toleration.key.as_str())
             && toleration.effect == Some(Effect::NoExecute);
         is_for_lost_node && spec.unreachable_seconds.is_some()
     };
@@ -228,10 +229,10 @@ fn effect(effect: Effect) -> TaintEffect {
 }
 
 fn spread(spread: &SpreadConstraint, cx: &Context) -> Spread {
-    let mut labels = spread.selector.as_ref().map_or_else(match_nothing, expressions);
+    let mut labels = spread.selector.as_ref().map_or_else(match_nothing, selector_expressions);
     // An empty selector counts no pods, as in Kubernetes, so it must stay empty.
     if cx.namespaces.len() > 1 && !(labels.is_empty() && spread.match_label_keys.is_empty()) {
-        labels.push(one_of(NAMESPACE_LABEL, vec![cx.namespace.clone()]));
+        labels.push(label_in(NAMESPACE_LABEL, vec![cx.namespace.clone()]));
     }
     // A scenario has fewer than `u16::MAX` containers and nodes, so clamping changes nothing.
     let bounded = |number: u32| u16::try_from(number).unwrap_or(u16::MAX);

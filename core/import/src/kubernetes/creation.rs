@@ -5,14 +5,14 @@
 //! its share of a quota when it ends.
 
 use super::admission::{AdmittedPod, Denial, LimitBound, PRIORITY_CLASS};
-use super::constraints::{add_anti_affinity, match_nothing};
-use super::pod::{ConvertedService, set_demand};
+use super::constraints::{add_self_anti_affinity, match_nothing};
+use super::pod::{ConvertedService, set_requests_and_priority};
 use super::quota::{self, Quota, QuotaCharge};
-use super::resource::amount;
+use super::resource::format_amount;
 use super::{Context, NamespacedService};
 use crate::defaults;
 use switchyard_algorithms::kube::{Effect, Node, PodTemplate, Taint};
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{ServiceKind, ServiceSpec};
 
 pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], cx: &mut Context) {
@@ -30,9 +30,14 @@ pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], 
     }
 }
 
-/// Splits the unscheduled replicas into a second service if they are blocked from scheduling or (except in a job) have other requests, because all containers of a service are identical. If all replicas are blocked, makes the service itself unschedulable and returns `None`. Daemons are never split.
+/// Splits the unscheduled replicas into a second service if they are blocked from scheduling or
+/// (except in a job) have other requests, because all containers of a service are identical. If all
+/// replicas are blocked, makes the service itself unschedulable and returns `None`. Daemons are
+/// never split.
 pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Option<ServiceSpec> {
-    let ConvertedService { service, next_pod, existing_pods, is_held, .. } = converted;
+    let ConvertedService {
+        service, next_pod, existing_pods, is_scheduling_blocked: is_held, ..
+    } = converted;
     let placed = service.placed_on.len() as u16;
     if service.kind == ServiceKind::Daemon || service.replicas <= placed || placed == 0 && !*is_held
     {
@@ -43,7 +48,7 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
         placed_on: Vec::new(),
         ..service.clone()
     };
-    set_demand(
+    set_requests_and_priority(
         &mut unplaced,
         // The pending pods come after the bound ones, if there are any.
         existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending),
@@ -95,7 +100,7 @@ fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Contex
         _ => (missing, None),
     };
     if !is_job {
-        quota::charge(quotas, charge, allowed);
+        quota::charge_pods(quotas, charge, allowed);
     }
     let Some(cause) = cause else { return };
     let name = &service.name;
@@ -114,7 +119,7 @@ fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Contex
     // service.
     if service.kind == ServiceKind::Daemon {
         service.kind = ServiceKind::Service;
-        add_anti_affinity(service);
+        add_self_anti_affinity(service);
     }
 }
 
@@ -142,7 +147,7 @@ fn note_unknown_classes(
     cx: &mut Context,
 ) {
     for (kind, class) in &next_pod.unknown_classes {
-        let class = short(class);
+        let class = truncate_for_message(class);
         let name = &service.name;
         if *kind == PRIORITY_CLASS && service.priority == 0 {
             cx.ignored.add(format!(
@@ -183,7 +188,7 @@ fn denial_text(denial: &Denial) -> String {
 fn quota_text(quota: &Quota, pod: &QuotaCharge) -> String {
     let Quota { name, resource, .. } = quota;
     let [hard, used, requested] =
-        [quota.hard, quota.used, quota.usage_of(pod)].map(|value| amount(resource, value));
+        [quota.hard, quota.used, quota.usage_of(pod)].map(|value| format_amount(resource, value));
     match quota.container_lacking_resource(pod) {
         Some(_) => format!("the ResourceQuota {name} requires every container to state {resource}"),
         None => {

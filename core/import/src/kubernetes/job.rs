@@ -2,31 +2,32 @@
 
 use super::Context;
 use super::object::Object;
-use super::pod::{ConvertedService, from_spec, read_spec};
-use super::workload::{replica_count, template};
+use super::pod::{ConvertedService, convert_pod_spec, read_spec};
+use super::workload::{convert_pod_template, read_replica_count};
 use crate::defaults;
 use crate::tree::{
-    entries, field, flag, items, note_unused_keys, read, required, text, whole_number,
+    field, list_items, map_entries, note_unused_keys, read_bool, read_optional, read_required,
+    read_string, read_u32,
 };
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
-use switchyard_scenario::{CONTAINERS, RestartPolicy, ServiceKind};
+use switchyard_scenario::{RestartPolicy, SCENARIO_CONTAINERS_MAX, ServiceKind};
 
 /// The API group of Volcano jobs.
-/*>>VOLCANO_GROUP*/ pub const VOLCANO: &str = "batch.volcano.sh";
+pub const VOLCANO_GROUP: &str = "batch.volcano.sh";
 /// The default `backoffLimit` of a Job in Kubernetes.
 const DEFAULT_BACKOFF_LIMIT: u32 = 6;
 
 /// Converts a job-like object to services. Returns `None` for other kinds.
-/*>>convert_job_workload*/ pub fn workload(
+pub fn convert_job_workload(
     object: &Object,
     cx: &mut Context,
 ) -> Result<Option<Vec<ConvertedService>>, ReadError> {
     let converted = match (object.kind.as_str(), object.group.as_str()) {
-        ("Job", VOLCANO) => volcano_job(object, cx)?,
+        ("Job", VOLCANO_GROUP) => volcano_job(object, cx)?,
         ("Job", _) => {
             let name = object.name()?;
-            vec![required(object.node, "spec", |spec| job(name, spec, None, cx))?]
+            vec![read_required(object.node, "spec", |spec| job(name, spec, None, cx))?]
         }
         ("CronJob", _) => vec![cron(object, cx)?],
         ("JobSet", _) => job_set(object, cx)?,
@@ -47,7 +48,7 @@ fn job(
     restart: Option<RestartPolicy>,
     cx: &mut Context,
 ) -> Result<ConvertedService, ReadError> {
-    let mut converted = template(name, spec, cx)?;
+    let mut converted = convert_pod_template(name, spec, cx)?;
     if ["template", "spec", "restartPolicy"].into_iter().try_fold(spec, field).is_none() {
         let missing =
             "\"restartPolicy\" is missing: the pods of a Job are restarted OnFailure or Never";
@@ -60,8 +61,9 @@ fn job(
             "the pods of a Job are restarted OnFailure or Never, not Always",
         ));
     }
-    let parallelism = read(spec, "parallelism", replica_count)?;
-    let completions = read(spec, "completions", replica_count)?.or(parallelism).unwrap_or(1);
+    let parallelism = read_optional(spec, "parallelism", read_replica_count)?;
+    let completions =
+        read_optional(spec, "completions", read_replica_count)?.or(parallelism).unwrap_or(1);
     make_job(&mut converted, completions);
     converted.service.parallelism =
         Some(parallelism.unwrap_or(1)).filter(|parallelism| *parallelism > 0);
@@ -72,7 +74,7 @@ fn job(
     }
     apply_suspend(std::slice::from_mut(&mut converted), spec, cx)?;
     converted.service.backoff_limit = Some(
-        read(spec, "backoffLimit", |value| whole_number(value, u32::MAX))?
+        read_optional(spec, "backoffLimit", |value| read_u32(value, u32::MAX))?
             .unwrap_or(DEFAULT_BACKOFF_LIMIT),
     );
     let used = [
@@ -98,7 +100,7 @@ fn apply_suspend(
     spec: &Node,
     cx: &mut Context,
 ) -> Result<bool, ReadError> {
-    let is_suspended = read(spec, "suspend", flag)?.unwrap_or(false);
+    let is_suspended = read_optional(spec, "suspend", read_bool)?.unwrap_or(false);
     for ConvertedService { service, .. } in parts.iter_mut().filter(|_| is_suspended) {
         service.replicas = 0;
         cx.ignored.add(format!(
@@ -126,11 +128,11 @@ pub fn make_job(converted: &mut ConvertedService, pods: u16) {
 /// Converts a CronJob to a single run of its job.
 fn cron(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let name = object.name()?;
-    required(object.node, "spec", |spec| {
-        let mut converted = required(spec, "jobTemplate", |template| {
-            required(template, "spec", |spec| job(name.clone(), spec, None, cx))
+    read_required(object.node, "spec", |spec| {
+        let mut converted = read_required(spec, "jobTemplate", |template| {
+            read_required(template, "spec", |spec| job(name.clone(), spec, None, cx))
         })?;
-        let schedule = read(spec, "schedule", text)?.unwrap_or_default();
+        let schedule = read_optional(spec, "schedule", read_string)?.unwrap_or_default();
         if !apply_suspend(std::slice::from_mut(&mut converted), spec, cx)?
             && converted.service.replicas > 0
         {
@@ -146,15 +148,19 @@ fn cron(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError
 fn volcano_job(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, ReadError> {
     let name = object.name()?;
     cx.ignored.add(format!("the pods of the Volcano job {name} start one by one, not as a gang"));
-    required(object.node, "spec", |spec| {
-        let class = read(spec, "priorityClassName", text)?.unwrap_or_default();
+    read_required(object.node, "spec", |spec| {
+        let class = read_optional(spec, "priorityClassName", read_string)?.unwrap_or_default();
         let mut converted = Vec::new();
-        for (index, task) in
-            required(spec, "tasks", |tasks| Ok(items(tasks)?.to_vec()))?.iter().enumerate()
+        for (index, task) in read_required(spec, "tasks", |tasks| Ok(list_items(tasks)?.to_vec()))?
+            .iter()
+            .enumerate()
         {
-            let suffix = read(task, "name", text)?.unwrap_or_else(|| format!("task{index}"));
+            let suffix =
+                read_optional(task, "name", read_string)?.unwrap_or_else(|| format!("task{index}"));
             let result = replica_group(format!("{name}-{suffix}"), task, &class, cx);
-            converted.push(result.map_err(|error| error.within_list(index).within("tasks"))?);
+            converted.push(
+                result.map_err(|error| error.with_parent_index(index).with_parent_key("tasks"))?,
+            );
         }
         Ok(converted)
     })
@@ -167,20 +173,21 @@ fn kubeflow_job(
     cx: &mut Context,
 ) -> Result<Option<Vec<ConvertedService>>, ReadError> {
     let Some(spec) = field(object.node, "spec") else { return Ok(None) };
-    let Some(specs) = entries(spec)?.iter().find(|pair| pair.key.ends_with("ReplicaSpecs")) else {
+    let Some(specs) = map_entries(spec)?.iter().find(|pair| pair.key.ends_with("ReplicaSpecs"))
+    else {
         return Ok(None);
     };
     let name = object.name()?;
     let mut converted = Vec::new();
-    for role in entries(&specs.node)? {
+    for role in map_entries(&specs.node)? {
         let result =
             replica_group(format!("{name}-{}", role.key.to_lowercase()), &role.node, "", cx);
-        converted.push(
-            result.map_err(|error| error.within(&role.key).within(&specs.key).within("spec"))?,
-        );
+        converted.push(result.map_err(|error| {
+            error.with_parent_key(&role.key).with_parent_key(&specs.key).with_parent_key("spec")
+        })?);
     }
-    read(spec, "runPolicy", |policy| apply_suspend(&mut converted, policy, cx))
-        .map_err(|error| error.within("spec"))?;
+    read_optional(spec, "runPolicy", |policy| apply_suspend(&mut converted, policy, cx))
+        .map_err(|error| error.with_parent_key("spec"))?;
     Ok(Some(converted))
 }
 
@@ -192,13 +199,13 @@ fn replica_group(
     class: &str,
     cx: &mut Context,
 ) -> Result<ConvertedService, ReadError> {
-    let pods = read(node, "replicas", replica_count)?.unwrap_or(1);
-    let mut converted = required(node, "template", |template| {
+    let pods = read_optional(node, "replicas", read_replica_count)?.unwrap_or(1);
+    let mut converted = read_required(node, "template", |template| {
         let mut spec = read_spec(template, cx)?;
         if spec.priority_class.is_empty() {
             class.clone_into(&mut spec.priority_class);
         }
-        from_spec(name, template, spec, cx)
+        convert_pod_spec(name, template, spec, cx)
     })?;
     make_job(&mut converted, pods);
     Ok(converted)
@@ -207,15 +214,15 @@ fn replica_group(
 /// Converts a JobSet to one service per replicated Job.
 fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, ReadError> {
     let name = object.name()?;
-    required(object.node, "spec", |spec| {
-        let jobs = required(spec, "replicatedJobs", |jobs| Ok(items(jobs)?.to_vec()))?;
+    read_required(object.node, "spec", |spec| {
+        let jobs = read_required(spec, "replicatedJobs", |jobs| Ok(list_items(jobs)?.to_vec()))?;
         let mut converted = Vec::new();
         for (index, entry) in jobs.iter().enumerate() {
             let mut read_entry = || {
-                let suffix = required(entry, "name", text)?;
-                let copies = read(entry, "replicas", replica_count)?.unwrap_or(1);
-                let mut converted = required(entry, "template", |template| {
-                    required(template, "spec", |spec| {
+                let suffix = read_required(entry, "name", read_string)?;
+                let copies = read_optional(entry, "replicas", read_replica_count)?.unwrap_or(1);
+                let mut converted = read_required(entry, "template", |template| {
+                    read_required(template, "spec", |spec| {
                         job(format!("{name}-{suffix}"), spec, Some(RestartPolicy::OnFailure), cx)
                     })
                 })?;
@@ -226,16 +233,16 @@ fn job_set(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, R
                     &mut cx.ignored,
                 )?;
                 let service = &mut converted.service;
-                let max = CONTAINERS as u16;
+                let max = SCENARIO_CONTAINERS_MAX as u16;
                 service.replicas = service.replicas.saturating_mul(copies).min(max);
                 service.parallelism = service
                     .parallelism
                     .map(|parallelism| parallelism.saturating_mul(copies).clamp(1, max));
                 Ok::<_, ReadError>(converted)
             };
-            converted.push(
-                read_entry().map_err(|error| error.within_list(index).within("replicatedJobs"))?,
-            );
+            converted.push(read_entry().map_err(|error| {
+                error.with_parent_index(index).with_parent_key("replicatedJobs")
+            })?);
         }
         apply_suspend(&mut converted, spec, cx)?;
         note_unused_keys(

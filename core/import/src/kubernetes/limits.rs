@@ -2,13 +2,13 @@
 //! then bounds.
 
 use super::admission::{Denial, LimitBound};
-use super::amounts::{Amounts, merge};
+use super::amounts::{PodResources, merge_resources};
 use super::object::Object;
 use super::read_list;
-use super::resource::{amount, format_with_resource};
-use super::value::{quantities, text_at};
-use crate::quantity::quantity;
-use crate::tree::{entries, read, required};
+use super::resource::{format_amount, format_with_resource};
+use super::value::{read_quantities, text_at};
+use crate::quantity::read_quantity;
+use crate::tree::{map_entries, read_optional, read_required};
 use switchyard_algorithms::kube::{Container, Quantities};
 use switchyard_base::yaml::{Node, Pair, ReadError};
 
@@ -33,17 +33,17 @@ impl LimitRangeItem {
     pub fn read_all(object: &Object) -> Result<Vec<Self>, ReadError> {
         let namespace = object.namespace()?;
         let name = object.name()?;
-        let ratio = |pair: &Pair| Ok((pair.key.to_string(), quantity(&pair.node)?));
+        let ratio = |pair: &Pair| Ok((pair.key.to_string(), read_quantity(&pair.node)?));
         let read_item = |node: &Node| {
-            let min = quantities(node, "min")?;
-            let max = quantities(node, "max")?;
+            let min = read_quantities(node, "min")?;
+            let max = read_quantities(node, "max")?;
             let mut defaults =
                 Container { requests: min.clone(), limits: max.clone(), ..Container::default() };
-            defaults.limits.extend(quantities(node, "default")?);
+            defaults.limits.extend(read_quantities(node, "default")?);
             defaults.requests.extend(defaults.limits.clone());
-            defaults.requests.extend(quantities(node, "defaultRequest")?);
-            let ratios = read(node, "maxLimitRequestRatio", |map| {
-                entries(map)?.iter().map(ratio).collect()
+            defaults.requests.extend(read_quantities(node, "defaultRequest")?);
+            let ratios = read_optional(node, "maxLimitRequestRatio", |map| {
+                map_entries(map)?.iter().map(ratio).collect()
             })?;
             let kind = text_at(node, &["type"]).unwrap_or("Container").to_owned();
             let namespace = namespace.clone();
@@ -58,20 +58,20 @@ impl LimitRangeItem {
                 ratios: ratios.unwrap_or_default(),
             })
         };
-        required(object.node, "spec", |spec| read_list(spec, "limits", read_item))
+        read_required(object.node, "spec", |spec| read_list(spec, "limits", read_item))
     }
 
-    pub fn apply_defaults(&self, amounts: &mut Amounts) {
+    pub fn apply_defaults(&self, amounts: &mut PodResources) {
         if self.kind == "Container" {
             amounts.containers.iter_mut().for_each(|container| {
-                merge(&mut container.amounts, &self.defaults, |explicit, _| explicit)
+                merge_resources(&mut container.amounts, &self.defaults, |explicit, _| explicit)
             });
         }
     }
 
     /// Returns the reason why this entry rejects a pod with `amounts`, if any. `total` is the total
     /// for the whole pod.
-    pub fn denial(&self, amounts: &Amounts, total: &Container) -> Option<Denial> {
+    pub fn denial(&self, amounts: &PodResources, total: &Container) -> Option<Denial> {
         match self.kind.as_str() {
             "Container" => amounts.containers.iter().find_map(|container| {
                 self.violation(display_name(&container.name), &container.amounts)
@@ -121,13 +121,13 @@ impl LimitRangeItem {
 
 /// Returns a denial if a container's request exceeds its limit, which can happen when the limit is
 /// a default.
-/*>>request_above_limit_denial*/ pub fn above_limit(amounts: &Amounts) -> Option<Denial> {
+pub fn request_above_limit_denial(amounts: &PodResources) -> Option<Denial> {
     amounts.containers.iter().find_map(|container| {
         let Container { requests, limits, .. } = &container.amounts;
         let (name, limit) =
             limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))?;
         let request = format_with_resource(name, requests[name]);
-        let limit = amount(name, *limit);
+        let limit = format_amount(name, *limit);
         Some(Denial::AboveLimit {
             subject: display_name(&container.name).to_owned(),
             request,

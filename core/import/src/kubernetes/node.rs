@@ -2,27 +2,29 @@
 
 use super::constraints::scenario_taint;
 use super::object::Object;
-use super::placement::taint;
+use super::placement::read_taint;
 use super::pod::scenario_amounts;
-use super::spec::{NOT_READY, UNREACHABLE};
-use super::value::{at, condition, is_condition_true, metadata_labels, quantities};
+use super::spec::{NOT_READY_TAINT, UNREACHABLE_TAINT};
+use super::value::{
+    is_condition_true, metadata_labels, read_quantities, status_condition, value_at,
+};
 use super::{Context, DEFAULT_POD_CAPACITY, ENTRIES_MAX, read_list};
 use crate::defaults;
-use crate::tree::{field, flag, read, text};
-use switchyard_algorithms::kube::{Effect, HOSTNAME, Node, Taint};
+use crate::tree::{field, read_bool, read_optional, read_string};
+use switchyard_algorithms::kube::{Effect, HOSTNAME_LABEL, Node, Taint};
 use switchyard_base::yaml::ReadError;
 use switchyard_scenario::NodeSpec;
 
 /// The taint of a cordoned node, which accepts no new pods.
-/*>>UNSCHEDULABLE_TAINT*/ pub const UNSCHEDULABLE: &str = "node.kubernetes.io/unschedulable";
+pub const UNSCHEDULABLE_TAINT: &str = "node.kubernetes.io/unschedulable";
 
 /// Parses a Node object into the scheduler's type, omitting its images.
 pub fn read_node(object: &Object) -> Result<Node, ReadError> {
     let mut node =
         Node { name: object.name()?, labels: metadata_labels(object.node)?, ..Node::default() };
-    node.labels.entry(HOSTNAME.to_owned()).or_insert_with(|| node.name.clone());
-    let allocatable = read(object.node, "status", |status| {
-        quantities(
+    node.labels.entry(HOSTNAME_LABEL.to_owned()).or_insert_with(|| node.name.clone());
+    let allocatable = read_optional(object.node, "status", |status| {
+        read_quantities(
             status,
             if field(status, "allocatable").is_some() { "allocatable" } else { "capacity" },
         )
@@ -33,16 +35,18 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
             .remove("pods")
             .map_or(DEFAULT_POD_CAPACITY, |pods| u32::try_from(pods).unwrap_or(u32::MAX)),
     );
-    read(object.node, "spec", |spec| {
-        node.taints = read_list(spec, "taints", taint)?;
-        read(spec, "unschedulable", flag).map(|flag| node.unschedulable = flag == Some(true))
+    read_optional(object.node, "spec", |spec| {
+        node.taints = read_list(spec, "taints", read_taint)?;
+        read_optional(spec, "unschedulable", read_bool)
+            .map(|flag| node.unschedulable = flag == Some(true))
     })?;
     // Kubernetes adds these taints within seconds of a cordon or a changed condition, so add them
     // if they are missing.
-    let is_down = !condition(object.node, "Ready").is_none_or(is_condition_true);
-    for (keys, applies) in
-        [(&[UNSCHEDULABLE][..], node.unschedulable), (&[NOT_READY, UNREACHABLE], is_down)]
-    {
+    let is_down = !status_condition(object.node, "Ready").is_none_or(is_condition_true);
+    for (keys, applies) in [
+        (&[UNSCHEDULABLE_TAINT][..], node.unschedulable),
+        (&[NOT_READY_TAINT, UNREACHABLE_TAINT], is_down),
+    ] {
         if applies && !node.taints.iter().any(|taint| keys.contains(&taint.key.as_str())) {
             node.taints.push(Taint {
                 key: keys[0].to_owned(),
@@ -56,22 +60,25 @@ pub fn read_node(object: &Object) -> Result<Node, ReadError> {
 
 /// Converts a Node object to a scenario's `NodeSpec`. Also stores the node in `cx`, since pods
 /// refer to its name and taints.
-/*>>convert_node*/ pub(super) fn node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
+pub(super) fn convert_node(object: &Object, cx: &mut Context) -> Result<NodeSpec, ReadError> {
     let mut node = read_node(object)?;
-    defaults::label_as_kubelet(&mut node.labels);
+    defaults::add_kubelet_labels(&mut node.labels);
     let amounts = scenario_amounts(
         &mut node.allocatable.iter().map(|(name, amount)| (name.as_str(), *amount)),
     );
-    let images = read(object.node, "status", |status| {
-        read_list(status, "images", |image| read_list(image, "names", text))
+    let images = read_optional(object.node, "status", |status| {
+        read_list(status, "images", |image| read_list(image, "names", read_string))
     })?;
     let name = node.name.clone();
     let mut labels = node.labels.clone();
-    if at(object.node, &["metadata", "labels", HOSTNAME]).is_none() {
+    if value_at(object.node, &["metadata", "labels", HOSTNAME_LABEL]).is_none() {
         // The simulator adds this label to every node automatically.
-        labels.remove(HOSTNAME);
+        labels.remove(HOSTNAME_LABEL);
     }
-    if ["allocatable", "capacity"].iter().all(|key| at(object.node, &["status", key]).is_none()) {
+    if ["allocatable", "capacity"]
+        .iter()
+        .all(|key| value_at(object.node, &["status", key]).is_none())
+    {
         cx.ignored.add(format!(
             "the node {name} states no capacity: 4 processors and 16 GiB are assumed"
         ));

@@ -2,8 +2,11 @@
 //! and arrays that generators print.
 
 use super::source;
-use super::value::at;
-use crate::tree::{entries, field, items, read, required, text, unexpected};
+use super::value::value_at;
+use crate::tree::{
+    field, list_items, map_entries, read_optional, read_required, read_string,
+    unexpected_value_error,
+};
 use switchyard_base::yaml::{Node, ReadError, Value};
 
 /// The label that distinguishes the ReplicaSets of a Deployment.
@@ -29,7 +32,7 @@ pub struct Object<'n, 'a> {
 
 /// The identity of an object: namespace, kind and name.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
-/*>>ObjectKey*/ pub struct Key {
+pub struct ObjectKey {
     pub namespace: String,
     pub kind: String,
     pub name: String,
@@ -37,36 +40,41 @@ pub struct Object<'n, 'a> {
 
 impl Object<'_, '_> {
     /// Prefixes the path of `error` with this object's path in the file.
-    /*>>locate_error*/ pub fn locate(&self, error: ReadError) -> ReadError {
+    pub fn locate_error(&self, error: ReadError) -> ReadError {
         locate(&self.path, error)
     }
 
     /// Returns the object's name, or else its `generateName` prefix. One of the two is required.
     pub fn name(&self) -> Result<String, ReadError> {
-        let name =
-            required(self.node, "metadata", |metadata| match read(metadata, "name", text)? {
+        let name = read_required(self.node, "metadata", |metadata| {
+            match read_optional(metadata, "name", read_string)? {
                 Some(name) => Ok(Some(name)),
-                None => Ok(read(metadata, "generateName", text)?
+                None => Ok(read_optional(metadata, "generateName", read_string)?
                     .map(|start| start.trim_end_matches('-').to_owned())),
-            })?;
+            }
+        })?;
         let name = name.filter(|name| !name.is_empty());
-        name.ok_or_else(|| ReadError::at(self.node.mark, "\"name\" is missing").within("metadata"))
+        name.ok_or_else(|| {
+            ReadError::at(self.node.mark, "\"name\" is missing").with_parent_key("metadata")
+        })
     }
 
     pub fn namespace(&self) -> Result<String, ReadError> {
-        let declared = read(self.node, "metadata", |metadata| read(metadata, "namespace", text))?;
+        let declared = read_optional(self.node, "metadata", |metadata| {
+            read_optional(metadata, "namespace", read_string)
+        })?;
         Ok(declared
             .flatten()
             .filter(|name| !name.is_empty())
             .unwrap_or_else(|| "default".to_owned()))
     }
 
-    pub fn key(&self) -> Result<Key, ReadError> {
-        Ok(Key { namespace: self.namespace()?, kind: self.kind.clone(), name: self.name()? })
+    pub fn key(&self) -> Result<ObjectKey, ReadError> {
+        Ok(ObjectKey { namespace: self.namespace()?, kind: self.kind.clone(), name: self.name()? })
     }
 
     /// Returns the key of the object's controller, from `ownerReferences`.
-    pub fn owner(&self) -> Result<Option<Key>, ReadError> {
+    pub fn owner(&self) -> Result<Option<ObjectKey>, ReadError> {
         let Some(owners) =
             field(self.node, "metadata").and_then(|metadata| field(metadata, "ownerReferences"))
         else {
@@ -75,25 +83,26 @@ impl Object<'_, '_> {
         let is_controller = |owner: &&Node| {
             field(owner, "controller").is_some_and(|flag| matches!(flag.value, Value::Bool(true)))
         };
-        let Some(owner) = items(owners)?.iter().find(is_controller) else { return Ok(None) };
+        let Some(owner) = list_items(owners)?.iter().find(is_controller) else { return Ok(None) };
         let key = |owner| {
-            Ok(Key {
+            Ok(ObjectKey {
                 namespace: self.namespace()?,
-                kind: required(owner, "kind", text)?,
-                name: required(owner, "name", text)?,
+                kind: read_required(owner, "kind", read_string)?,
+                name: read_required(owner, "name", read_string)?,
             })
         };
-        key(owner)
-            .map(Some)
-            .map_err(|error: ReadError| error.within("ownerReferences").within("metadata"))
+        key(owner).map(Some).map_err(|error: ReadError| {
+            error.with_parent_key("ownerReferences").with_parent_key("metadata")
+        })
     }
 
     /// Returns the Deployment of a pod whose `owner` is a ReplicaSet. A ReplicaSet's name is its
     /// Deployment's name plus the template hash.
-    pub fn deployment(&self, owner: &Key) -> Option<Key> {
-        let hash = text(at(self.node, &["metadata", "labels", REVISION_LABEL])?).ok()?;
+    pub fn deployment(&self, owner: &ObjectKey) -> Option<ObjectKey> {
+        let hash =
+            read_string(value_at(self.node, &["metadata", "labels", REVISION_LABEL])?).ok()?;
         let name = owner.name.strip_suffix(&hash)?.strip_suffix('-')?;
-        (owner.kind == "ReplicaSet").then(|| Key {
+        (owner.kind == "ReplicaSet").then(|| ObjectKey {
             kind: "Deployment".to_owned(),
             name: name.to_owned(),
             namespace: owner.namespace.clone(),
@@ -102,7 +111,7 @@ impl Object<'_, '_> {
 }
 
 /// Returns all objects in `documents`.
-/*>>find_objects*/ pub fn objects<'n, 'a>(documents: &'n [Node<'a>]) -> Result<Vec<Object<'n, 'a>>, ReadError> {
+pub fn find_objects<'n, 'a>(documents: &'n [Node<'a>]) -> Result<Vec<Object<'n, 'a>>, ReadError> {
     let mut found = Vec::new();
     for (index, document) in documents.iter().enumerate() {
         let mut path =
@@ -114,7 +123,7 @@ impl Object<'_, '_> {
 }
 
 fn locate(path: &[String], error: ReadError) -> ReadError {
-    path.iter().rev().fold(error, |error, step| error.within(step))
+    path.iter().rev().fold(error, |error, step| error.with_parent_key(step))
 }
 
 /// Adds the object `node`, or all objects that it contains, to `found`. `kind` is the default for
@@ -130,8 +139,10 @@ fn add<'n, 'a>(
         return Err(ReadError::at(node.mark, "Lists are nested too deeply"));
     }
     let mut add_items = |list: &'n Node<'a>, kind: Option<&str>, path: &mut Vec<String>| {
-        for (index, item) in
-            items(list)?.iter().enumerate().filter(|(_, item)| !matches!(item.value, Value::Null))
+        for (index, item) in list_items(list)?
+            .iter()
+            .enumerate()
+            .filter(|(_, item)| !matches!(item.value, Value::Null))
         {
             path.push(index.to_string());
             add(item, kind, path, depth + 1, found)?;
@@ -142,9 +153,9 @@ fn add<'n, 'a>(
     match &node.value {
         Value::List(_) => return add_items(node, kind, path),
         Value::Map(_) => {}
-        _ => return Err(unexpected(node, "an object with its kind")),
+        _ => return Err(unexpected_value_error(node, "an object with its kind")),
     }
-    let declared = read(node, "kind", text)?;
+    let declared = read_optional(node, "kind", read_string)?;
     let Some(kind) = declared.or_else(|| kind.map(str::to_owned)) else {
         return add_named(node, path, depth, found);
     };
@@ -160,7 +171,7 @@ fn add<'n, 'a>(
         path.pop();
         return Ok(());
     }
-    let version = read(node, "apiVersion", text)?.unwrap_or_default();
+    let version = read_optional(node, "apiVersion", read_string)?.unwrap_or_default();
     let group = version.split_once('/').map_or("", |(group, _)| group).to_owned();
     found.push(Object { node, kind, group, path: path.clone() });
     Ok(())
@@ -173,7 +184,7 @@ fn add_named<'n, 'a>(
     depth: usize,
     found: &mut Vec<Object<'n, 'a>>,
 ) -> Result<(), ReadError> {
-    let pairs = entries(node)?;
+    let pairs = map_entries(node)?;
     let has_objects = |node: &Node| match &node.value {
         Value::Map(_) => node.get("kind").is_some(),
         Value::List(items) => {
@@ -183,7 +194,7 @@ fn add_named<'n, 'a>(
     };
     if pairs.is_empty() || !pairs.iter().all(|pair| has_objects(&pair.node)) {
         let missing = || ReadError::at(node.mark, "\"kind\" is missing");
-        return Err(source::explain_map(node).unwrap_or_else(missing));
+        return Err(source::unrendered_source_error(node).unwrap_or_else(missing));
     }
     for pair in pairs {
         path.push(pair.key.to_string());

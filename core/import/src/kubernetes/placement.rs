@@ -3,7 +3,9 @@
 
 use super::read_list;
 use super::value::{list_at, text_at, to_read_error};
-use crate::tree::{labels, one_of, read, required, text, whole_number};
+use crate::tree::{
+    read_choice, read_label_map, read_optional, read_required, read_string, read_u32,
+};
 use switchyard_algorithms::kube::{
     Effect, NodePolicy, NodeTerm, Operator, PodTemplate, PodTerm, Requirement, Selector,
     SpreadConstraint, Taint, Toleration, TolerationOperator, Weighted, WhenUnsatisfiable,
@@ -14,14 +16,14 @@ pub const REQUIRED_AFFINITY: &str = "requiredDuringSchedulingIgnoredDuringExecut
 pub const PREFERRED_AFFINITY: &str = "preferredDuringSchedulingIgnoredDuringExecution";
 
 /// Returns a pod template that holds only the scheduling constraints of `spec`.
-/*>>read_scheduling_constraints*/ pub(super) fn constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
+pub(super) fn read_scheduling_constraints(spec: &Node) -> Result<PodTemplate, ReadError> {
     let mut pod = PodTemplate {
-        node_selector: read(spec, "nodeSelector", labels)?.unwrap_or_default(),
-        tolerations: tolerations(spec)?,
+        node_selector: read_optional(spec, "nodeSelector", read_label_map)?.unwrap_or_default(),
+        tolerations: read_tolerations(spec)?,
         spread: read_list(spec, "topologySpreadConstraints", spread)?,
         ..PodTemplate::default()
     };
-    read(spec, "affinity", |affinity| {
+    read_optional(spec, "affinity", |affinity| {
         let terms = |rules: &Node| {
             Ok((
                 read_list(rules, REQUIRED_AFFINITY, pod_term)?,
@@ -29,11 +31,11 @@ pub const PREFERRED_AFFINITY: &str = "preferredDuringSchedulingIgnoredDuringExec
             ))
         };
         (pod.affinity, pod.preferred_affinity) =
-            read(affinity, "podAffinity", terms)?.unwrap_or_default();
+            read_optional(affinity, "podAffinity", terms)?.unwrap_or_default();
         (pod.anti_affinity, pod.preferred_anti_affinity) =
-            read(affinity, "podAntiAffinity", terms)?.unwrap_or_default();
-        read(affinity, "nodeAffinity", |nodes| {
-            pod.node_affinity.required = read(nodes, REQUIRED_AFFINITY, node_terms)?;
+            read_optional(affinity, "podAntiAffinity", terms)?.unwrap_or_default();
+        read_optional(affinity, "nodeAffinity", |nodes| {
+            pod.node_affinity.required = read_optional(nodes, REQUIRED_AFFINITY, read_node_terms)?;
             pod.node_affinity.preferred = preferred(nodes, "preference", node_term)?;
             Ok(())
         })
@@ -41,7 +43,7 @@ pub const PREFERRED_AFFINITY: &str = "preferredDuringSchedulingIgnoredDuringExec
     Ok(pod)
 }
 
-/*>>read_label_selector*/ pub fn selector(node: &Node) -> Result<Selector, ReadError> {
+pub fn read_label_selector(node: &Node) -> Result<Selector, ReadError> {
     selector_without(node, &|_| false)
 }
 
@@ -53,14 +55,14 @@ fn pod_selector(term: &Node) -> Result<Option<Selector>, ReadError> {
             .iter()
             .any(|key| text_at(key, &[]) == text_at(expression, &["key"]))
     };
-    read(term, "labelSelector", |node| selector_without(node, &is_merged))
+    read_optional(term, "labelSelector", |node| selector_without(node, &is_merged))
 }
 
 fn selector_without(
     node: &Node,
     is_dropped: &dyn Fn(&Node) -> bool,
 ) -> Result<Selector, ReadError> {
-    let exact = read(node, "matchLabels", labels)?.unwrap_or_default();
+    let exact = read_optional(node, "matchLabels", read_label_map)?.unwrap_or_default();
     let exact = exact.into_iter().map(|(key, value)| Requirement::equals(key, value));
     let others = read_list(node, "matchExpressions", |expression| {
         Ok(Some(requirement(expression)?).filter(|_| !is_dropped(expression)))
@@ -69,9 +71,9 @@ fn selector_without(
 }
 
 fn requirement(node: &Node) -> Result<Requirement, ReadError> {
-    let operator = required(node, "operator", |value| one_of(value, &Operator::ALL))?;
-    let values = read_list(node, "values", text)?;
-    let invalid = |message: &str| Err(ReadError::at(node.mark, message).within("values"));
+    let operator = read_required(node, "operator", |value| read_choice(value, &Operator::ALL))?;
+    let values = read_list(node, "values", read_string)?;
+    let invalid = |message: &str| Err(ReadError::at(node.mark, message).with_parent_key("values"));
     match operator {
         Operator::In | Operator::NotIn if values.is_empty() => {
             invalid("expected at least one value")
@@ -82,18 +84,18 @@ fn requirement(node: &Node) -> Result<Requirement, ReadError> {
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
             invalid("expected one whole number, in quotes")
         }
-        _ => Requirement::new(required(node, "key", text)?, operator, values)
-            .map_err(|error| to_read_error(error).or_at(node.mark)),
+        _ => Requirement::new(read_required(node, "key", read_string)?, operator, values)
+            .map_err(|error| to_read_error(error).with_fallback_position(node.mark)),
     }
 }
 
-/*>>read_node_terms*/ pub fn node_terms(node: &Node) -> Result<Vec<NodeTerm>, ReadError> {
+pub fn read_node_terms(node: &Node) -> Result<Vec<NodeTerm>, ReadError> {
     read_list(node, "nodeSelectorTerms", node_term)
 }
 
 fn node_term(node: &Node) -> Result<NodeTerm, ReadError> {
     Ok(NodeTerm {
-        labels: selector(node)?,
+        labels: read_label_selector(node)?,
         fields: read_list(node, "matchFields", requirement)?.into_iter().collect(),
     })
 }
@@ -101,11 +103,11 @@ fn node_term(node: &Node) -> Result<NodeTerm, ReadError> {
 fn pod_term(node: &Node) -> Result<PodTerm, ReadError> {
     Ok(PodTerm {
         selector: pod_selector(node)?,
-        topology_key: required(node, "topologyKey", text)?,
-        namespaces: read_list(node, "namespaces", text)?,
-        namespace_selector: read(node, "namespaceSelector", selector)?,
-        match_label_keys: read_list(node, "matchLabelKeys", text)?,
-        mismatch_label_keys: read_list(node, "mismatchLabelKeys", text)?,
+        topology_key: read_required(node, "topologyKey", read_string)?,
+        namespaces: read_list(node, "namespaces", read_string)?,
+        namespace_selector: read_optional(node, "namespaceSelector", read_label_selector)?,
+        match_label_keys: read_list(node, "matchLabelKeys", read_string)?,
+        mismatch_label_keys: read_list(node, "mismatchLabelKeys", read_string)?,
     })
 }
 
@@ -117,8 +119,8 @@ fn preferred<T>(
     read_list(node, PREFERRED_AFFINITY, |entry| {
         Ok(Weighted {
             // Kubernetes allows weights up to 100.
-            weight: required(entry, "weight", |value| whole_number(value, 100))? as i32,
-            term: required(entry, key, term)?,
+            weight: read_required(entry, "weight", |value| read_u32(value, 100))? as i32,
+            term: read_required(entry, key, term)?,
         })
     })
 }
@@ -129,48 +131,51 @@ fn spread(node: &Node) -> Result<SpreadConstraint, ReadError> {
         ("ScheduleAnyway", WhenUnsatisfiable::ScheduleAnyway),
     ];
     let policy = |key| {
-        read(node, key, |value| {
-            one_of(value, &[("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)])
+        read_optional(node, key, |value| {
+            read_choice(value, &[("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)])
         })
     };
     Ok(SpreadConstraint {
-        max_skew: required(node, "maxSkew", |value| whole_number(value, u32::MAX))?,
-        topology_key: required(node, "topologyKey", text)?,
-        when_unsatisfiable: read(node, "whenUnsatisfiable", |value| one_of(value, &actions))?
-            .unwrap_or_default(),
+        max_skew: read_required(node, "maxSkew", |value| read_u32(value, u32::MAX))?,
+        topology_key: read_required(node, "topologyKey", read_string)?,
+        when_unsatisfiable: read_optional(node, "whenUnsatisfiable", |value| {
+            read_choice(value, &actions)
+        })?
+        .unwrap_or_default(),
         selector: pod_selector(node)?,
-        min_domains: read(node, "minDomains", |value| whole_number(value, u32::MAX))?,
+        min_domains: read_optional(node, "minDomains", |value| read_u32(value, u32::MAX))?,
         node_affinity_policy: policy("nodeAffinityPolicy")?.unwrap_or(NodePolicy::Honor),
         node_taints_policy: policy("nodeTaintsPolicy")?.unwrap_or(NodePolicy::Ignore),
-        match_label_keys: read_list(node, "matchLabelKeys", text)?,
+        match_label_keys: read_list(node, "matchLabelKeys", read_string)?,
         optional: false,
     })
 }
 
-/*>>read_tolerations*/ pub(super) fn tolerations(node: &Node) -> Result<Vec<Toleration>, ReadError> {
+pub(super) fn read_tolerations(node: &Node) -> Result<Vec<Toleration>, ReadError> {
     read_list(node, "tolerations", toleration)
 }
 
 fn toleration(node: &Node) -> Result<Toleration, ReadError> {
     use TolerationOperator::{Equal, Exists, Gt, Lt};
     let operators = [("Equal", Equal), ("Exists", Exists), ("Lt", Lt), ("Gt", Gt), ("", Equal)];
-    let effect = |value: &Node| one_of(value, &Effect::ALL);
+    let effect = |value: &Node| read_choice(value, &Effect::ALL);
     Ok(Toleration {
-        key: read(node, "key", text)?.unwrap_or_default(),
-        operator: read(node, "operator", |value| one_of(value, &operators))?.unwrap_or_default(),
-        value: read(node, "value", text)?.unwrap_or_default(),
+        key: read_optional(node, "key", read_string)?.unwrap_or_default(),
+        operator: read_optional(node, "operator", |value| read_choice(value, &operators))?
+            .unwrap_or_default(),
+        value: read_optional(node, "value", read_string)?.unwrap_or_default(),
         effect: if text_at(node, &["effect"]) == Some("") {
             None
         } else {
-            read(node, "effect", effect)?
+            read_optional(node, "effect", effect)?
         },
     })
 }
 
-/*>>read_taint*/ pub(super) fn taint(node: &Node) -> Result<Taint, ReadError> {
+pub(super) fn read_taint(node: &Node) -> Result<Taint, ReadError> {
     Ok(Taint {
-        key: required(node, "key", text)?,
-        value: read(node, "value", text)?.unwrap_or_default(),
-        effect: required(node, "effect", |value| one_of(value, &Effect::ALL))?,
+        key: read_required(node, "key", read_string)?,
+        value: read_optional(node, "value", read_string)?.unwrap_or_default(),
+        effect: read_required(node, "effect", |value| read_choice(value, &Effect::ALL))?,
     })
 }

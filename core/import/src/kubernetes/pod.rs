@@ -2,14 +2,14 @@
 
 use super::admission::{AdmittedPod, PodStage};
 use super::placement::{PREFERRED_AFFINITY, REQUIRED_AFFINITY};
-use super::probe::{probes, slowest};
-use super::resource::amount;
+use super::probe::{read_probes, slowest_probe};
+use super::resource::format_amount;
 use super::spec::{PodSpec, require_node};
-use super::value::{at, condition, is_condition_true, list_at, text_at};
+use super::value::{is_condition_true, list_at, status_condition, text_at, value_at};
 use super::{Context, constraints};
 use crate::defaults;
 use crate::quantity::MEBIBYTE;
-use crate::tree::{field, note_unused_keys, one_of, read, required};
+use crate::tree::{field, note_unused_keys, read_choice, read_optional, read_required};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{Amounts, EvictionDelay, Image, Restart, RestartPolicy, ServiceSpec};
@@ -21,14 +21,15 @@ pub struct ConvertedService {
     pub spec: PodSpec,
     /// The admission result for the next pod that the workload would create.
     pub next_pod: AdmittedPod,
-    /// The pods that already exist, as pairs of a representative pod and a count. Bound pods come before pending ones.
+    /// The pods that already exist, as pairs of a representative pod and a count. Bound pods come
+    /// before pending ones.
     pub existing_pods: Vec<(AdmittedPod, usize)>,
     /// Whether a scheduling gate or a volume prevents the pods from being scheduled.
-    /*>>is_scheduling_blocked*/ pub is_held: bool,
+    pub is_scheduling_blocked: bool,
 }
 
 /// Pod keys that are not reported as unused, because they are read or do not affect scheduling.
-/*>>POD_KEYS*/ const KEYS: &[&str] = &[
+const POD_KEYS: &[&str] = &[
     "affinity",
     "automountServiceAccountToken",
     "containers",
@@ -118,13 +119,18 @@ const LIST_KEYS: [(&str, &str, &[&str]); 4] = [
 ];
 
 /// Converts a Pod or pod template to a service. `node` is the map that contains `spec`.
-/*>>convert_pod*/ pub fn pod(name: String, node: &Node, cx: &mut Context) -> Result<ConvertedService, ReadError> {
-    from_spec(name, node, read_spec(node, cx)?, cx)
+pub fn convert_pod(
+    name: String,
+    node: &Node,
+    cx: &mut Context,
+) -> Result<ConvertedService, ReadError> {
+    convert_pod_spec(name, node, read_spec(node, cx)?, cx)
 }
 
 pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
-    let mut spec = PodSpec::read(node, cx.namespace.clone(), &mut |error| cx.leave_out(error))?;
-    spec.amounts.resize(node).or_else(|error| cx.leave_out(error))?;
+    let mut spec =
+        PodSpec::read(node, cx.namespace.clone(), &mut |error| cx.note_unreadable(error))?;
+    spec.amounts.resize(node).or_else(|error| cx.note_unreadable(error))?;
     let has_claim = |volume: &Node| {
         ["persistentVolumeClaim", "ephemeral"].iter().any(|key| field(volume, key).is_some())
     };
@@ -135,7 +141,7 @@ pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
 }
 
 /// Converts `spec`, which was parsed from `node`, to a service.
-/*>>convert_pod_spec*/ pub fn from_spec(
+pub fn convert_pod_spec(
     name: String,
     node: &Node,
     spec: PodSpec,
@@ -147,16 +153,22 @@ pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
     if let Some(node) = spec.node_name.as_ref().filter(|_| spec.was_admitted) {
         require_node(&mut next_pod.template, node);
     }
-    let mut service = required(node, "spec", |node| service(name, node, &spec, cx))?;
-    set_demand(&mut service, &next_pod);
+    let mut service = read_required(node, "spec", |node| service(name, node, &spec, cx))?;
+    set_requests_and_priority(&mut service, &next_pod);
     constraints::apply(&mut service, &spec, &next_pod.template, cx);
-    Ok(ConvertedService { service, spec, next_pod, existing_pods: Vec::new(), is_held: false })
+    Ok(ConvertedService {
+        service,
+        spec,
+        next_pod,
+        existing_pods: Vec::new(),
+        is_scheduling_blocked: false,
+    })
 }
 
 /// Returns whether a pending Pod waits for something that is not simulated: a scheduling gate, or a
 /// volume mentioned in the scheduler's message.
-/*>>is_scheduling_blocked*/ pub fn is_held(pod: &Node) -> bool {
-    let message = condition(pod, "PodScheduled")
+pub fn is_scheduling_blocked(pod: &Node) -> bool {
+    let message = status_condition(pod, "PodScheduled")
         .filter(|scheduled| !is_condition_true(scheduled))
         .and_then(|scheduled| text_at(scheduled, &["message"]));
     !list_at(pod, &["spec", "schedulingGates"]).is_empty()
@@ -164,7 +176,7 @@ pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
 }
 
 /// Copies the requests, priority and preemption policy of `pod` to `service`.
-/*>>set_requests_and_priority*/ pub fn set_demand(service: &mut ServiceSpec, pod: &AdmittedPod) {
+pub fn set_requests_and_priority(service: &mut ServiceSpec, pod: &AdmittedPod) {
     service.requests = scenario_amounts(&mut pod.charge.requests());
     service.priority = pod.template.priority;
     service.preempts = !pod.template.never_preempts;
@@ -195,9 +207,8 @@ fn service(
 ) -> Result<ServiceSpec, ReadError> {
     let containers = list_at(node, &["containers"]).len();
     if containers == 0 {
-        return Err(
-            ReadError::at(node.mark, "a pod has at least one container").within("containers")
-        );
+        return Err(ReadError::at(node.mark, "a pod has at least one container")
+            .with_parent_key("containers"));
     }
     check_limits(node, spec)?;
     note_ignored(&name, node, spec, cx)?;
@@ -206,7 +217,7 @@ fn service(
         ("OnFailure", RestartPolicy::OnFailure),
         ("Never", RestartPolicy::Never),
     ];
-    let policy = read(node, "restartPolicy", |value| one_of(value, &policies))?
+    let policy = read_optional(node, "restartPolicy", |value| read_choice(value, &policies))?
         .unwrap_or(RestartPolicy::Always);
     let after = |seconds: u32| EvictionDelay::After(Duration::from_secs(seconds.into()));
     Ok(ServiceSpec {
@@ -217,9 +228,9 @@ fn service(
             name: spec.amounts.containers[0].amounts.image.clone(),
             size: defaults::IMAGE_MB * containers as f64,
         },
-        startup: slowest(probes(node, "startupProbe")?),
-        liveness: probes(node, "livenessProbe")?.into_iter().next(),
-        readiness: slowest(probes(node, "readinessProbe")?),
+        startup: slowest_probe(read_probes(node, "startupProbe")?),
+        liveness: read_probes(node, "livenessProbe")?.into_iter().next(),
+        readiness: slowest_probe(read_probes(node, "readinessProbe")?),
         // A kubelet restarts a container immediately, and then after 10 s, 20 s, ... 300 s.
         restart: Restart {
             policy: Some(policy),
@@ -246,16 +257,17 @@ fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
         if let Some((name, limit)) =
             parsed.amounts.limits.iter().find(|(name, limit)| requests.get(*name) > Some(limit))
         {
-            let request = amount(name, requests[name]);
-            let limit = amount(name, *limit);
-            let mark = at(container, &["resources", "requests", name]).unwrap_or(container).mark;
+            let request = format_amount(name, requests[name]);
+            let limit = format_amount(name, *limit);
+            let mark =
+                value_at(container, &["resources", "requests", name]).unwrap_or(container).mark;
             let error = ReadError::at(mark, format!("{request} is more than its limit of {limit}"));
             return Err(error
-                .within(name)
-                .within("requests")
-                .within("resources")
-                .within_list(index)
-                .within(key));
+                .with_parent_key(name)
+                .with_parent_key("requests")
+                .with_parent_key("resources")
+                .with_parent_index(index)
+                .with_parent_key(key));
         }
     }
     Ok(())
@@ -280,7 +292,7 @@ fn note_ignored(
     if spec.scheduler.is_some() {
         ignored.add("every pod is placed by the rules of the default scheduler");
     }
-    note_unused_keys(node, KEYS, "a pod", ignored)?;
+    note_unused_keys(node, POD_KEYS, "a pod", ignored)?;
     for (key, description, used) in LIST_KEYS {
         list_at(node, &[key])
             .iter()

@@ -1,32 +1,33 @@
 //! Probes of a pod's containers. A service has one container, so it gets one probe of each kind.
 
 use super::read_list;
-use crate::tree::{read, whole_number};
+use crate::tree::{read_optional, read_u32};
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::Health;
 
 /// Returns the probes under `key` in the containers of a pod's `spec`.
-/*>>read_probes*/ pub fn probes(spec: &Node, key: &str) -> Result<Vec<Health>, ReadError> {
-    Ok(read_list(spec, "containers", |container| read(container, key, probe))?
+pub fn read_probes(spec: &Node, key: &str) -> Result<Vec<Health>, ReadError> {
+    Ok(read_list(spec, "containers", |container| read_optional(container, key, probe))?
         .into_iter()
         .flatten()
         .collect())
 }
 
 /// Returns the probe that passes last, since a pod is ready only when all its containers are.
-/*>>slowest_probe*/ pub fn slowest(probes: Vec<Health>) -> Option<Health> {
+pub fn slowest_probe(probes: Vec<Health>) -> Option<Health> {
     let time = |check: &Health| {
         check.delay.unwrap_or_default().0 + check.interval.0 * u64::from(check.successes - 1)
     };
     probes.into_iter().max_by_key(time)
 }
 
-/// Parses a probe. Fields that are absent or 0 get the defaults of Kubernetes. The first check runs after the initial delay.
+/// Parses a probe. Fields that are absent or 0 get the defaults of Kubernetes. The first check runs
+/// after the initial delay.
 fn probe(probe: &Node) -> Result<Health, ReadError> {
     let number = |key: &str, default: u32| {
         Ok::<_, ReadError>(
-            read(probe, key, |value| whole_number(value, 1_000_000_000))?
+            read_optional(probe, key, |value| read_u32(value, 1_000_000_000))?
                 .filter(|number| *number > 0)
                 .unwrap_or(default),
         )

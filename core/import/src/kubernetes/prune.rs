@@ -1,7 +1,8 @@
 //! Prunes large cluster dumps. Fields that do not affect placement make up more than half of
 //! `kubectl` output, and most of the parsing time.
 
-/// Keys whose values are not needed. The container statuses are an exception while a pod is being resized.
+/// Keys whose values are not needed. The container statuses are an exception while a pod is being
+/// resized.
 const UNREAD_KEYS: [&str; 14] = [
     "addresses",
     "args",

@@ -1,11 +1,11 @@
 //! Resource quotas: a pod that would exceed one is not created, so the scheduler never sees it.
 
-use super::amounts::{Amounts, merge};
+use super::amounts::{PodResources, merge_resources};
 use super::object::Object;
 use super::read_list;
 use super::spec::PodSpec;
-use super::value::{at, list_at, quantities, to_read_error};
-use crate::tree::{one_of, read, required, text};
+use super::value::{list_at, read_quantities, to_read_error, value_at};
+use crate::tree::{read_choice, read_optional, read_required, read_string};
 use switchyard_algorithms::kube::{
     Container, Labels, Operator, PodTemplate, Quantities, Requirement, Selector,
 };
@@ -47,7 +47,7 @@ impl QuotaCharge {
     pub(super) fn new(
         spec: &PodSpec,
         pod: &PodTemplate,
-        amounts: &Amounts,
+        amounts: &PodResources,
         mut total: Container,
     ) -> Self {
         let mut charge = Self { namespace: pod.namespace.clone(), ..Self::default() };
@@ -99,7 +99,7 @@ impl QuotaCharge {
             image: String::new(),
         };
         overhead.limits.retain(|name, _| total.limits.contains_key(name));
-        merge(&mut total, &overhead, i64::saturating_add);
+        merge_resources(&mut total, &overhead, i64::saturating_add);
         let requests =
             total.requests.into_iter().map(|(name, amount)| (format!("requests.{name}"), amount));
         let limits =
@@ -141,7 +141,8 @@ impl Quota {
     }
 }
 
-/// Returns the quota that admits the fewest further copies of `pod`, and that number. Returns `None` if no quota limits the pod.
+/// Returns the quota that admits the fewest further copies of `pod`, and that number. Returns
+/// `None` if no quota limits the pod.
 pub fn tightest_quota<'a>(quotas: &'a [Quota], pod: &QuotaCharge) -> Option<(&'a Quota, i64)> {
     let with_headroom = |quota: &'a Quota| match quota.requested_by(pod) {
         Some(requested) => Some((quota, (quota.hard - quota.used).max(0).checked_div(requested)?)),
@@ -160,7 +161,7 @@ pub fn refusing_quota<'a>(quotas: &'a [Quota], pod: &QuotaCharge) -> Option<&'a 
 }
 
 /// Charges the matching quotas for `pods` copies of `pod`. A negative count releases them.
-/*>>charge_pods*/ pub fn charge(quotas: &mut [Quota], pod: &QuotaCharge, pods: i64) {
+pub fn charge_pods(quotas: &mut [Quota], pod: &QuotaCharge, pods: i64) {
     for quota in quotas.iter_mut().filter(|quota| quota.covers(pod)) {
         quota.used = quota.used.saturating_add(pods.saturating_mul(quota.usage_of(pod))).max(0);
     }
@@ -175,7 +176,7 @@ pub fn charge_existing<'a>(
 ) {
     let reported: Vec<i64> =
         quotas.iter_mut().map(|quota| std::mem::take(&mut quota.used)).collect();
-    existing.for_each(|(pod, pods)| charge(quotas, pod, pods));
+    existing.for_each(|(pod, pods)| charge_pods(quotas, pod, pods));
     quotas
         .iter_mut()
         .zip(reported)
@@ -185,25 +186,26 @@ pub fn charge_existing<'a>(
 /// Returns whether the quota has an empty `scopeSelector`. Share links from Switchyard's second
 /// release omit the selector's content.
 pub fn has_unknown_scopes(quota: &Node) -> bool {
-    at(quota, &["spec", "scopeSelector"])
+    value_at(quota, &["spec", "scopeSelector"])
         .is_some_and(|selector| list_at(selector, &["matchExpressions"]).is_empty())
 }
 
 fn scopes(spec: &Node) -> Result<Selector, ReadError> {
     let named = |node: &Node| {
-        Requirement::new(text(node)?, Operator::Exists, Vec::new()).map_err(to_read_error)
+        Requirement::new(read_string(node)?, Operator::Exists, Vec::new()).map_err(to_read_error)
     };
     let expression = |node: &Node| {
-        let operator = required(node, "operator", |value| one_of(value, &Operator::ALL))?;
+        let operator = read_required(node, "operator", |value| read_choice(value, &Operator::ALL))?;
         Requirement::new(
-            required(node, "scopeName", text)?,
+            read_required(node, "scopeName", read_string)?,
             operator,
-            read_list(node, "values", text)?,
+            read_list(node, "values", read_string)?,
         )
         .map_err(to_read_error)
     };
-    let selected =
-        read(spec, "scopeSelector", |node| read_list(node, "matchExpressions", expression))?;
+    let selected = read_optional(spec, "scopeSelector", |node| {
+        read_list(node, "matchExpressions", expression)
+    })?;
     Ok(read_list(spec, "scopes", named)?
         .into_iter()
         .chain(selected.into_iter().flatten())
@@ -211,13 +213,14 @@ fn scopes(spec: &Node) -> Result<Selector, ReadError> {
 }
 
 /// Parses a ResourceQuota into one `Quota` per resource, each with the usage from its status.
-/*>>read_quotas*/ pub fn quotas(object: &Object) -> Result<Vec<Quota>, ReadError> {
+pub fn read_quotas(object: &Object) -> Result<Vec<Quota>, ReadError> {
     let namespace = object.namespace()?;
     let name = object.name()?;
-    let hard = read(object.node, "spec", |spec| quantities(spec, "hard"))?.unwrap_or_default();
-    let used =
-        read(object.node, "status", |status| quantities(status, "used"))?.unwrap_or_default();
-    let scopes = read(object.node, "spec", scopes)?.unwrap_or_default();
+    let hard = read_optional(object.node, "spec", |spec| read_quantities(spec, "hard"))?
+        .unwrap_or_default();
+    let used = read_optional(object.node, "status", |status| read_quantities(status, "used"))?
+        .unwrap_or_default();
+    let scopes = read_optional(object.node, "spec", scopes)?.unwrap_or_default();
     let to_quota = |(key, hard): (String, i64)| Quota {
         namespace: namespace.clone(),
         name: name.clone(),

@@ -19,7 +19,7 @@ pub fn is_bytes(resource: &str) -> bool {
 
 /// Formats an amount in manifest notation: `1.6`, `183m`, `512Mi`, `3.5Gi`. Rounds towards zero, so
 /// that free capacity is never overstated.
-/*>>format_amount*/ pub fn amount(resource: &str, value: i64) -> String {
+pub fn format_amount(resource: &str, value: i64) -> String {
     let (unit, suffix, steps_per_unit) = match value {
         _ if is_cpu(resource) && value != 0 && (value < 1_000 || value % 10 != 0) => (1, "m", 1),
         _ if is_cpu(resource) => (1_000, "", 1_000),
@@ -35,7 +35,10 @@ pub fn is_bytes(resource: &str) -> bool {
     )
 }
 
+/// The older name of [`format_amount`].
+pub use self::format_amount as amount;
+
 /// Formats an amount followed by its resource name, such as `1.6 cpu`.
 pub fn format_with_resource(resource: &str, value: i64) -> String {
-    format!("{} {resource}", amount(resource, value))
+    format!("{} {resource}", format_amount(resource, value))
 }

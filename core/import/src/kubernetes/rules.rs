@@ -1,17 +1,18 @@
 //! Objects that apply to workloads: PodDisruptionBudgets, ResourceQuotas and autoscalers.
 
-use super::constraints::expressions;
-use super::object::{Key, Object};
-use super::placement::selector;
+use super::constraints::selector_expressions;
+use super::object::{Object, ObjectKey};
+use super::placement::read_label_selector;
 use super::pod::ConvertedService;
 use super::quota::{self, Quota};
 use super::{Context, NamespacedService, creation};
 use crate::tree::{
-    Ignored, field, note_unused_keys, read, required, text, unexpected, whole_number,
+    ImportNotes, field, note_unused_keys, read_optional, read_required, read_string, read_u32,
+    unexpected_value_error,
 };
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{Node, ReadError, Value};
-use switchyard_scenario::{Budget, CONTAINERS, Match, Portion};
+use switchyard_scenario::{Budget, Match, Portion, SCENARIO_CONTAINERS_MAX};
 
 /// The paths of an autoscaler's `behavior` in `autoscaling/v2`, in `autoscaling/v1` and in a
 /// ScaledObject.
@@ -23,7 +24,7 @@ const BEHAVIORS: [&[&str]; 3] = [
 
 /// The objects of a file that apply to its workloads.
 #[derive(Default)]
-/*>>WorkloadRules*/ pub struct Rules {
+pub struct WorkloadRules {
     budgets: Vec<DisruptionBudget>,
     quotas: Vec<Quota>,
     scalers: Vec<Scaler>,
@@ -51,14 +52,14 @@ struct Scaler {
     pub has_behavior: bool,
 }
 
-impl Rules {
+impl WorkloadRules {
     /// Records `object` if it is a budget, quota, autoscaler or admission object. Returns whether
     /// it was one.
     pub fn try_add(&mut self, object: &Object, cx: &mut Context) -> Result<bool, ReadError> {
         let node = object.node;
         match (object.kind.as_str(), object.group.as_str()) {
             ("PodDisruptionBudget", _) => {
-                let (labels, budget) = required(node, "spec", |spec| budget(spec, cx))?;
+                let (labels, budget) = read_required(node, "spec", |spec| budget(spec, cx))?;
                 self.budgets.push(DisruptionBudget {
                     name: object.name()?,
                     namespace: object.namespace()?,
@@ -67,16 +68,16 @@ impl Rules {
                 });
             }
             ("ResourceQuota", "") if !quota::has_unknown_scopes(node) => {
-                match quota::quotas(object) {
+                match quota::read_quotas(object) {
                     Ok(quotas) => self.quotas.extend(quotas),
-                    Err(error) => cx.leave_out(object.locate(error))?,
+                    Err(error) => cx.note_unreadable(object.locate_error(error))?,
                 }
             }
             ("LimitRange" | "RuntimeClass", _) => {
                 cx.admission
                     .try_add(object)
                     .map(drop)
-                    .or_else(|error| cx.leave_out(object.locate(error)))?;
+                    .or_else(|error| cx.note_unreadable(object.locate_error(error)))?;
             }
             ("HorizontalPodAutoscaler", _) => {
                 self.scalers.push(scaler(object, ["minReplicas", "maxReplicas"], 1)?)
@@ -98,14 +99,15 @@ impl Rules {
 }
 
 /// Clamps each workload's replicas to the range of its autoscaler.
-fn clamp_replicas(services: &mut [NamespacedService], rules: &Rules, cx: &mut Context) {
+fn clamp_replicas(services: &mut [NamespacedService], rules: &WorkloadRules, cx: &mut Context) {
     for scaler in &rules.scalers {
         let (kind, name) = &scaler.target;
-        let is_target =
-            |key: &Key| key.kind == *kind && key.name == *name && key.namespace == scaler.namespace;
+        let is_target = |key: &ObjectKey| {
+            key.kind == *kind && key.name == *name && key.namespace == scaler.namespace
+        };
         if !services.iter().any(|entry| is_target(&entry.key)) {
-            let scaler_name = short(&scaler.name);
-            let name = short(name);
+            let scaler_name = truncate_for_message(&scaler.name);
+            let name = truncate_for_message(name);
             cx.ignored.add(format!(
                 "the autoscaler {scaler_name} is not simulated: {name}, which it scales, is not in the file"
             ));
@@ -123,13 +125,13 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &Rules, cx: &mut Co
             let note = format!(
                 "the autoscaler {} is not simulated, as a manifest has no load: the replicas of {} stay at {}. To \
                  simulate it, import the file and give the scenario a `workload` and `autoscale`",
-                short(&scaler.name),
+                truncate_for_message(&scaler.name),
                 service.name,
                 service.replicas
             );
             cx.ignored.add(note);
             if !scaler.has_behavior {
-                cx.ignored.add(no_behavior_note(&short(&scaler.name)));
+                cx.ignored.add(no_behavior_note(&truncate_for_message(&scaler.name)));
             }
         }
     }
@@ -179,8 +181,8 @@ fn apply_budgets(
 /// Parses the `spec` of a PodDisruptionBudget into its selector and budget. A missing selector
 /// selects no pods.
 fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), ReadError> {
-    let min_available = read(spec, "minAvailable", portion)?;
-    let max_unavailable = read(spec, "maxUnavailable", portion)?;
+    let min_available = read_optional(spec, "minAvailable", read_count_or_percent)?;
+    let max_unavailable = read_optional(spec, "maxUnavailable", read_count_or_percent)?;
     if min_available.is_some() && max_unavailable.is_some() {
         return Err(ReadError::at(
             spec.mark,
@@ -191,7 +193,8 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
     // evictions.
     let max_unavailable =
         max_unavailable.or(Some(Portion::Count(0)).filter(|_| min_available.is_none()));
-    let labels = read(spec, "selector", selector)?.as_ref().map(expressions);
+    let labels =
+        read_optional(spec, "selector", read_label_selector)?.as_ref().map(selector_expressions);
     let used = ["minAvailable", "maxUnavailable", "selector", "unhealthyPodEvictionPolicy"];
     note_unused_keys(spec, &used, "a PodDisruptionBudget", &mut cx.ignored)?;
     Ok((labels, Budget { min_available, max_unavailable }))
@@ -203,15 +206,16 @@ fn scaler(
     default_min: u16,
 ) -> Result<Scaler, ReadError> {
     let count = |node: &Node| {
-        Ok::<_, ReadError>(whole_number(node, u32::MAX)?.min(CONTAINERS as u32) as u16)
+        Ok::<_, ReadError>(read_u32(node, u32::MAX)?.min(SCENARIO_CONTAINERS_MAX as u32) as u16)
     };
-    required(object.node, "spec", |spec| {
-        let target = required(spec, "scaleTargetRef", |target| {
-            let kind = read(target, "kind", text)?.unwrap_or_else(|| "Deployment".to_owned());
-            Ok((kind, required(target, "name", text)?))
+    read_required(object.node, "spec", |spec| {
+        let target = read_required(spec, "scaleTargetRef", |target| {
+            let kind = read_optional(target, "kind", read_string)?
+                .unwrap_or_else(|| "Deployment".to_owned());
+            Ok((kind, read_required(target, "name", read_string)?))
         })?;
-        let min_replicas = read(spec, min_key, count)?.unwrap_or(default_min);
-        let max_replicas = read(spec, max_key, count)?.unwrap_or(u16::MAX);
+        let min_replicas = read_optional(spec, min_key, count)?.unwrap_or(default_min);
+        let max_replicas = read_optional(spec, max_key, count)?.unwrap_or(u16::MAX);
         Ok(Scaler {
             name: object.name()?,
             namespace: object.namespace()?,
@@ -225,10 +229,10 @@ fn scaler(
     })
 }
 
-/// Parses `maxSurge` like [`read_count_or_percent`], but caps values above 100%, since an update never creates
-/// more new pods than the desired count.
-/*>>read_max_surge*/ pub fn surge(node: &Node, ignored: &mut Ignored) -> Result<Portion, ReadError> {
-    let Value::Text(value) = &node.value else { return portion(node) };
+/// Parses `maxSurge` like [`read_count_or_percent`], but caps values above 100%, since an update
+/// never creates more new pods than the desired count.
+pub fn read_max_surge(node: &Node, ignored: &mut ImportNotes) -> Result<Portion, ReadError> {
+    let Value::Text(value) = &node.value else { return read_count_or_percent(node) };
     match value.strip_suffix('%').and_then(|number| number.parse::<u32>().ok()) {
         Some(percent @ 101..) => {
             ignored.add(format!(
@@ -236,14 +240,18 @@ fn scaler(
             ));
             Ok(Portion::Percent(100))
         }
-        _ => portion(node),
+        _ => read_count_or_percent(node),
     }
 }
 
 /// Parses a number of pods, or a percentage such as 25%.
-/*>>read_count_or_percent*/ pub fn portion(node: &Node) -> Result<Portion, ReadError> {
-    let invalid =
-        || unexpected(node, "a number of pods such as 2, or a part of them from 0% to 100%");
+pub fn read_count_or_percent(node: &Node) -> Result<Portion, ReadError> {
+    let invalid = || {
+        unexpected_value_error(
+            node,
+            "a number of pods such as 2, or a part of them from 0% to 100%",
+        )
+    };
     match &node.value {
         Value::Unsigned(count) => u16::try_from(*count).map(Portion::Count).map_err(|_| invalid()),
         Value::Text(value) => {

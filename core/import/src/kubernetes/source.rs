@@ -2,7 +2,7 @@
 //! Each is refused with the command that renders it.
 
 use super::object::Object;
-use switchyard_base::yaml::{Mark, Node, ReadError};
+use switchyard_base::yaml::{Node, ReadError, SourcePosition};
 use switchyard_scenario::{ScenarioError, ServiceSpec};
 
 /// Words that begin an action of a Helm template.
@@ -66,7 +66,7 @@ pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
 
 /// Returns an explanatory error if a map without `kind` is a Helm chart, Helm values or a
 /// kustomization.
-/*>>unrendered_source_error*/ pub fn explain_map(node: &Node) -> Option<ReadError> {
+pub fn unrendered_source_error(node: &Node) -> Option<ReadError> {
     let has = |key: &str| node.get(key).is_some();
     let hint = if has("apiVersion") && has("name") && has("version") {
         CHART_HINT
@@ -81,43 +81,43 @@ pub fn is_kubernetes(text: &str, keys: &[String]) -> bool {
 }
 
 /// Returns an explanation if `object` is a Kustomization that must be rendered first.
-/*>>kustomization_hint*/ pub fn explain_object(object: &Object) -> Option<&'static str> {
+pub fn kustomization_hint(object: &Object) -> Option<&'static str> {
     (object.kind == "Kustomization" && object.group != "kustomize.toolkit.fluxcd.io")
         .then_some(KUSTOMIZATION_HINT)
 }
 
 /// Replaces a YAML syntax `error` with a more helpful one if `text` is a template.
-/*>>explain_syntax_error*/ pub fn explain(text: &str, error: ScenarioError) -> ScenarioError {
+pub fn explain_syntax_error(text: &str, error: ScenarioError) -> ScenarioError {
     match find_template_action(text) {
         Some((mark, true)) => error_at(mark, TEMPLATE_HINT),
-        _ => explain_value(text, error),
+        _ => explain_value_error(text, error),
     }
 }
 
 /// Replaces `error` with a more helpful one if its line has an unrendered placeholder. Other lines
 /// are not checked, because a valid manifest may contain templates for other programs, such as
 /// alerts.
-/*>>explain_value_error*/ pub fn explain_value(text: &str, error: ScenarioError) -> ScenarioError {
+pub fn explain_value_error(text: &str, error: ScenarioError) -> ScenarioError {
     let line = (error.line as usize)
         .checked_sub(1)
         .and_then(|line| text.lines().nth(line))
         .unwrap_or_default();
     match find_template_action(line) {
         Some((mark, is_helm)) => error_at(
-            Mark { line: error.line, ..mark },
+            SourcePosition { line: error.line, ..mark },
             if is_helm { TEMPLATE_HINT } else { UNFILLED_HINT },
         ),
         None => error,
     }
 }
 
-fn error_at(Mark { line, column }: Mark, message: &str) -> ScenarioError {
+fn error_at(SourcePosition { line, column }: SourcePosition, message: &str) -> ScenarioError {
     ScenarioError { line, column, ..ScenarioError::without_position(message) }
 }
 
 /// Rejects a service whose name or image has an unrendered placeholder. Such a template can still
 /// be valid YAML.
-pub fn check_rendered(service: &ServiceSpec, mark: Mark) -> Result<(), ReadError> {
+pub fn check_rendered(service: &ServiceSpec, mark: SourcePosition) -> Result<(), ReadError> {
     match find_template_action(&service.name).or_else(|| find_template_action(&service.image.name))
     {
         Some((_, is_helm)) => {
@@ -129,14 +129,16 @@ pub fn check_rendered(service: &ServiceSpec, mark: Mark) -> Result<(), ReadError
 
 /// Returns the position of the first template action (`{{`) outside comments, and whether it is
 /// Helm's. Helm actions take precedence.
-fn find_template_action(text: &str) -> Option<(Mark, bool)> {
+fn find_template_action(text: &str) -> Option<(SourcePosition, bool)> {
     let mut first_non_helm = None;
     for (number, line) in
         text.lines().enumerate().filter(|(_, line)| !line.trim_start().starts_with('#'))
     {
         for (start, _) in line.match_indices("{{") {
-            let mark =
-                Mark { line: number as u32 + 1, column: line[..start].chars().count() as u32 + 1 };
+            let mark = SourcePosition {
+                line: number as u32 + 1,
+                column: line[..start].chars().count() as u32 + 1,
+            };
             let inner = line[start + 2..].trim_start_matches('-').trim_start();
             let word: String = inner.chars().take_while(|c| c.is_ascii_alphabetic()).collect();
             let is_helm = match word.as_str() {

@@ -1,10 +1,10 @@
 //! Pod specs before admission, with the fields that the scheduler, limit ranges and quotas use.
 
-use super::amounts::Amounts;
-use super::placement::constraints;
-use super::value::{at, list_at, metadata_labels, quantities, seconds, text_at};
-use super::{priority, read_list};
-use crate::tree::{field, read, required, text};
+use super::amounts::PodResources;
+use super::placement::read_scheduling_constraints;
+use super::value::{list_at, metadata_labels, read_quantities, read_seconds, text_at, value_at};
+use super::{read_list, read_priority};
+use crate::tree::{field, read_optional, read_required, read_string};
 use switchyard_algorithms::kube::{
     Effect, NodeAffinity, NodeTerm, PodTemplate, Quantities, Requirement, Taint, Toleration,
     TolerationOperator,
@@ -17,8 +17,8 @@ pub const PORT_PREFIX: &str = "port ";
 /// The capacity of a host port pseudo-resource. A pod that binds all addresses takes all of it. A
 /// pod that binds one address takes 1 unit, plus all of that address's own resource.
 pub const HOST_PORT_CAPACITY: i64 = 1 << 20;
-/*>>NOT_READY_TAINT*/ pub const NOT_READY: &str = "node.kubernetes.io/not-ready";
-/*>>UNREACHABLE_TAINT*/ pub const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
+pub const NOT_READY_TAINT: &str = "node.kubernetes.io/not-ready";
+pub const UNREACHABLE_TAINT: &str = "node.kubernetes.io/unreachable";
 
 /// A handler for errors in optional fields. It returns the error to fail, or `Ok` to skip the
 /// field.
@@ -29,7 +29,7 @@ pub type OnError<'a> = &'a mut dyn FnMut(ReadError) -> Result<(), ReadError>;
 pub struct PodSpec {
     /// The pod's namespace, labels, constraints and overhead.
     pub template: PodTemplate,
-    pub amounts: Amounts,
+    pub amounts: PodResources,
     pub ports: Quantities,
     pub priority_class: String,
     pub priority: Option<i32>,
@@ -49,26 +49,30 @@ impl PodSpec {
     /// Parses a Pod or pod template: a map with `metadata` and `spec`.
     pub fn read(pod: &Node, namespace: String, on_error: OnError) -> Result<Self, ReadError> {
         let labels = metadata_labels(pod)?;
-        required(pod, "spec", |spec| {
-            let name =
-                |key| Ok::<_, ReadError>(read(spec, key, text)?.filter(|name| !name.is_empty()));
-            let amounts = Amounts::from_spec(spec, on_error)?;
-            let overhead = quantities(spec, "overhead")?;
-            let template = PodTemplate { namespace, labels, overhead, ..constraints(spec)? };
+        read_required(pod, "spec", |spec| {
+            let name = |key| {
+                Ok::<_, ReadError>(
+                    read_optional(spec, key, read_string)?.filter(|name| !name.is_empty()),
+                )
+            };
+            let amounts = PodResources::from_spec(spec, on_error)?;
+            let overhead = read_quantities(spec, "overhead")?;
+            let template =
+                PodTemplate { namespace, labels, overhead, ..read_scheduling_constraints(spec)? };
             let runtime_class =
                 name("runtimeClassName").or_else(|error| on_error(error).map(|()| None))?;
             Ok(Self {
                 amounts,
                 ports: host_ports(spec),
                 priority_class: name("priorityClassName")?.unwrap_or_default(),
-                priority: read(spec, "priority", priority)?,
+                priority: read_optional(spec, "priority", read_priority)?,
                 never_preempts: text_at(spec, &["preemptionPolicy"])
                     .map(|policy| policy == "Never"),
                 runtime_class: runtime_class.unwrap_or_default(),
                 node_name: name("nodeName")?,
                 scheduler: name("schedulerName")?.filter(|name| name != "default-scheduler"),
                 has_deadline: field(spec, "activeDeadlineSeconds").is_some(),
-                was_admitted: at(pod, &["status", "phase"]).is_some(),
+                was_admitted: value_at(pod, &["status", "phase"]).is_some(),
                 unreachable_seconds: unreachable_seconds(spec, &template)?,
                 template,
             })
@@ -125,7 +129,7 @@ pub(super) fn require_node(pod: &mut PodTemplate, name: &str) {
 
 /// Binds `pod` directly to the node `name`, bypassing the scheduler. Only the kubelet's checks
 /// remain: capacity, ports, labels and `NoExecute` taints.
-/*>>bind_to_node*/ pub(super) fn pin(pod: &mut PodTemplate, name: &str) {
+pub(super) fn bind_to_node(pod: &mut PodTemplate, name: &str) {
     require_node(pod, name);
     let operator = TolerationOperator::Exists;
     let effect = Some(Effect::NoSchedule);
@@ -149,7 +153,7 @@ fn host_ports(spec: &Node) -> Quantities {
         .flat_map(|container| list_at(container, &["ports"]))
     {
         let Some(number) =
-            field(port, key).and_then(|value| text(value).ok()).filter(|value| value != "0")
+            field(port, key).and_then(|value| read_string(value).ok()).filter(|value| value != "0")
         else {
             continue;
         };
@@ -168,10 +172,13 @@ fn host_ports(spec: &Node) -> Quantities {
 /// Returns how long the pod tolerates an unreachable node, from the first matching toleration.
 /// Admission adds a default of 300 s if none matches.
 fn unreachable_seconds(spec: &Node, pod: &PodTemplate) -> Result<Option<u32>, ReadError> {
-    let taint =
-        Taint { key: UNREACHABLE.to_owned(), value: String::new(), effect: Effect::NoExecute };
+    let taint = Taint {
+        key: UNREACHABLE_TAINT.to_owned(),
+        value: String::new(),
+        effect: Effect::NoExecute,
+    };
     let times = read_list(spec, "tolerations", |toleration| {
-        read(toleration, "tolerationSeconds", seconds)
+        read_optional(toleration, "tolerationSeconds", read_seconds)
     })?;
     let first = pod.tolerations.iter().position(|toleration| toleration.tolerates(&taint));
     Ok(first.map_or(Some(300), |index| times[index]))

@@ -1,21 +1,23 @@
 //! Readers of scalar fields: strings, quantities, timestamps, conditions.
 
 use super::resource::is_cpu;
-use crate::quantity::quantity;
-use crate::tree::{entries, field, items, labels, read, unexpected, whole_number};
-use switchyard_algorithms::kube::{Invalid, Labels, Quantities};
-use switchyard_base::order::Gather as _;
+use crate::quantity::read_quantity;
+use crate::tree::{
+    field, list_items, map_entries, read_label_map, read_optional, read_u32, unexpected_value_error,
+};
+use switchyard_algorithms::kube::{Labels, Quantities, ValidationError};
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
 
 /// Returns the value at the key path `path` below `node`.
-/*>>value_at*/ pub fn at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> Option<&'n Node<'a>> {
+pub fn value_at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> Option<&'n Node<'a>> {
     path.iter().try_fold(node, |node, key| field(node, key))
 }
 
 /// Returns the string at `path`. Booleans count as strings, because YAML parses an unquoted `true`
 /// as a boolean.
 pub fn text_at<'n>(node: &'n Node, path: &[&str]) -> Option<&'n str> {
-    match &at(node, path)?.value {
+    match &value_at(node, path)?.value {
         Value::Text(text) => Some(text),
         Value::Bool(value) => Some(if *value { "true" } else { "false" }),
         _ => None,
@@ -24,25 +26,27 @@ pub fn text_at<'n>(node: &'n Node, path: &[&str]) -> Option<&'n str> {
 
 /// Returns the non-negative integer at `path`.
 pub fn number_at(node: &Node, path: &[&str]) -> Option<u32> {
-    whole_number(at(node, path)?, i32::MAX as u32).ok()
+    read_u32(value_at(node, path)?, i32::MAX as u32).ok()
 }
 
 /// Returns the items of the list at `path`, or an empty slice if there is none.
 pub fn list_at<'n, 'a>(node: &'n Node<'a>, path: &[&str]) -> &'n [Node<'a>] {
-    at(node, path).and_then(|list| items(list).ok()).unwrap_or_default()
+    value_at(node, path).and_then(|list| list_items(list).ok()).unwrap_or_default()
 }
 
 pub fn metadata_labels(object: &Node) -> Result<Labels, ReadError> {
-    Ok(read(object, "metadata", |metadata| read(metadata, "labels", labels))?
-        .flatten()
-        .unwrap_or_default())
+    Ok(read_optional(object, "metadata", |metadata| {
+        read_optional(metadata, "labels", read_label_map)
+    })?
+    .flatten()
+    .unwrap_or_default())
 }
 
 pub fn annotation<'n>(object: &'n Node, key: &str) -> Option<&'n str> {
     text_at(object, &["metadata", "annotations", key])
 }
 
-/*>>status_condition*/ pub fn condition<'n, 'a>(object: &'n Node<'a>, kind: &str) -> Option<&'n Node<'a>> {
+pub fn status_condition<'n, 'a>(object: &'n Node<'a>, kind: &str) -> Option<&'n Node<'a>> {
     list_at(object, &["status", "conditions"])
         .iter()
         .find(|condition| text_at(condition, &["type"]) == Some(kind))
@@ -54,9 +58,9 @@ pub fn is_condition_true(condition: &Node) -> bool {
 
 /// Parses the resource amounts under `key` into millicores, bytes or counts, rounded up as
 /// Kubernetes does.
-/*>>read_quantities*/ pub fn quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
+pub fn read_quantities(node: &Node, key: &str) -> Result<Quantities, ReadError> {
     let read_entry = |pair: &Pair| {
-        let value = quantity(&pair.node).map_err(|error| error.within(&pair.key))?;
+        let value = read_quantity(&pair.node).map_err(|error| error.with_parent_key(&pair.key))?;
         let value = if is_cpu(&pair.key) { value * 1_000.0 } else { value };
         // A product of doubles may lie just above the whole number that was written.
         let rounded = if (value - value.round()).abs() <= value * 1e-15 {
@@ -67,17 +71,19 @@ pub fn is_condition_true(condition: &Node) -> bool {
         Ok((pair.key.to_string(), rounded as i64))
     };
     let has_value = |pair: &&Pair| !matches!(pair.node.value, Value::Null);
-    Ok(read(node, key, |map| entries(map)?.iter().filter(has_value).map(read_entry).try_gather())?
-        .unwrap_or_default())
+    Ok(read_optional(node, key, |map| {
+        map_entries(map)?.iter().filter(has_value).map(read_entry).try_collect_ordered()
+    })?
+    .unwrap_or_default())
 }
 
 /// Parses a number of seconds, which has 64 bits in Kubernetes, and clamps it to the range of
 /// `u32`.
-/*>>read_seconds*/ pub fn seconds(node: &Node) -> Result<u32, ReadError> {
+pub fn read_seconds(node: &Node) -> Result<u32, ReadError> {
     match node.value {
         Value::Unsigned(seconds) => Ok(u32::try_from(seconds).unwrap_or(u32::MAX)),
         Value::Negative(_) => Ok(0),
-        _ => whole_number(node, u32::MAX).map_err(|_| unexpected(node, "a whole number")),
+        _ => read_u32(node, u32::MAX).map_err(|_| unexpected_value_error(node, "a whole number")),
     }
 }
 
@@ -91,13 +97,14 @@ pub fn timestamp_at(node: &Node, path: &[&str]) -> Option<i64> {
     let months = number(0, 4)? * 12 + number(5, 2)? - 3;
     let year = months / 12;
     let month = months % 12;
-    // `(153 * month + 2) / 5` is the number of days from 1 March to the month's start, and 719,469 is the day number of 1970-01-01.
+    // `(153 * month + 2) / 5` is the number of days from 1 March to the month's start, and 719,469
+    // is the day number of 1970-01-01.
     let days =
         year * 365 + year / 4 - year / 100 + year / 400 + (153 * month + 2) / 5 + number(8, 2)?
             - 719_469;
     Some(((days * 24 + number(11, 2)?) * 60 + number(14, 2)?) * 60 + number(17, 2)?)
 }
 
-pub fn to_read_error(invalid: Invalid) -> ReadError {
+pub fn to_read_error(invalid: ValidationError) -> ReadError {
     ReadError::unlocated(invalid.to_string())
 }

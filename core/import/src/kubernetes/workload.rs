@@ -2,17 +2,20 @@
 //! handles workloads that run to completion.
 
 use super::object::Object;
-use super::pod::{ConvertedService, is_held, pod};
-use super::rules::{portion, surge};
+use super::pod::{ConvertedService, convert_pod, is_scheduling_blocked};
+use super::rules::{read_count_or_percent, read_max_surge};
 use super::{Context, job};
-use crate::tree::{field, note_unused_keys, one_of, read, required, text, whole_number};
+use crate::tree::{
+    field, note_unused_keys, read_choice, read_optional, read_required, read_string, read_u32,
+};
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{
-    CONTAINERS, EvictionDelay, Portion, ServiceKind, Spread, Unsatisfied, UpdateStrategy,
+    EvictionDelay, Portion, SCENARIO_CONTAINERS_MAX, ServiceKind, Spread, Unsatisfied,
+    UpdateStrategy,
 };
 
 /// Converts a workload object to services. Returns `None` for kinds that create no pods.
-/*>>convert_workload*/ pub fn workload(
+pub fn convert_workload(
     object: &Object,
     cx: &mut Context,
 ) -> Result<Option<Vec<ConvertedService>>, ReadError> {
@@ -30,29 +33,30 @@ use switchyard_scenario::{
         ("StatefulSet", _) => vec![stateful_set(object, cx)?],
         ("DaemonSet", _) => vec![daemon_set(object, cx)?],
         ("Service" | "Configuration", "serving.knative.dev") => vec![knative(object, cx)?],
-        _ => return job::workload(object, cx),
+        _ => return job::convert_job_workload(object, cx),
     };
     Ok(Some(converted))
 }
 
 /// Converts the pod template in a workload's `spec` to a service.
-/*>>convert_pod_template*/ pub fn template(
+pub fn convert_pod_template(
     name: String,
     spec: &Node,
     cx: &mut Context,
 ) -> Result<ConvertedService, ReadError> {
-    required(spec, "template", |template| pod(name, template, cx))
+    read_required(spec, "template", |template| convert_pod(name, template, cx))
 }
 
-/*>>read_replica_count*/ pub fn replica_count(node: &Node) -> Result<u16, ReadError> {
-    Ok(whole_number(node, CONTAINERS as u32)? as u16)
+pub fn read_replica_count(node: &Node) -> Result<u16, ReadError> {
+    Ok(read_u32(node, SCENARIO_CONTAINERS_MAX as u32)? as u16)
 }
 
 /// Converts a Pod without a controller, which is never moved to another node.
 fn bare_pod(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
-    let mut converted = pod(object.name()?, object.node, cx)?;
+    let mut converted = convert_pod(object.name()?, object.node, cx)?;
     converted.service.eviction_delay = EvictionDelay::Never;
-    converted.is_held = converted.spec.node_name.is_none() && is_held(object.node);
+    converted.is_scheduling_blocked =
+        converted.spec.node_name.is_none() && is_scheduling_blocked(object.node);
     if !converted.spec.is_unsubmitted() {
         converted.existing_pods.push((converted.next_pod.clone(), 1));
     }
@@ -61,7 +65,7 @@ fn bare_pod(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadE
 
 fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedService>, ReadError> {
     let name = object.name()?;
-    required(object.node, "spec", |spec| {
+    read_required(object.node, "spec", |spec| {
         if let (None, Some(_)) = (field(spec, "template"), field(spec, "workloadRef")) {
             cx.ignored.add(format!(
                 "the {} {name} is taken for the workload that it refers to",
@@ -69,14 +73,15 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedServi
             ));
             return Ok(None);
         }
-        let mut converted = template(name, spec, cx)?;
-        converted.service.replicas = read(spec, "replicas", replica_count)?.unwrap_or(1);
+        let mut converted = convert_pod_template(name, spec, cx)?;
+        converted.service.replicas =
+            read_optional(spec, "replicas", read_replica_count)?.unwrap_or(1);
         for key in ["strategy", "updateStrategy"] {
-            if let Some(update) = read(spec, key, |node| strategy(node, cx))? {
+            if let Some(update) = read_optional(spec, key, |node| strategy(node, cx))? {
                 converted.service.update = update;
             }
         }
-        spread_by_default(&mut converted);
+        add_default_spread(&mut converted);
         let used = [
             "progressDeadlineSeconds",
             "replicas",
@@ -104,20 +109,21 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
         ("InPlaceIfPossible", false),
         ("InPlaceOnly", false),
     ];
-    if read(node, "type", |value| one_of(value, &kinds))?.unwrap_or(false) {
+    if read_optional(node, "type", |value| read_choice(value, &kinds))?.unwrap_or(false) {
         return Ok(UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Percent(100) });
     }
     let default = UpdateStrategy::default();
     let mut update = |part: &Node| {
         Ok(UpdateStrategy {
-            surge: read(part, "maxSurge", |value| surge(value, &mut cx.ignored))?
+            surge: read_optional(part, "maxSurge", |value| read_max_surge(value, &mut cx.ignored))?
                 .unwrap_or(default.surge),
-            unavailable: read(part, "maxUnavailable", portion)?.unwrap_or(default.unavailable),
+            unavailable: read_optional(part, "maxUnavailable", read_count_or_percent)?
+                .unwrap_or(default.unavailable),
         })
     };
     let mut found = None;
     for key in ["rollingUpdate", "rollingParams", "canary"] {
-        found = found.or(read(node, key, &mut update)?);
+        found = found.or(read_optional(node, key, &mut update)?);
     }
     let update = found.unwrap_or(default);
     if update.surge.is_zero() && update.unavailable.is_zero() {
@@ -138,22 +144,24 @@ fn in_place_strategy(
     cx: &mut Context,
 ) -> Result<UpdateStrategy, ReadError> {
     let default = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
-    let update = read(spec, "updateStrategy", |node| {
-        if read(node, "type", text)?.is_some_and(|kind| kind == "OnDelete") {
+    let update = read_optional(spec, "updateStrategy", |node| {
+        if read_optional(node, "type", read_string)?.is_some_and(|kind| kind == "OnDelete") {
             cx.ignored.add(format!(
                 "the pods of a {workload_kind} are replaced when its image changes, not when they are deleted"
             ));
         }
-        read(node, "rollingUpdate", |part| {
+        read_optional(node, "rollingUpdate", |part| {
             note_unused_keys(
                 part,
                 &["maxSurge", "maxUnavailable"],
                 "a rolling update",
                 &mut cx.ignored,
             )?;
-            let surge = read(part, "maxSurge", |value| surge(value, &mut cx.ignored))?
-                .unwrap_or(default.surge);
-            let unavailable = read(part, "maxUnavailable", portion)?.unwrap_or(default.unavailable);
+            let surge =
+                read_optional(part, "maxSurge", |value| read_max_surge(value, &mut cx.ignored))?
+                    .unwrap_or(default.surge);
+            let unavailable = read_optional(part, "maxUnavailable", read_count_or_percent)?
+                .unwrap_or(default.unavailable);
             let is_stuck = surge.is_zero() && unavailable.is_zero();
             Ok(if is_stuck { default } else { UpdateStrategy { surge, unavailable } })
         })
@@ -163,17 +171,18 @@ fn in_place_strategy(
 
 fn stateful_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let name = object.name()?;
-    required(object.node, "spec", |spec| {
-        let mut converted = template(name, spec, cx)?;
+    read_required(object.node, "spec", |spec| {
+        let mut converted = convert_pod_template(name, spec, cx)?;
         let service = &mut converted.service;
-        service.replicas = read(spec, "replicas", replica_count)?.unwrap_or(1);
+        service.replicas = read_optional(spec, "replicas", read_replica_count)?.unwrap_or(1);
         let policies = [("OrderedReady", true), ("Parallel", false)];
         service.ordered =
-            read(spec, "podManagementPolicy", |value| one_of(value, &policies))?.unwrap_or(true);
+            read_optional(spec, "podManagementPolicy", |value| read_choice(value, &policies))?
+                .unwrap_or(true);
         service.update = in_place_strategy(spec, "StatefulSet", cx)?;
         // A lost node may come back, so a replacement could duplicate the pod's identity.
         service.eviction_delay = EvictionDelay::Never;
-        spread_by_default(&mut converted);
+        add_default_spread(&mut converted);
         if field(spec, "volumeClaimTemplates").is_some() {
             cx.ignored.add("volumes are assumed to be available on every node");
         }
@@ -196,8 +205,8 @@ fn stateful_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, R
 
 fn daemon_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let name = object.name()?;
-    required(object.node, "spec", |spec| {
-        let mut converted = template(name, spec, cx)?;
+    read_required(object.node, "spec", |spec| {
+        let mut converted = convert_pod_template(name, spec, cx)?;
         converted.service.kind = ServiceKind::Daemon;
         converted.service.update = in_place_strategy(spec, "DaemonSet", cx)?;
         converted.service.eviction_delay = EvictionDelay::Never;
@@ -210,7 +219,7 @@ fn daemon_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, Rea
 /// Converts a Knative service. Its replica count is the larger of its initial and minimum scale.
 fn knative(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError> {
     let name = object.name()?;
-    required(object.node, "spec", |spec| {
+    read_required(object.node, "spec", |spec| {
         let annotations = field(spec, "template")
             .and_then(|value| field(value, "metadata"))
             .and_then(|value| field(value, "annotations"));
@@ -221,19 +230,19 @@ fn knative(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadEr
             }) else {
                 continue;
             };
-            replicas = text(scale)?.parse().unwrap_or(replicas).max(replicas);
+            replicas = read_string(scale)?.parse().unwrap_or(replicas).max(replicas);
         }
         cx.ignored.add(format!("{name} keeps its initial number of pods, whatever its load"));
-        let mut converted = template(name, spec, cx)?;
-        converted.service.replicas = replicas.min(CONTAINERS as u16);
-        spread_by_default(&mut converted);
+        let mut converted = convert_pod_template(name, spec, cx)?;
+        converted.service.replicas = replicas.min(SCENARIO_CONTAINERS_MAX as u16);
+        add_default_spread(&mut converted);
         note_unused_keys(spec, &["template", "traffic"], "a Knative service", &mut cx.ignored)?;
         Ok(converted)
     })
 }
 
 /// Adds the scheduler's default topology spread constraints, if the service has none.
-/*>>add_default_spread*/ pub fn spread_by_default(converted: &mut ConvertedService) {
+pub fn add_default_spread(converted: &mut ConvertedService) {
     if !converted.service.spread.is_empty() {
         return;
     }

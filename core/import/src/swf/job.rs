@@ -1,7 +1,7 @@
 //! Parses one job line of a Standard Workload Format log.
 
 use switchyard_base::clock::Duration;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::ScenarioError;
 
 const COLUMNS: [&str; 18] = [
@@ -58,11 +58,11 @@ pub(super) struct Job {
     /// The number of allocated processors, or else of requested ones.
     pub processors: Option<u32>,
     /// Whether the log records zero allocated processors.
-    /*>>has_zero_allocation*/ unplaced: bool,
+    has_zero_allocation: bool,
     /// The run time that the user requested.
     pub requested_time: Option<Duration>,
     /// The memory used per processor, in kilobytes.
-    /*>>kilobytes_per_processor*/ pub memory: Option<f64>,
+    pub kilobytes_per_processor: Option<f64>,
     status: i8,
     pub user: Option<i64>,
     pub queue: Option<i64>,
@@ -83,7 +83,10 @@ impl Job {
                 return Err(error_at("", format!("more than 18 columns: {word:?} is extra")));
             };
             let number = number(word).ok_or_else(|| {
-                error_at(name, format!("{:?} where a number was expected", short(word)))
+                error_at(
+                    name,
+                    format!("{:?} where a number was expected", truncate_for_message(word)),
+                )
             })?;
             // Clock adjustments can produce negative values, which are harmless in unused columns.
             if number < 0.0 && number != -1.0 && USED.contains(&count) {
@@ -113,9 +116,9 @@ impl Job {
             processors: above_zero(ALLOCATED_PROCESSORS)
                 .or(above_zero(REQUESTED_PROCESSORS))
                 .map(|count| count as u32),
-            unplaced: numbers[ALLOCATED_PROCESSORS] == 0.0,
+            has_zero_allocation: numbers[ALLOCATED_PROCESSORS] == 0.0,
             requested_time: time(REQUESTED_TIME).filter(|time| !time.is_zero()),
-            memory: above_zero(USED_MEMORY),
+            kilobytes_per_processor: above_zero(USED_MEMORY),
             status: numbers[STATUS] as i8,
             user: integer(USER),
             queue: integer(QUEUE),
@@ -125,25 +128,31 @@ impl Job {
 
     /// Returns whether this line is a partial execution of a swapped-out job: one that continues
     /// (status 2) or the last (3 or 4).
-    /*>>is_partial_execution*/ pub fn is_part(&self) -> bool {
+    pub fn is_partial_execution(&self) -> bool {
         (2..=4).contains(&self.status)
     }
 
     /// Returns whether the job was cancelled (status 5) or failed while waiting.
     pub fn never_started(&self) -> bool {
-        self.run_time.is_none_or(Duration::is_zero) && (self.status == 5 || self.unplaced)
+        self.run_time.is_none_or(Duration::is_zero)
+            && (self.status == 5 || self.has_zero_allocation)
     }
 
     /// Merges a later partial execution of the same job into this one.
-    /*>>merge_partial_execution*/ pub fn join(&mut self, part: &Self) {
+    pub fn merge_partial_execution(&mut self, part: &Self) {
         self.run_time = match (self.run_time, part.run_time) {
             (Some(a), Some(b)) => Some(Duration(a.0.saturating_add(b.0))),
             (a, b) => a.or(b),
         };
         self.processors = self.processors.max(part.processors);
-        self.unplaced &= part.unplaced;
+        self.has_zero_allocation &= part.has_zero_allocation;
         self.requested_time = self.requested_time.or(part.requested_time);
-        self.memory = if part.memory > self.memory { part.memory } else { self.memory };
+        self.kilobytes_per_processor =
+            if part.kilobytes_per_processor > self.kilobytes_per_processor {
+                part.kilobytes_per_processor
+            } else {
+                self.kilobytes_per_processor
+            };
     }
 }
 
@@ -151,7 +160,7 @@ impl Job {
 fn number(word: &str) -> Option<f64> {
     let digits = word.strip_prefix('-').unwrap_or(word).as_bytes();
     // An `f64` holds every integer of up to 15 digits exactly.
-if (1..=15).contains(&digits.len()) && digits.iter().all(u8::is_ascii_digit) {
+    if (1..=15).contains(&digits.len()) && digits.iter().all(u8::is_ascii_digit) {
         let number =
             digits.iter().fold(0_u64, |number, digit| number * 10 + u64::from(digit - b'0')) as f64;
         return Some(if digits.len() < word.len() { -number } else { number });

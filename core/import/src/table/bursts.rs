@@ -10,7 +10,7 @@ use super::number::{NumberFormat, time_unit};
 use csv::StringRecord;
 
 /// Headings of I/O bursts on no particular device.
-/*>>IO_HEADINGS*/ const IO: [&str; 8] =
+const IO_HEADINGS: [&str; 8] =
     ["io", "ioburst", "iobursttime", "iotime", "iowait", "io时间", "io操作", "io操作时间"];
 /// Device names, each with the headings of its I/O bursts.
 const DEVICES: [(&str, &[&str]); 5] = [
@@ -21,7 +21,7 @@ const DEVICES: [(&str, &[&str]); 5] = [
     ("打印", &["打印", "打印时间"]),
 ];
 /// Headings of CPU bursts, in addition to the names of the `length` column.
-/*>>CPU_HEADINGS*/ const CPU: [&str; 4] = ["cpu", "compute", "计算", "计算时间"];
+const CPU_HEADINGS: [&str; 4] = ["cpu", "compute", "计算", "计算时间"];
 
 /// A column that holds one burst of each job.
 #[derive(Clone, Debug)]
@@ -43,20 +43,23 @@ impl BurstColumn {
     }
 }
 
-/// Returns the burst columns in a header, from left to right. There are none unless at least 3 adjacent ones alternate between CPU and I/O.
-/*>>find_columns*/ pub(super) fn columns(header: &StringRecord) -> Vec<BurstColumn> {
+/// Returns the burst columns in a header, from left to right. There are none unless at least 3
+/// adjacent ones alternate between CPU and I/O.
+pub(super) fn find_columns(header: &StringRecord) -> Vec<BurstColumn> {
     let mut columns = Vec::new();
     let mut cpu_labels = Vec::new();
     for (index, cell) in header.iter().enumerate() {
         let heading = Heading::parse(cell);
-        let word = heading.word.replace(|c: char| c.is_ascii_digit(), "");
+        let word = heading.normalised_name.replace(|c: char| c.is_ascii_digit(), "");
         let (label, unit) = split_brackets(&heading.unit);
-        let is_length =
-            || column_by_name(&word).is_some_and(|(column, _)| matches!(KNOWN_COLUMNS[column], ("length", _)));
+        let is_length = || {
+            column_by_name(&word)
+                .is_some_and(|(column, _)| matches!(KNOWN_COLUMNS[column], ("length", _)))
+        };
         let device = match DEVICES.iter().find(|(_, names)| names.contains(&word.as_str())) {
             Some((device, _)) => Some((*device).to_owned()),
-            None if IO.contains(&word.as_str()) => Some(label),
-            None if CPU.contains(&word.as_str()) || is_length() => {
+            None if IO_HEADINGS.contains(&word.as_str()) => Some(label),
+            None if CPU_HEADINGS.contains(&word.as_str()) || is_length() => {
                 cpu_labels.push(label);
                 None
             }
@@ -88,7 +91,8 @@ pub(super) fn has_alike_cpu_headings(columns: &[BurstColumn]) -> bool {
     words.next().is_none_or(|first| words.all(|word| word == first))
 }
 
-/// Returns the index in `columns` of the first or last one, if it is a CPU column and is the sum of the others in all `rows` of numbers.
+/// Returns the index in `columns` of the first or last one, if it is a CPU column and is the sum of
+/// the others in all `rows` of numbers.
 pub(super) fn find_total(
     columns: &[BurstColumn],
     rows: &[StringRecord],

@@ -4,9 +4,9 @@
 //! A date without a time zone is read as UTC, so daylight saving changes are ignored.
 
 /// Seconds in a day.
-/*>>SECONDS_PER_DAY*/ pub(super) const DAY: f64 = 86_400.0;
+pub(super) const SECONDS_PER_DAY: f64 = 86_400.0;
 /// Seconds in an hour.
-/*>>SECONDS_PER_HOUR*/ pub(super) const HOUR: f64 = 3_600.0;
+pub(super) const SECONDS_PER_HOUR: f64 = 3_600.0;
 
 const MONTHS: [&str; 12] =
     ["jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec"];
@@ -37,21 +37,25 @@ pub(super) fn parse_clock(cell: &str, leading_unit: f64) -> Option<f64> {
     let (head, last) = rest.rsplit_once(':')?;
     let seconds = match head.split_once(':') {
         Some((hours, minutes)) => {
-            integer(hours)? * HOUR + integer(minutes)? * 60.0 + sixtieths(last)?
+            integer(hours)? * SECONDS_PER_HOUR + integer(minutes)? * 60.0 + sixtieths(last)?
         }
         None if last.len() < 2 => return None,
         None if !days.is_empty() || !am_pm.is_empty() => {
-            integer(head)? * HOUR + sixtieths(last)? * 60.0
+            integer(head)? * SECONDS_PER_HOUR + sixtieths(last)? * 60.0
         }
         None if last.len() > 2 => integer(head)? * 60.0 + sixtieths(last)?,
         None => integer(head)? * leading_unit + sixtieths(last)? * (leading_unit / 60.0),
     };
-    let since_12 = if seconds >= 12.0 * HOUR { seconds - 12.0 * HOUR } else { seconds };
+    let since_12 = if seconds >= 12.0 * SECONDS_PER_HOUR {
+        seconds - 12.0 * SECONDS_PER_HOUR
+    } else {
+        seconds
+    };
     match am_pm.as_str() {
-        "" if digits.contains('-') => Some(integer(days)? * DAY + seconds),
+        "" if digits.contains('-') => Some(integer(days)? * SECONDS_PER_DAY + seconds),
         "" => Some(seconds),
         "am" => Some(since_12),
-        "pm" => Some(since_12 + 12.0 * HOUR),
+        "pm" => Some(since_12 + 12.0 * SECONDS_PER_HOUR),
         _ => None,
     }
 }
@@ -59,7 +63,7 @@ pub(super) fn parse_clock(cell: &str, leading_unit: f64) -> Option<f64> {
 /// Returns whether `cell` is a two-part time that could be either hours and minutes or minutes and
 /// seconds.
 pub(super) fn is_two_part_clock(cell: &str) -> bool {
-    parse_clock(cell, HOUR) != parse_clock(cell, 60.0)
+    parse_clock(cell, SECONDS_PER_HOUR) != parse_clock(cell, 60.0)
 }
 
 /// A date with its time of day.
@@ -74,9 +78,9 @@ pub(super) struct Date {
 }
 
 impl Date {
-    /*>>parse*/ pub fn read(cell: &str) -> Option<Self> {
+    pub fn parse(cell: &str) -> Option<Self> {
         // The shortest date, such as `1/2/26`, has 6 characters.
-if cell.len() < 6 || !cell.contains(['-', '/', ' ']) && cell.matches('.').count() < 2 {
+        if cell.len() < 6 || !cell.contains(['-', '/', ' ']) && cell.matches('.').count() < 2 {
             return None;
         }
         let (day, seconds) = match cell.find(':') {
@@ -122,7 +126,8 @@ if cell.len() < 6 || !cell.contains(['-', '/', ' ']) && cell.matches('.').count(
         }
     }
 
-    /// Returns the first two numbers of the date, if its notation allows either order of day and month, as in `03/01/2026` and `31/01/2026`.
+    /// Returns the first two numbers of the date, if its notation allows either order of day and
+    /// month, as in `03/01/2026` and `31/01/2026`.
     pub fn ambiguous_numbers(&self) -> Option<[i64; 2]> {
         self.is_ambiguous.then_some(self.numbers)
     }
@@ -144,10 +149,11 @@ if cell.len() < 6 || !cell.contains(['-', '/', ' ']) && cell.matches('.').count(
         // Count years from March, so that the leap day is the last day of a year.
         let (year, month) =
             if month > 2 { (self.year, month - 3) } else { (self.year - 1, month + 9) };
-        // `(month * 153 + 2) / 5` is the number of days from 1 March to the month's start, and 719,469 is the day number of 1970-01-01.
+        // `(month * 153 + 2) / 5` is the number of days from 1 March to the month's start, and
+        // 719,469 is the day number of 1970-01-01.
         let days =
             year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469;
-        Some(days as f64 * DAY + self.seconds)
+        Some(days as f64 * SECONDS_PER_DAY + self.seconds)
     }
 }
 
@@ -156,14 +162,14 @@ if cell.len() < 6 || !cell.contains(['-', '/', ' ']) && cell.matches('.').count(
 fn time_of_day(text: &str) -> Option<f64> {
     let text =
         text.trim_end_matches('Z').trim_end_matches("UTC").trim_end_matches("GMT").trim_end();
-    let Some(sign) = text.find(['+', '-']) else { return parse_clock(text, HOUR) };
+    let Some(sign) = text.find(['+', '-']) else { return parse_clock(text, SECONDS_PER_HOUR) };
     let zone = text[sign + 1..].replace(':', "");
     let number = u32::from(zone.parse::<u16>().ok()?);
     // The zone is `hhmm` or `hh`.
     let utc_offset = 60.0
         * f64::from(if zone.len() > 2 { number / 100 * 60 + number % 100 } else { number * 60 });
     Some(
-        parse_clock(text[..sign].trim_end(), HOUR)?
+        parse_clock(text[..sign].trim_end(), SECONDS_PER_HOUR)?
             - if text[sign..].starts_with('+') { utc_offset } else { -utc_offset },
     )
 }

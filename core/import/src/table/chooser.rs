@@ -1,15 +1,15 @@
 //! The state of a form in which the user assigns a table's headings to known columns.
 
 use super::columns::{Columns, Heading};
+use super::conventions::TableConventions;
 use super::map::ColumnMap;
 use super::names::KNOWN_COLUMNS;
-use super::sheet::{self, Sheet, is_rule};
-use super::survey::Survey;
-use crate::incoming::Incoming;
+use super::sheet::{self, Sheet, is_blank_or_divider};
+use crate::input_stream::InputStream;
 use crate::{Format, encoding};
 use csv::StringRecord;
 use std::collections::BTreeMap;
-use switchyard_base::hint::cut;
+use switchyard_base::hint::truncate_chars;
 
 /// The maximum number of headings offered.
 const HEADINGS_MAX: usize = 200;
@@ -26,41 +26,43 @@ pub struct ColumnChooser {
     picks: BTreeMap<&'static str, usize>,
     /// The user's changes only, so that the other columns are still detected automatically.
     map: ColumnMap,
-    /*>>needs_choice*/ is_refused: bool,
+    needs_choice: bool,
 }
 
 impl ColumnChooser {
     /// Creates a chooser for the table in `text`. Returns `None` if it has no header, or if every
     /// column is recognised or holds results.
     pub fn from_text(text: &str) -> Option<Self> {
-        let head = sheet::head(text);
+        let head = sheet::leading_lines(text);
         let map = ColumnMap::default();
         if let Ok(mut sheet) = Sheet::find(head, &map) {
-            let survey = Survey::from_sheet(&mut sheet);
+            let survey = TableConventions::from_sheet(&mut sheet);
             survey
                 .unused_columns(&sheet)
-                .find(|index| !Heading::parse(&sheet.header[*index]).is_result())?;
-            let first_row = sheet.data_rows().filter_map(Result::ok).find(|row| !is_rule(row))?;
+                .find(|index| !Heading::parse(&sheet.header[*index]).is_result_column())?;
+            let first_row =
+                sheet.data_rows().filter_map(Result::ok).find(|row| !is_blank_or_divider(row))?;
             return Some(Self::new(&sheet.header, &first_row, &sheet.columns));
         }
         let (header, first_row) = sheet::likely_header(head)?;
         let mut chooser = Self {
-            is_refused: true,
+            needs_choice: true,
             ..Self::new(&header, &first_row, &Columns::from_header(&header, &map))
         };
         if chooser.heading_of("arrival").is_none() {
             // Map the arrival to no heading explicitly, so that a heading that resembles "arrival"
             // causes no error.
-            chooser.pick("arrival", None);
+            chooser.assign_heading("arrival", None);
         }
         Some(chooser)
     }
 
     /// Creates a chooser for a file, which may be gzipped. Returns `None` if the file is not a
     /// table or needs no chooser.
-    /*>>from_file*/ pub fn of_file(name: &str, bytes: &[u8]) -> Option<Self> {
-        let incoming =
-            Incoming::new(bytes).ok().filter(|file| file.log(None, name) == Some(Format::Csv))?;
+    pub fn from_file(name: &str, bytes: &[u8]) -> Option<Self> {
+        let incoming = InputStream::new(bytes)
+            .ok()
+            .filter(|file| file.log_format(None, name) == Some(Format::Csv))?;
         Self::from_text(&encoding::decode(&incoming.bytes(0).ok()?)?)
     }
 
@@ -68,8 +70,10 @@ impl ColumnChooser {
         let mut headings: Vec<(String, String)> = Vec::new();
         for (index, heading) in header.iter().enumerate().take(HEADINGS_MAX) {
             if !heading.is_empty() && headings.iter().all(|(existing, _)| existing != heading) {
-                headings
-                    .push((heading.to_owned(), cut(first_row.get(index).unwrap_or_default(), SAMPLE_LENGTH_MAX)));
+                headings.push((
+                    heading.to_owned(),
+                    truncate_chars(first_row.get(index).unwrap_or_default(), SAMPLE_LENGTH_MAX),
+                ));
             }
         }
         let mut picks = BTreeMap::new();
@@ -88,12 +92,12 @@ impl ColumnChooser {
                 headings.iter().position(|(existing, _)| Some(existing.as_str()) == heading);
             picks.extend(index.map(|index| (column, index)));
         }
-        Self { headings, picks, map: ColumnMap::default(), is_refused: false }
+        Self { headings, picks, map: ColumnMap::default(), needs_choice: false }
     }
 
     /// Returns whether the table cannot be read until the user assigns columns.
     pub fn needs_choice(&self) -> bool {
-        self.is_refused
+        self.needs_choice
     }
 
     /// Returns the headings, each with a sample cell from the first row.
@@ -108,7 +112,7 @@ impl ColumnChooser {
 
     /// Assigns the heading at `index` to `column` and to no other. `None` declares that the table
     /// has no such column.
-    /*>>assign_heading*/ pub fn pick(&mut self, column: &'static str, index: Option<usize>) {
+    pub fn assign_heading(&mut self, column: &'static str, index: Option<usize>) {
         let index = index.filter(|index| *index < self.headings.len());
         let conflicts =
             self.picks.iter().filter(|(_, picked)| Some(**picked) == index).map(|(name, _)| *name);

@@ -3,14 +3,16 @@
 
 use super::bursts::{self, BurstColumn};
 use super::map::ColumnMap;
-use super::names::{AFFIXES, Affixes, FOREIGN_NAMES, KNOWN_COLUMNS, RESULTS, SYMBOLS, fold_letter};
+use super::names::{
+    AFFIXES, Affixes, COLUMN_SYMBOLS, FOREIGN_NAMES, KNOWN_COLUMNS, RESULT_HEADINGS, fold_letter,
+};
 use super::number::{NumberFormat, size_unit, time_unit};
 use csv::StringRecord;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 
 /// A normalised column heading: its name in lower case without word separators, and its unit.
 pub(super) struct Heading {
-    /*>>normalised_name*/ pub word: String,
+    pub normalised_name: String,
     /// The text in brackets after the name, without a leading `in`.
     pub unit: String,
 }
@@ -36,26 +38,27 @@ impl Heading {
         let unit = ["in ", "en ", "em ", "单位：", "单位:"]
             .iter()
             .find_map(|prefix| bracket.strip_prefix(prefix));
-        Self { word, unit: unit.unwrap_or(&bracket).trim().to_owned() }
+        Self { normalised_name: word, unit: unit.unwrap_or(&bracket).trim().to_owned() }
     }
 
     /// Returns the matching column's index in [`KNOWN_COLUMNS`], the rank of the match (lower is
     /// more certain), and the heading's unit in seconds or megabytes.
     fn known_column(&self) -> Option<(usize, usize, Option<f64>)> {
-        if let Some((column, rank)) = column_by_name(&self.word) {
+        if let Some((column, rank)) = column_by_name(&self.normalised_name) {
             return Some((column, rank, unit_of(column, &self.unit)));
         }
         // Try a unit suffix, as in `burst_ms`.
         let split_unit_at = |(offset, _): (usize, char)| {
-            time_unit(&self.word[offset..]).or(size_unit(&self.word[offset..]))?;
-            let (column, rank) = column_by_name(&self.word[..offset])?;
-            Some((column, rank, Some(unit_of(column, &self.word[offset..])?)))
+            time_unit(&self.normalised_name[offset..])
+                .or(size_unit(&self.normalised_name[offset..]))?;
+            let (column, rank) = column_by_name(&self.normalised_name[..offset])?;
+            Some((column, rank, Some(unit_of(column, &self.normalised_name[offset..])?)))
         };
-        self.word.char_indices().skip(2).take(WORD_MAX).find_map(split_unit_at)
+        self.normalised_name.char_indices().skip(2).take(WORD_MAX).find_map(split_unit_at)
     }
 
-    /*>>is_result_column*/ pub fn is_result(&self) -> bool {
-        RESULTS.contains(&self.word.as_str())
+    pub fn is_result_column(&self) -> bool {
+        RESULT_HEADINGS.contains(&self.normalised_name.as_str())
     }
 }
 
@@ -124,7 +127,7 @@ fn unit_in(heading: &str, column: usize) -> Option<f64> {
 /// Returns the size of the unit `word` in seconds or megabytes, if `column` holds times or sizes.
 fn unit_of(column: usize, word: &str) -> Option<f64> {
     let (name, _) = KNOWN_COLUMNS[column];
-match name {
+    match name {
         "arrival" | "length" | "deadline" | "estimate" | "period" | "io_every" | "io_length" => {
             time_unit(word)
         }
@@ -147,7 +150,7 @@ pub(super) struct Columns {
     /// Whether numbers follow the first heading, which indicates a transposed table.
     pub is_transposed: bool,
     /// Whether the row lacks a heading that the user has mapped.
-    /*>>lacks_mapped_heading*/ pub is_incomplete: bool,
+    pub lacks_mapped_heading: bool,
     /// Whether the user has mapped each column or declared it absent, indexed like
     /// [`KNOWN_COLUMNS`].
     is_mapped: [bool; KNOWN_COLUMNS.len()],
@@ -162,10 +165,10 @@ impl Columns {
     pub fn from_header(row: &StringRecord, map: &ColumnMap) -> Self {
         let mut columns = Self::mapped(row, map);
         let mut ranks = [usize::MAX; KNOWN_COLUMNS.len()];
-        let mut symbols = [None; SYMBOLS.len()];
+        let mut symbols = [None; COLUMN_SYMBOLS.len()];
         let mut with_d_suffix = Vec::new();
         if !columns.is_mapped("length") {
-            columns.bursts = bursts::columns(row);
+            columns.bursts = bursts::find_columns(row);
         }
         if !columns.bursts.is_empty() {
             columns.use_first_burst_as_length();
@@ -184,9 +187,10 @@ impl Columns {
                 };
             let heading = Heading::parse(cell);
             with_d_suffix.extend((heading.unit == "d").then_some(index));
-            let stem = heading.word.strip_suffix('i').unwrap_or(&heading.word);
+            let stem =
+                heading.normalised_name.strip_suffix('i').unwrap_or(&heading.normalised_name);
             if let Some(symbol) =
-                SYMBOLS.iter().position(|(_, spellings)| spellings.contains(&stem))
+                COLUMN_SYMBOLS.iter().position(|(_, spellings)| spellings.contains(&stem))
             {
                 symbols[symbol] = Some((index, time_unit(&heading.unit).unwrap_or(1.0)));
                 columns.with_unit.extend(time_unit(&heading.unit).map(|_| index));
@@ -215,7 +219,7 @@ impl Columns {
             && symbols[0].is_some()
             && (symbols[1].is_some() || columns.has("period"))
         {
-            for ((column, _), position) in SYMBOLS.into_iter().zip(symbols) {
+            for ((column, _), position) in COLUMN_SYMBOLS.into_iter().zip(symbols) {
                 columns.set_unless_mapped(column, columns.position_of(column).or(position));
             }
         }
@@ -227,11 +231,11 @@ impl Columns {
     fn mapped(row: &StringRecord, map: &ColumnMap) -> Self {
         let mut columns = Self { width: row.len(), ..Self::default() };
         for (column, heading) in map.entries() {
-            let position = heading.and_then(|heading| find(heading, row));
+            let position = heading.and_then(|heading| find_heading(heading, row));
             let unit = heading
                 .zip(position)
                 .and_then(|(heading, index)| columns.mapped_unit(column, heading, &row[index]));
-            columns.is_incomplete |= heading.is_some() && position.is_none();
+            columns.lacks_mapped_heading |= heading.is_some() && position.is_none();
             columns.is_mapped[column] = true;
             columns.positions[column] = position.map(|index| (index, unit.unwrap_or(1.0)));
             columns.with_unit.extend(unit.and(position));
@@ -248,8 +252,8 @@ impl Columns {
             return file_unit;
         }
         let unit = unit_of(column, &word);
-        let word = short(&word);
-        let heading = short(heading);
+        let word = truncate_for_message(&word);
+        let heading = truncate_for_message(heading);
         if unit.is_none() {
             self.notes
                 .push(format!("{word:?} is no unit for the column {heading:?}, and is ignored"));
@@ -285,9 +289,9 @@ impl Columns {
             bursts::find_total(&self.bursts, rows, format).map(|index| self.bursts.remove(index));
         self.use_first_burst_as_length();
         let [first, .., last] = &self.bursts[..] else { return };
-        let first = short(&header[first.index]);
-        let last = short(&header[last.index]);
-        self.notes.push(match total.map(|total| short(&header[total.index])) {
+        let first = truncate_for_message(&header[first.index]);
+        let last = truncate_for_message(&header[last.index]);
+        self.notes.push(match total.map(|total| truncate_for_message(&header[total.index])) {
             Some(total) => format!(
                 "the columns from {first:?} to {last:?} are read as bursts in turn, and {total:?} as their total"
             ),
@@ -325,7 +329,7 @@ impl Columns {
 
     /// Applies a row of units such as `,s,ms`. Returns `false` if the row has no units, or has a
     /// number in a known column.
-    /*>>apply_units_row*/ pub fn take_units(&mut self, row: &StringRecord) -> bool {
+    pub fn apply_units_row(&mut self, row: &StringRecord) -> bool {
         let mut positions = self.positions;
         let mut with_unit = Vec::new();
         let word_at = |index: usize| {
@@ -406,11 +410,12 @@ impl Columns {
 
 /// Returns the index of a user-supplied `heading` in `header`. Tries an exact match, then ignores
 /// spelling, and finally the unit too.
-/*>>find_heading*/ pub(super) fn find(heading: &str, header: &StringRecord) -> Option<usize> {
+pub(super) fn find_heading(heading: &str, header: &StringRecord) -> Option<usize> {
     let wanted = Heading::parse(heading);
     let loosely = |needs_same_unit: bool| {
         let matches = |found: Heading| {
-            found.word == wanted.word && (!needs_same_unit || found.unit == wanted.unit)
+            found.normalised_name == wanted.normalised_name
+                && (!needs_same_unit || found.unit == wanted.unit)
         };
         header.iter().position(|cell| !cell.is_empty() && matches(Heading::parse(cell)))
     };
@@ -422,9 +427,9 @@ impl Columns {
 }
 
 /// Returns the note for an unused column with the heading `cell`.
-/*>>unused_column_note*/ pub(super) fn unused_note(cell: &str) -> String {
-    let result = if Heading::parse(cell).is_result() { ": the run computes it" } else { "" };
-    format!("the column {:?} is not used{result}", short(cell))
+pub(super) fn unused_column_note(cell: &str) -> String {
+    let result = if Heading::parse(cell).is_result_column() { ": the run computes it" } else { "" };
+    format!("the column {:?} is not used{result}", truncate_for_message(cell))
 }
 
 /// Returns a `(did you mean ...?)` hint if an unknown heading looks like a misspelt name of
@@ -437,6 +442,6 @@ pub(super) fn did_you_mean(column: &str, header: &StringRecord) -> Option<String
     let unknown =
         header.iter().map(Heading::parse).filter(|heading| heading.known_column().is_none());
     unknown
-        .map(|heading| switchyard_base::hint::hint(&heading.word, &long_names))
+        .map(|heading| switchyard_base::hint::spelling_hint(&heading.normalised_name, &long_names))
         .find(|hint| !hint.is_empty())
 }

@@ -10,18 +10,19 @@
 use super::columns::{Columns, Heading};
 use super::number::MB_PER_BYTE;
 use csv::StringRecord;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 
 /// The columns that JMeter writes in milliseconds.
 const JMETER_TIMES: [&str; 4] = ["elapsed", "latency", "connect", "idletime"];
 /// Columns that are typical of JMeter. Its settings can turn off any of them.
-/*>>JMETER_TYPICAL_COLUMNS*/ const JMETER_MARKS: [&str; 5] =
+const JMETER_TYPICAL_COLUMNS: [&str; 5] =
     ["responsecode", "responsemessage", "threadname", "grpthreads", "allthreads"];
 
 /// Returns whether `header` belongs to a known program's log. If so, adjusts `columns` to that
 /// program's columns and units.
 pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
-    let words: Vec<String> = header.iter().map(|cell| Heading::parse(cell).word).collect();
+    let words: Vec<String> =
+        header.iter().map(|cell| Heading::parse(cell).normalised_name).collect();
     let find = |name: &str| words.iter().position(|word| word == name);
     let has_all = |names: &[&str]| names.iter().all(|name| find(name).is_some());
     // In a course exercise, `realtime` may be a flag, so require further Nextflow columns.
@@ -54,7 +55,7 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
         return true;
     }
     let is_jmeter = has_all(&["timestamp", "elapsed"])
-        && JMETER_MARKS.into_iter().any(|mark| find(mark).is_some())
+        && JMETER_TYPICAL_COLUMNS.into_iter().any(|mark| find(mark).is_some())
         || header.iter().take(3).eq(["timeStamp", "elapsed", "label"]);
     if is_jmeter {
         if let Some((index, _)) = columns.position_of("length")
@@ -64,7 +65,7 @@ pub(super) fn recognise(header: &StringRecord, columns: &mut Columns) -> bool {
             columns.set_position("length", Some((index, 1e-3)));
             columns.notes.push(format!(
                 "the table is read as JMeter's results, whose {:?} is in milliseconds",
-                short(&header[index])
+                truncate_for_message(&header[index])
             ));
         }
         return true;

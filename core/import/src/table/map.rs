@@ -4,7 +4,7 @@ use super::columns::{Heading, column_by_name};
 use super::names::KNOWN_COLUMNS;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
-use switchyard_base::hint::{hint, short};
+use switchyard_base::hint::{spelling_hint, truncate_for_message};
 
 /// Columns that are only fallbacks for others, and cannot be mapped.
 const FALLBACK_COLUMNS: [&str; 2] = ["time", "walltime"];
@@ -23,7 +23,7 @@ impl ColumnMap {
     /// # Errors
     /// Returns an error if `column` is not a name of a column that can be mapped.
     pub fn set(&mut self, column: &str, heading: &str) -> Result<(), String> {
-        let Some((index, _)) = column_by_name(&Heading::parse(column).word)
+        let Some((index, _)) = column_by_name(&Heading::parse(column).normalised_name)
             .filter(|(index, _)| !FALLBACK_COLUMNS.contains(&KNOWN_COLUMNS[*index].0))
         else {
             let names = KNOWN_COLUMNS
@@ -31,10 +31,10 @@ impl ColumnMap {
                 .map(|(name, _)| *name)
                 .filter(|name| !FALLBACK_COLUMNS.contains(name));
             let names: Vec<_> = ["work"].into_iter().chain(names).collect();
-            let hint = hint(column, &names);
+            let hint = spelling_hint(column, &names);
             return Err(format!(
                 "there is no column {:?}: expected one of {}{hint}",
-                short(column),
+                truncate_for_message(column),
                 names.join(", ")
             ));
         };

@@ -346,7 +346,7 @@ pub(super) const AFFIXES: [Affixes; 6] = [
 ];
 
 /// The letters by which papers on real-time scheduling name the columns of a task set.
-/*>>COLUMN_SYMBOLS*/ pub(super) const SYMBOLS: [(&str, &[&str]); 4] = [
+pub(super) const COLUMN_SYMBOLS: [(&str, &[&str]); 4] = [
     ("length", &["c", "e"]),
     ("period", &["t", "p"]),
     ("deadline", &["d"]),
@@ -355,7 +355,7 @@ pub(super) const AFFIXES: [Affixes; 6] = [
 
 /// Headings of results that the simulation computes itself. They appear in tables of solved
 /// exercises.
-/*>>RESULT_HEADINGS*/ pub(super) const RESULTS: [&str; 50] = [
+pub(super) const RESULT_HEADINGS: [&str; 50] = [
     "waiting",
     "waitingtime",
     "waittime",

@@ -1,28 +1,28 @@
 //! Notes on a table: the rows that are skipped, and the assumptions about the others.
 
 use super::calendar;
-use super::columns::unused_note;
+use super::columns::unused_column_note;
+use super::conventions::{Epoch, TableConventions};
 use super::row::{Row, RowBursts};
-use super::sheet::{Sheet, is_rule};
-use super::survey::{Epoch, Survey};
+use super::sheet::{Sheet, is_blank_or_divider};
 use super::unit_notes::UnitNotes;
 use csv::StringRecord;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::TaskSpec;
 
 /// A special condition of a logged job, which is counted and reported in a note.
 #[derive(Clone, Copy)]
-/*>>JobAnomaly*/ pub(super) enum Remark {
+pub(super) enum JobAnomaly {
     Unstarted,
-    /*>>UnknownTimes*/ Unmeasured,
+    UnknownTimes,
     Unfinished,
-    /*>>HeterogeneousComponent*/ Component,
-    /*>>StepWithoutJob*/ LoneStep,
-    /*>>TruncatedId*/ Truncated,
+    HeterogeneousComponent,
+    StepWithoutJob,
+    TruncatedId,
 }
 
 /// The note text for each [`JobAnomaly`], in the order of the variants.
-/*>>ANOMALY_NOTES*/ const REMARKS: [&str; 6] = [
+const ANOMALY_NOTES: [&str; 6] = [
     "left out: never started",
     "left out: unknown submit time or run time",
     "had not ended: the length is the time so far",
@@ -45,10 +45,10 @@ pub(super) struct Notes {
     skipped: usize,
     /// The number of rows that are Slurm job steps.
     pub step_rows: usize,
-    /*>>anomaly_counts*/ remarks: [usize; REMARKS.len()],
+    anomaly_counts: [usize; ANOMALY_NOTES.len()],
     /// The first two-part time, such as `1:30`, that was read as hours and minutes.
     ambiguous_clock: Option<String>,
-    /*>>has_unnamed_column*/ has_unnamed: bool,
+    has_unnamed_column: bool,
     has_bare_lengths: bool,
     rows: usize,
     pub units: UnitNotes,
@@ -65,40 +65,46 @@ impl Notes {
         self.messages.push(note.into());
     }
 
-    /*>>count_anomaly*/ pub fn remark(&mut self, remark: Remark) {
-        self.remarks[remark as usize] += 1;
+    pub fn count_anomaly(&mut self, remark: JobAnomaly) {
+        self.anomaly_counts[remark as usize] += 1;
     }
 
     /// Returns the number of omitted jobs.
     pub fn left_out_count(&self) -> usize {
-        self.remarks[Remark::Unstarted as usize] + self.remarks[Remark::Unmeasured as usize]
+        self.anomaly_counts[JobAnomaly::Unstarted as usize]
+            + self.anomaly_counts[JobAnomaly::UnknownTimes as usize]
     }
 
     pub fn note_skipped(&mut self, row: &StringRecord) {
         let cells: Vec<_> = row.iter().filter(|cell| !cell.is_empty()).collect();
         let line = row.position().map_or(0, |position| position.line());
-        if !cells.is_empty() && !is_rule(row) {
+        if !cells.is_empty() && !is_blank_or_divider(row) {
             self.skipped += 1;
             if self.skipped <= Self::SHOWN_MAX {
-                self.add(format!("line {line} is not a task: {:?}", short(&cells.join(" "))));
+                self.add(format!(
+                    "line {line} is not a task: {:?}",
+                    truncate_for_message(&cells.join(" "))
+                ));
             }
         }
     }
 
     /// Adds notes on unused columns, and on columns used as fallbacks for others.
-    pub fn note_header(&mut self, sheet: &Sheet, survey: &Survey) {
+    pub fn note_header(&mut self, sheet: &Sheet, survey: &TableConventions) {
         let Sheet { header, columns, .. } = sheet;
         self.messages.extend_from_slice(&columns.notes);
         let headings: Vec<_> = survey.unused_columns(sheet).map(|index| &header[index]).collect();
         if headings.len() <= UNUSED_MAX {
-            headings.into_iter().for_each(|heading| self.add(unused_note(heading)));
+            headings.into_iter().for_each(|heading| self.add(unused_column_note(heading)));
         } else {
-            let first: Vec<_> = headings.iter().copied().take(UNUSED_MAX).map(short).collect();
+            let first: Vec<_> =
+                headings.iter().copied().take(UNUSED_MAX).map(truncate_for_message).collect();
             self.trailing_note =
                 Some(format!("{} columns are not used: {}, ...", headings.len(), first.join(", ")));
         }
-        let heading =
-            |column: &str| columns.position_of(column).map(|(index, _)| short(&header[index]));
+        let heading = |column: &str| {
+            columns.position_of(column).map(|(index, _)| truncate_for_message(&header[index]))
+        };
         if let (None, Some(start), Some(end)) =
             (heading("length"), heading("start"), heading("end"))
         {
@@ -125,7 +131,7 @@ impl Notes {
         {
             self.add("no column says when jobs were submitted: each arrives when it started");
         }
-        if let Some(arrival) = heading("arrival").filter(|_| survey.may_be_serial) {
+        if let Some(arrival) = heading("arrival").filter(|_| survey.may_have_serial_dates) {
             self.add(format!(
                 "the arrivals in {arrival:?} are read as seconds: write (date) behind that name if they are a spreadsheet's dates"
             ));
@@ -139,26 +145,27 @@ impl Notes {
                 && !row.columns.reads_column(index)
                 && !row.record.get(index).unwrap_or("").is_empty()
         };
-        self.has_unnamed |= header.iter().enumerate().any(is_unnamed);
-        if self.ambiguous_clock.is_none() && row.counts_hours() {
+        self.has_unnamed_column |= header.iter().enumerate().any(is_unnamed);
+        if self.ambiguous_clock.is_none() && row.clock_starts_with_hours() {
             let unitless_cell = |column| {
-                row.text(column).filter(|_| {
+                row.cell_text(column).filter(|_| {
                     row.columns.position_of(column).is_some_and(|(_, unit)| unit == 1.0)
                 })
             };
             let mut cells = ["arrival", "length", "deadline", "estimate", "period"]
                 .into_iter()
                 .filter_map(unitless_cell);
-            self.ambiguous_clock = cells.find(|cell| calendar::is_two_part_clock(cell)).map(short);
+            self.ambiguous_clock =
+                cells.find(|cell| calendar::is_two_part_clock(cell)).map(truncate_for_message);
         }
-        if row.survey.epoch != Epoch::Run && row.survey.slurm.is_none() {
+        if row.survey.epoch != Epoch::RunStart && row.survey.slurm.is_none() {
             let is_bare = row
-                .text("length")
+                .cell_text("length")
                 .is_some_and(|cell| row.survey.number_format.parse_number(cell).is_ok());
             self.has_bare_lengths |= is_bare;
         }
         self.rows += 1;
-        if self.rows <= UNIT_SAMPLE && row.survey.epoch == Epoch::Run && !row.survey.is_log {
+        if self.rows <= UNIT_SAMPLE && row.survey.epoch == Epoch::RunStart && !row.survey.is_log {
             self.units.record_times(row, bursts.is_some());
         }
         if let Some(bursts) = bursts {
@@ -175,13 +182,13 @@ impl Notes {
             self.devices.push(device.to_owned());
             self.add(format!(
                 "{:?} is read as a device, which serves one I/O burst at a time",
-                short(device)
+                truncate_for_message(device)
             ));
         }
     }
 
     /// Adds the notes on assumptions about the whole table, and returns all notes.
-    /*>>into_notes*/ pub fn sentences(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
+    pub fn into_notes(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
         if self.step_rows > 0 {
             self.add(format!(
                 "job steps left out, as a job includes its steps: {}",
@@ -190,12 +197,12 @@ impl Notes {
         }
         let total = tasks.len() + self.left_out_count();
         for (count, description) in
-            self.remarks.into_iter().zip(REMARKS).filter(|(count, _)| *count > 0)
+            self.anomaly_counts.into_iter().zip(ANOMALY_NOTES).filter(|(count, _)| *count > 0)
         {
             self.add(format!("{count} of {total} jobs {description}"));
         }
         self.note_times(sheet, epoch);
-        self.messages.extend(self.units.sentences(sheet));
+        self.messages.extend(self.units.to_notes(sheet));
         // Textbooks use both relative and absolute deadlines. Warn only if every task could meet
         // its deadline as an absolute time.
         let is_after_end = |task: &TaskSpec| {
@@ -204,13 +211,13 @@ impl Notes {
         let is_unqualified =
             |(index, _): (usize, f64)| !sheet.header[index].to_lowercase().contains("rel");
         if sheet.columns.position_of("deadline").is_some_and(is_unqualified)
-            && epoch == Epoch::Run
+            && epoch == Epoch::RunStart
             && tasks.iter().all(is_after_end)
             && tasks.iter().any(|task| task.arrival.0 > 0)
         {
             self.add("a deadline counts from the arrival of its task: call the column \"absolute deadline\" if it counts from 0");
         }
-        if self.has_unnamed {
+        if self.has_unnamed_column {
             self.add("a column without a name is not used");
         }
         if self.skipped > Self::SHOWN_MAX {
@@ -229,7 +236,7 @@ impl Notes {
             ));
         }
         match epoch {
-            Epoch::Run => {}
+            Epoch::RunStart => {}
             Epoch::Calendar | Epoch::SpreadsheetDays => {
                 self.add("arrivals are dates: they count from the first one")
             }
@@ -246,7 +253,7 @@ impl Notes {
             sheet.columns.position_of("length").filter(|_| self.has_bare_lengths && is_in_doubt)
             && !sheet.columns.has_unit(index)
         {
-            let heading = short(&sheet.header[index]);
+            let heading = truncate_for_message(&sheet.header[index]);
             self.add(format!(
                 "the numbers of {heading:?} are seconds: write another unit behind that name, such as (min) or (ms)"
             ));

@@ -5,7 +5,7 @@
 //! table's other numbers and its column separator. If neither decides it, the cell is rejected
 //! rather than guessed.
 
-use super::calendar::{self, DAY, Date, DateOrder, HOUR};
+use super::calendar::{self, Date, DateOrder, SECONDS_PER_DAY, SECONDS_PER_HOUR};
 use std::borrow::Cow;
 use switchyard_base::clock::{self, Duration};
 
@@ -13,7 +13,7 @@ use switchyard_base::clock::{self, Duration};
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum SeparatorRole {
     /// The decimal separator.
-    /*>>Decimal*/ Fraction,
+    Decimal,
     /// The thousands separator.
     Thousands,
     /// The meaning cannot be inferred from the table.
@@ -37,10 +37,10 @@ impl NumberFormat {
     };
     /// The format with a decimal point, which is assumed for comma-separated tables.
     pub const ENGLISH: Self =
-        Self { comma: SeparatorRole::Thousands, point: SeparatorRole::Fraction, ..Self::UNCLEAR };
+        Self { comma: SeparatorRole::Thousands, point: SeparatorRole::Decimal, ..Self::UNCLEAR };
 
     /// Updates the format from an unambiguous cell, such as `2,5`.
-    /*>>infer_from_cell*/ pub fn learn(&mut self, cell: &str) {
+    pub fn infer_from_cell(&mut self, cell: &str) {
         let digits = cell.trim_end_matches(|ch: char| ch.is_alphabetic() || ch == ' ');
         let mut separators = digits.matches([',', '.']);
         if let (Some(separator), None) = (separators.next(), separators.next())
@@ -48,23 +48,23 @@ impl NumberFormat {
             && !is_grouped_by(digits, separator)
         {
             *(if separator == "," { &mut self.comma } else { &mut self.point }) =
-                SeparatorRole::Fraction;
+                SeparatorRole::Decimal;
         }
     }
 
     /// Returns the final format after all cells were examined. If one character is the decimal
     /// separator, the other separates thousands.
-    /*>>finalise*/ pub fn settled(self) -> Self {
+    pub fn finalise(self) -> Self {
         match (self.comma, self.point) {
-            (SeparatorRole::Fraction, SeparatorRole::Unclear) => {
+            (SeparatorRole::Decimal, SeparatorRole::Unclear) => {
                 Self { point: SeparatorRole::Thousands, ..self }
             }
-            (SeparatorRole::Unclear, SeparatorRole::Fraction) => {
+            (SeparatorRole::Unclear, SeparatorRole::Decimal) => {
                 Self { comma: SeparatorRole::Thousands, ..self }
             }
             // Default to a decimal point, as in programming languages.
             (SeparatorRole::Unclear, SeparatorRole::Unclear) => {
-                Self { point: SeparatorRole::Fraction, ..self }
+                Self { point: SeparatorRole::Decimal, ..self }
             }
             _ => self,
         }
@@ -80,14 +80,14 @@ impl NumberFormat {
         let has_fraction = match text.matches(separator).count() {
             1 if text.contains(other) || !is_grouped_by(text, separator) => true,
             1 if meaning == SeparatorRole::Unclear => return Err(NumberError::Ambiguous),
-            1 => meaning == SeparatorRole::Fraction,
+            1 => meaning == SeparatorRole::Decimal,
             _ => false,
         };
         let (integer_part, thousands) =
             if has_fraction { (&text[..last], other) } else { (text, separator) };
         let has_thousands = integer_part.contains(thousands);
         if has_thousands && !is_grouped_by(integer_part, thousands) {
-            Err(NumberError::NoNumber)
+            Err(NumberError::NotANumber)
         } else if !has_thousands && separator == "." {
             Ok(Cow::Borrowed(text))
         } else {
@@ -112,7 +112,7 @@ impl NumberFormat {
             .bytes()
             .all(|byte| byte.is_ascii_digit() || b".eE+-".contains(&byte))
             .then(|| normalised.parse().ok());
-        number.flatten().ok_or(NumberError::NoNumber)
+        number.flatten().ok_or(NumberError::NotANumber)
     }
 
     /// Parses a number with an optional unit, and multiplies it by the unit's size as given by
@@ -143,7 +143,7 @@ impl NumberFormat {
             cell.char_indices().find(|ch| is_unit(*ch)).map_or(cell.len(), |(offset, _)| offset);
         let unit_size = match &cell[end..] {
             "" => None,
-            word => Some(unit(&word.to_lowercase()).ok_or(NumberError::NoNumber)?),
+            word => Some(unit(&word.to_lowercase()).ok_or(NumberError::NotANumber)?),
         };
         Ok((self.parse_number(cell[..end].trim_end())?, unit_size))
     }
@@ -172,30 +172,30 @@ impl NumberFormat {
         leading_unit: f64,
     ) -> Result<Duration, NumberError> {
         let cell = &*to_half_width(cell);
-        let total_seconds = match (calendar::parse_clock(cell, leading_unit), Date::read(cell)) {
+        let total_seconds = match (calendar::parse_clock(cell, leading_unit), Date::parse(cell)) {
             (Some(clock), _) => clock,
             (None, Some(date)) => {
                 date.unix_seconds(self.date_order).ok_or(NumberError::AmbiguousDate)?
             }
             (None, None) => self.parse_amount(cell, default_unit, time_unit).or_else(|error| {
-                clock::sum_of_terms(cell, default_unit, &|term| {
+                clock::parse_compound_seconds(cell, default_unit, &|term| {
                     self.parse_with_unit(term, time_unit).ok()
                 })
                 .ok_or(error)
             })?,
         };
         Duration::from_secs_f64(total_seconds).ok_or(if total_seconds > 0.0 {
-            NumberError::TooLong
+            NumberError::TimeTooLarge
         } else {
-            NumberError::NoNumber
+            NumberError::NotANumber
         })
     }
 
     /// Returns whether `cell` is written as a time, even if it is too large or an ambiguous date.
     pub fn is_time(&self, cell: &str) -> bool {
         !matches!(
-            self.parse_time(cell, 1.0, HOUR),
-            Err(NumberError::NoNumber | NumberError::Ambiguous)
+            self.parse_time(cell, 1.0, SECONDS_PER_HOUR),
+            Err(NumberError::NotANumber | NumberError::Ambiguous)
         )
     }
 }
@@ -237,13 +237,13 @@ fn is_grouped_by(text: &str, separator: &str) -> bool {
 /// The reason why a cell cannot be parsed as a number.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(super) enum NumberError {
-    /*>>NotANumber*/ NoNumber,
+    NotANumber,
     /// A number such as `1,234`, when the meaning of the comma is unknown.
     Ambiguous,
     /// A date such as `03/01/2026`, when the order of day and month is unknown.
     AmbiguousDate,
     /// A time that exceeds the maximum simulated time.
-    /*>>TimeTooLarge*/ TooLong,
+    TimeTooLarge,
 }
 
 /// Returns the size in seconds of the unit with the lower-case name `word`. Accepts the standard
@@ -256,26 +256,28 @@ pub(super) fn time_unit(word: &str) -> Option<f64> {
         "micros" | "微秒" => Some(1e-6),
         "millis" | "msecs" | "毫秒" | "milisegundos" | "milissegundos" => Some(1e-3),
         "mm:ss" | "m:ss" | "分钟" | "分" | "minutos" | "minuten" => Some(60.0),
-        "hh:mm" | "h:mm" | "小时" | "horas" | "heures" | "stunden" => Some(HOUR),
-        "天" => Some(DAY),
-        word => clock::unit(word),
+        "hh:mm" | "h:mm" | "小时" | "horas" | "heures" | "stunden" => Some(SECONDS_PER_HOUR),
+        "天" => Some(SECONDS_PER_DAY),
+        word => clock::seconds_per_unit(word),
     }
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{HOUR, NumberError, NumberFormat};
+    use super::{NumberError, NumberFormat, SECONDS_PER_HOUR};
 
     fn infer_format(cells: &[&str]) -> NumberFormat {
         let mut format = NumberFormat::UNCLEAR;
-        cells.iter().for_each(|cell| format.learn(cell));
-        format.settled()
+        cells.iter().for_each(|cell| format.infer_from_cell(cell));
+        format.finalise()
     }
 
     #[test]
     fn clocks_and_dates_are_times() {
         let seconds = |cell: &str| {
-            NumberFormat::ENGLISH.parse_time(cell, 1.0, HOUR).map(|time| time.as_secs_f64())
+            NumberFormat::ENGLISH
+                .parse_time(cell, 1.0, SECONDS_PER_HOUR)
+                .map(|time| time.as_secs_f64())
         };
         assert_eq!(seconds("01:02:03"), Ok(3_723.0));
         assert_eq!(seconds("2-00:00:01.5"), Ok(172_801.5));
@@ -303,7 +305,7 @@ mod tests {
             (&[], "1.234.567", Ok(1_234_567.0)),
             (&[], "1 234", Ok(1_234.0)),
             (&[], "1'234.5", Ok(1_234.5)),
-            (&[], "1,2,3", Err(NumberError::NoNumber)),
+            (&[], "1,2,3", Err(NumberError::NotANumber)),
         ];
         for (cells, text, expected) in cases {
             assert_eq!(infer_format(cells).parse_number(text), expected, "{text} beside {cells:?}");

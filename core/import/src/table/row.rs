@@ -2,15 +2,15 @@
 
 mod bursts;
 
-use super::calendar::{self, DAY, HOUR};
+use super::calendar::{self, SECONDS_PER_DAY, SECONDS_PER_HOUR};
 use super::columns::Columns;
-use super::notes::Remark;
+use super::conventions::{Epoch, TableConventions};
+use super::notes::JobAnomaly;
 use super::number::{self, NumberError, NumberFormat, SeparatorRole};
 use super::sheet::is_comment;
-use super::survey::{Epoch, Survey};
 use csv::StringRecord;
-use switchyard_base::clock::{Duration, LONGEST, SECOND, Time};
-use switchyard_base::hint::short;
+use switchyard_base::clock::{Duration, LONGEST_MICROS, MICROS_PER_SECOND, Time};
+use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{Io, ScenarioError, TaskSpec};
 
 pub(super) use bursts::RowBursts;
@@ -44,14 +44,15 @@ const TOTALS: [&str; 16] = [
 pub(super) struct Row<'r> {
     pub record: &'r StringRecord,
     pub columns: &'r Columns,
-    pub survey: &'r Survey,
+    pub survey: &'r TableConventions,
 }
 
 impl<'r> Row<'r> {
-    /// Returns the cell in `column`, if the column exists and the cell is neither empty nor a filler such as `-` or `n/a`.
-    /*>>cell_text*/ pub fn text(&self, column: &str) -> Option<&'r str> {
+    /// Returns the cell in `column`, if the column exists and the cell is neither empty nor a
+    /// filler such as `-` or `n/a`.
+    pub fn cell_text(&self, column: &str) -> Option<&'r str> {
         let (index, _) = self.columns.position_of(column)?;
-self.record.get(index).filter(|cell| !is_empty(cell))
+        self.record.get(index).filter(|cell| !is_empty(cell))
     }
 
     /// Returns the cell in a numeric `column`, unless it is empty or a placeholder for an unknown
@@ -59,19 +60,20 @@ self.record.get(index).filter(|cell| !is_empty(cell))
     fn numeric_cell(&self, column: &str) -> Option<&'r str> {
         let is_unknown =
             |cell: &str| self.survey.is_log && cell.starts_with('-') && cell.parse() == Ok(-1.0);
-        self.text(column).filter(|cell| !is_placeholder(cell) && !is_unknown(cell))
+        self.cell_text(column).filter(|cell| !is_placeholder(cell) && !is_unknown(cell))
     }
 
     /// Returns the cell in `column` with line breaks and tabs replaced by spaces, since spreadsheet
     /// cells can span lines.
     fn single_line(&self, column: &str) -> Option<String> {
-        self.text(column).map(|name| name.replace("\r\n", " ").replace(['\n', '\t'], " "))
+        self.cell_text(column).map(|name| name.replace("\r\n", " ").replace(['\n', '\t'], " "))
     }
 
     /// Returns whether the row is a log entry for a job, whether or not the job ran.
-    /*>>is_log_entry*/ pub fn is_logged(&self) -> bool {
+    pub fn is_log_entry(&self) -> bool {
         let has_id = || {
-            self.text("id").is_some_and(|id| id.starts_with(|first: char| first.is_ascii_digit()))
+            self.cell_text("id")
+                .is_some_and(|id| id.starts_with(|first: char| first.is_ascii_digit()))
         };
         let is_timed = || matches!(self.instant("arrival"), Ok(Some(_)));
         let has_length = || matches!(self.length(), Ok(Some(_)));
@@ -84,15 +86,15 @@ self.record.get(index).filter(|cell| !is_empty(cell))
 
     /// Returns the reason why a logged job cannot be simulated, if any. Invalid cells are reported
     /// by [`Self::to_task`] instead.
-    pub fn skip_reason(&self) -> Option<Remark> {
+    pub fn skip_reason(&self) -> Option<JobAnomaly> {
         let length = self.length().ok()?;
         let is_unstarted = self.columns.has("start") && self.numeric_cell("start").is_none()
-            || self.text("cpu") == Some("0")
+            || self.cell_text("cpu") == Some("0")
             || self.survey.slurm.as_ref().is_some_and(|slurm| slurm.may_be_unstarted(self.record));
         let is_unsubmitted = self.columns.has("arrival") && self.numeric_cell("arrival").is_none();
         match length {
-            None | Some(Duration::ZERO) if is_unstarted => Some(Remark::Unstarted),
-            _ => (length.is_none() || is_unsubmitted).then_some(Remark::Unmeasured),
+            None | Some(Duration::ZERO) if is_unstarted => Some(JobAnomaly::Unstarted),
+            _ => (length.is_none() || is_unsubmitted).then_some(JobAnomaly::UnknownTimes),
         }
     }
 
@@ -105,14 +107,14 @@ self.record.get(index).filter(|cell| !is_empty(cell))
     }
 
     /// Returns whether the row is a comment, footnote or summary rather than a task.
-    /*>>is_comment_or_summary*/ pub fn is_no_task(&self, is_last: impl FnOnce() -> bool) -> bool {
+    pub fn is_comment_or_summary(&self, is_last: impl FnOnce() -> bool) -> bool {
         let format = self.survey.number_format;
-        let is_time = |column| self.text(column).is_some_and(|cell| format.is_time(cell));
+        let is_time = |column| self.cell_text(column).is_some_and(|cell| format.is_time(cell));
         let length = if self.columns.has("length") { "length" } else { "end" };
         let needed = ["arrival", length].into_iter().filter(|column| self.columns.has(column));
         let present = needed.clone().filter(|column| is_time(column)).count();
         let needed = needed.count();
-        let has_cell = |column| self.text(column).is_some();
+        let has_cell = |column| self.cell_text(column).is_some();
         let lacks_times = !has_cell("arrival") && !has_cell(length);
         let first = self.record.iter().find(|cell| !cell.is_empty()).unwrap_or_default();
         let is_total = TOTALS.contains(&first.trim_end_matches(':').to_lowercase().as_str());
@@ -141,24 +143,24 @@ self.record.get(index).filter(|cell| !is_empty(cell))
         self.error(
             column,
             match cause {
-                NumberError::NoNumber => format!("{:?} where {expected} was expected", short(cell)),
-                NumberError::TooLong => format!(
+                NumberError::NotANumber => format!("{:?} where {expected} was expected", truncate_for_message(cell)),
+                NumberError::TimeTooLarge => format!(
                     "{:?} is too large: a time is at most {} s, about 285 years. For a smaller unit, write it behind the \
                      column's name, such as (ms) or (ns)",
-                    short(cell),
-                    LONGEST / SECOND
+                    truncate_for_message(cell),
+                    LONGEST_MICROS / MICROS_PER_SECOND
                 ),
                 NumberError::AmbiguousDate => {
-                    format!("{:?} may begin with the day or with the month: write dates as 2026-01-31", short(cell))
+                    format!("{:?} may begin with the day or with the month: write dates as 2026-01-31", truncate_for_message(cell))
                 }
                 NumberError::Ambiguous => {
                     let as_integer = cell.replace(',', "");
 let as_decimal = cell.replace(',', ".");
                     format!(
                         "{:?} may be {} or {}: write it without the comma",
-                        short(cell),
-                        short(&as_integer),
-                        short(&as_decimal)
+                        truncate_for_message(cell),
+                        truncate_for_message(&as_integer),
+                        truncate_for_message(&as_decimal)
                     )
                 }
             },
@@ -177,7 +179,8 @@ let as_decimal = cell.replace(',', ".");
         else {
             return Ok(None);
         };
-        let leading_unit = if unit == 60.0 || unit == HOUR { unit } else { leading_unit };
+        let leading_unit =
+            if unit == 60.0 || unit == SECONDS_PER_HOUR { unit } else { leading_unit };
         self.survey
             .number_format
             .parse_time(cell, unit, leading_unit)
@@ -188,12 +191,16 @@ let as_decimal = cell.replace(',', ".");
     /// Returns whether a length such as `1:30` means hours and minutes, which it does if the
     /// arrival is a clock time. Otherwise it means minutes and seconds, as it always does in Slurm,
     /// which omits the hours of short times.
-    /*>>clock_starts_with_hours*/ pub fn counts_hours(&self) -> bool {
-        self.survey.slurm.is_none() && self.text("arrival").is_some_and(|cell| cell.contains(':'))
+    pub fn clock_starts_with_hours(&self) -> bool {
+        self.survey.slurm.is_none()
+            && self.cell_text("arrival").is_some_and(|cell| cell.contains(':'))
     }
 
     fn time(&self, column: &str) -> Result<Option<Duration>, ScenarioError> {
-        self.parse_duration(column, if self.counts_hours() { HOUR } else { 60.0 })
+        self.parse_duration(
+            column,
+            if self.clock_starts_with_hours() { SECONDS_PER_HOUR } else { 60.0 },
+        )
     }
 
     /// Parses the duration in `column`, treating 0 as absent.
@@ -203,18 +210,19 @@ let as_decimal = cell.replace(',', ".");
 
     /// Parses the point in time in `column`, relative to the table's epoch.
     fn instant(&self, column: &str) -> Result<Option<Time>, ScenarioError> {
-        let Some(time) = self.parse_duration(column, HOUR)? else { return Ok(None) };
+        let Some(time) = self.parse_duration(column, SECONDS_PER_HOUR)? else { return Ok(None) };
         let seconds = time.as_secs_f64();
-        let cell = self.text(column).unwrap_or_default();
+        let cell = self.cell_text(column).unwrap_or_default();
         Ok(Some(Time(match self.survey.epoch {
             // The number counts days. Six decimals are enough to recover the second.
-            Epoch::SpreadsheetDays => {
-                ((seconds * DAY + 0.5) as u64).saturating_mul(SECOND).min(LONGEST)
-            }
+            Epoch::SpreadsheetDays => ((seconds * SECONDS_PER_DAY + 0.5) as u64)
+                .saturating_mul(MICROS_PER_SECOND)
+                .min(LONGEST_MICROS),
             Epoch::Overnight
-                if seconds < DAY / 2.0 && calendar::parse_clock(cell, HOUR).is_some() =>
+                if seconds < SECONDS_PER_DAY / 2.0
+                    && calendar::parse_clock(cell, SECONDS_PER_HOUR).is_some() =>
             {
-                time.0 + DAY as u64 * SECOND
+                time.0 + SECONDS_PER_DAY as u64 * MICROS_PER_SECOND
             }
             _ => time.0,
         })))
@@ -223,8 +231,10 @@ let as_decimal = cell.replace(',', ".");
     /// Returns the value of the length column, or else the time from start to end.
     fn length(&self) -> Result<Option<Duration>, ScenarioError> {
         if let Some(length) = self.time("length")? {
-            let is_summed_over_processors = self.survey.slurm.as_ref().is_some_and(|slurm| slurm.has_cpu_time);
-            let processors = if is_summed_over_processors { self.cpu()?.unwrap_or(1.0) as u64 } else { 1 };
+            let is_summed_over_processors =
+                self.survey.slurm.as_ref().is_some_and(|slurm| slurm.has_cpu_time);
+            let processors =
+                if is_summed_over_processors { self.cpu()?.unwrap_or(1.0) as u64 } else { 1 };
             return Ok(Some(Duration(length.0 / processors.max(1))));
         }
         match (self.instant("start")?, self.instant("end")?) {
@@ -258,7 +268,7 @@ let as_decimal = cell.replace(',', ".");
         expected: &str,
     ) -> Result<Option<f64>, ScenarioError> {
         let parsed = parsed.and_then(|number| {
-            if range.contains(&number) { Ok(number) } else { Err(NumberError::NoNumber) }
+            if range.contains(&number) { Ok(number) } else { Err(NumberError::NotANumber) }
         });
         parsed.map(Some).map_err(|cause| self.number_error(column, cell, cause, expected))
     }
@@ -312,7 +322,8 @@ let as_decimal = cell.replace(',', ".");
         )
     }
 
-    /// Returns the task's number of processors. If the table has no column for them, falls back to the number of nodes.
+    /// Returns the task's number of processors. If the table has no column for them, falls back to
+    /// the number of nodes.
     fn cpu(&self) -> Result<Option<f64>, ScenarioError> {
         match self.count("cpu", "cpu")? {
             None if !self.columns.has("cpu") => {
@@ -365,7 +376,7 @@ let as_decimal = cell.replace(',', ".");
             &["low", "低", "baja", "baixa", "basse", "niedrig"],
             &["lowest", "最低"],
         ];
-        let word = self.text("priority").map(str::to_lowercase);
+        let word = self.cell_text("priority").map(str::to_lowercase);
         let rank =
             word.and_then(|word| WORDS.iter().position(|words| words.contains(&word.as_str())));
         rank.map_or_else(|| self.integer("priority"), |rank| Ok(Some(rank as i32)))
@@ -377,8 +388,8 @@ let as_decimal = cell.replace(',', ".");
         match self.number_in_range(column, f64::from(i32::MIN)..=f64::from(i32::MAX), EXPECTED)? {
             Some(number) if number.fract() != 0.0 => Err(self.number_error(
                 column,
-                self.text(column).unwrap_or_default(),
-                NumberError::NoNumber,
+                self.cell_text(column).unwrap_or_default(),
+                NumberError::NotANumber,
                 EXPECTED,
             )),
             number => Ok(number.map(|number| number as i32)),
@@ -403,7 +414,7 @@ let as_decimal = cell.replace(',', ".");
     }
 
     /// Converts the row to a task. `work` is the sum of the CPU bursts, if the row lists them.
-    /*>>to_task*/ pub fn task(&self, work: Option<Duration>) -> Result<TaskSpec, ScenarioError> {
+    pub fn to_task(&self, work: Option<Duration>) -> Result<TaskSpec, ScenarioError> {
         let width = self.columns.width;
         if self.record.iter().skip(width).any(|cell| !cell.is_empty()) {
             let advice =
@@ -444,7 +455,7 @@ let as_decimal = cell.replace(',', ".");
             tenant: self.single_line("tenant"),
             region: self.single_line("region"),
             key: self.single_line("key"),
-            after: self.text("after").map_or_else(Vec::new, |list| vec![list.to_owned()]),
+            after: self.cell_text("after").map_or_else(Vec::new, |list| vec![list.to_owned()]),
             output: self.amount("output")?.unwrap_or(0.0),
         })
     }

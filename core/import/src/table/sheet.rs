@@ -4,12 +4,12 @@
 //! comments may precede it. A table may come from a file, a spreadsheet's clipboard (tabs),
 //! Markdown (pipes), a page of text (runs of spaces) or Slurm's `sacct`.
 
-use super::blanks;
-use super::columns::{Columns, did_you_mean, find};
+use super::columns::{Columns, did_you_mean, find_heading};
 use super::error::TableError;
 use super::map::ColumnMap;
 use super::number::NumberFormat;
 use super::slurm;
+use super::space_separated;
 use csv::{Reader, ReaderBuilder, StringRecord, Trim};
 use std::borrow::Cow;
 use switchyard_scenario::ScenarioError;
@@ -31,9 +31,9 @@ pub(super) enum Separator {
     /// No separator: a line of dashes below the header gives the column widths.
     FixedWidth,
     /// Two or more spaces.
-    /*>>MultipleSpaces*/ Gap,
+    MultipleSpaces,
     /// A single space.
-    /*>>SingleSpace*/ Blank,
+    SingleSpace,
 }
 
 impl Separator {
@@ -43,8 +43,8 @@ impl Separator {
         Self::Tab,
         Self::Pipe,
         Self::FixedWidth,
-        Self::Gap,
-        Self::Blank,
+        Self::MultipleSpaces,
+        Self::SingleSpace,
     ];
 
     fn byte(self) -> u8 {
@@ -52,7 +52,7 @@ impl Separator {
             Self::Comma => b',',
             Self::Semicolon => b';',
             Self::Pipe => b'|',
-            Self::Tab | Self::FixedWidth | Self::Gap | Self::Blank => b'\t',
+            Self::Tab | Self::FixedWidth | Self::MultipleSpaces | Self::SingleSpace => b'\t',
         }
     }
 
@@ -69,7 +69,9 @@ impl Separator {
             Self::Comma | Self::Semicolon | Self::Tab => Cow::Borrowed(text),
             Self::FixedWidth => Cow::Owned(slurm::fixed_width_to_tabs(text).unwrap_or_default()),
             // If the table has no outer pipes, a leading pipe marks an empty first cell.
-            Self::Pipe if !text.lines().find(|line| line.contains('|')).is_some_and(is_framed) => {
+            Self::Pipe
+                if !text.lines().find(|line| line.contains('|')).is_some_and(has_leading_pipe) =>
+            {
                 map_lines(|line| line.trim_end().strip_suffix('|').unwrap_or(line).to_owned())
             }
             Self::Pipe => map_lines(|line| {
@@ -77,11 +79,11 @@ impl Separator {
                 let line = line.strip_prefix('|').unwrap_or(line);
                 line.strip_suffix('|').unwrap_or(line).to_owned()
             }),
-            Self::Gap => map_lines(|line| {
+            Self::MultipleSpaces => map_lines(|line| {
                 let cells = line.trim().split("  ").map(str::trim).filter(|cell| !cell.is_empty());
                 cells.collect::<Vec<_>>().join("\t")
             }),
-            Self::Blank => map_lines(blanks::to_tabs),
+            Self::SingleSpace => map_lines(space_separated::to_tabs),
         }
     }
 
@@ -92,7 +94,7 @@ impl Separator {
     }
 }
 
-/*>>has_leading_pipe*/ fn is_framed(line: &str) -> bool {
+fn has_leading_pipe(line: &str) -> bool {
     line.trim_start().starts_with('|')
 }
 
@@ -113,15 +115,16 @@ impl<'t> Sheet<'t> {
     /// Returns an error if a required column or the header is missing. The message names the column
     /// or suggests a header.
     pub fn find(text: &'t str, map: &ColumnMap) -> Result<Self, TableError> {
-        if let Some(found) = header(head(text), map) {
-let (separator, ..) = found;
-return Self::new(separator.normalise(text), found);
+        if let Some(found) = header(leading_lines(text), map) {
+            let (separator, ..) = found;
+            return Self::new(separator.normalise(text), found);
         }
         let transposed = transpose(text, map)
-            .and_then(|transposed| Some((header(head(&transposed), map)?, transposed)));
-        let (found, transposed) = transposed.ok_or_else(|| no_header_error(head(text), map))?;
+            .and_then(|transposed| Some((header(leading_lines(&transposed), map)?, transposed)));
+        let (found, transposed) =
+            transposed.ok_or_else(|| no_header_error(leading_lines(text), map))?;
         let (separator, ..) = found;
-Self::new(Cow::Owned(separator.normalise(&transposed).into_owned()), found)
+        Self::new(Cow::Owned(separator.normalise(&transposed).into_owned()), found)
     }
 
     fn new(
@@ -135,8 +138,8 @@ Self::new(Cow::Owned(separator.normalise(&transposed).into_owned()), found)
             return Err(missing_column("arrival", &header, &hint));
         }
         let text = match separator {
-            Separator::Gap | Separator::Blank => {
-                Cow::Owned(blanks::attach_spare_units(&text, columns.width))
+            Separator::MultipleSpaces | Separator::SingleSpace => {
+                Cow::Owned(space_separated::attach_units_in_wide_rows(&text, columns.width))
             }
             _ => text,
         };
@@ -151,18 +154,18 @@ Self::new(Cow::Owned(separator.normalise(&transposed).into_owned()), found)
         let above = rows.by_ref().take(self.header_index).filter_map(Result::ok).collect();
         rows.next();
         (above, rows)
-}
+    }
 
-/// Returns the rows below the header.
-pub fn data_rows(&self) -> impl Iterator<Item = Result<StringRecord, csv::Error>> {
-let (_, below) = self.rows();
-below
-}
+    /// Returns the rows below the header.
+    pub fn data_rows(&self) -> impl Iterator<Item = Result<StringRecord, csv::Error>> {
+        let (_, below) = self.rows();
+        below
+    }
 }
 
 /// Splits any table into rows, each with its line number. Uses the separator for which `rank`
 /// scores the first rows highest. Returns `None` if the best score is 0.
-/*>>split_records*/ pub fn records(
+pub fn split_records(
     text: &str,
     rank: impl Fn(&[(usize, Vec<String>)]) -> usize,
 ) -> Option<Vec<(usize, Vec<String>)>> {
@@ -182,7 +185,7 @@ below
                 normalised.len() - normalised[from..].trim_start_matches(['\r', '\n']).len();
             line += normalised[counted..start].matches('\n').count();
             counted = start;
-            (!is_rule(&row)).then(|| (line, row.iter().map(str::to_owned).collect()))
+            (!is_blank_or_divider(&row)).then(|| (line, row.iter().map(str::to_owned).collect()))
         };
         separator
             .reader(&normalised)
@@ -192,7 +195,7 @@ below
             .collect()
     };
     let ranked = [Separator::Pipe, Separator::Comma, Separator::Semicolon, Separator::Tab]
-        .map(|separator| (rank(&rows(separator, head(&text))), separator));
+        .map(|separator| (rank(&rows(separator, leading_lines(&text))), separator));
     let (best, separator) = ranked.into_iter().max_by_key(|(rank, _)| *rank)?;
     (best > 0).then(|| rows(separator, &text))
 }
@@ -202,7 +205,7 @@ pub fn known_column_count(text: &str, map: &ColumnMap) -> usize {
     let count = |sheet: Sheet| {
         (0..sheet.header.len()).filter(|index| sheet.columns.reads_column(*index)).count()
     };
-    Sheet::find(head(text), map).map_or(0, count)
+    Sheet::find(leading_lines(text), map).map_or(0, count)
 }
 
 /// Returns whether `text` has a header with an arrival and a length. Space-separated cells could be
@@ -211,9 +214,9 @@ pub(crate) fn is_table(text: &str, with_blanks: bool) -> bool {
     let is_header = |columns: &Columns, commented: bool| {
         !commented && columns.has("arrival") && columns.has_length()
     };
-    let found = find_header(head(text), &ColumnMap::default(), is_header);
+    let found = find_header(leading_lines(text), &ColumnMap::default(), is_header);
     found.is_some_and(|(separator, ..)| {
-        with_blanks || !matches!(separator, Separator::Gap | Separator::Blank)
+        with_blanks || !matches!(separator, Separator::MultipleSpaces | Separator::SingleSpace)
     })
 }
 
@@ -221,7 +224,7 @@ pub(crate) fn is_table(text: &str, with_blanks: bool) -> bool {
 /// importer gives the best errors for such a text. Space-separated words could be prose, so they
 /// count only if one names a column or rows of numbers follow.
 pub(crate) fn resembles_table(text: &str) -> bool {
-    let head = head(text);
+    let head = leading_lines(text);
     let is_yaml =
         |line: &str| line.contains(": ") || line.ends_with(':') || line.starts_with(['{', '[']);
     let lines =
@@ -229,7 +232,7 @@ pub(crate) fn resembles_table(text: &str) -> bool {
     let lines_with_digits =
         lines.clone().filter(|line| line.contains(|ch: char| ch.is_ascii_digit())).count();
     // At least a third of a table's lines have digits.
-if lines.clone().any(is_yaml) || 3 * lines_with_digits < lines.count() {
+    if lines.clone().any(is_yaml) || 3 * lines_with_digits < lines.count() {
         return false;
     }
     let numbers = |row: &StringRecord| row.iter().filter(|cell| is_number(cell)).count();
@@ -245,7 +248,8 @@ if lines.clone().any(is_yaml) || 3 * lines_with_digits < lines.count() {
     let first = &rows[0];
     let rest = &rows[1..];
     let columns = Columns::from_header(first, &map);
-    let may_be_prose = separator == Separator::Blank && (rest.len() < 2 || numbers(&rest[0]) < 2);
+    let may_be_prose =
+        separator == Separator::SingleSpace && (rest.len() < 2 || numbers(&rest[0]) < 2);
     let is_header = || !may_be_prose || (0..first.len()).any(|index| columns.reads_column(index));
     // Check only the first rows, because the last row of `head` may be truncated.
     rest.iter().take(HEAD_LINES_MAX / 2).all(|row| numbers(row) > 0 && row.len() == first.len())
@@ -253,7 +257,7 @@ if lines.clone().any(is_yaml) || 3 * lines_with_digits < lines.count() {
 }
 
 /// Returns the beginning of `text`, which is searched for the header.
-/*>>leading_lines*/ pub(super) fn head(text: &str) -> &str {
+pub(super) fn leading_lines(text: &str) -> &str {
     let mut limit = text.len().min(HEAD_BYTES_MAX);
     while !text.is_char_boundary(limit) {
         limit -= 1;
@@ -284,7 +288,7 @@ pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> 
     let recognised = header(head, &ColumnMap::default()).map(|(separator, above, ..)| {
         let normalised = separator.normalise(head);
         let rows = separator.reader(&normalised).into_records().filter_map(Result::ok);
-        rows.skip(above).filter(|row| !is_rule(row)).take(2).collect()
+        rows.skip(above).filter(|row| !is_blank_or_divider(row)).take(2).collect()
     });
     let mut rows = recognised.or_else(|| cells(head).map(|(_, rows)| rows))?.into_iter();
     let header = rows.next()?;
@@ -292,7 +296,8 @@ pub(super) fn likely_header(head: &str) -> Option<(StringRecord, StringRecord)> 
     (!header.iter().any(is_number) && first.iter().any(is_number)).then_some((header, first))
 }
 
-/// Tries each separator in turn, and finds the first row that has all mapped headings and is accepted by `is_header`, which receives the row's columns and whether it is a comment.
+/// Tries each separator in turn, and finds the first row that has all mapped headings and is
+/// accepted by `is_header`, which receives the row's columns and whether it is a comment.
 fn find_header(
     head: &str,
     map: &ColumnMap,
@@ -304,14 +309,14 @@ fn find_header(
         let mut candidates =
             rows.map(|(index, row)| (separator, index, Columns::from_header(&row, map), row));
         let found = candidates.find(|(.., columns, row)| {
-            !columns.is_incomplete && is_header(columns, is_comment(row))
+            !columns.lacks_mapped_heading && is_header(columns, is_comment(row))
         });
         found.map(|(separator, index, columns, row)| (separator, index, row, columns))
     })
 }
 
 /// Returns whether `row` is empty or a horizontal rule.
-/*>>is_blank_or_divider*/ pub(super) fn is_rule(row: &StringRecord) -> bool {
+pub(super) fn is_blank_or_divider(row: &StringRecord) -> bool {
     row.iter().all(|cell| cell.bytes().all(|byte| b"-=:+ ".contains(&byte)))
 }
 
@@ -324,40 +329,41 @@ pub(super) fn is_comment(row: &StringRecord) -> bool {
 /// Transposes a small table that has one task per column, as in textbooks
 /// (`Arrival Time | 0 | 1 | 2`).
 fn transpose(text: &str, map: &ColumnMap) -> Option<String> {
-    Separator::ALL.into_iter().filter(|_| text.len() < HEAD_BYTES_MAX).find_map(
-        |separator| {
-            let mut normalised = separator.normalise(text);
-            if separator == Separator::Blank {
-                normalised = Cow::Owned(blanks::attach_spare_units(&normalised, 0));
-            }
-            let rows: Vec<_> =
-                separator.reader(&normalised).into_records().filter_map(Result::ok).collect();
-            let rows: Vec<_> = rows.iter().filter(|row| row.len() > 1 && !is_rule(row)).collect();
-            let columns =
-                Columns::from_header(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
-            let width = rows
-                .iter()
-                .map(|row| row.len())
-                .max()
-                .filter(|_| columns.has("length") && rows.len() > 1)?;
-            let column = |index: usize| {
-                rows.iter().map(|row| row.get(index).unwrap_or("")).collect::<Vec<_>>().join("\t")
-            };
-            Some((0..width).map(column).collect::<Vec<_>>().join("\n"))
-        },
-    )
+    Separator::ALL.into_iter().filter(|_| text.len() < HEAD_BYTES_MAX).find_map(|separator| {
+        let mut normalised = separator.normalise(text);
+        if separator == Separator::SingleSpace {
+            normalised = Cow::Owned(space_separated::attach_units_in_wide_rows(&normalised, 0));
+        }
+        let rows: Vec<_> =
+            separator.reader(&normalised).into_records().filter_map(Result::ok).collect();
+        let rows: Vec<_> =
+            rows.iter().filter(|row| row.len() > 1 && !is_blank_or_divider(row)).collect();
+        let columns =
+            Columns::from_header(&rows.iter().filter_map(|row| row.get(0)).collect(), map);
+        let width = rows
+            .iter()
+            .map(|row| row.len())
+            .max()
+            .filter(|_| columns.has("length") && rows.len() > 1)?;
+        let column = |index: usize| {
+            rows.iter().map(|row| row.get(index).unwrap_or("")).collect::<Vec<_>>().join("\t")
+        };
+        Some((0..width).map(column).collect::<Vec<_>>().join("\n"))
+    })
 }
 
 /// Returns the first separator that yields rows of several cells, with those rows.
 fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
-    use Separator::{Blank, Comma, FixedWidth, Gap, Pipe, Semicolon, Tab};
-    let attached = blanks::attach_spare_units(head, 0);
+    use Separator::{Comma, FixedWidth, MultipleSpaces, Pipe, Semicolon, SingleSpace, Tab};
+    let attached = space_separated::attach_units_in_wide_rows(head, 0);
     let rows = |separator: Separator| {
-        let normalised = separator.normalise(if separator == Blank { &attached } else { head });
+        let normalised =
+            separator.normalise(if separator == SingleSpace { &attached } else { head });
         let rows = separator.reader(&normalised).into_records().filter_map(Result::ok);
         let is_filled = |row: &StringRecord| row.iter().filter(|cell| !cell.is_empty()).count() > 1;
-        let mut rows: Vec<_> =
-            rows.filter(|row| !is_comment(row) && !is_rule(row) && is_filled(row)).collect();
+        let mut rows: Vec<_> = rows
+            .filter(|row| !is_comment(row) && !is_blank_or_divider(row) && is_filled(row))
+            .collect();
         // A title or row count is narrower than the table. A lone `#` is a heading only in a row of
         // full width.
         let width = rows.last().map_or(0, StringRecord::len);
@@ -370,7 +376,7 @@ fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
         }
         rows
     };
-    let separators = [FixedWidth, Semicolon, Tab, Pipe, Comma, Gap, Blank];
+    let separators = [FixedWidth, Semicolon, Tab, Pipe, Comma, MultipleSpaces, SingleSpace];
     separators
         .into_iter()
         .map(|separator| (separator, rows(separator)))
@@ -379,19 +385,19 @@ fn cells(head: &str) -> Option<(Separator, Vec<StringRecord>)> {
 
 /// Builds the error for a text in which no row has a length heading.
 fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
-    use Separator::{Blank, Comma, FixedWidth, Gap, Pipe, Semicolon, Tab};
+    use Separator::{Comma, FixedWidth, MultipleSpaces, Pipe, Semicolon, SingleSpace, Tab};
     if let Some((header, _)) = likely_header(head).filter(|_| !map.is_empty()) {
         let unknown = map
             .entries()
             .filter_map(|(_, heading)| heading)
-            .find(|heading| find(heading, &header).is_none());
+            .find(|heading| find_heading(heading, &header).is_none());
         let lower: Vec<_> = header.iter().map(str::to_ascii_lowercase).collect();
         let names: Vec<_> = lower.iter().map(String::as_str).collect();
         return match unknown {
             Some(heading) => missing_error(
-                &switchyard_base::hint::short(heading),
+                &switchyard_base::hint::truncate_for_message(heading),
                 &header,
-                &switchyard_base::hint::hint(heading, &names),
+                &switchyard_base::hint::spelling_hint(heading, &names),
             )
             .into(),
             None => missing_column("length", &header, ""),
@@ -419,7 +425,7 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
         Semicolon => ";",
         Pipe => " | ",
         Tab => "\t",
-        FixedWidth | Gap | Blank => "  ",
+        FixedWidth | MultipleSpaces | SingleSpace => "  ",
     };
     let line = first.position().map_or(1, |position| position.line() as u32);
     let names = guess_columns(&rows).join(delimiter);
@@ -430,7 +436,7 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
 }
 
 fn is_number(cell: &str) -> bool {
-    NumberFormat::UNCLEAR.settled().is_time(cell)
+    NumberFormat::UNCLEAR.finalise().is_time(cell)
 }
 
 /// Guesses column names for rows that have no header.
@@ -468,7 +474,7 @@ fn missing_error(column: &str, header: &StringRecord, hint: &str) -> ScenarioErr
         .iter()
         .filter(|cell| !cell.is_empty())
         .take(LISTED_HEADINGS_MAX)
-        .map(switchyard_base::hint::short)
+        .map(switchyard_base::hint::truncate_for_message)
         .collect();
     let line = header.position().map_or(1, |position| position.line() as u32);
     let message =

@@ -52,20 +52,21 @@ pub(super) struct SlurmTable {
 pub(super) enum RowKind {
     Job,
     /// A component of a heterogeneous job.
-    /*>>HeterogeneousComponent*/ Component,
+    HeterogeneousComponent,
     /// A step of a job that has a row of its own.
     Step,
     /// A step whose job has no row, and which is imported as the job.
-    /*>>StepWithoutJob*/ LoneStep,
+    StepWithoutJob,
     /// A row with a truncated ID, which may be a job or a step.
-    /*>>TruncatedId*/ Truncated,
+    TruncatedId,
 }
 
 impl SlurmTable {
     /// Recognises Slurm output by its header or by step IDs among `ids`, and adjusts `columns` to
     /// the most suitable Slurm columns.
     pub fn detect(header: &StringRecord, columns: &mut Columns, ids: &[String]) -> Option<Self> {
-        let words: Vec<String> = header.iter().map(|cell| Heading::parse(cell).word).collect();
+        let words: Vec<String> =
+            header.iter().map(|cell| Heading::parse(cell).normalised_name).collect();
         let find = |names: &[&str]| {
             names.iter().find_map(|name| words.iter().position(|word| word == name))
         };
@@ -75,7 +76,8 @@ impl SlurmTable {
         let has_slurm_headings = has(&SLURM_HEADINGS)
             || has(&["jobid"]) && has(&["submit", "elapsed", "eligible", "state"]);
         let has_steps = ids.iter().any(|id| id.ends_with(".batch") || id.ends_with(".extern"));
-        if !(has_steps || has_slurm_headings && (is_cpu_time || ["elapsed", "elapsedraw"].contains(&length)))
+        if !(has_steps
+            || has_slurm_headings && (is_cpu_time || ["elapsed", "elapsedraw"].contains(&length)))
         {
             return None;
         }
@@ -106,7 +108,7 @@ impl SlurmTable {
 
     /// Records that the job `id` has a row. Steps and truncated IDs are ignored.
     pub fn record_job(&mut self, id: &str) {
-        if step_of(id).is_none() && !id.ends_with('+') {
+        if split_step_id(id).is_none() && !id.ends_with('+') {
             self.jobs.insert(id.to_owned());
         }
     }
@@ -115,8 +117,10 @@ impl SlurmTable {
     /// it.
     pub fn row_kind(&self, id: Option<&str>, name: Option<&str>, previous_job: &str) -> RowKind {
         let is_batch_or_extern = name.is_some_and(|name| NAMED_STEPS[..2].contains(&name));
-        let Some(id) = id else { return if is_batch_or_extern { RowKind::Step } else { RowKind::Job } };
-        match (step_of(id), id.strip_suffix('+')) {
+        let Some(id) = id else {
+            return if is_batch_or_extern { RowKind::Step } else { RowKind::Job };
+        };
+        match (split_step_id(id), id.strip_suffix('+')) {
             // A spreadsheet writes the job 7001 as 7001.0.
             (Some((job, step)), _) if self.jobs.contains(job) || step == "extern" => RowKind::Step,
             (Some((job, _)), _)
@@ -126,14 +130,15 @@ impl SlurmTable {
                 RowKind::Step
             }
             (Some((_, "0")), _) => RowKind::Job,
-            (Some(_), _) => RowKind::LoneStep,
+            (Some(_), _) => RowKind::StepWithoutJob,
             (None, Some(stem))
-                if is_batch_or_extern || previous_job.starts_with(stem) && !previous_job.ends_with('+') =>
+                if is_batch_or_extern
+                    || previous_job.starts_with(stem) && !previous_job.ends_with('+') =>
             {
                 RowKind::Step
             }
-            (None, Some(_)) => RowKind::Truncated,
-            (None, None) if id.contains('+') => RowKind::Component,
+            (None, Some(_)) => RowKind::TruncatedId,
+            (None, None) if id.contains('+') => RowKind::HeterogeneousComponent,
             (None, None) => RowKind::Job,
         }
     }
@@ -165,7 +170,7 @@ impl SlurmTable {
 }
 
 /// Splits a step ID into its job and step parts.
-/*>>split_step_id*/ fn step_of(id: &str) -> Option<(&str, &str)> {
+fn split_step_id(id: &str) -> Option<(&str, &str)> {
     let (job, step) = id.split_once('.')?;
     let is_number =
         |text: &str| text.bytes().all(|byte| byte.is_ascii_digit() || b"_+".contains(&byte));

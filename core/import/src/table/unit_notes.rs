@@ -4,7 +4,7 @@
 use super::row::{Row, RowBursts};
 use super::sheet::Sheet;
 use super::units::{split_unit, unit_symbol};
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 
 /// The columns of times whose units are compared.
 const TIMES: [&str; 8] =
@@ -41,7 +41,7 @@ impl UnitNotes {
     /// [`Self::record_bursts`].
     pub fn record_times(&mut self, row: &Row, has_bursts: bool) {
         for (units, column) in self.columns.iter_mut().zip(TIMES) {
-            let cell = row.text(column).filter(|_| column != "length" || !has_bursts);
+            let cell = row.cell_text(column).filter(|_| column != "length" || !has_bursts);
             let Some((cell, (index, column_unit))) = cell.zip(row.columns.position_of(column))
             else {
                 continue;
@@ -60,7 +60,7 @@ impl UnitNotes {
         let length = &mut self.columns[LENGTH];
         units.written.iter().for_each(|unit| insert(&mut length.written, *unit));
         if units.has_bare_number {
-            match units.shared {
+            match units.inherited_unit {
                 Some(unit) => insert(&mut self.inherited, unit),
                 None => length.has_bare_number = true,
             }
@@ -79,8 +79,10 @@ impl UnitNotes {
         units
     }
 
-    /// Returns notes on mixed units, which are rarely intended: on bursts that inherit a unit, and on numbers that are read as seconds although others have another unit. A column of plain times that has numbers both with and without units gets no note.
-    /*>>to_notes*/ pub fn sentences(&self, sheet: &Sheet) -> Vec<String> {
+    /// Returns notes on mixed units, which are rarely intended: on bursts that inherit a unit, and
+    /// on numbers that are read as seconds although others have another unit. A column of plain
+    /// times that has numbers both with and without units gets no note.
+    pub fn to_notes(&self, sheet: &Sheet) -> Vec<String> {
         let mut notes = Vec::new();
         for unit in self.inherited.iter().copied().filter(|unit| *unit != 1.0).map(unit_symbol) {
             notes.push(format!(
@@ -93,7 +95,10 @@ impl UnitNotes {
             notes.push(note.to_owned());
         }
         let heading = |column: &str| {
-            sheet.columns.position_of(column).map(|(index, _)| short(&sheet.header[index]))
+            sheet
+                .columns
+                .position_of(column)
+                .map(|(index, _)| truncate_for_message(&sheet.header[index]))
         };
         let columns = self.columns.iter().zip(TIMES);
         let other = columns

@@ -1,17 +1,17 @@
 //! The units, devices and totals of CPU and I/O bursts.
 
-use switchyard_import::table::{ColumnMap, read_mapped};
+use switchyard_import::table::{ColumnMap, read_with_columns};
 use switchyard_scenario::Bursts;
 
 /// Returns the bursts of the first job.
-/*>>first_job_bursts*/ fn bursts(text: &str) -> String {
-    let mapped = read_mapped(text, &ColumnMap::default()).unwrap();
+fn first_job_bursts(text: &str) -> String {
+    let mapped = read_with_columns(text, &ColumnMap::default()).unwrap();
     Bursts { work: mapped.table.tasks[0].work, io: mapped.additions.io_bursts(0, 0).to_vec() }
-        .text(|time| time.to_string())
+        .to_text(|time| time.to_string())
 }
 
 fn notes(text: &str) -> String {
-    read_mapped(text, &ColumnMap::default()).unwrap().table.notes.join("\n")
+    read_with_columns(text, &ColumnMap::default()).unwrap().table.notes.join("\n")
 }
 
 #[test]
@@ -22,7 +22,7 @@ fn a_bare_burst_takes_the_unit_of_the_first_cpu_burst() {
         "Process,Burst\nP1,3ms (disk 4) 2ms",
         "Process,Burst\nP1,3 ms (disk 4 ms) 2",
     ] {
-        assert_eq!(bursts(text), "3ms (disk 4ms) 2ms", "{text}");
+        assert_eq!(first_job_bursts(text), "3ms (disk 4ms) 2ms", "{text}");
         assert!(notes(text).contains("without a unit are read in ms"), "{text}");
     }
 }
@@ -36,7 +36,7 @@ fn other_bare_bursts_stay_seconds_with_a_note() {
         ("Arrival (ms),Burst\n1,3 (4) 2", "3s (4s) 2s"),
         ("Arrival (ms),CPU,I/O,CPU\n1,3,4,2", "3s (4s) 2s"),
     ] {
-        assert_eq!(bursts(text), expected, "{text}");
+        assert_eq!(first_job_bursts(text), expected, "{text}");
         assert!(notes(text).contains("read as seconds"), "{text}");
     }
 }
@@ -45,14 +45,14 @@ fn other_bare_bursts_stay_seconds_with_a_note() {
 fn a_heading_names_a_device_and_a_unit() {
     for brackets in ["(disk; ms)", "(ms, disk)", "(disk) [ms]", "(disk in ms)", "(disk/ms)"] {
         let text = format!("CPU (s),\"I/O {brackets}\",CPU (s)\n3,4,2");
-        assert_eq!(bursts(&text), "3s (disk 4ms) 2s", "{text}");
+        assert_eq!(first_job_bursts(&text), "3s (disk 4ms) 2s", "{text}");
         assert!(notes(&text).contains("\"disk\" is read as a device"), "{text}");
     }
 }
 
 #[test]
 fn a_row_of_units_applies_to_every_burst() {
-    assert_eq!(bursts("Process,CPU,I/O,CPU\n,ms,s,ms\nP1,3,4,2"), "3ms (4s) 2ms");
+    assert_eq!(first_job_bursts("Process,CPU,I/O,CPU\n,ms,s,ms\nP1,3,4,2"), "3ms (4s) 2ms");
 }
 
 #[test]
@@ -65,17 +65,20 @@ fn numbers_and_general_words_are_no_devices() {
         "Process,Burst\nP1,1 (I/O 10) 1",
         "Process,Burst\nP1,1 (io: 10) 1",
     ] {
-        assert_eq!(bursts(text), "1s (10s) 1s", "{text}");
+        assert_eq!(first_job_bursts(text), "1s (10s) 1s", "{text}");
     }
 }
 
 #[test]
 fn numbered_devices_stay_apart() {
     assert_eq!(
-        bursts("CPU (1),I/O (disk 1),CPU (2),I/O (disk d)\n1,2,3,4"),
+        first_job_bursts("CPU (1),I/O (disk 1),CPU (2),I/O (disk d)\n1,2,3,4"),
         "1s (disk 1 2s) 3s (disk d 4s)"
     );
-    assert_eq!(bursts("Process,Burst\nP1,1 (IO1 2) 3 (IO2 4)"), "1s (IO1 2s) 3s (IO2 4s)");
+    assert_eq!(
+        first_job_bursts("Process,Burst\nP1,1 (IO1 2) 3 (IO2 4)"),
+        "1s (IO1 2s) 3s (IO2 4s)"
+    );
 }
 
 #[test]
@@ -85,15 +88,15 @@ fn a_total_is_no_burst() {
         ("Duration,IO Wait,Run Time\n10,4,6\n0.3,0.1,0.2", "(4s) 6s"),
         ("CPU Time,I/O Time,Duration\n6,4,10", "6s (4s)"),
     ] {
-        assert_eq!(bursts(text), expected, "{text}");
+        assert_eq!(first_job_bursts(text), expected, "{text}");
         assert!(notes(text).contains("as their total"), "{text}");
     }
 }
 
 #[test]
 fn a_coincidental_sum_is_read_as_a_burst() {
-    assert_eq!(bursts("CPU 1,I/O,CPU 2\n10,4,6"), "10s (4s) 6s");
+    assert_eq!(first_job_bursts("CPU 1,I/O,CPU 2\n10,4,6"), "10s (4s) 6s");
     let unlike = "Burst,I/O,CPU Time\n10,4,6\n1,2,5";
-    assert_eq!(bursts(unlike), "10s (4s) 6s");
+    assert_eq!(first_job_bursts(unlike), "10s (4s) 6s");
     assert!(notes(unlike).contains("if one is a total"));
 }

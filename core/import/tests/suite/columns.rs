@@ -1,11 +1,11 @@
 //! Tables whose headings the user maps to columns, by a flag or in a form.
 
-use switchyard_import::open_mapped;
-use switchyard_import::table::{ColumnChooser, ColumnMap, read_mapped};
+use switchyard_import::open_table_with_columns;
+use switchyard_import::table::{ColumnChooser, ColumnMap, read_with_columns};
 
 const ORDERS: &str = "Tilaus;Saapui;Kesto (ms);Huom\nA;0;2;x\nB;1;4,5;y\n";
 
-/*>>column_map*/ fn map(pairs: &str) -> ColumnMap {
+fn column_map(pairs: &str) -> ColumnMap {
     let mut map = ColumnMap::default();
     pairs
         .split(',')
@@ -16,7 +16,7 @@ const ORDERS: &str = "Tilaus;Saapui;Kesto (ms);Huom\nA;0;2;x\nB;1;4,5;y\n";
 
 /// Returns each task as `name arrival length`, or else the error message.
 fn tasks(text: &str, map: &ColumnMap) -> String {
-    let tasks = match read_mapped(text, map).map(|mapped| mapped.table) {
+    let tasks = match read_with_columns(text, map).map(|mapped| mapped.table) {
         Ok(table) => table.tasks,
         Err(table_error) => return table_error.error.to_string(),
     };
@@ -39,13 +39,13 @@ fn a_mapped_heading_overrides_detection() {
         ("JobID|Elapsed|CPUTime|AllocCPUS\n7|00:01:00|00:04:00|4\n", "work=CPUTime", "7 0s 240s"),
         ("name,arival,length\na,1,2\n", "arrival=", "a 0s 2s"),
     ] {
-        assert_eq!(tasks(text, &map(pairs)), expected, "{pairs} of\n{text}");
+        assert_eq!(tasks(text, &column_map(pairs)), expected, "{pairs} of\n{text}");
     }
 }
 
 #[test]
 fn mapping_errors_name_the_missing_column() {
-    let message = tasks(ORDERS, &map("work=Kesto,arrival=Sapui"));
+    let message = tasks(ORDERS, &column_map("work=Kesto,arrival=Sapui"));
     assert!(
         message.starts_with(
             "line 1, column 1: the column \"Sapui\" is missing: the header names Tilaus, Saapui"
@@ -53,13 +53,13 @@ fn mapping_errors_name_the_missing_column() {
         "{message}"
     );
     assert!(message.ends_with("(did you mean \"saapui\"?)"), "{message}");
-    assert!(tasks(ORDERS, &map("arrival=Saapui")).contains("\"length\" is missing"));
-    assert!(tasks("name,length\na,1\n", &map("cpu=cores")).contains("\"cores\" is missing"));
+    assert!(tasks(ORDERS, &column_map("arrival=Saapui")).contains("\"length\" is missing"));
+    assert!(tasks("name,length\na,1\n", &column_map("cpu=cores")).contains("\"cores\" is missing"));
     assert!(
         ColumnMap::default().set("wrok", "x").unwrap_err().ends_with("(did you mean \"work\"?)")
     );
     let missing =
-        |text: &str| read_mapped(text, &ColumnMap::default()).unwrap_err().unmatched_column;
+        |text: &str| read_with_columns(text, &ColumnMap::default()).unwrap_err().unmatched_column;
     assert_eq!(
         [ORDERS, "arival,length\n1,2\n", "length\nx1,2\n"].map(missing),
         [Some("length"), Some("arrival"), None]
@@ -68,17 +68,18 @@ fn mapping_errors_name_the_missing_column() {
 
 #[test]
 fn a_refused_table_is_read_once_its_length_is_chosen() {
-    let mut chooser = ColumnChooser::of_file("orders.txt", ORDERS.as_bytes()).unwrap();
+    let mut chooser = ColumnChooser::from_file("orders.txt", ORDERS.as_bytes()).unwrap();
     assert_eq!(chooser.headings()[2], ("Kesto (ms)".to_owned(), "2".to_owned()));
     assert!(chooser.needs_choice());
     assert!(!chooser.is_complete());
-    chooser.pick("arrival", Some(2));
-    chooser.pick("length", Some(2));
+    chooser.assign_heading("arrival", Some(2));
+    chooser.assign_heading("length", Some(2));
     assert_eq!(chooser.heading_of("arrival"), None);
     assert!(chooser.is_complete());
-    chooser.pick("arrival", Some(1));
+    chooser.assign_heading("arrival", Some(1));
     assert_eq!(tasks(ORDERS, chooser.column_map()), "? 0s 2ms, ? 1s 4.5ms");
-    let opened = open_mapped("orders.txt", ORDERS.as_bytes(), chooser.column_map()).unwrap();
+    let opened =
+        open_table_with_columns("orders.txt", ORDERS.as_bytes(), chooser.column_map()).unwrap();
     assert_eq!(opened.config.scenario.workload[0].tasks.len(), 2);
 }
 
@@ -91,8 +92,8 @@ fn a_chooser_begins_with_the_columns_that_are_read() {
         [Some(0), Some(1), None]
     );
     assert!(!chooser.needs_choice());
-    chooser.pick("arrival", Some(2));
-    chooser.pick("name", None);
+    chooser.assign_heading("arrival", Some(2));
+    chooser.assign_heading("name", None);
     assert_eq!(tasks(text, chooser.column_map()), "? 2s 5s");
     let misspelt = "name,arival,length\na,1,2\n";
     assert_eq!(
@@ -112,6 +113,6 @@ fn there_is_nothing_to_choose_without_an_unknown_heading() {
     ] {
         assert_eq!(ColumnChooser::from_text(text), None, "{text}");
     }
-    assert!(ColumnChooser::of_file("a.txt", b"Tilaus Saapui Kesto\nA 0 2\nB 1 5\n").is_some());
-    assert_eq!(ColumnChooser::of_file("a.yaml", ORDERS.as_bytes()), None);
+    assert!(ColumnChooser::from_file("a.txt", b"Tilaus Saapui Kesto\nA 0 2\nB 1 5\n").is_some());
+    assert_eq!(ColumnChooser::from_file("a.yaml", ORDERS.as_bytes()), None);
 }

@@ -7,7 +7,7 @@ mod services;
 mod variables;
 
 use switchyard_base::clock::Time;
-use switchyard_import::{Imported, open_beside};
+use switchyard_import::{Imported, open_with_loader};
 use switchyard_scenario::{Scenario, ScenarioError, ServiceSpec};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
@@ -16,43 +16,44 @@ use switchyard_world::world::World;
 type File<'a> = (&'a str, &'a str);
 
 /// An import result, with helpers for assertions.
-/*>>ImportedProject*/ struct Opened(Imported);
+struct ImportedProject(Imported);
 
 /// Imports the first of `files`, and makes the others available to it.
-/*>>try_import_files*/ fn open(files: &[File]) -> Result<Imported, ScenarioError> {
+fn try_import_files(files: &[File]) -> Result<Imported, ScenarioError> {
     let loader = |path: &str| {
         files[1..].iter().find(|(name, _)| *name == path).map(|(_, text)| text.as_bytes().to_vec())
     };
     let (name, text) = files[0];
-open_beside(None, name, text.as_bytes(), &loader)
+    open_with_loader(None, name, text.as_bytes(), &loader)
 }
 
 #[track_caller]
-/*>>import_files*/ fn read_all(files: &[File]) -> Opened {
-    let imported = open(files).unwrap_or_else(|error| panic!("{error}\n{}", files[0].1));
+fn import_files(files: &[File]) -> ImportedProject {
+    let imported =
+        try_import_files(files).unwrap_or_else(|error| panic!("{error}\n{}", files[0].1));
     let scenario = &imported.scenario;
     assert_eq!(
         Scenario::parse(&scenario.to_yaml()).as_ref(),
         Ok(scenario),
         "it reads back as it was written"
     );
-    Opened(imported)
+    ImportedProject(imported)
 }
 
 #[track_caller]
-/*>>import_compose*/ fn read(text: &str) -> Opened {
-    read_all(&[("compose.yaml", text)])
+fn import_compose(text: &str) -> ImportedProject {
+    import_files(&[("compose.yaml", text)])
 }
 
 #[track_caller]
 fn assert_rejected(files: &[File], expected: &str) {
-    match open(files) {
+    match try_import_files(files) {
         Ok(imported) => panic!("this was taken: {imported:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{}", files[0].1),
     }
 }
 
-impl Opened {
+impl ImportedProject {
     #[track_caller]
     fn service(&self, name: &str) -> &ServiceSpec {
         let services = &self.0.scenario.services;
@@ -69,7 +70,7 @@ impl Opened {
     }
 
     /// Returns the names of all services.
-    /*>>service_names*/ fn names(&self) -> Vec<&str> {
+    fn service_names(&self) -> Vec<&str> {
         self.0.scenario.services.iter().map(|service| service.name.as_str()).collect()
     }
 

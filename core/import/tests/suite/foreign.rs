@@ -1,19 +1,19 @@
 //! Files of unsupported tools: the tables suggested by the errors can be imported, and files that
 //! only resemble those formats are accepted.
 
-use switchyard_import::{ForeignFile, open};
+use switchyard_import::{UnsupportedFormat, open};
 
 #[test]
 fn the_advised_tables_are_read() {
     for (kind, rows) in [
-        (ForeignFile::Zipkin, "1700000000000000,120000\n1700000002000000,80000"),
+        (UnsupportedFormat::Zipkin, "1700000000000000,120000\n1700000002000000,80000"),
         (
-            ForeignFile::K6Points,
+            UnsupportedFormat::K6Points,
             "2026-03-01T10:00:00.250000000+01:00,120\n2026-03-01T10:00:02.25+01:00,80",
         ),
-        (ForeignFile::K6Table, "1700000000,120.000000\n1700000002,80.000000"),
-        (ForeignFile::AccessLog, "1700000000.125,0.000\n1700000002.125,0.080"),
-        (ForeignFile::Haproxy, "1700000000.125,120\n1700000002.125,80"),
+        (UnsupportedFormat::K6Table, "1700000000,120.000000\n1700000002,80.000000"),
+        (UnsupportedFormat::AccessLog, "1700000000.125,0.000\n1700000002.125,0.080"),
+        (UnsupportedFormat::Haproxy, "1700000000.125,120\n1700000002.125,80"),
     ] {
         let message = kind.to_string();
         let header = message.split('"').nth(1).unwrap();
@@ -38,7 +38,7 @@ fn files_that_quote_another_program_are_accepted() {
         "Name,Request Count,Failure Count,length\n/items,600,0,90ms".to_owned(),
         "# TYPE of job, arrival, burst\nP1 0 8\nP2 1 4".to_owned(),
     ] {
-        assert_eq!(ForeignFile::refuse(text.as_bytes()), Ok(()), "{text}");
+        assert_eq!(UnsupportedFormat::reject_if_detected(text.as_bytes()), Ok(()), "{text}");
     }
 }
 
@@ -51,6 +51,6 @@ fn a_compressed_file_is_recognised() {
         .unwrap();
     assert_eq!(
         open("log.gz", &encoder.finish().unwrap()).unwrap_err().message,
-        ForeignFile::Haproxy.to_string()
+        UnsupportedFormat::Haproxy.to_string()
     );
 }

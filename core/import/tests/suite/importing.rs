@@ -54,7 +54,7 @@ fn a_log_becomes_one_machine_and_a_class_for_each_queue() {
     );
     assert_eq!(scenario.notes[..3], ["Version: 2.2", "Computer: Toy", "MaxProcs: 16"]);
     // The header has 6 lines, and the import adds 2 notes.
-assert_eq!(scenario.notes.len(), 6 + 2);
+    assert_eq!(scenario.notes.len(), 6 + 2);
 }
 
 #[test]
@@ -223,7 +223,8 @@ fn non_text_input_is_rejected_quickly() {
         "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
     );
     assert_error("x.yaml", &vec![b'x'; 10_000_001], "the file has 11 MB: expected at most 10 MB");
-    // Printable garbage must fail in bounded time, whatever the file extension. A linear congruential generator picks from the 95 printable ASCII characters, in lines of about 40.
+    // Printable garbage must fail in bounded time, whatever the file extension. A linear
+    // congruential generator picks from the 95 printable ASCII characters, in lines of about 40.
     let mut state = 1_u64;
     let mut garbage = Vec::with_capacity(9_999_999);
     while garbage.len() < 9_999_999 {

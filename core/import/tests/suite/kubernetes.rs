@@ -1,12 +1,12 @@
 //! Imports and runs realistic Kubernetes files, and checks where each service's containers end up.
 
-use crate::manifests::{run_to_end, service};
+use crate::manifests::{find_service, run_to_end};
 use std::fmt::Write;
 use switchyard_base::clock::Duration;
 use switchyard_import::{Imported, open};
 use switchyard_scenario::{EvictionDelay, Scenario, ServiceKind, Unsatisfied};
 
-/*>>import_manifest*/ fn read(text: &str) -> Imported {
+fn import_manifest(text: &str) -> Imported {
     let imported =
         open("k.yaml", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let scenario = &imported.scenario;
@@ -41,13 +41,13 @@ fn final_placement(scenario: &Scenario) -> String {
 
 #[track_caller]
 fn assert_placement(text: &str, expected: &str) {
-    assert_eq!(final_placement(&read(text).scenario), expected, "\n{text}");
+    assert_eq!(final_placement(&import_manifest(text).scenario), expected, "\n{text}");
 }
 
 /// Asserts that the final placement is `expected`, and that an import note contains `note`.
 #[track_caller]
 fn assert_placement_and_note(text: &str, expected: &str, note: &str) {
-    let Imported { scenario, ignored } = read(text);
+    let Imported { scenario, ignored } = import_manifest(text);
     assert_eq!(final_placement(&scenario), expected, "\n{text}");
     assert!(ignored.iter().any(|line| line.contains(note)), "{note}: {ignored:#?}");
 }
@@ -335,7 +335,7 @@ fn a_suspended_job_has_no_pods_and_gets_a_note() {
 fn a_surge_may_be_more_than_all_pods() {
     let text = "kind: Deployment\nmetadata: {name: a}\nspec:\n  strategy: {rollingUpdate: {maxSurge: 300%}}\n  template: {spec: {containers: [{image: x}]}}\n";
     assert_placement_and_note(text, "a: w1\n", "a maxSurge of 300% is taken as 100%");
-    assert_eq!(read(text).scenario.services[0].update.bounds(4), (4, 1));
+    assert_eq!(import_manifest(text).scenario.services[0].update.bounds(4), (4, 1));
 }
 
 #[test]
@@ -353,9 +353,11 @@ fn a_limit_range_supplies_default_requests() {
         .replace("image: x", "image: x, resources: {limits: {cpu: 50m, memory: 64Mi}}");
     let elsewhere =
         deployment("far", 1, "").replace("{name: far}", "{name: far, namespace: other}");
-    let scenario = read(&(deployment("web", 1, "") + &explicit + &elsewhere + range)).scenario;
-    let amounts =
-        |name| (service(&scenario, name).requests.cpu, service(&scenario, name).requests.memory);
+    let scenario =
+        import_manifest(&(deployment("web", 1, "") + &explicit + &elsewhere + range)).scenario;
+    let amounts = |name| {
+        (find_service(&scenario, name).requests.cpu, find_service(&scenario, name).requests.memory)
+    };
     assert_eq!(amounts("web"), (Some(0.1), Some(1_024.0)));
     assert_eq!(amounts("said"), (Some(0.05), Some(64.0)));
     assert_eq!(amounts("far"), (None, None));
@@ -405,7 +407,7 @@ fn an_autoscaler_without_behavior_gets_a_note_on_upstreams_rule() {
         let scaler = format!(
             "apiVersion: {kind}\nmetadata: {{name: h}}\nspec: {{scaleTargetRef: {{name: web}}{extra}}}\n---\n"
         );
-        let notes = read(&(scaler + &deployment("web", 1, ""))).ignored;
+        let notes = import_manifest(&(scaler + &deployment("web", 1, ""))).ignored;
         assert_eq!(
             notes.iter().any(|note| note.contains("at most max(2n, 4)")),
             is_noted,
@@ -418,9 +420,9 @@ fn an_autoscaler_without_behavior_gets_a_note_on_upstreams_rule() {
 fn generated_machines_have_the_requested_gpus() {
     let gpu = deployment("cuda", 6, "")
         .replace("image: x", "image: x, resources: {limits: {nvidia.com/gpu: 2}}");
-    let Imported { scenario, ignored } = read(&gpu);
+    let Imported { scenario, ignored } = import_manifest(&gpu);
     assert_eq!(
-        service(&scenario, "cuda").requests.extended,
+        find_service(&scenario, "cuda").requests.extended,
         [("nvidia.com/gpu".to_owned(), 2)].into()
     );
     assert!(scenario.nodes[0].extended["nvidia.com/gpu"] >= 4, "{:?}", scenario.nodes);
@@ -440,13 +442,13 @@ fn defaults_are_those_of_kubernetes() {
         + "apiVersion: v1\nkind: Pod\nmetadata: {name: bare}\nspec: {containers: [{image: x}]}\n---\n"
         + "apiVersion: apps/v1\nkind: DaemonSet\nmetadata: {name: agent}\nspec: {template: {spec: {containers: [{image: x}]}}}\n---\n"
         + "apiVersion: apps/v1\nkind: StatefulSet\nmetadata: {name: db}\nspec: {template: {spec: {containers: [{image: x}]}}}\n";
-    let scenario = read(&text).scenario;
-    let delay = |name| service(&scenario, name).eviction_delay;
+    let scenario = import_manifest(&text).scenario;
+    let delay = |name| find_service(&scenario, name).eviction_delay;
     let after = |seconds| EvictionDelay::After(Duration::from_secs(seconds));
     assert_eq!(["web", "fast", "stays"].map(delay), [after(300), after(30), EvictionDelay::Never]);
     assert_eq!(["bare", "agent", "db"].map(delay), [EvictionDelay::Never; 3]);
-    assert_eq!(service(&scenario, "agent").kind, ServiceKind::Daemon);
-    let web = service(&scenario, "web");
+    assert_eq!(find_service(&scenario, "agent").kind, ServiceKind::Daemon);
+    let web = find_service(&scenario, "web");
     let spread: Vec<_> = web
         .spread
         .iter()
@@ -514,7 +516,7 @@ fn list_item(kind: &str, name: &str, labels: &str, owner: &str, rest: &str) -> S
     )
 }
 
-/*>>pod_item*/ fn pod(name: &str, labels: &str, owner: &str, node: &str, phase: &str) -> String {
+fn pod_item(name: &str, labels: &str, owner: &str, node: &str, phase: &str) -> String {
     let rest = format!(
         "  spec: {{nodeName: {node}, containers: [{{image: x, resources: {{requests: {{cpu: '1'}}}}}}]}}\n  status: {{phase: {phase}}}"
     );
@@ -525,7 +527,7 @@ fn list(items: &[String]) -> String {
     format!("apiVersion: v1\nkind: List\nitems:\n{}", items.concat())
 }
 
-/*>>node_item*/ fn machine(name: &str) -> String {
+fn node_item(name: &str) -> String {
     list_item("Node", name, "", "", "  status: {allocatable: {cpu: '4', memory: 8Gi}}")
 }
 
@@ -533,8 +535,8 @@ fn list(items: &[String]) -> String {
 fn owners_and_what_they_own_are_one_service() {
     let template = "template: {spec: {containers: [{image: x}]}}";
     let items = [
-        machine("a"),
-        machine("b"),
+        node_item("a"),
+        node_item("b"),
         list_item("Deployment", "web", "", "", &format!("  spec: {{replicas: 2, {template}}}")),
         list_item(
             "ReplicaSet",
@@ -550,8 +552,8 @@ fn owners_and_what_they_own_are_one_service() {
             "Deployment web",
             &format!("  spec: {{replicas: 2, {template}}}"),
         ),
-        pod("web-2-x", "", "ReplicaSet web-2", "b", "Running"),
-        pod("web-2-y", "", "ReplicaSet web-2", "b", "Running"),
+        pod_item("web-2-x", "", "ReplicaSet web-2", "b", "Running"),
+        pod_item("web-2-y", "", "ReplicaSet web-2", "b", "Running"),
         list_item(
             "CronJob",
             "backup",
@@ -566,10 +568,10 @@ fn owners_and_what_they_own_are_one_service() {
             "CronJob backup",
             "  spec: {template: {spec: {restartPolicy: Never, containers: [{image: x}]}}}\n  status: {conditions: [{type: Complete, status: 'True'}]}",
         ),
-        pod("backup-1-x", "", "Job backup-1", "a", "Succeeded"),
-        pod("tool", "", "", "a", "Running"),
+        pod_item("backup-1-x", "", "Job backup-1", "a", "Succeeded"),
+        pod_item("tool", "", "", "a", "Running"),
     ];
-    let Imported { scenario, ignored } = read(&list(&items));
+    let Imported { scenario, ignored } = import_manifest(&list(&items));
     let placed: Vec<_> = scenario
         .services
         .iter()
@@ -577,7 +579,7 @@ fn owners_and_what_they_own_are_one_service() {
         .collect();
     let expected = [("web", 2, "b b"), ("backup", 0, ""), ("tool", 1, "a")];
     assert_eq!(placed, expected.map(|(name, replicas, nodes)| (name, replicas, nodes.to_owned())));
-    assert_eq!(service(&scenario, "web").requests.cpu, Some(1.0), "as the pods have it");
+    assert_eq!(find_service(&scenario, "web").requests.cpu, Some(1.0), "as the pods have it");
     assert!(
         ignored
             .iter()
@@ -590,16 +592,22 @@ fn owners_and_what_they_own_are_one_service() {
 #[test]
 fn pods_without_their_controllers_are_grouped_by_owner() {
     let items = [
-        pod("web-77-a", "pod-template-hash: '77'", "ReplicaSet web-77", "n1", "Running"),
-        pod("web-88-b", "pod-template-hash: '88'", "ReplicaSet web-88", "n2", "Running"),
-        pod("web-88-c", "pod-template-hash: '88'", "ReplicaSet web-88", "", "Pending"),
-        pod("db-0", "statefulset.kubernetes.io/pod-name: db-0", "StatefulSet db", "n2", "Running"),
-        pod("agent-a", "", "DaemonSet agent", "n1", "Running"),
-        pod("agent-b", "", "DaemonSet agent", "n2", "Running"),
-        pod("etcd-n1", "", "Node n1", "n1", "Running"),
-        pod("old", "", "Job old", "n1", "Failed"),
+        pod_item("web-77-a", "pod-template-hash: '77'", "ReplicaSet web-77", "n1", "Running"),
+        pod_item("web-88-b", "pod-template-hash: '88'", "ReplicaSet web-88", "n2", "Running"),
+        pod_item("web-88-c", "pod-template-hash: '88'", "ReplicaSet web-88", "", "Pending"),
+        pod_item(
+            "db-0",
+            "statefulset.kubernetes.io/pod-name: db-0",
+            "StatefulSet db",
+            "n2",
+            "Running",
+        ),
+        pod_item("agent-a", "", "DaemonSet agent", "n1", "Running"),
+        pod_item("agent-b", "", "DaemonSet agent", "n2", "Running"),
+        pod_item("etcd-n1", "", "Node n1", "n1", "Running"),
+        pod_item("old", "", "Job old", "n1", "Failed"),
     ];
-    let scenario = read(&list(&items)).scenario;
+    let scenario = import_manifest(&list(&items)).scenario;
     let placed: Vec<_> = scenario
         .services
         .iter()
@@ -645,7 +653,7 @@ fn a_large_cluster_is_read_as_a_small_one() {
 /// Replacement happens after 50 s without a heartbeat plus the default toleration of 300 s.
 #[test]
 fn pods_of_a_lost_node_are_replaced_in_time() {
-    let scenario = read(&deployment("web", 3, "")).scenario;
+    let scenario = import_manifest(&deployment("web", 3, "")).scenario;
     let ready = |until: &str| {
         let overrides = [("script", "[{at: 60s, crash: w1}]"), ("until", until)];
         run_to_end(&scenario.with(&overrides).unwrap()).services[0].ready
@@ -668,7 +676,7 @@ fn a_class_that_never_preempts_waits() {
             + &large(deployment("high", 0, "priorityClassName: high, "))
             + &node("only", "");
         let script = "[{at: 60s, scale: {service: high, replicas: 1}}]";
-        final_placement(&read(&text).scenario.with(&[("script", script)]).unwrap())
+        final_placement(&import_manifest(&text).scenario.with(&[("script", script)]).unwrap())
     };
     assert_eq!(run("Never"), "low: only\nhigh: -\n");
     assert_eq!(run("PreemptLowerPriority"), "low: -\nhigh: only\n");
@@ -707,7 +715,7 @@ fn images_may_have_long_names() {
 fn readiness_probes_delay_readiness_and_liveness_probes_do_not() {
     let time = |probe: &str| {
         let text = deployment("web", 1, "").replace("image: x", &format!("image: x, {probe}"));
-        run_to_end(&read(&text).scenario).services[0].time_to_ready.unwrap()
+        run_to_end(&import_manifest(&text).scenario).services[0].time_to_ready.unwrap()
     };
     let late =
         time("readinessProbe: {tcpSocket: {port: 80}, initialDelaySeconds: 180, periodSeconds: 3}");

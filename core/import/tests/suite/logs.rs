@@ -11,7 +11,8 @@ fn read(log: &str) -> Imported {
     open("log.swf", log.as_bytes()).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Returns the name, arrival, work and processor count of every task, sorted by name. Times are in whole seconds.
+/// Returns the name, arrival, work and processor count of every task, sorted by name. Times are in
+/// whole seconds.
 fn jobs(imported: &Imported) -> Vec<(&str, u64, u64, f64)> {
     let job = |task: &'_ TaskSpec| {
         (task.arrival.0 / 1_000_000, task.work.0 / 1_000_000, task.cpu.unwrap_or(0.0))

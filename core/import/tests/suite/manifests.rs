@@ -36,7 +36,7 @@ pub fn run_to_end(scenario: &Scenario) -> View {
     world.view()
 }
 
-/*>>find_service*/ pub fn service<'s>(scenario: &'s Scenario, name: &str) -> &'s ServiceSpec {
+pub fn find_service<'s>(scenario: &'s Scenario, name: &str) -> &'s ServiceSpec {
     scenario
         .services
         .iter()
@@ -90,7 +90,7 @@ networks: {back: {}}
 fn a_compose_file_becomes_services() {
     let Imported { scenario, ignored } = read("compose.yaml", COMPOSE);
     assert_eq!(scenario.title, "shop");
-    let web = service(&scenario, "web");
+    let web = find_service(&scenario, "web");
     assert_eq!(web.image.name.as_str(), "nginx:1.25");
     assert_eq!(web.replicas, 3);
     let dependencies =
@@ -114,7 +114,7 @@ fn a_compose_file_becomes_services() {
     assert_eq!(constraints[0].operator, Operator::In);
     assert_eq!(constraints[1].key.as_str(), "kubernetes.io/hostname");
     assert_eq!(constraints[1].operator, Operator::NotIn);
-    let api = service(&scenario, "api");
+    let api = find_service(&scenario, "api");
     let health = api.health.as_ref().unwrap();
     let times =
         [health.interval, health.timeout, health.start_period].map(|time| time.0 / 1_000_000);
@@ -124,13 +124,13 @@ fn a_compose_file_becomes_services() {
     assert_eq!(api.restart.policy, Some(RestartPolicy::Always));
     assert_eq!(api.limits.cpu, Some(1.5));
     assert_eq!(api.limits.memory, Some(1_024.0));
-    let db = service(&scenario, "db");
+    let db = find_service(&scenario, "db");
     assert_eq!(db.restart.policy, Some(RestartPolicy::OnFailure));
     assert_eq!(db.restart.retries, Some(4));
     assert_eq!(&db.health, &None);
-    assert_eq!(service(&scenario, "migrate").kind, ServiceKind::Job);
-    assert_eq!(service(&scenario, "debug").replicas, 0);
-    assert_eq!(service(&scenario, "migrate").restart.policy, Some(RestartPolicy::Never));
+    assert_eq!(find_service(&scenario, "migrate").kind, ServiceKind::Job);
+    assert_eq!(find_service(&scenario, "debug").replicas, 0);
+    assert_eq!(find_service(&scenario, "migrate").restart.policy, Some(RestartPolicy::Never));
     for note in [
         "ports of a service",
         "networks of a service",
@@ -163,7 +163,7 @@ fn a_service_may_extend_another() {
   cache: {image: redis}
 ";
     let Imported { scenario, ignored } = read("compose.yaml", text);
-    let web = service(&scenario, "web");
+    let web = find_service(&scenario, "web");
     assert_eq!(web.image.name.as_str(), "y");
     assert_eq!(web.restart.policy, Some(RestartPolicy::Always));
     let dependencies =
@@ -174,9 +174,9 @@ fn a_service_may_extend_another() {
         [("a", "1"), ("b", "3")].map(|(key, value)| (key.to_owned(), value.to_owned())).into()
     );
     assert_eq!(web.health.as_ref().unwrap().retries, 7);
-    assert!(service(&scenario, "cache").health.is_some(), "its image's");
-    assert_eq!(service(&scenario, "base").restart.policy, Some(RestartPolicy::Never));
-    assert_eq!(service(&scenario, "far").image.name, "thing (common.yml)");
+    assert!(find_service(&scenario, "cache").health.is_some(), "its image's");
+    assert_eq!(find_service(&scenario, "base").restart.policy, Some(RestartPolicy::Never));
+    assert_eq!(find_service(&scenario, "far").image.name, "thing (common.yml)");
     for note in [
         "common.yml, which is not read",
         "cache has no healthcheck, so that of its image is assumed",
@@ -332,7 +332,7 @@ fn a_manifest_becomes_services_and_nodes() {
     assert_eq!(b.cpu, 1.5);
     assert_eq!(b.taints[0].key.as_str(), "node.kubernetes.io/unschedulable");
     assert!((b.memory - 953.674).abs() < 0.001, "{}", b.memory);
-    let web = service(&scenario, "web");
+    let web = find_service(&scenario, "web");
     assert_eq!(web.replicas, 4);
     assert_eq!(web.priority, 1_000);
     assert_eq!(web.node_selector["zone"].as_str(), "x");
@@ -355,16 +355,16 @@ fn a_manifest_becomes_services_and_nodes() {
     assert_eq!(liveness.timeout, seconds(2));
     assert_eq!(liveness.retries, 7);
     assert_eq!(web.requests.extended, [("nvidia.com/gpu".to_owned(), 1)].into());
-    let db = service(&scenario, "db");
+    let db = find_service(&scenario, "db");
     assert!(db.ordered);
     assert_eq!(db.replicas, 3);
-    assert_eq!(db.budget.unwrap().must_stay(3), 3);
-    let pi = service(&scenario, "pi");
+    assert_eq!(db.budget.unwrap().min_ready(3), 3);
+    let pi = find_service(&scenario, "pi");
     assert_eq!(pi.kind, ServiceKind::Job);
     assert_eq!(pi.replicas, 5);
     assert_eq!(pi.parallelism, Some(2));
     assert_eq!(pi.backoff_limit, Some(4));
-    let lone = service(&scenario, "lone");
+    let lone = find_service(&scenario, "lone");
     assert_eq!(lone.affinity.node.required[0][0].values, ["a"]);
     assert_eq!(lone.restart.policy, Some(RestartPolicy::OnFailure));
     for note in ["the kind Service", "init containers of web", "2 containers of a pod of web"] {
@@ -503,7 +503,7 @@ fn an_unschedulable_pod_stays_pending_with_a_reason() {
     let view = run_to_end(&small);
     assert_eq!(view.containers[0].ruled_out.len(), 1);
     let (_, rejected_nodes) = view.containers[0].ruled_out[0];
-assert_eq!(rejected_nodes, 3, "too small, all three");
+    assert_eq!(rejected_nodes, 3, "too small, all three");
     let nowhere = read(
         "k.yaml",
         &pod(
@@ -514,7 +514,7 @@ assert_eq!(rejected_nodes, 3, "too small, all three");
     let view = run_to_end(&nowhere.scenario);
     assert_eq!(view.container_tally.pending, 1);
     let (_, rejected_nodes) = view.containers[0].ruled_out[0];
-assert_eq!(rejected_nodes, 3);
+    assert_eq!(rejected_nodes, 3);
 }
 
 /// A budget applies only within its namespace. A budget or affinity term without a selector matches

@@ -8,7 +8,7 @@ use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
 /// Returns each task as `name arrival length priority`, and the notes.
-/*>>tasks_and_notes*/ fn read(text: &str) -> (Vec<String>, Vec<String>) {
+fn tasks_and_notes(text: &str) -> (Vec<String>, Vec<String>) {
     let parsed = table::read(text).unwrap_or_else(|error| panic!("{error}\n{text}"));
     let format_task = |task: &TaskSpec| {
         let priority = task.priority.map_or(String::new(), |priority| format!(" {priority}"));
@@ -49,7 +49,7 @@ fn one_table_in_every_spelling() {
         "# name,arrival,length,priority\nP1,0,5,2\nP2,1,2.5,1\n",
     ];
     for text in spellings {
-        let (tasks, notes) = read(text);
+        let (tasks, notes) = tasks_and_notes(text);
         assert_eq!(tasks, ["P1 0s 5s 2", "P2 1s 2.5s 1"], "{text}");
         assert_eq!(notes, [""; 0], "{text}");
     }
@@ -66,7 +66,7 @@ P1,0,5,0,5\n\
 P2,1,3,4,7\n\
 Average,,,2,6\n\
 All times in ms,,,,\n";
-    let (tasks, notes) = read(solved);
+    let (tasks, notes) = tasks_and_notes(solved);
     assert_eq!(tasks, ["P1 0s 5s", "P2 1s 3s"]);
     assert_eq!(
         notes,
@@ -79,7 +79,7 @@ All times in ms,,,,\n";
             "line 8 is not a task: \"All times in ms\"",
         ]
     );
-    let (tasks, notes) = read("Process,Burst Time\nP1,24\nP2,3\nTotal,27\n");
+    let (tasks, notes) = tasks_and_notes("Process,Burst Time\nP1,24\nP2,3\nTotal,27\n");
     assert_eq!(tasks, ["P1 0s 24s", "P2 0s 3s"]);
     assert_eq!(
         notes,
@@ -108,7 +108,7 @@ fn a_missing_header_error_suggests_a_header() {
     assert_error("P1,5\nP2,3\n", &suggestion("name,length"));
     assert_error("P1,0,5,batch\nP2,1,3,web\n", &suggestion("name,arrival,length,class"));
     // The suggested header works.
-    assert_eq!(read("name,arrival,length\n1,0,5\n2,1,3\n").0, ["1 0s 5s", "2 1s 3s"]);
+    assert_eq!(tasks_and_notes("name,arrival,length\n1,0,5\n2,1,3\n").0, ["1 0s 5s", "2 1s 3s"]);
 }
 
 #[test]
@@ -117,8 +117,8 @@ fn a_cell_that_can_be_read_in_two_ways_is_refused() {
         "name\tarrival\tburst\na\t0\t1,234\n",
         "line 2, column 3, length: \"1,234\" may be 1234 or 1.234: write it without the comma",
     );
-    assert_eq!(read("name\tarrival\tburst\na\t0,5\t1,234\n").0, ["a 500ms 1.234s"]);
-    assert_eq!(read("name\tarrival\tburst\na\t0.5\t1,234\n").0, ["a 500ms 1234s"]);
+    assert_eq!(tasks_and_notes("name\tarrival\tburst\na\t0,5\t1,234\n").0, ["a 500ms 1.234s"]);
+    assert_eq!(tasks_and_notes("name\tarrival\tburst\na\t0.5\t1,234\n").0, ["a 500ms 1234s"]);
     assert_error(
         "name,arrival,burst\na,0,5,5\n",
         "line 2, column 4: 4 columns where the header has 3: put a cell with a comma in it in quotes, or semicolons between the \
@@ -172,7 +172,7 @@ fn slurm_arrivals_are_relative_to_the_first_job() {
     let table = "JobID|User|Submit|Start|End|Elapsed|NCPUS|ReqMem|State\n\
                  7|ann|2026-03-01T23:59:50|Unknown|Unknown|00:01:00|2|4G|COMPLETED\n\
                  8|bob|2026-03-02T00:00:10|Unknown|Unknown|1-00:00:00|1|512M|COMPLETED\n";
-    assert_eq!(read(table).0, ["7 0s 60s", "8 20s 86400s"]);
+    assert_eq!(tasks_and_notes(table).0, ["7 0s 60s", "8 20s 86400s"]);
     assert_eq!(table::read(table).unwrap().tasks[0].memory, Some(4_096.0));
 }
 

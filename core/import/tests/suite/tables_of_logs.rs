@@ -8,7 +8,7 @@ use switchyard_scenario::{Scenario, TaskSpec};
 use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
-/*>>import_table*/ fn imported(text: &str) -> Imported {
+fn import_table(text: &str) -> Imported {
     let imported =
         open("jobs.txt", text.as_bytes()).unwrap_or_else(|error| panic!("{error}\n{text}"));
     assert_eq!(Scenario::parse(&imported.scenario.to_yaml()).as_ref(), Ok(&imported.scenario));
@@ -19,7 +19,7 @@ use switchyard_world::world::World;
 /// that each of `notes` occurs in an import note.
 #[track_caller]
 fn assert_tasks(text: &str, expected: &str, notes: &[&str]) -> Vec<TaskSpec> {
-    let Imported { mut scenario, ignored } = imported(text);
+    let Imported { mut scenario, ignored } = import_table(text);
     let format_task = |task: &TaskSpec| {
         let cpu = task.cpu.map_or(String::new(), |cpu| format!(" x{cpu}"));
         format!("{} {} {}{cpu}", task.name.as_deref().unwrap_or("?"), task.arrival, task.work)
@@ -39,7 +39,7 @@ fn assert_rejected(text: &str, expected: &str) {
 }
 
 /// Runs `scenario`, and returns the tasks' arrival times and start times, in seconds.
-/*>>arrival_and_start_times*/ fn times(scenario: &Scenario) -> (Vec<f64>, Vec<f64>) {
+fn arrival_and_start_times(scenario: &Scenario) -> (Vec<f64>, Vec<f64>) {
     let mut world = World::new(scenario).unwrap();
     let mut trace = Trace::new(1_000);
     world.run(Time::NEVER, &mut trace);
@@ -281,9 +281,9 @@ fn an_absolute_deadline_counts_from_the_start() {
 #[test]
 fn backfilling_plans_with_time_limits() {
     let text = "job,submit,runtime,timelimit,cpus\na,0,10,10,1\nb,1,5,5,2\nc,2,3,20,1\n";
-    let mut scenario = imported(text).scenario;
+    let mut scenario = import_table(text).scenario;
     scenario.policies.queue = Policy::new("easy").unwrap();
-    assert_eq!(times(&scenario).1, [0.0, 10.0, 15.0]);
+    assert_eq!(arrival_and_start_times(&scenario).1, [0.0, 10.0, 15.0]);
 }
 
 #[test]
@@ -293,13 +293,17 @@ fn periodic_tasks_recur_for_a_hyperperiod() {
         "Task  C  T\na  1  4\nb  2  6\n",
         "Task,AT,BT,Period\na,0,1,4\nb,0,2,6\n",
     ] {
-        let scenario = imported(text).scenario;
-        assert_eq!(times(&scenario).0, [0.0, 0.0, 4.0, 6.0, 8.0, 12.0, 12.0], "{text}");
+        let scenario = import_table(text).scenario;
+        assert_eq!(
+            arrival_and_start_times(&scenario).0,
+            [0.0, 0.0, 4.0, 6.0, 8.0, 12.0, 12.0],
+            "{text}"
+        );
         assert_eq!(scenario.classes(), ["a", "b"]);
         assert_eq!(scenario.workload[2].deadline, Some(Duration::from_secs(6)));
     }
-    let phased = imported("Task,Phase,Period,Execution Time,Deadline\na,1,4,1,3\n").scenario;
-    assert_eq!(times(&phased).0, vec![1.0, 5.0, 9.0]);
+    let phased = import_table("Task,Phase,Period,Execution Time,Deadline\na,1,4,1,3\n").scenario;
+    assert_eq!(arrival_and_start_times(&phased).0, vec![1.0, 5.0, 9.0]);
     assert_eq!(phased.workload[1].deadline, Some(Duration::from_secs(3)));
     assert_tasks(
         "Task,WCET,Period\na,0.1,1.000003\nb,0.1,1.000033\n",
@@ -337,7 +341,7 @@ fn self_loops_are_dropped_and_a_cycle_error_names_its_task() {
 
 /// Returns whether any import note for `text` contains `phrase`.
 fn is_noted(text: &str, phrase: &str) -> bool {
-    imported(text).ignored.iter().any(|note| note.contains(phrase))
+    import_table(text).ignored.iter().any(|note| note.contains(phrase))
 }
 
 #[test]
@@ -413,7 +417,7 @@ fn serial_dates_are_read_or_noted() {
 
 #[test]
 fn many_unused_columns_share_the_last_note() {
-    let notes = imported(
+    let notes = import_table(
         "JobID|Account|Cluster|Comment|Group|QOS|WorkDir|Elapsed\n1|a|c||g|q|/|00:01:00\n",
     )
     .ignored;
@@ -435,9 +439,10 @@ fn an_overloaded_periodic_set_gets_a_note() {
 #[test]
 fn jobs_released_as_the_run_ends_are_not_unfinished() {
     let unfinished = |text: &str| {
-        let mut world =
-            World::new(&imported(text).scenario.changed(&[("policies.queue", "edf")]).unwrap())
-                .unwrap();
+        let mut world = World::new(
+            &import_table(text).scenario.into_overridden(&[("policies.queue", "edf")]).unwrap(),
+        )
+        .unwrap();
         world.run(Time::NEVER, &mut Trace::new(100));
         world.progress().unfinished.map(|unfinished| unfinished.tasks)
     };
@@ -469,7 +474,7 @@ fn unix_times_in_swf_count_from_the_first() {
 #[test]
 fn a_quantum_in_seconds_beside_milliseconds_is_noted() {
     let notes = |table: &str, queue: &str| {
-        imported(table).scenario.changed(&[("policies.queue", queue)]).unwrap().notes()
+        import_table(table).scenario.into_overridden(&[("policies.queue", queue)]).unwrap().notes()
     };
     let short = "job,burst (ms)\na,5\nb,1500\n";
     let note = notes(short, "{round_robin: {quantum: 2}}")[0].to_string();

@@ -1,16 +1,16 @@
 //! Time units that are separated from their numbers by spaces, implied by a program's log, or given
 //! by the user.
 
-use switchyard_import::table::{ColumnMap, Table, read, read_mapped};
+use switchyard_import::table::{ColumnMap, Table, read, read_with_columns};
 
-/*>>arrivals_and_lengths*/ fn times(table: &Table) -> Vec<String> {
+fn arrivals_and_lengths(table: &Table) -> Vec<String> {
     table.tasks.iter().map(|task| format!("{} {}", task.arrival, task.work)).collect()
 }
 
-/*>>read_with_work_heading*/ fn with_work(text: &str, heading: &str) -> Table {
+fn read_with_work_heading(text: &str, heading: &str) -> Table {
     let mut map = ColumnMap::default();
     map.set("work", heading).unwrap();
-    read_mapped(text, &map).unwrap().table
+    read_with_columns(text, &map).unwrap().table
 }
 
 #[test]
@@ -24,32 +24,58 @@ fn tables_copied_from_exams_are_read() {
         "Process Arrival Time Time Units Required\nP0 1ms 9ms\nP1 2ms 4ms",
         "Process,Arrival time,Time Units Required\nP0,1ms,9ms\nP1,2ms,4ms",
     ] {
-        assert_eq!(times(&read(text).expect(text)), ["1ms 9ms", "2ms 4ms"], "{text}");
+        assert_eq!(
+            arrivals_and_lengths(&read(text).expect(text)),
+            ["1ms 9ms", "2ms 4ms"],
+            "{text}"
+        );
     }
 }
 
 #[test]
 fn a_class_that_looks_like_a_unit_stays_a_cell() {
-    assert_eq!(times(&read("Arrival Burst Class\n1 9 m\n2 4 h").unwrap()), ["1s 9s", "2s 4s"]);
+    assert_eq!(
+        arrivals_and_lengths(&read("Arrival Burst Class\n1 9 m\n2 4 h").unwrap()),
+        ["1s 9s", "2s 4s"]
+    );
 }
 
 #[test]
 fn jmeter_writes_milliseconds() {
     let text = "timeStamp,elapsed,label,responseCode,Latency\n1700000000000,120,a,200,118\n1700000001000,80,a,200,78";
     let table = read(text).unwrap();
-    assert_eq!(times(&table), ["0s 120ms", "1s 80ms"]);
+    assert_eq!(arrivals_and_lengths(&table), ["0s 120ms", "1s 80ms"]);
     assert!(table.notes[0].contains("JMeter"));
-    assert_eq!(times(&with_work(text, "Latency")), ["0s 118ms", "1s 78ms"]);
-    assert_eq!(times(&with_work(text, "elapsed (us)")), ["0s 120us", "1s 80us"]);
-    assert_eq!(times(&read("timestamp,elapsed\n0,12").unwrap()), ["0s 12s"]);
+    assert_eq!(
+        arrivals_and_lengths(&read_with_work_heading(text, "Latency")),
+        ["0s 118ms", "1s 78ms"]
+    );
+    assert_eq!(
+        arrivals_and_lengths(&read_with_work_heading(text, "elapsed (us)")),
+        ["0s 120us", "1s 80us"]
+    );
+    assert_eq!(arrivals_and_lengths(&read("timestamp,elapsed\n0,12").unwrap()), ["0s 12s"]);
 }
 
 #[test]
 fn the_unit_of_a_named_heading_is_used_or_reported() {
-    assert_eq!(times(&with_work("arrival,latency\n0,120", "latency (ms)")), ["0s 120ms"]);
-    assert_eq!(times(&with_work("arrival,Cost (s),Cost (ms)\n0,1,120", "cost (ms)")), ["0s 120ms"]);
-    assert!(
-        with_work("arrival,latency (s)\n0,120", "latency (ms)").notes[0].contains("is read in ms")
+    assert_eq!(
+        arrivals_and_lengths(&read_with_work_heading("arrival,latency\n0,120", "latency (ms)")),
+        ["0s 120ms"]
     );
-    assert!(with_work("arrival,latency\n0,120", "latency (mss)").notes[0].contains("is no unit"));
+    assert_eq!(
+        arrivals_and_lengths(&read_with_work_heading(
+            "arrival,Cost (s),Cost (ms)\n0,1,120",
+            "cost (ms)"
+        )),
+        ["0s 120ms"]
+    );
+    assert!(
+        read_with_work_heading("arrival,latency (s)\n0,120", "latency (ms)").notes[0]
+            .contains("is read in ms")
+    );
+    assert!(
+        read_with_work_heading("arrival,latency\n0,120", "latency (mss)").notes[0]
+            .contains("is no unit")
+    );
 }

@@ -12,12 +12,13 @@ mod translate;
 use super::record::Event;
 use super::step::replica_name;
 use super::{Replicas, Step};
-use line::{Action, Kind, Line, Message, State};
+use line::{Action, Message, MessageKind, ReplicaState, TraceLine};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{Index, REPLICAS_MAX, ReplicaSet, Role, Status, Term};
-use translate::{skip_entries, translate};
+use translate::{skip_entries, to_etcd_message};
 
-/// The minimum number of lines in a trace. The specification divides by a hundredth of the number of lines to report its progress, which must not be zero.
+/// The minimum number of lines in a trace. The specification divides by a hundredth of the number
+/// of lines to report its progress, which must not be zero.
 const LINES_MIN: usize = 100;
 
 /// A schedule of Raft in the form of etcd's TLA+ trace specification.
@@ -71,24 +72,24 @@ pub(crate) fn etcd_trace(mut replicas: Replicas, steps: &[Step]) -> EtcdTrace {
 struct Tracer {
     voters: ReplicaSet,
     nodes: Vec<Node>,
-    sent: Vec<Sent>,
+    sent: Vec<SentMessage>,
     /// The index in `sent` of each message that has a line. A duplicate shares the index of its
     /// original.
     by_serial: Vec<Option<usize>>,
     /// The lines of the trace, in groups. A group has one line, except that the line which sends a
     /// request is repeated for each time that the request arrives.
-    lines: Vec<Vec<Line>>,
+    lines: Vec<Vec<TraceLine>>,
 }
 
 #[derive(Clone, Default)]
 struct Node {
-    state: State,
+    state: ReplicaState,
     /// The terms of all entries, including the compacted ones.
     log: Vec<Term>,
     match_index: [Index; REPLICAS_MAX],
 }
 
-/*>>SentMessage*/ struct Sent {
+struct SentMessage {
     message: Message,
     sender_log: Vec<Term>,
     /// The index in [`Tracer::lines`] of the lines that send the message.
@@ -102,7 +103,7 @@ impl Tracer {
     fn on_events(&mut self, events: &[Event]) -> Option<String> {
         let mut warning = None;
         let response = events.iter().find_map(|event| match event {
-            Event::Sent(from, to, message) => translate(*from, *to, message),
+            Event::Sent(from, to, message) => to_etcd_message(*from, *to, message),
             _ => None,
         });
         let mut is_received = false;
@@ -113,10 +114,11 @@ impl Tracer {
                         self.by_serial[serial].is_some_and(|index| self.receive(index, response));
                 }
                 Event::Sent(from, to, ref message) => {
-                    let message = translate(from, to, message)
+                    let message = to_etcd_message(from, to, message)
                         .filter(|_| self.voters.contains(from) && self.voters.contains(to))
                         .filter(|message| {
-                            is_received || matches!(message.kind, Kind::Vote | Kind::Append)
+                            is_received
+                                || matches!(message.kind, MessageKind::Vote | MessageKind::Append)
                         });
                     let index = message.map(|message| self.send(message));
                     self.by_serial.push(index);
@@ -127,7 +129,7 @@ impl Tracer {
                     self.nodes[id.index()].state.role = Role::Follower;
                     self.emit(id, Action::Local("InitState"));
                 }
-                Event::Changed(id, before, after, vote) if self.voters.contains(id) => {
+                Event::StatusChanged(id, before, after, vote) if self.voters.contains(id) => {
                     if after.term > before.term && after.role == Role::Follower && !is_received {
                         warning = Some(format!(
                             "{} learns of term {} from a pre-vote, a read or a learner, which etcd's specification cannot \
@@ -147,15 +149,15 @@ impl Tracer {
     /// Writes the lines that send `message`, and returns its index in `sent`.
     fn send(&mut self, mut message: Message) -> usize {
         let node = &self.nodes[message.from.index()];
-        if message.kind == Kind::Append {
+        if message.kind == MessageKind::Append {
             let matched = node.match_index[message.to.index()];
             skip_entries(&mut message, matched, &node.log);
-            message.commit = message.commit.max(node.state.commit).min(message.end());
-        } else if message.kind == Kind::AppendResponse && !message.reject {
+            message.commit = message.commit.max(node.state.commit).min(message.last_entry_index());
+        } else if message.kind == MessageKind::AppendResponse && !message.reject {
             // etcd answers a late append with its commit index.
             message.index = message.index.max(node.state.commit);
         }
-        self.sent.push(Sent {
+        self.sent.push(SentMessage {
             message,
             sender_log: node.log.clone(),
             group: self.lines.len(),
@@ -175,14 +177,20 @@ impl Tracer {
         match message.kind {
             // The specification cannot send a response twice, and the second copy would change
             // nothing.
-            Kind::VoteResponse | Kind::AppendResponse if sent.has_arrived => return false,
-            Kind::Vote if response.is_some_and(|response| node.is_sticky(&message, &response)) => {
+            MessageKind::VoteResponse | MessageKind::AppendResponse if sent.has_arrived => {
                 return false;
             }
-            Kind::Append if response.is_some_and(|response| !response.reject) => {
+            MessageKind::Vote
+                if response.is_some_and(|response| {
+                    node.is_refusal_due_to_stickiness(&message, &response)
+                }) =>
+            {
+                return false;
+            }
+            MessageKind::Append if response.is_some_and(|response| !response.reject) => {
                 node.accept(&mut message, &sent.sender_log)
             }
-            Kind::AppendResponse if message.term == state.term => {
+            MessageKind::AppendResponse if message.term == state.term => {
                 let matched = &mut node.match_index[message.from.index()];
                 *matched = message.index.max(*matched);
             }
@@ -191,13 +199,17 @@ impl Tracer {
         // A duplicate is sent together with its original, because the sender's state may have
         // changed since.
         let group = &mut self.lines[sent.group];
-        let send = Line { action: Action::Send(message), ..group[0] };
+        let send = TraceLine { action: Action::Send(message), ..group[0] };
         if !sent.has_arrived {
             group.clear();
         }
         group.push(send);
         sent.has_arrived = true;
-        self.lines.push(vec![Line { id: message.to, state, action: Action::Receive(message) }]);
+        self.lines.push(vec![TraceLine {
+            id: message.to,
+            state,
+            action: Action::Receive(message),
+        }]);
         true
     }
 
@@ -206,27 +218,30 @@ impl Tracer {
     fn on_status_change(&mut self, id: ReplicaId, after: Status, vote: Option<ReplicaId>) {
         let before = self.nodes[id.index()].state;
         let role = if after.role == Role::PreCandidate { Role::Follower } else { after.role };
-        let state = State { role, term: after.term, vote, ..before };
+        let state = ReplicaState { role, term: after.term, vote, ..before };
         let is_new_term = after.term != before.term;
         if role == Role::Follower && (is_new_term || before.role != role) {
             self.change(
                 id,
                 "BecomeFollower",
-                State { vote: vote.filter(|_| !is_new_term), ..state },
+                ReplicaState { vote: vote.filter(|_| !is_new_term), ..state },
             );
         } else if is_new_term {
-            self.change(id, "BecomeCandidate", State { role: Role::Candidate, ..state });
-            self.send_to_itself(Message::new(Kind::VoteResponse, id, id, after.term));
+            self.change(id, "BecomeCandidate", ReplicaState { role: Role::Candidate, ..state });
+            self.send_to_itself(Message::new(MessageKind::VoteResponse, id, id, after.term));
         }
         if role == Role::Leader && before.role != role {
             self.nodes[id.index()].match_index.fill(Index::ZERO);
             self.change(id, "BecomeLeader", state);
         }
-        while role == Role::Leader && self.nodes[id.index()].state.last < after.last {
+        while role == Role::Leader && self.nodes[id.index()].state.last_index < after.last {
             self.replicate(id);
         }
-        self.nodes[id.index()].state =
-            State { last: after.last, commit: after.commit.max(before.commit), ..state };
+        self.nodes[id.index()].state = ReplicaState {
+            last_index: after.last,
+            commit: after.commit.max(before.commit),
+            ..state
+        };
         if role == Role::Leader && after.commit > before.commit {
             self.emit(id, Action::Local("Commit"));
         }
@@ -236,9 +251,11 @@ impl Tracer {
         self.emit(id, Action::Local("Replicate"));
         let Node { state, log, .. } = &mut self.nodes[id.index()];
         log.push(state.term);
-        state.last = state.last.next();
-        let response =
-            Message { index: state.last, ..Message::new(Kind::AppendResponse, id, id, state.term) };
+        state.last_index = state.last_index.next();
+        let response = Message {
+            index: state.last_index,
+            ..Message::new(MessageKind::AppendResponse, id, id, state.term)
+        };
         self.send_to_itself(response);
     }
 
@@ -247,21 +264,21 @@ impl Tracer {
         self.receive(index, None);
     }
 
-    fn change(&mut self, id: ReplicaId, name: &'static str, state: State) {
+    fn change(&mut self, id: ReplicaId, name: &'static str, state: ReplicaState) {
         self.nodes[id.index()].state = state;
         self.emit(id, Action::Local(name));
     }
 
     fn emit(&mut self, id: ReplicaId, action: Action) {
-        self.lines.push(vec![Line { id, state: self.nodes[id.index()].state, action }]);
+        self.lines.push(vec![TraceLine { id, state: self.nodes[id.index()].state, action }]);
     }
 }
 
 impl Node {
     /// Returns whether only leader stickiness, which the specification lacks, explains this
     /// response to a vote request.
-    /*>>is_refusal_due_to_stickiness*/ fn is_sticky(&self, request: &Message, response: &Message) -> bool {
-        let last_entry = (self.log.last().copied().unwrap_or_default(), self.state.last);
+    fn is_refusal_due_to_stickiness(&self, request: &Message, response: &Message) -> bool {
+        let last_entry = (self.log.last().copied().unwrap_or_default(), self.state.last_index);
         let could_vote = request.term == self.state.term
             && self.state.vote.is_none_or(|vote| vote == request.from)
             && (request.log_term, request.index) >= last_entry;
@@ -271,12 +288,12 @@ impl Node {
     /// Stores the entries of an append, and shortens the append to one that the specification would
     /// store too.
     fn accept(&mut self, append: &mut Message, sender_log: &[Term]) {
-        if append.end() <= self.state.commit {
+        if append.last_entry_index() <= self.state.commit {
             return;
         }
         // etcd ignores the whole of an append that begins below its commit index.
         skip_entries(append, self.state.commit, sender_log);
-        let prefix = &sender_log[..sender_log.len().min(append.end().0 as usize)];
+        let prefix = &sender_log[..sender_log.len().min(append.last_entry_index().0 as usize)];
         if !self.log.starts_with(prefix) {
             self.log = prefix.to_vec();
         }

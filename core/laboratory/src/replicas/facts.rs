@@ -3,15 +3,15 @@
 use super::Replicas;
 use crate::condition::Condition;
 use switchyard_consensus::{Protocol as _, Role, Status};
-use switchyard_trace::predicate::{Facts, Gauge, Names, NodeGroup, NodeState, TaskState};
+use switchyard_trace::predicate::{Facts, NodeGauge, NodeGroup, NodeState, TaskState, ValidNames};
 
 impl Replicas {
-    pub fn names(&self) -> Names<'static> {
+    pub fn names(&self) -> ValidNames<'static> {
         let control = self.replica_set().iter().map(super::step::replica_name).collect();
         let check_metric = Box::new(|_: &str| {
             Err("a schedule has no metrics: ask about roles, term of, log of or commit of".into())
         });
-        Names { workers: Vec::new(), control, tasks: Vec::new(), figures: Some(check_metric) }
+        ValidNames { workers: Vec::new(), control, tasks: Vec::new(), figures: Some(check_metric) }
     }
 
     pub fn meets(&self, condition: &Condition) -> bool {
@@ -60,12 +60,12 @@ impl Facts for Replicas {
         Some(is_in_state(self.status(name)?, state))
     }
 
-    fn gauge(&self, gauge: Gauge, name: &str) -> Option<f64> {
+    fn gauge(&self, gauge: NodeGauge, name: &str) -> Option<f64> {
         let status = self.status(name)?;
         match gauge {
-            Gauge::Term => Some(status.term.0 as f64),
-            Gauge::Log => Some(status.last.0 as f64),
-            Gauge::Commit => Some(status.commit.0 as f64),
+            NodeGauge::Term => Some(status.term.0 as f64),
+            NodeGauge::Log => Some(status.last.0 as f64),
+            NodeGauge::Commit => Some(status.commit.0 as f64),
             _ => None,
         }
     }

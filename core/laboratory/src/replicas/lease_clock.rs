@@ -11,7 +11,7 @@
 
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::{Alarm, AnyTimer, Named as _};
+use switchyard_consensus::{AnyTimer, ProtocolTimer as _, TimerPurpose};
 
 const MILLION: u128 = 1_000_000;
 
@@ -42,14 +42,14 @@ impl LeaseClock {
     }
 
     /// Notes that `timer` is set, with a delay between `min` and `max`.
-    /*>>set_timer*/ pub fn set(&mut self, timer: TimerId, min: Duration, max: Duration) {
-        self.cancel(|pending| pending == timer);
+    pub fn set_timer(&mut self, timer: TimerId, min: Duration, max: Duration) {
+        self.cancel_timers(|pending| pending == timer);
         for lease in &mut self.leases {
             let index = lease.remaining_after.partition_point(|(other, _)| *other < timer);
             lease.remaining_after.insert(index, (timer, lease.remaining.saturating_sub(min.0)));
         }
         let (_, timer_kind) = timer;
-if ends_a_lease(timer_kind) {
+        if ends_a_lease(timer_kind) {
             let drift = u128::from(self.drift_ppm);
             let stretched = (u128::from(max.0) * (MILLION + drift)).div_ceil(MILLION - drift);
             let remaining = u64::try_from(stretched).unwrap_or(u64::MAX);
@@ -59,7 +59,7 @@ if ends_a_lease(timer_kind) {
     }
 
     /// Removes the timers for which `matches` returns true.
-    /*>>cancel_timers*/ pub fn cancel(&mut self, matches: impl Fn(TimerId) -> bool) {
+    pub fn cancel_timers(&mut self, matches: impl Fn(TimerId) -> bool) {
         self.leases.retain(|lease| !matches(lease.timer));
         for lease in &mut self.leases {
             lease.remaining_after.retain(|(timer, _)| !matches(*timer));
@@ -68,7 +68,7 @@ if ends_a_lease(timer_kind) {
 
     /// Lets time pass until `timer` can fire. Returns the timers of the leases that are over by
     /// then.
-    /*>>advance_until_due*/ pub fn wait_for(&mut self, timer: TimerId) -> Vec<TimerId> {
+    pub fn advance_until_due(&mut self, timer: TimerId) -> Vec<TimerId> {
         for lease in &mut self.leases {
             if let Some(&(_, remaining)) =
                 lease.remaining_after.iter().find(|(other, _)| *other == timer)
@@ -82,5 +82,5 @@ if ends_a_lease(timer_kind) {
 }
 
 pub(super) fn ends_a_lease(timer: AnyTimer) -> bool {
-    timer.alarm() == Alarm::Expiry
+    timer.alarm() == TimerPurpose::Expiry
 }

@@ -9,8 +9,8 @@ use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    Alarm, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Named as _, Outbox,
-    Protocol as _, Request, RequestId, Response, Role, Status, raft,
+    AnyReplica, AnyStorage, AnyTimer, Effect, Index, Outbox, Protocol as _, ProtocolTimer as _,
+    Request, RequestId, Response, Role, StartupConfig, Status, TimerPurpose, raft,
 };
 use switchyard_trace::predicate::EventCategory;
 
@@ -38,11 +38,11 @@ pub(super) struct Node {
 }
 
 impl Node {
-    pub fn timers(&self, alarm: Alarm) -> impl Iterator<Item = AnyTimer> {
+    pub fn timers(&self, alarm: TimerPurpose) -> impl Iterator<Item = AnyTimer> {
         // Schedule files of earlier releases count Raft's leases among the numbered timers of the
         // `timer` step.
         let kind = |timer: &AnyTimer| match timer {
-            AnyTimer::Raft(raft::Timer::Lease(_)) => Alarm::Other,
+            AnyTimer::Raft(raft::Timer::Lease(_)) => TimerPurpose::Other,
             _ => timer.alarm(),
         };
         self.timers.iter().copied().filter(move |timer| kind(timer) == alarm)
@@ -51,15 +51,19 @@ impl Node {
 
 impl Replicas {
     /// Starts a new replica, or restarts an existing one from its disk.
-    /*>>start_replica*/ pub(super) fn start(&mut self, id: ReplicaId) {
+    pub(super) fn start_replica(&mut self, id: ReplicaId) {
         if let Some(clock) = &mut self.lease_clock {
-            clock.cancel(|(owner, _)| owner == id);
+            clock.cancel_timers(|(owner, _)| owner == id);
         }
         let storage =
             self.nodes.get(id.index()).map(|node| node.storage.clone()).unwrap_or_default();
         let mut out = Outbox::without_notes();
-        let boot =
-            Boot { id, params: self.params, membership: self.membership, storage: storage.clone() };
+        let boot = StartupConfig {
+            id,
+            params: self.params,
+            membership: self.membership,
+            storage: storage.clone(),
+        };
         let mut replica = Replica::start(boot, &mut out);
         if let Some(mistake) = self.mistake {
             replica.break_rule(mistake);
@@ -94,7 +98,7 @@ impl Replicas {
     }
 
     fn apply_outbox(&mut self, id: ReplicaId, before: Status, out: Outbox<Replica>) -> Reaction {
-        self.observe(id, before);
+        self.check_and_record_status(id, before);
         let after = self.nodes[id.index()].replica.status();
         let mut reaction =
             Reaction { before, after, refused_vote: false, restarted_election_timer: false };
@@ -108,7 +112,7 @@ impl Replicas {
                     self.send(id, to, Arc::new(message));
                 }
                 Effect::SetTimer { timer, min, max } => {
-                    reaction.restarted_election_timer |= timer.alarm() == Alarm::Election;
+                    reaction.restarted_election_timer |= timer.alarm() == TimerPurpose::Election;
                     self.set_timer(id, timer, min, max);
                 }
                 Effect::CancelTimer(timer) => self.cancel_timer(id, timer),
@@ -146,14 +150,14 @@ impl Replicas {
             timers.insert(index, timer);
         }
         if let Some(clock) = &mut self.lease_clock {
-            clock.set((id, timer), min, max);
+            clock.set_timer((id, timer), min, max);
         }
     }
 
     pub(super) fn cancel_timer(&mut self, id: ReplicaId, timer: AnyTimer) {
         Arc::make_mut(&mut self.nodes[id.index()]).timers.retain(|pending| *pending != timer);
         if let Some(clock) = &mut self.lease_clock {
-            clock.cancel(|pending| pending == (id, timer));
+            clock.cancel_timers(|pending| pending == (id, timer));
         }
     }
 
@@ -164,7 +168,7 @@ impl Replicas {
             node.pending_writes.iter().position(|value| *value == register.value)
         {
             node.pending_writes.remove(position);
-            self.read_floor = self.read_floor.max(register.index);
+            self.latest_observed_write = self.latest_observed_write.max(register.index);
             self.record_event(Event::WriteAnswered(register.value));
         }
     }
@@ -179,14 +183,14 @@ impl Replicas {
         let Register { value, index } = node.register;
         self.record_event(Event::ReadAnswered(request, served.then_some(value)));
         if served {
-            self.read_floor = self.read_floor.max(index);
+            self.latest_observed_write = self.latest_observed_write.max(index);
             if index < floor {
                 self.record_violation(Guarantee::Linearizability, id);
             }
         }
     }
 
-    /*>>check_and_record_status*/ fn observe(&mut self, id: ReplicaId, before: Status) {
+    fn check_and_record_status(&mut self, id: ReplicaId, before: Status) {
         let replica = &self.nodes[id.index()].replica;
         let after = replica.status();
         let has_log_matching = replica.has_log_matching();
@@ -206,10 +210,10 @@ impl Replicas {
             (decides && after.commit > before.commit, EventCategory::Commit),
         ];
         for (_, category) in categories.into_iter().filter(|(happened, _)| *happened) {
-            self.last_events = self.last_events.and(category.into());
+            self.last_events = self.last_events.union(category.into());
         }
         if let Some(events) = &mut self.events {
-            events.push(Event::Changed(
+            events.push(Event::StatusChanged(
                 id,
                 before,
                 after,
@@ -220,6 +224,6 @@ impl Replicas {
 
     pub(super) fn record_violation(&mut self, guarantee: Guarantee, id: ReplicaId) {
         self.violation.get_or_insert((guarantee, id));
-        self.last_events = self.last_events.and(EventCategory::Violation.into());
+        self.last_events = self.last_events.union(EventCategory::Violation.into());
     }
 }

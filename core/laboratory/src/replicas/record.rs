@@ -11,8 +11,10 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
     AnyMessage, ControlPolicy, Index, Payload, Protocol as _, RequestId, Role, Status,
 };
-use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Text, ViolatedProperty, text};
-use switchyard_history::{Action, History, Model, Operation, Outcome, Place, Value};
+use switchyard_diagram::{
+    Mark, Message, Recording, Severity, Text, TimeScale, ViolatedProperty, text,
+};
+use switchyard_history::{Action, History, Model, Operation, Outcome, SourcePosition, Value};
 
 #[derive(Clone, Debug)]
 pub(super) enum Event {
@@ -20,7 +22,7 @@ pub(super) enum Event {
     /// The arrival of the message with this serial number.
     Arrived(usize),
     /// A replica's status before and after a handler, and its vote afterwards.
-    /*>>StatusChanged*/ Changed(ReplicaId, Status, Status, Option<ReplicaId>),
+    StatusChanged(ReplicaId, Status, Status, Option<ReplicaId>),
     Restarted(ReplicaId),
     WriteCalled(ReplicaId, u8),
     WriteAnswered(u8),
@@ -42,9 +44,13 @@ struct Recorder<'a> {
 
 /// Replays `steps` on `replicas`, which must have event recording enabled. A step that is not
 /// enabled is skipped and noted in the recording's `facts`.
-/*>>record_steps*/ pub(crate) fn record(mut replicas: Replicas, control: &ControlPolicy, steps: &[Step]) -> Recording {
+pub(crate) fn record_steps(
+    mut replicas: Replicas,
+    control: &ControlPolicy,
+    steps: &[Step],
+) -> Recording {
     let lanes = replicas.replica_set().iter().map(replica_name).collect();
-    let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
+    let recording = Recording { scale: TimeScale::Steps, lanes, ..Recording::default() };
     let mut recorder = Recorder { control, recording, operations: Vec::new(), at: 0, cause: None };
     recorder.record_events(&mut replicas);
     for (at, step) in (1..).zip(steps) {
@@ -62,7 +68,7 @@ struct Recorder<'a> {
             let violation = ViolatedProperty {
                 promise: guarantee.key(),
                 at,
-                text: guarantee.headline(Some(&replica_name(id))),
+                text: guarantee.violation_verdict(Some(&replica_name(id))),
             };
             recorder.recording.broken =
                 (guarantee != Guarantee::Linearizability).then_some(violation);
@@ -73,7 +79,7 @@ struct Recorder<'a> {
 }
 
 /// Describes each step, with the term and the log of every replica that it changes.
-/*>>describe_steps*/ pub(crate) fn storyboard(
+pub(crate) fn describe_steps(
     mut replicas: Replicas,
     control: &ControlPolicy,
     steps: &[Step],
@@ -104,7 +110,7 @@ struct Recorder<'a> {
 fn format_log(control: &ControlPolicy, node: &Node) -> String {
     let entry = |index| {
         let Some(entry) = node.replica.entry(Index(index)) else { return "?".to_owned() };
-        let term = control.numbering().label(entry.term);
+        let term = control.term_numbering().label(entry.term);
         match entry.payload {
             Payload::Command { command, .. } => format!("{term}:x={command}"),
             _ => term,
@@ -136,7 +142,9 @@ impl Recorder<'_> {
                     self.recording.messages[serial].arrived = Some(at);
                     self.cause = Some(serial);
                 }
-                Event::Changed(id, before, after, _) => self.on_status_change(id, before, after),
+                Event::StatusChanged(id, before, after, _) => {
+                    self.on_status_change(id, before, after)
+                }
                 Event::Restarted(id) => self.mark(id, text!("restarts", "重启"), Severity::Fault),
                 Event::WriteCalled(id, value) => {
                     self.mark(id, text!("write {value}", "写入 {value}"), Severity::Plain);
@@ -192,7 +200,7 @@ impl Recorder<'_> {
     fn call(&mut self, id: ReplicaId, request: RequestId, name: &'static str, action: Action) {
         let client = self.operations.len();
         let key = Value::Text("x".to_owned());
-        let location = Place::default();
+        let location = SourcePosition::default();
         let outcome = Outcome::Unknown;
         let called = self.at;
         let operation = Operation {

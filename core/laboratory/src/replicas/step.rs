@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 use std::borrow::Cow;
 use std::fmt;
-use switchyard_base::hint::{hint, short};
+use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{REPLICAS_MAX, ReplicaSet};
 use switchyard_diagram::{Text, text};
@@ -51,7 +51,8 @@ pub enum Step {
     Duplicate(MessageRef),
     /// `drop n1 n2`: all messages in flight from the first replica to the second are lost.
     Drop(ReplicaId, ReplicaId),
-    /// `talk n1 n2 n3`: messages between these replicas arrive in the order of sending, until none is left, a property is violated or 200 have arrived.
+    /// `talk n1 n2 n3`: messages between these replicas arrive in the order of sending, until none
+    /// is left, a property is violated or 200 have arrived.
     Talk(ReplicaSet),
 }
 
@@ -84,7 +85,7 @@ fn join_names(nodes: ReplicaSet, separator: &str) -> String {
 
 impl fmt::Display for Step {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str(VERBS[self.verb_index()])?;
+        f.write_str(VERBS[self.kind_index()])?;
         match self {
             Self::Campaign(node)
             | Self::Timeout(node)
@@ -117,16 +118,18 @@ impl TryFrom<String> for Step {
         let parse_index =
             |word: &str| word.parse::<u8>().ok().and_then(|number| number.checked_sub(1));
         let number = |word: &str| {
-            parse_index(word).ok_or_else(|| format!("{:?}: expected a number from 1", short(word)))
+            parse_index(word).ok_or_else(|| {
+                format!("{:?}: expected a number from 1", truncate_for_message(word))
+            })
         };
         let node = |word: &str| {
             let index = word
                 .strip_prefix('n')
                 .and_then(parse_index)
                 .filter(|index| usize::from(*index) < REPLICAS_MAX);
-            index
-                .map(ReplicaId)
-                .ok_or_else(|| format!("{:?}: expected a replica such as n1", short(word)))
+            index.map(ReplicaId).ok_or_else(|| {
+                format!("{:?}: expected a replica such as n1", truncate_for_message(word))
+            })
         };
         let parse_message =
             |words: &[&str]| match *words {
@@ -161,12 +164,12 @@ impl TryFrom<String> for Step {
                 let suggestion = words
                     .first()
                     .filter(|verb| !VERBS.contains(verb))
-                    .map(|verb| hint(verb, &VERBS));
+                    .map(|verb| spelling_hint(verb, &VERBS));
                 let examples =
                     "campaign n1, timer n1 1, deliver Prepare n1 n2, drop n1 n2 or talk n1 n2";
                 return Err(format!(
                     "{:?} is no step: expected one such as {examples}{}",
-                    short(&text),
+                    truncate_for_message(&text),
                     suggestion.unwrap_or_default()
                 ));
             }
@@ -175,10 +178,10 @@ impl TryFrom<String> for Step {
 }
 
 impl Step {
-    /*>>KIND_COUNT*/ pub(crate) const VERB_COUNT: usize = VERBS.len();
+    pub(crate) const KIND_COUNT: usize = VERBS.len();
 
     /// Returns the index of the step's kind, which is below [`Self::KIND_COUNT`].
-    /*>>kind_index*/ pub(crate) fn verb_index(&self) -> usize {
+    pub(crate) fn kind_index(&self) -> usize {
         match self {
             Self::Campaign(_) => 0,
             Self::Timeout(_) => 1,

@@ -2,9 +2,9 @@
 //!
 //! A call is sent again only after a node has refused it, so no command is applied twice.
 
-use super::machine::{Command, Reply};
 use super::network::Packet;
 use super::sim::{Event, Sim};
+use super::state_machine::{Command, Reply};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_history::Outcome;
 use switchyard_history::store::etcd::Revision;
@@ -16,10 +16,11 @@ const BACKOFF: Duration = Duration::from_millis(20);
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum ReadTarget {
     Leader,
-    /// The contacted replica, once it has applied `revision` and an entry proposed at the given time or later.
+    /// The contacted replica, once it has applied `revision` and an entry proposed at the given
+    /// time or later.
     Replica {
         revision: Revision,
-        /*>>min_proposal_time*/ closed: Time,
+        min_proposal_time: Time,
     },
 }
 
@@ -27,7 +28,7 @@ pub(super) enum ReadTarget {
 pub(super) struct Call {
     pub client: usize,
     pub command: Command,
-    /*>>started_at*/ pub began: Time,
+    pub started_at: Time,
     target: ReadTarget,
     /// The lane (participant index) of the contacted node.
     to: usize,
@@ -35,19 +36,21 @@ pub(super) struct Call {
 
 impl Sim<'_> {
     /// Sends `command` to the node that `client` believes to be the leader.
-    /*>>call_leader*/ pub fn call(&mut self, client: usize, command: Command) {
-        self.call_at(
+    pub fn call_leader(&mut self, client: usize, command: Command) {
+        self.call_node(
             client,
             command,
             ReadTarget::Leader,
-            self.first_node() + self.clients[client].leader,
+            self.first_node_lane() + self.clients[client].leader,
         );
     }
 
-    /*>>call_node*/ pub fn call_at(&mut self, client: usize, command: Command, target: ReadTarget, to: usize) {
+    pub fn call_node(&mut self, client: usize, command: Command, target: ReadTarget, to: usize) {
         self.last_request_id += 1;
-        self.calls
-            .insert(self.last_request_id, Call { client, command, began: self.now, target, to });
+        self.calls.insert(
+            self.last_request_id,
+            Call { client, command, started_at: self.now, target, to },
+        );
         self.schedule_after(
             self.store.clients.timeout,
             client,
@@ -68,7 +71,7 @@ impl Sim<'_> {
     }
 
     pub fn on_not_leader(&mut self, request_id: u64, leader: Option<usize>) {
-        let first = self.first_node();
+        let first = self.first_node_lane();
         let nodes = self.nodes.len();
         let Some(call) = self.calls.get_mut(&request_id) else { return };
         let client = call.client;
@@ -87,7 +90,7 @@ impl Sim<'_> {
     pub fn on_reply(&mut self, request_id: u64, reply: Option<Reply>) {
         let Some(call) = self.calls.remove(&request_id) else { return };
         let client = call.client;
-        let contacted = call.to - self.first_node();
+        let contacted = call.to - self.first_node_lane();
         if reply.is_none()
             && call.target == ReadTarget::Leader
             && self.clients[client].leader == contacted

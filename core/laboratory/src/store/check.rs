@@ -1,12 +1,12 @@
 //! Validation of a store, and the bounds that keep a run short.
 
-use super::{Kind, Level, Quorum, Recipe, Step, Store, Versions};
+use super::{ConflictResolution, ConsistencyLevel, Quorum, Recipe, RecipeKind, Step, Store};
 use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 use switchyard_base::clock::Duration;
-use switchyard_base::hint::{hint, short};
-use switchyard_scenario::{ALL, Distribution, LEADER};
+use switchyard_base::hint::{spelling_hint, truncate_for_message};
+use switchyard_scenario::{ALL_PEERS, Distribution, LEADER};
 
 pub(super) const CLIENTS_MAX: u32 = 16;
 pub(super) const STEPS_MAX: usize = 1_000;
@@ -21,7 +21,7 @@ const DURATION_MAX: Duration = Duration::from_secs(600);
 const DURATION_RANGE: RangeInclusive<Duration> = Duration::ZERO..=DURATION_MAX;
 const POSITIVE_DURATION_RANGE: RangeInclusive<Duration> = Duration::from_millis(1)..=DURATION_MAX;
 
-/*>>CheckResult*/ type Checked = Result<(), String>;
+type CheckResult = Result<(), String>;
 
 impl Store {
     /// Checks that the fields are consistent and within their bounds.
@@ -35,7 +35,7 @@ impl Store {
         check_distribution("network.latency", &self.network.latency)?;
         self.check_clients()?;
         if let Some(control) = &self.control {
-            self.plan()
+            self.control_plan()
                 .check()
                 .map_err(|(key, message)| format!("control.{}.{key}: {message}", control.key()))?;
         }
@@ -49,12 +49,13 @@ impl Store {
                 .map_err(|error| format!("script[{index}]{error}"))?;
         }
         require(
-            self.reads_identify_writes() || !self.promised().needs_single_key_operations(),
+            self.reads_identify_writes()
+                || !self.checked_consistency().needs_single_key_operations(),
             "promise: expected linearizable, sequential or eventual with cas, transactions or version vectors",
         )
     }
 
-    fn check_clients(&self) -> Checked {
+    fn check_clients(&self) -> CheckResult {
         let clients = &self.clients;
         check_range("clients.count", clients.count, 1..=CLIENTS_MAX)?;
         check_range("clients.operations", clients.operations, 0..=OPERATIONS_MAX)?;
@@ -66,7 +67,7 @@ impl Store {
         check_distribution("clients.think", &clients.think)
     }
 
-    fn check_quorum(&self, quorum: &Quorum) -> Checked {
+    fn check_quorum(&self, quorum: &Quorum) -> CheckResult {
         require(self.control.is_none(), "quorum: expected either control or quorum, not both")?;
         check_range("quorum.n", quorum.n, 1..=NODES_MAX)?;
         check_range("quorum.r", quorum.r, 1..=quorum.n)?;
@@ -77,7 +78,7 @@ impl Store {
             !quorum.sloppy || has_spares,
             "quorum.sloppy: expected nodes above n, so that some can stand in",
         )?;
-        let is_ordered = quorum.versions == Versions::LastWriterWins;
+        let is_ordered = quorum.versions == ConflictResolution::LastWriterWins;
         require(
             !quorum.write_back || is_ordered,
             "quorum.write_back: expected versions: last_writer_wins",
@@ -88,7 +89,7 @@ impl Store {
             check_range(&format!("quorum.ahead.{client}"), *clock_offset, DURATION_RANGE)?;
         }
         require(
-            self.consistency == Level::Linearizable,
+            self.consistency == ConsistencyLevel::Linearizable,
             "consistency: expected none with quorum, where r and w decide; promise says what is checked",
         )?;
         require(
@@ -97,21 +98,24 @@ impl Store {
         )
     }
 
-    fn check_recipe(&self, recipe: &Recipe) -> Checked {
+    fn check_recipe(&self, recipe: &Recipe) -> CheckResult {
         require(
             self.quorum.is_none(),
             "recipe: expected control or one node: recipes need a log, not a quorum",
         )?;
         require(self.clients.operations == 0, "clients.operations: expected none with a recipe")?;
         require(
-            self.consistency == Level::Linearizable,
+            self.consistency == ConsistencyLevel::Linearizable,
             "consistency: expected linearizable with a recipe",
         )?;
         require(self.promise.is_none(), "promise: expected none with a recipe, which has its own")?;
         check_range("clients.count", self.clients.count, 2..=CLIENTS_MAX)?;
         check_range("recipe.rounds", recipe.rounds, 1..=ROUNDS_MAX)?;
-        if recipe.releases_any() {
-            require(self.has_recipe(Kind::Lock), "recipe.mistake: expected only with kind: lock")?
+        if recipe.releases_without_owner_check() {
+            require(
+                self.has_recipe(RecipeKind::Lock),
+                "recipe.mistake: expected only with kind: lock",
+            )?
         } else {
             check_range("recipe.permits", recipe.permits, 1..=CLIENTS_MAX)?
         }
@@ -125,7 +129,7 @@ impl Store {
         step: &Step,
         participants: &[String],
         written: &mut BTreeSet<(String, u32)>,
-    ) -> Checked {
+    ) -> CheckResult {
         check_range(".at", Duration(step.at.0), Duration::ZERO..=self.until)?;
         require(
             step.action_count() == 1,
@@ -157,7 +161,7 @@ impl Store {
         for key in op.reads().iter().chain(writes.iter().map(|(key, _)| *key)) {
             let is_word = key.chars().all(|ch| ch.is_alphanumeric() || "-_/".contains(ch));
             if !is_word || !(1..=KEY_CHARS_MAX).contains(&key.chars().count()) {
-                let key = short(key);
+                let key = truncate_for_message(key);
                 return Err(format!(
                     ": expected a key of 1 to {KEY_CHARS_MAX} letters and digits, not {key:?}"
                 ));
@@ -174,7 +178,7 @@ impl Store {
     }
 }
 
-fn check_fault(step: &Step, participants: &[String]) -> Checked {
+fn check_fault(step: &Step, participants: &[String]) -> CheckResult {
     let single_targets =
         [(".crash", &step.crash), (".pause", &step.pause), (".isolate", &step.isolate)];
     for (path, name) in single_targets {
@@ -191,7 +195,8 @@ fn check_fault(step: &Step, participants: &[String]) -> Checked {
         (".slow.to", slow.map(|slow| &slow.to)),
     ];
     for (path, name) in wildcard_targets {
-        name.iter().try_for_each(|name| check_name(path, name, participants, &[LEADER, ALL]))?;
+        name.iter()
+            .try_for_each(|name| check_name(path, name, participants, &[LEADER, ALL_PEERS]))?;
     }
     slow.iter().try_for_each(|slow| check_range(".slow.by", slow.by, DURATION_RANGE))?;
     let Some(groups) = &step.partition else { return Ok(()) };
@@ -204,11 +209,15 @@ fn check_fault(step: &Step, participants: &[String]) -> Checked {
     })
 }
 
-fn require(holds: bool, error: &str) -> Checked {
+fn require(holds: bool, error: &str) -> CheckResult {
     if holds { Ok(()) } else { Err(error.to_owned()) }
 }
 
-fn check_range<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclusive<T>) -> Checked {
+fn check_range<T: PartialOrd + Display>(
+    path: &str,
+    value: T,
+    range: RangeInclusive<T>,
+) -> CheckResult {
     if range.contains(&value) {
         Ok(())
     } else {
@@ -216,7 +225,7 @@ fn check_range<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclus
     }
 }
 
-fn check_name(path: &str, name: &str, names: &[String], keywords: &[&str]) -> Checked {
+fn check_name(path: &str, name: &str, names: &[String], keywords: &[&str]) -> CheckResult {
     let allowed: Vec<_> =
         names.iter().map(String::as_str).chain(keywords.iter().copied()).collect();
     if allowed.contains(&name) {
@@ -225,12 +234,12 @@ fn check_name(path: &str, name: &str, names: &[String], keywords: &[&str]) -> Ch
         Err(format!(
             "{path}: expected one of {}, not {:?}{}",
             allowed.join(", "),
-            short(name),
-            hint(name, &allowed)
+            truncate_for_message(name),
+            spelling_hint(name, &allowed)
         ))
     }
 }
 
-fn check_distribution(path: &str, distribution: &Distribution) -> Checked {
+fn check_distribution(path: &str, distribution: &Distribution) -> CheckResult {
     distribution.check().map_err(|(_, message)| format!("{path}: {message}"))
 }

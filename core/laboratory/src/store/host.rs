@@ -7,19 +7,20 @@
 //! A lane is the index of a participant (clients first, then nodes). Background traffic, such as
 //! heartbeats, is left out of recordings.
 
-use super::machine::{Command, StateMachine};
 use super::network::Packet;
-use super::serve::AcceptedCall;
+use super::server::AcceptedCall;
 use super::sim::{DrawPurpose, Event, Sim};
-use super::{Store, Style};
-use crate::event_queue::DEFAULT_RANK;
+use super::state_machine::{Command, StateMachine};
+use super::{DataModel, Store};
+use crate::event_queue::DEFAULT_TIE_BREAK_RANK;
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    Alarm, AnyMessage, AnyReplica, AnyStorage, AnyTimer, Boot, Effect, Index, Membership,
-    Named as _, Outbox, Plan, Protocol, ReplicaSet, Request, Role, Term,
+    AnyMessage, AnyReplica, AnyStorage, AnyTimer, ControlPlaneConfig, Effect, Index, Membership,
+    Outbox, Protocol, ProtocolTimer as _, ReplicaSet, Request, Role, StartupConfig, Term,
+    TimerPurpose,
 };
 use switchyard_diagram::{Severity, text};
 
@@ -44,8 +45,8 @@ pub(super) struct Node {
     pending_effects: VecDeque<(Vec<Effect<Replica>>, bool)>,
     /// The time at which the last pending sync completes.
     synced_at: Time,
-    /*>>state_machine*/ pub machine: Arc<StateMachine>,
-    /*>>applied_index*/ pub applied: Index,
+    pub state_machine: Arc<StateMachine>,
+    pub applied_index: Index,
     /// The last term in which this node became the leader.
     led_term: Option<Term>,
     /// The unanswered client requests, by request ID.
@@ -54,14 +55,14 @@ pub(super) struct Node {
 
 impl Node {
     pub fn new(store: &Store) -> Self {
-        let style = store.recipe.as_ref().map_or(Style::Etcd, |recipe| recipe.style);
+        let style = store.recipe.as_ref().map_or(DataModel::Etcd, |recipe| recipe.style);
         Self {
             replica: None,
             storage: AnyStorage::default(),
             pending_effects: VecDeque::new(),
             synced_at: Time::ZERO,
-            machine: Arc::new(StateMachine::new(style)),
-            applied: Index::ZERO,
+            state_machine: Arc::new(StateMachine::new(style)),
+            applied_index: Index::ZERO,
             led_term: None,
             accepted_calls: BTreeMap::new(),
         }
@@ -79,8 +80,8 @@ impl Sim<'_> {
     /// Starts all nodes. n1 campaigns at once, so that a short run does not begin with an election
     /// timeout.
     pub fn start_nodes(&mut self) {
-        let first = self.first_node();
-        (first..first + self.nodes.len()).for_each(|lane| self.boot(lane));
+        let first = self.first_node_lane();
+        (first..first + self.nodes.len()).for_each(|lane| self.start_node(lane));
         if !self.nodes.is_empty() {
             self.call_handler(first, true, |replica, out| {
                 replica.on_request(Request::Campaign, out)
@@ -88,31 +89,35 @@ impl Sim<'_> {
         }
     }
 
-    /*>>start_node*/ pub fn boot(&mut self, lane: usize) {
-        if self.bounds_staleness() {
+    pub fn start_node(&mut self, lane: usize) {
+        if self.uses_bounded_staleness() {
             self.schedule_after(Duration::ZERO, lane, Event::Tick);
         }
-        let Plan::Replicas { nodes, params, .. } = self.plan else {
-            return self.start_leading(lane);
+        let ControlPlaneConfig::Replicas { nodes, params, .. } = self.protocol_plan else {
+            return self.start_lease_timers(lane);
         };
         let id = self.replica_id(lane);
         let fresh = Node::new(self.store);
         let storage = std::mem::replace(self.node_mut(lane), fresh).storage;
-        let membership = Membership::from_voters(ReplicaSet::first(nodes.into()));
+        let membership = Membership::from_voters(ReplicaSet::first_n(nodes.into()));
         let mut out = Outbox::without_notes();
-        let mut replica =
-            Replica::start(Boot { id, params, membership, storage: storage.clone() }, &mut out);
-        if let Some(mistake) = self.store.control.as_ref().and_then(|control| control.mistake()) {
+        let mut replica = Replica::start(
+            StartupConfig { id, params, membership, storage: storage.clone() },
+            &mut out,
+        );
+        if let Some(mistake) =
+            self.store.control.as_ref().and_then(|control| control.injected_bug())
+        {
             replica.break_rule(mistake);
         }
         let node = self.node_mut(lane);
         node.replica = Some(replica);
         node.storage = storage;
-        self.perform(lane, out, true);
+        self.process_outbox(lane, out, true);
     }
 
     pub fn node(&self, lane: usize) -> &Node {
-        &self.nodes[lane - self.first_node()]
+        &self.nodes[lane - self.first_node_lane()]
     }
 
     pub fn node_mut(&mut self, lane: usize) -> &mut Node {
@@ -123,13 +128,13 @@ impl Sim<'_> {
     pub fn is_leader(&self, lane: usize) -> bool {
         match &self.node(lane).replica {
             Some(replica) => replica.status().role == Role::Leader,
-            None => self.plan == Plan::None,
+            None => self.protocol_plan == ControlPlaneConfig::None,
         }
     }
 
     /// Returns the lane of the leader with the highest term.
-    /*>>leader_lane*/ pub fn leader(&self) -> Option<usize> {
-        let lanes = self.first_node()..self.first_node() + self.nodes.len();
+    pub fn leader_lane(&self) -> Option<usize> {
+        let lanes = self.first_node_lane()..self.first_node_lane() + self.nodes.len();
         let term =
             |lane: &usize| self.node(*lane).replica.as_ref().map(|replica| replica.status().term);
         lanes.filter(|lane| self.is_leader(*lane)).max_by_key(term)
@@ -137,16 +142,18 @@ impl Sim<'_> {
 
     /// Returns the leader, if it has applied everything that earlier leaders committed and no
     /// running node knows of a later term.
-    /*>>established_leader*/ pub fn current_leader(&self) -> Option<&Node> {
+    pub fn established_leader(&self) -> Option<&Node> {
         let latest =
             self.nodes.iter().filter_map(|node| Some(node.replica.as_ref()?.status().term)).max();
-        Some(self.node(self.leader()?)).filter(|leader| leader.led_term == latest)
+        Some(self.node(self.leader_lane()?)).filter(|leader| leader.led_term == latest)
     }
 
-    /// Returns whether all nodes have the same data as the leader, or `None` if no leader is established. Under primary-backup, only the leader's peers must agree.
-    /*>>replicas_agree*/ pub fn logs_agree(&self) -> Option<bool> {
-        let leader = self.current_leader()?;
-        let agrees = |node: &Node| node.machine.etcd.keys() == leader.machine.etcd.keys();
+    /// Returns whether all nodes have the same data as the leader, or `None` if no leader is
+    /// established. Under primary-backup, only the leader's peers must agree.
+    pub fn replicas_agree(&self) -> Option<bool> {
+        let leader = self.established_leader()?;
+        let agrees =
+            |node: &Node| node.state_machine.etcd.keys() == leader.state_machine.etcd.keys();
         let peers = |replica: &Replica| {
             replica.view().peers.iter().all(|peer| agrees(&self.nodes[peer.id.index()]))
         };
@@ -177,8 +184,8 @@ impl Sim<'_> {
     pub fn on_timer(&mut self, lane: usize, timer: AnyTimer, number: u64) {
         // A timer that expired during a pause may have been reset by a message that was queued
         // before it.
-        if self.events.is_current(lane, timer, number) {
-            self.call_handler(lane, timer.alarm() != Alarm::Election, |replica, out| {
+        if self.events.is_timer_current(lane, timer, number) {
+            self.call_handler(lane, timer.alarm() != TimerPurpose::Election, |replica, out| {
                 replica.on_timer(timer, out)
             });
         }
@@ -200,16 +207,16 @@ impl Sim<'_> {
         let Some(replica) = &mut self.node_mut(lane).replica else { return };
         let mut out = Outbox::without_notes();
         handler(replica, &mut out);
-        self.perform(lane, out, is_background);
+        self.process_outbox(lane, out, is_background);
     }
 
     fn replica_id(&self, lane: usize) -> ReplicaId {
-        ReplicaId((lane - self.first_node()) as u8)
+        ReplicaId((lane - self.first_node_lane()) as u8)
     }
 
     /// Applies timer effects immediately, and the other effects once all earlier writes are
     /// durable.
-    /*>>process_outbox*/ fn perform(&mut self, lane: usize, out: Outbox<Replica>, is_background: bool) {
+    fn process_outbox(&mut self, lane: usize, out: Outbox<Replica>, is_background: bool) {
         let effects = out.into_effects();
         for effect in &effects {
             match *effect {
@@ -222,8 +229,8 @@ impl Sim<'_> {
             }
         }
         let writes = effects.iter().any(|effect| matches!(effect, Effect::Persist(_)));
-        let sync = match self.plan {
-            Plan::Replicas { sync, .. } if writes => sync,
+        let sync = match self.protocol_plan {
+            ControlPlaneConfig::Replicas { sync, .. } if writes => sync,
             _ => Duration::ZERO,
         };
         let now = self.now;
@@ -234,7 +241,7 @@ impl Sim<'_> {
         node.synced_at = node.synced_at.max(now) + sync;
         node.pending_effects.push_back((effects, is_background));
         let due = node.synced_at;
-        self.events.push(due, DEFAULT_RANK, lane, Event::Synced);
+        self.events.push(due, DEFAULT_TIE_BREAK_RANK, lane, Event::Synced);
     }
 
     fn apply_effects(&mut self, lane: usize, effects: Vec<Effect<Replica>>, is_background: bool) {
@@ -245,27 +252,27 @@ impl Sim<'_> {
                 Effect::Send { to, message } => {
                     self.send(
                         lane,
-                        self.first_node() + to.index(),
+                        self.first_node_lane() + to.index(),
                         Packet::Peer { message, is_background },
                     );
                 }
                 Effect::Apply { first, entries } => {
                     for (offset, entry) in entries.iter().enumerate() {
-                        self.apply(lane, first.plus(offset), entry.command());
+                        self.apply_entry(lane, first.plus(offset), entry.command());
                     }
                 }
                 Effect::Lead { term } => {
                     self.node_mut(lane).led_term = Some(term);
-                    self.mark(lane, Severity::Good, || text!("leads", "成为领导者"));
-                    self.start_leading(lane);
+                    self.record_mark(lane, Severity::Good, || text!("leads", "成为领导者"));
+                    self.start_lease_timers(lane);
                 }
                 Effect::Restore { index, state } => {
                     let node = self.node_mut(lane);
-                    node.machine = state;
-                    node.applied = index;
+                    node.state_machine = state;
+                    node.applied_index = index;
                 }
                 Effect::TakeSnapshot { index } => {
-                    snapshot = Some((index, self.node(lane).machine.clone()))
+                    snapshot = Some((index, self.node(lane).state_machine.clone()))
                 }
                 Effect::Respond(response) => self.on_response(lane, response),
                 Effect::Note(_) | Effect::SetTimer { .. } | Effect::CancelTimer(_) => {}
@@ -274,7 +281,7 @@ impl Sim<'_> {
         self.answer_reads(lane);
         if let Some((index, state)) = snapshot {
             // A snapshot costs one unit of work per 4 keys.
-self.work += state.etcd.keys().len() as u64 / 4;
+            self.work_spent += state.etcd.keys().len() as u64 / 4;
             self.call_handler(lane, true, |replica, out| {
                 replica.on_request(Request::Snapshot { index, state, bytes: 1 }, out)
             });

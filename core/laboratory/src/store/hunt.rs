@@ -7,13 +7,13 @@
 use super::condition::Condition;
 use super::shrink::Shrinker;
 use super::sim::Sim;
-use super::{Slow, Step, Store};
+use super::{LinkDelay, Step, Store};
 use crate::protocol_params::{join_sentences, violation_causes};
 use std::ops::Range;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_diagram::{Text, text};
-use switchyard_scenario::{ALL, All, DirectedLink, LEADER};
+use switchyard_scenario::{ALL_PEERS, All, DirectedLink, LEADER};
 
 /// The maximum number of events in a counterexample's narrative. The latest events are kept.
 const STORYBOARD_MAX: usize = 40;
@@ -54,12 +54,12 @@ impl Store {
         self.check()?;
         let (condition, label) = self.parse_condition(condition)?;
         for (found_at, tried) in seeds.zip(1..) {
-            if let Some(store) = self.counterexample(found_at, condition) {
-                let steps_before = store.steps();
+            if let Some(store) = self.counterexample_for_seed(found_at, condition) {
+                let steps_before = store.step_count();
                 let mut shrinker = Shrinker::new(store, found_at, condition);
                 shrinker.shrink();
                 let Shrinker { store, seed, .. } = shrinker;
-                let steps = store.steps();
+                let steps = store.step_count();
                 let storyboard = store.storyboard(seed, condition, &label);
                 return Ok(Some(Counterexample {
                     found_at,
@@ -79,7 +79,7 @@ impl Store {
 
     /// Returns this store, either unchanged or with the random faults of `seed`, if `condition`
     /// holds in its run.
-    /*>>counterexample_for_seed*/ pub(super) fn counterexample(&self, seed: u64, condition: Condition) -> Option<Self> {
+    pub(super) fn counterexample_for_seed(&self, seed: u64, condition: Condition) -> Option<Self> {
         let mut sim = Sim::new(self, seed);
         sim.run_to(Time::NEVER);
         if sim.holds(condition) {
@@ -117,7 +117,7 @@ impl Store {
         Some(Time(high_ms * 1_000))
     }
 
-    /*>>step_count*/ fn steps(&self) -> usize {
+    fn step_count(&self) -> usize {
         let rounds = self.recipe.as_ref().map_or(0, |recipe| recipe.rounds * self.clients.count);
         self.script.len() + (self.clients.operations + rounds) as usize
     }
@@ -142,7 +142,7 @@ impl Store {
             // Half of the faults are shortened to a quarter.
             let length = 1 + (rng.below(longest + 1) >> (2 * rng.below(2)));
             let [fault, recovery] =
-                self.fault(&mut rng, &participants, Duration::from_millis(length / 2 + 1));
+                self.random_fault(&mut rng, &participants, Duration::from_millis(length / 2 + 1));
             let step = |millis: u64, step| Step { at: Time(millis.min(until) * 1_000), ..step };
             store.script.extend([step(at, fault), step(at + length, recovery)]);
         }
@@ -150,7 +150,7 @@ impl Store {
     }
 
     /// Returns a random fault and the step that ends it.
-    /*>>random_fault*/ fn fault(&self, rng: &mut Rng, participants: &[String], delay: Duration) -> [Step; 2] {
+    fn random_fault(&self, rng: &mut Rng, participants: &[String], delay: Duration) -> [Step; 2] {
         let pick =
             |rng: &mut Rng, names: &[String]| names[rng.below(names.len() as u64) as usize].clone();
         let (clients, nodes) = participants.split_at(self.clients.count as usize);
@@ -164,7 +164,8 @@ impl Store {
         } else {
             node.clone()
         };
-        let recovery_target = Some(if victim == LEADER { ALL.to_owned() } else { victim.clone() });
+        let recovery_target =
+            Some(if victim == LEADER { ALL_PEERS.to_owned() } else { victim.clone() });
         let step = Step::default;
         let heal = Step { heal: Some(All::All), ..Step::default() };
         match rng.below(6) {
@@ -185,7 +186,7 @@ impl Store {
             ],
             4 => [
                 Step {
-                    slow: Some(Slow { from: pick(rng, participants), to: node, by: delay }),
+                    slow: Some(LinkDelay { from: pick(rng, participants), to: node, by: delay }),
                     ..step()
                 },
                 heal,
@@ -212,7 +213,7 @@ impl Store {
     fn storyboard(&self, seed: u64, condition: Condition, Text { en, zh }: &Text) -> Vec<Text> {
         let mut sim = Sim::with_recording(self, seed);
         sim.run_to(self.first_hit_time(seed, condition).unwrap_or(Time::NEVER));
-        let sentences = sim.sentences();
+        let sentences = sim.event_descriptions();
         let skipped = sentences.len().saturating_sub(STORYBOARD_MAX);
         let earlier = (skipped > 0).then(|| {
             text!("({skipped} earlier events are left out.)", "（略去此前的 {skipped} 个事件。）")
@@ -221,12 +222,13 @@ impl Store {
         let violation_text = sim.journal.violations.first().map(|violation| violation.text.clone());
         let protocol_causes =
             self.control.iter().flat_map(|control| violation_causes(control, None));
-        let recipe_causes = self.recipe.iter().filter(|recipe| recipe.releases_any()).map(|_| {
-            text!(
-                "The rule that is broken on purpose: release_any.",
-                "被故意打破的规则：release_any。"
-            )
-        });
+        let recipe_causes =
+            self.recipe.iter().filter(|recipe| recipe.releases_without_owner_check()).map(|_| {
+                text!(
+                    "The rule that is broken on purpose: release_any.",
+                    "被故意打破的规则：release_any。"
+                )
+            });
         let verdict = join_sentences(
             [text!("Result: {en}.", "结果：{zh}。")]
                 .into_iter()

@@ -1,18 +1,20 @@
 //! The journal of a store run. It always records the operation history, and records messages and
 //! annotations only for a diagram.
 
-use super::machine::int;
 use super::sim::Sim;
-use super::{Kind, Step, Store};
+use super::state_machine::int_value;
+use super::{RecipeKind, Step, Store};
 use std::collections::{BTreeMap, BTreeSet};
 use std::ops::Range;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::order::Sort as _;
 use switchyard_diagram::{Mark, Message, Severity, Span, Text, ViolatedProperty, text};
-use switchyard_history::{Access, Action, History, Model, Operation, Outcome, Place, Value};
+use switchyard_history::{
+    Access, Action, History, Model, Operation, Outcome, SourcePosition, Value,
+};
 
 /// The maximum number of messages, of marks and of spans in a recording. Later ones are dropped.
-/*>>RECORDED_ITEMS_MAX*/ pub(super) const DRAWN_MAX: usize = 4_000;
+pub(super) const RECORDED_ITEMS_MAX: usize = 4_000;
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
 pub(super) enum JournalDetail {
@@ -27,21 +29,23 @@ pub(super) struct Journal {
     pub has_transactions: bool,
     /// The history. An operation's outcome is `Unknown` until it is answered.
     pub operations: Vec<Operation>,
-    /// The clients' key-value operations as steps of a script. They are recorded only with `JournalDetail::Diagram`.
+    /// The clients' key-value operations as steps of a script. They are recorded only with
+    /// `JournalDetail::Diagram`.
     pub steps: Vec<Step>,
     pub messages: Vec<Message>,
     pub marks: Vec<Mark>,
     pub spans: Vec<Span>,
     /// The first violation of each safety property.
     pub violations: Vec<ViolatedProperty>,
-    /*>>timeout_count*/ pub timeouts: usize,
-    /// The position of each write in the store's write order, by key and value. A position is `(log index, 0)`, or `Version::stamp` in a quorum store.
+    pub timeout_count: usize,
+    /// The position of each write in the store's write order, by key and value. A position is
+    /// `(log index, 0)`, or `Version::stamp` in a quorum store.
     pub write_ranks: BTreeMap<(String, u32), (u64, usize)>,
     /// Writes whose log entry was replaced by another after they were applied.
     pub replaced_writes: BTreeSet<(String, u32)>,
     /// The number of times that a client acquired a lock, the leadership or a permit, or passed a
     /// barrier.
-    /*>>acquisition_count*/ pub grants: usize,
+    pub acquisition_count: usize,
     /// The maximum number of simultaneous holders.
     pub holders_max: usize,
     /// The arrivals at a barrier, as pairs of round and client.
@@ -65,16 +69,18 @@ impl Journal {
         sent: Time,
         label: &str,
     ) -> Option<usize> {
-        (self.detail == JournalDetail::Diagram && self.messages.len() < DRAWN_MAX).then(|| {
-            self.messages.push(Message {
-                from,
-                to,
-                sent: sent.0 as i64,
-                arrived: None,
-                label: label.to_owned(),
-            });
-            self.messages.len() - 1
-        })
+        (self.detail == JournalDetail::Diagram && self.messages.len() < RECORDED_ITEMS_MAX).then(
+            || {
+                self.messages.push(Message {
+                    from,
+                    to,
+                    sent: sent.0 as i64,
+                    arrived: None,
+                    label: label.to_owned(),
+                });
+                self.messages.len() - 1
+            },
+        )
     }
 }
 
@@ -90,7 +96,7 @@ impl Sim<'_> {
         let key = if key.is_empty() { Value::Nil } else { key.into() };
         let called = self.now.0 as i64;
         let outcome = Outcome::Unknown;
-        let location = Place::default();
+        let location = SourcePosition::default();
         self.journal.operations.push(Operation {
             client,
             name,
@@ -108,16 +114,18 @@ impl Sim<'_> {
         let entry = &mut self.journal.operations[op];
         if outcome == Outcome::Unknown {
             let client = entry.client;
-            self.journal.timeouts += 1;
-            self.mark(client, Severity::Fault, || text!("times out", "等待超时"));
+            self.journal.timeout_count += 1;
+            self.record_mark(client, Severity::Fault, || text!("times out", "等待超时"));
         } else {
             entry.outcome = outcome;
             entry.answered = Some(self.now.0 as i64);
         }
     }
 
-    /*>>record_mark*/ pub fn mark(&mut self, lane: usize, severity: Severity, label: impl FnOnce() -> Text) {
-        if self.journal.detail == JournalDetail::Diagram && self.journal.marks.len() < DRAWN_MAX {
+    pub fn record_mark(&mut self, lane: usize, severity: Severity, label: impl FnOnce() -> Text) {
+        if self.journal.detail == JournalDetail::Diagram
+            && self.journal.marks.len() < RECORDED_ITEMS_MAX
+        {
             self.journal.marks.push(Mark {
                 lane,
                 at: self.now.0 as i64,
@@ -127,14 +135,16 @@ impl Sim<'_> {
         }
     }
 
-    /*>>record_span*/ pub fn span(
+    pub fn record_span(
         &mut self,
         lane: usize,
         during: Range<Time>,
         severity: Severity,
         label: impl FnOnce() -> Text,
     ) {
-        if self.journal.detail == JournalDetail::Diagram && self.journal.spans.len() < DRAWN_MAX {
+        if self.journal.detail == JournalDetail::Diagram
+            && self.journal.spans.len() < RECORDED_ITEMS_MAX
+        {
             let from = during.start.0 as i64;
             let to = during.end.0 as i64;
             self.journal.spans.push(Span { lane, from, to, text: label(), tone: severity });
@@ -154,14 +164,16 @@ impl Sim<'_> {
     /// Returns the history, or `None` for the recipes whose safety property has no history checker.
     pub fn history(&self) -> Option<History> {
         let (model, initial) = match self.store.recipe.as_ref().map(|recipe| recipe.kind) {
-            Some(Kind::Semaphore | Kind::Barrier) => return None,
-            Some(Kind::Lock | Kind::Election) => (Model::Lock, Value::Nil),
-            Some(Kind::Queue) => (Model::Queue, Value::Nil),
-            None if self.journal.has_transactions => (Model::Transactions, int(0)),
-            None | Some(Kind::Configuration) => (Model::Register, int(0)),
+            Some(RecipeKind::Semaphore | RecipeKind::Barrier) => return None,
+            Some(RecipeKind::Lock | RecipeKind::Election) => (Model::Lock, Value::Nil),
+            Some(RecipeKind::Queue) => (Model::Queue, Value::Nil),
+            None if self.journal.has_transactions => (Model::Transactions, int_value(0)),
+            None | Some(RecipeKind::Configuration) => (Model::Register, int_value(0)),
         };
-        let clients =
-            self.lane_names[..self.first_node()].iter().map(|name| name.as_str().into()).collect();
+        let clients = self.lane_names[..self.first_node_lane()]
+            .iter()
+            .map(|name| name.as_str().into())
+            .collect();
         Some(History {
             model,
             initial,
@@ -171,8 +183,9 @@ impl Sim<'_> {
         })
     }
 
-    /// Returns the calls, replies and marks as sentences in time order, each with its time and severity. Acquire and release operations are left out.
-    /*>>event_descriptions*/ pub fn sentences(&self) -> Vec<(i64, Severity, Text)> {
+    /// Returns the calls, replies and marks as sentences in time order, each with its time and
+    /// severity. Acquire and release operations are left out.
+    pub fn event_descriptions(&self) -> Vec<(i64, Severity, Text)> {
         let mut calls = Vec::new();
         let mut answers = Vec::new();
         let entries = self

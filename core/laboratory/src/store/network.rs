@@ -3,12 +3,12 @@
 
 use super::call::ReadTarget;
 use super::host::Message;
-use super::machine::{Command, Reply};
 use super::quorum::Version;
 use super::sim::{DrawPurpose, Event, Sim};
-use crate::event_queue::DEFAULT_RANK;
+use super::state_machine::{Command, Reply};
+use crate::event_queue::DEFAULT_TIE_BREAK_RANK;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_consensus::Settings as _;
+use switchyard_consensus::ProtocolParams as _;
 
 #[derive(Clone, Default)]
 pub(super) struct Link {
@@ -120,7 +120,7 @@ impl Packet {
 impl Sim<'_> {
     pub fn send(&mut self, from: usize, to: usize, packet: Packet) {
         let is_ordered = matches!(packet, Packet::Peer { .. })
-            && self.plan.params().is_some_and(|params| params.abilities().ordered_links);
+            && self.protocol_plan.params().is_some_and(|params| params.abilities().ordered_links);
         // Each directed link has its own random stream, with the receiver in the low byte.
         let latency = self.latency.sample(&mut self.rng_for(DrawPurpose::Latency, from << 8 | to));
         let link = &mut self.links[from][to];
@@ -142,7 +142,7 @@ impl Sim<'_> {
         }
         self.events.push(
             arrival,
-            DEFAULT_RANK,
+            DEFAULT_TIE_BREAK_RANK,
             to,
             Event::Deliver { from, sent: self.now, message_index, packet },
         );
@@ -198,7 +198,7 @@ impl Sim<'_> {
     }
 
     /// Restores every link. Ordered connections resend the packets that a cut held back.
-    /*>>heal_links*/ pub fn heal(&mut self) {
+    pub fn heal_links(&mut self) {
         for (from, to) in pairs(self.lane_names.len()) {
             let link = &mut self.links[from][to];
             link.is_cut = false;

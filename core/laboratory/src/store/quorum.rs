@@ -5,11 +5,11 @@
 //! both have two phases, query and store (Attiya, Bar-Noy and Dolev 1995), and `r + w > n` then
 //! makes the register linearizable. Anti-entropy and deletes are left out.
 
-use super::machine::int;
 use super::network::Packet;
 use super::script::Op;
 use super::sim::{Event, Sim};
-use super::{Quorum, Store, Versions};
+use super::state_machine::int_value;
+use super::{ConflictResolution, Quorum, Store};
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
@@ -27,7 +27,7 @@ pub(super) struct Version {
     /// history to break ties.
     pub stamp: (u64, usize),
     /// The writes that the writing client knew of, with one entry per client. Only
-    /// `Versions::Vectors` uses it to resolve conflicts.
+    /// `ConflictResolution::Vectors` uses it to resolve conflicts.
     pub vector_clock: Arc<Clock>,
 }
 
@@ -35,11 +35,11 @@ pub(super) struct Version {
 pub(super) type Siblings = Vec<Version>;
 
 impl Version {
-/// Returns the history index of the write that created this version.
-pub fn operation_index(&self) -> usize {
-let (_, index) = self.stamp;
-index
-}
+    /// Returns the history index of the write that created this version.
+    pub fn operation_index(&self) -> usize {
+        let (_, index) = self.stamp;
+        index
+    }
 }
 
 #[derive(Clone, Default)]
@@ -90,7 +90,7 @@ impl<'a> Sim<'a> {
     /// Returns the lanes of all nodes in ring order, starting at the position of `key`. The key `x`
     /// starts at n1.
     pub fn preference_list(&self, key: &str) -> impl Iterator<Item = usize> + use<> {
-        let first = self.first_node();
+        let first = self.first_node_lane();
         let ring = self.quorum().ring_size();
         let start = key.bytes().map(usize::from).sum::<usize>().abs_diff(usize::from(b'x'));
         (0..ring).map(move |step| first + (start + step) % ring)
@@ -115,16 +115,16 @@ impl<'a> Sim<'a> {
     }
 
     pub fn on_query(&mut self, (client, lane): (usize, usize), op: usize, key: &str) {
-        let node = lane - self.first_node();
+        let node = lane - self.first_node_lane();
         let rule = self.quorum().versions;
         let mut versions = self.quorum_state.data[node].get(key).cloned().unwrap_or_default();
         for home in self.preference_list(key).filter(|_| !self.quorum_state.hints[node].is_empty())
         {
             if let Some(hinted) = self.quorum_state.hints[node].get(&(home, key.to_owned())) {
-                merge(&mut versions, hinted, rule);
+                merge_versions(&mut versions, hinted, rule);
             }
         }
-        self.work += versions.len() as u64;
+        self.work_spent += versions.len() as u64;
         self.send(lane, client, Packet::QueryReply { op, versions });
     }
 
@@ -135,20 +135,21 @@ impl<'a> Sim<'a> {
         versions: Siblings,
     ) {
         let quorum = self.quorum();
-        let is_pending = self.is_open(client, op);
+        let is_pending = self.is_pending(client, op);
         let round = &mut self.quorum_state.rounds[op];
         if round.is_storing {
             return;
         }
-        self.work += (round.newest.len() + versions.len()) as u64;
-        merge(&mut round.newest, &versions, quorum.versions);
+        self.work_spent += (round.newest.len() + versions.len()) as u64;
+        merge_versions(&mut round.newest, &versions, quorum.versions);
         round.answered.insert(lane);
         round.replies.push((lane, versions));
         match round.value {
             _ if round.answered.len() < quorum.r as usize => {}
-            _ if !is_pending => self.repair(client, op),
+            _ if !is_pending => self.send_read_repairs(client, op),
             Some(value) => {
-                let highest = round.newest.last().map_or(0, |&Version { stamp: (counter, _), .. }| counter);
+                let highest =
+                    round.newest.last().map_or(0, |&Version { stamp: (counter, _), .. }| counter);
                 self.write(client, op, value, highest + 1);
             }
             None if quorum.write_back => {
@@ -156,7 +157,7 @@ impl<'a> Sim<'a> {
                 self.begin_phase(client, op);
             }
             None => {
-                self.repair(client, op);
+                self.send_read_repairs(client, op);
                 self.end_round(client, op);
             }
         }
@@ -164,7 +165,7 @@ impl<'a> Sim<'a> {
 
     pub fn on_stored(&mut self, (lane, client): (usize, usize), op: usize) {
         self.quorum_state.rounds[op].answered.insert(lane);
-        if self.is_open(client, op)
+        if self.is_pending(client, op)
             && self.quorum_state.rounds[op].answered.len() >= self.quorum().w as usize
         {
             self.end_round(client, op);
@@ -179,7 +180,7 @@ impl<'a> Sim<'a> {
         key: &str,
         versions: &[Version],
     ) {
-        let node = lane - self.first_node();
+        let node = lane - self.first_node_lane();
         let rule = self.quorum().versions;
         if home.is_some() && self.quorum_state.hints[node].is_empty() {
             self.schedule_after(HANDOFF_INTERVAL, lane, Event::Handoff);
@@ -188,11 +189,11 @@ impl<'a> Sim<'a> {
             Some(home) => self.quorum_state.hints[node].entry((home, key.to_owned())).or_default(),
             None => self.quorum_state.data[node].entry(key.to_owned()).or_default(),
         };
-        self.work += (stored.len() + versions.len()) as u64;
-        if merge(stored, versions, rule) {
+        self.work_spent += (stored.len() + versions.len()) as u64;
+        if merge_versions(stored, versions, rule) {
             let value = read_value(stored);
             let home = home.map(|home| self.lane_names[home].clone());
-            self.mark(lane, Severity::Plain, || match home {
+            self.record_mark(lane, Severity::Plain, || match home {
                 Some(home) => {
                     text!("keeps {key} = {value} for {home}", "替 {home} 暂存 {key} = {value}")
                 }
@@ -209,26 +210,25 @@ impl<'a> Sim<'a> {
         let (homes, spares) = preferred.split_at(self.quorum().n as usize);
         let silent: Vec<_> =
             homes.iter().copied().filter(|home| !round.answered.contains(home)).collect();
-        if self.is_open(client, op) {
-            silent
-                .into_iter()
-                .zip(spares)
-                .for_each(|(home, spare)| self.request(client, op, *spare, Some(home)));
+        if self.is_pending(client, op) {
+            silent.into_iter().zip(spares).for_each(|(home, spare)| {
+                self.send_replica_request(client, op, *spare, Some(home))
+            });
         }
     }
 
     pub fn on_deadline(&mut self, client: usize, op: usize) {
-        if self.is_open(client, op) {
+        if self.is_pending(client, op) {
             self.finish_operation(client, Outcome::Unknown);
         }
     }
 
     pub fn on_handoff(&mut self, lane: usize) {
-        let hints = self.quorum_state.hints[lane - self.first_node()].clone();
+        let hints = self.quorum_state.hints[lane - self.first_node_lane()].clone();
         if !hints.is_empty() {
             self.schedule_after(HANDOFF_INTERVAL, lane, Event::Handoff);
         }
-        self.work += hints.len() as u64;
+        self.work_spent += hints.len() as u64;
         hints.into_iter().for_each(|((home, key), versions)| {
             self.send(lane, home, Packet::Handoff { key, versions })
         });
@@ -240,14 +240,14 @@ impl<'a> Sim<'a> {
         key: String,
         versions: &[Version],
     ) {
-        let node = lane - self.first_node();
+        let node = lane - self.first_node_lane();
         let hint = (home, key);
         if self.quorum_state.hints[node].get(&hint).is_some_and(|stored| stored == versions) {
             self.quorum_state.hints[node].remove(&hint);
         }
     }
 
-    /*>>is_pending*/ fn is_open(&self, client: usize, op: usize) -> bool {
+    fn is_pending(&self, client: usize, op: usize) -> bool {
         self.clients[client].open_operation.is_some_and(|(open, _)| open == op)
     }
 
@@ -269,10 +269,10 @@ impl<'a> Sim<'a> {
         for lane in
             self.preference_list(&self.quorum_state.rounds[op].key).take(self.quorum().n as usize)
         {
-            self.request(client, op, lane, None);
+            self.send_replica_request(client, op, lane, None);
         }
         if self.quorum().sloppy {
-// Spare nodes are tried after a quarter of the client's timeout.
+            // Spare nodes are tried after a quarter of the client's timeout.
             self.schedule_after(
                 Duration(self.store.clients.timeout.0 / 4),
                 client,
@@ -281,7 +281,7 @@ impl<'a> Sim<'a> {
         }
     }
 
-    /*>>send_replica_request*/ fn request(&mut self, client: usize, op: usize, lane: usize, home: Option<usize>) {
+    fn send_replica_request(&mut self, client: usize, op: usize, lane: usize, home: Option<usize>) {
         let round = &self.quorum_state.rounds[op];
         let packet = if round.is_storing {
             Packet::Put {
@@ -296,7 +296,7 @@ impl<'a> Sim<'a> {
         self.send(client, lane, packet);
     }
 
-    /*>>send_read_repairs*/ fn repair(&mut self, client: usize, op: usize) {
+    fn send_read_repairs(&mut self, client: usize, op: usize) {
         if !self.quorum().read_repair {
             return;
         }
@@ -305,7 +305,7 @@ impl<'a> Sim<'a> {
         for (index, (lane, versions)) in replies.iter().enumerate() {
             if *versions != newest && homes.contains(lane) {
                 let (_, replica_versions) = &mut self.quorum_state.rounds[op].replies[index];
-replica_versions.clone_from(&newest);
+                replica_versions.clone_from(&newest);
                 self.send(
                     client,
                     *lane,
@@ -331,10 +331,14 @@ replica_versions.clone_from(&newest);
 
 /// Adds the `versions` that nothing in `stored` supersedes, and removes those that they supersede.
 /// Returns whether `stored` changed.
-/*>>merge_versions*/ pub(super) fn merge(stored: &mut Siblings, versions: &[Version], rule: Versions) -> bool {
+pub(super) fn merge_versions(
+    stored: &mut Siblings,
+    versions: &[Version],
+    rule: ConflictResolution,
+) -> bool {
     let replaces = |new: &Version, old: &Version| match rule {
-        Versions::LastWriterWins => new.stamp >= old.stamp,
-        Versions::Vectors => new.vector_clock.covers(&old.vector_clock),
+        ConflictResolution::LastWriterWins => new.stamp >= old.stamp,
+        ConflictResolution::Vectors => new.vector_clock.covers(&old.vector_clock),
     };
     let mut has_changed = false;
     for version in versions {
@@ -351,9 +355,9 @@ replica_versions.clone_from(&newest);
 /// Returns the result of a read: 0 if there is no version, and a list if there are siblings.
 pub(super) fn read_value(versions: &[Version]) -> Value {
     match versions {
-        [] => int(0),
-        [version] => int(version.value),
-        siblings => Value::List(siblings.iter().map(|version| int(version.value)).collect()),
+        [] => int_value(0),
+        [version] => int_value(version.value),
+        siblings => Value::List(siblings.iter().map(|version| int_value(version.value)).collect()),
     }
 }
 

@@ -7,10 +7,10 @@
 //! retried after a timeout.
 
 use super::call::Call;
-use super::machine::{Command, Item, Reply, Session, int};
 use super::sim::{Event, Sim};
-use super::{Kind, Recipe};
-use crate::event_queue::DEFAULT_RANK;
+use super::state_machine::{Command, Item, Reply, Session, int_value};
+use super::{Recipe, RecipeKind};
+use crate::event_queue::DEFAULT_TIE_BREAK_RANK;
 use switchyard_base::clock::Time;
 use switchyard_diagram::{Severity, text};
 use switchyard_history::{Action, Outcome, Value};
@@ -87,14 +87,14 @@ impl<'a> Sim<'a> {
         self.calls.retain(|_, call| call.client != client);
         let recipe = self.recipe();
         let state = &self.recipe_clients[client];
-        let is_watcher = recipe.kind == Kind::Configuration && client > 0;
+        let is_watcher = recipe.kind == RecipeKind::Configuration && client > 0;
         let is_done = if is_watcher { state.value } else { state.session.number } >= recipe.rounds;
         let session = state.session;
         self.recipe_clients[client].phase = if is_done { Phase::Done } else { Phase::Thinking };
         if !is_done {
             self.events.push(
-                self.think_end(client),
-                DEFAULT_RANK,
+                self.sample_think_time_end(client),
+                DEFAULT_TIE_BREAK_RANK,
                 client,
                 Event::ClientTimer(ClientTimer::Begin, session),
             );
@@ -102,9 +102,9 @@ impl<'a> Sim<'a> {
     }
 
     pub fn crash_recipe_client(&mut self, client: usize) {
-        self.end_holding(client);
+        self.record_holding_span(client);
         self.calls.retain(|_, call| call.client != client);
-        let is_at_barrier = self.recipe().kind == Kind::Barrier;
+        let is_at_barrier = self.recipe().kind == RecipeKind::Barrier;
         let state = &mut self.recipe_clients[client];
         // The other clients wait for this client's item, so it must repeat the same round.
         if is_at_barrier && !matches!(state.phase, Phase::Thinking | Phase::Done) {
@@ -120,7 +120,7 @@ impl<'a> Sim<'a> {
             _ if state.session != session => {}
             (ClientTimer::Begin, Phase::Thinking) => self.begin_recipe(client),
             (ClientTimer::Poll(since), Phase::Waiting(waiting)) if since == waiting => {
-                self.poll(client)
+                self.poll_awaited_state(client)
             }
             (ClientTimer::Begin | ClientTimer::Poll(_), _) => {}
             _ => self.on_lock_timer(client, timer),
@@ -130,64 +130,73 @@ impl<'a> Sim<'a> {
     pub fn on_notify(&mut self, client: usize) {
         self.recipe_clients[client].is_notified = true;
         if matches!(self.recipe_clients[client].phase, Phase::Waiting(_)) {
-            self.poll(client);
+            self.poll_awaited_state(client);
         }
     }
 
     pub fn on_recipe_reply(&mut self, call: Call, reply: Option<Reply>) {
         let client = call.client;
         match (self.recipe().kind, &call.command, reply) {
-            (Kind::Lock | Kind::Election | Kind::Semaphore, _, reply) => {
+            (RecipeKind::Lock | RecipeKind::Election | RecipeKind::Semaphore, _, reply) => {
                 self.on_lock_reply(call, reply)
             }
-            (Kind::Barrier, _, None) | (_, Command::List(_), None) => {
-                self.call(client, call.command)
+            (RecipeKind::Barrier, _, None) | (_, Command::List(_), None) => {
+                self.call_leader(client, call.command)
             }
-            (Kind::Barrier, Command::List(_), Some(reply)) => self.at_barrier(client, &reply.items),
-            (Kind::Barrier, _, Some(_))
-            | (_, Command::Delete(_), Some(Reply { succeeded: false, .. })) => self.poll(client),
+            (RecipeKind::Barrier, Command::List(_), Some(reply)) => {
+                self.try_pass_barrier(client, &reply.items)
+            }
+            (RecipeKind::Barrier, _, Some(_))
+            | (_, Command::Delete(_), Some(Reply { succeeded: false, .. })) => {
+                self.poll_awaited_state(client)
+            }
             (_, Command::List(_), Some(reply)) => match reply.items.first() {
                 Some(head) => {
                     self.recipe_clients[client].value = head.value;
-                    self.call(client, Command::Delete(head.path.clone()));
+                    self.call_leader(client, Command::Delete(head.path.clone()));
                 }
                 None => self.wait_for_watch(client),
             },
             (_, Command::FetchConfig(_), reply) => self.on_fetched(client, reply),
             (_, command, reply) => {
                 let answer = if matches!(command, Command::Delete(_)) {
-                    int(self.recipe_clients[client].value)
+                    int_value(self.recipe_clients[client].value)
                 } else {
                     Value::Nil
                 };
-                self.close_op(client, reply.map_or(Outcome::Unknown, |_| Outcome::Ok(answer)));
+                self.record_recipe_outcome(
+                    client,
+                    reply.map_or(Outcome::Unknown, |_| Outcome::Ok(answer)),
+                );
                 self.end_round_and_think(client);
             }
         }
     }
 
     /// Reads the state that the client is waiting on.
-    /*>>poll_awaited_state*/ pub fn poll(&mut self, client: usize) {
+    pub fn poll_awaited_state(&mut self, client: usize) {
         let state = &mut self.recipe_clients[client];
         state.phase = Phase::Calling;
         state.is_notified = false;
         let session = state.session;
         let command = match self.recipe().kind {
-            Kind::Configuration => {
-                self.open_op(client, "read", "config", Action::Read);
+            RecipeKind::Configuration => {
+                self.record_recipe_call(client, "read", "config", Action::Read);
                 Command::FetchConfig(session)
             }
             // These clients watch only the item before their own, so that a release wakes one
             // client.
-            Kind::Lock | Kind::Election => Command::List(None),
-            Kind::Semaphore | Kind::Barrier | Kind::Queue => Command::List(Some(session)),
+            RecipeKind::Lock | RecipeKind::Election => Command::List(None),
+            RecipeKind::Semaphore | RecipeKind::Barrier | RecipeKind::Queue => {
+                Command::List(Some(session))
+            }
         };
-        self.call(client, command);
+        self.call_leader(client, command);
     }
 
     pub fn wait_for_watch(&mut self, client: usize) {
         if self.recipe_clients[client].is_notified {
-            return self.poll(client);
+            return self.poll_awaited_state(client);
         }
         self.recipe_clients[client].phase = Phase::Waiting(self.now);
         self.schedule_after(
@@ -197,11 +206,17 @@ impl<'a> Sim<'a> {
         );
     }
 
-    /*>>record_recipe_call*/ pub fn open_op(&mut self, client: usize, name: &'static str, key: &str, action: Action) {
+    pub fn record_recipe_call(
+        &mut self,
+        client: usize,
+        name: &'static str,
+        key: &str,
+        action: Action,
+    ) {
         self.recipe_clients[client].op = Some(self.record_call(client, name, key, action));
     }
 
-    /*>>record_recipe_outcome*/ pub fn close_op(&mut self, client: usize, outcome: Outcome) {
+    pub fn record_recipe_outcome(&mut self, client: usize, outcome: Outcome) {
         if let Some(op) = self.recipe_clients[client].op.take() {
             self.record_answer(op, outcome);
         }
@@ -215,47 +230,54 @@ impl<'a> Sim<'a> {
         let name = state.item_name();
         let round = state.session.number;
         match self.recipe().kind {
-            Kind::Lock | Kind::Election | Kind::Semaphore => self.join_wait_queue(client),
-            Kind::Barrier => {
-                self.mark(client, Severity::Plain, || {
+            RecipeKind::Lock | RecipeKind::Election | RecipeKind::Semaphore => {
+                self.join_wait_queue(client)
+            }
+            RecipeKind::Barrier => {
+                self.record_mark(client, Severity::Plain, || {
                     text!("arrives at barrier {round}", "到达第 {round} 道屏障")
                 });
                 self.journal.barrier_arrivals.insert((round, client));
-                self.call(client, Command::Create { name, value: 0, owner: None });
+                self.call_leader(client, Command::Create { name, value: 0, owner: None });
             }
-            Kind::Queue if client < self.clients.len().div_ceil(2) => {
+            RecipeKind::Queue if client < self.clients.len().div_ceil(2) => {
                 self.last_drawn_value += 1;
-                self.open_op(client, "enqueue", "queue", Action::Add(int(self.last_drawn_value)));
-                self.call(
+                self.record_recipe_call(
+                    client,
+                    "enqueue",
+                    "queue",
+                    Action::Add(int_value(self.last_drawn_value)),
+                );
+                self.call_leader(
                     client,
                     Command::Create { name, value: self.last_drawn_value, owner: None },
                 );
             }
-            Kind::Queue => {
-                self.open_op(client, "dequeue", "queue", Action::Take);
-                self.poll(client);
+            RecipeKind::Queue => {
+                self.record_recipe_call(client, "dequeue", "queue", Action::Take);
+                self.poll_awaited_state(client);
             }
-            Kind::Configuration if client == 0 => {
-                self.open_op(client, "write", "config", Action::Write(int(round)));
-                self.call(client, Command::PublishConfig(round));
+            RecipeKind::Configuration if client == 0 => {
+                self.record_recipe_call(client, "write", "config", Action::Write(int_value(round)));
+                self.call_leader(client, Command::PublishConfig(round));
             }
-            Kind::Configuration => self.poll(client),
+            RecipeKind::Configuration => self.poll_awaited_state(client),
         }
     }
 
     /// Lets the client pass the barrier if all clients have arrived. Items are never deleted, and a
     /// client adds its next one only after passing, so the item count shows this.
-    /*>>try_pass_barrier*/ fn at_barrier(&mut self, client: usize, items: &[Item]) {
+    fn try_pass_barrier(&mut self, client: usize, items: &[Item]) {
         let round = self.recipe_clients[client].session.number;
         let since = self.recipe_clients[client].since;
         if items.len() < round as usize * self.clients.len() {
             return self.wait_for_watch(client);
         }
-        self.span(client, since..self.now, Severity::Plain, || text!("waits", "等待"));
-        self.mark(client, Severity::Good, || {
+        self.record_span(client, since..self.now, Severity::Plain, || text!("waits", "等待"));
+        self.record_mark(client, Severity::Good, || {
             text!("passes barrier {round}", "通过第 {round} 道屏障")
         });
-        self.journal.grants += 1;
+        self.journal.acquisition_count += 1;
         if let Some(late) = (0..self.clients.len())
             .find(|other| !self.journal.barrier_arrivals.contains(&(round, *other)))
         {
@@ -272,13 +294,13 @@ impl<'a> Sim<'a> {
 
     fn on_fetched(&mut self, client: usize, reply: Option<Reply>) {
         let Some(reply) = reply else {
-            self.close_op(client, Outcome::Unknown);
-            return self.poll(client);
+            self.record_recipe_outcome(client, Outcome::Unknown);
+            return self.poll_awaited_state(client);
         };
         let value = reply.items.first().map_or(0, |item| item.value);
-        self.close_op(client, Outcome::Ok(int(value)));
+        self.record_recipe_outcome(client, Outcome::Ok(int_value(value)));
         if std::mem::replace(&mut self.recipe_clients[client].value, value) != value {
-            self.mark(client, Severity::Good, || {
+            self.record_mark(client, Severity::Good, || {
                 text!("uses version {value}", "改用第 {value} 版配置")
             });
         }

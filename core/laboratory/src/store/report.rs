@@ -2,34 +2,34 @@
 //! recording with its summary sentences (`facts`).
 
 use super::condition::{Condition, VERDICT_WORK_MAX};
-use super::journal::DRAWN_MAX;
-use super::machine::int;
-use super::quorum::{Siblings, Version, merge, read_value};
+use super::journal::RECORDED_ITEMS_MAX;
+use super::quorum::{Siblings, Version, merge_versions, read_value};
 use super::sim::{EndReason, Sim};
-use super::wait_queue::FENCING;
-use super::{Kind, Level, Versions};
+use super::state_machine::int_value;
+use super::wait_queue::FENCING_PROPERTY;
+use super::{ConflictResolution, ConsistencyLevel, RecipeKind};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
 use switchyard_base::order::Sort as _;
-use switchyard_diagram::{Recording, Scale, Text, ViolatedProperty, text};
+use switchyard_diagram::{Recording, Text, TimeScale, ViolatedProperty, text};
 use switchyard_history::{
-    Access, Action, Consistency, Operation, Question, Value, Work, staleness,
+    Access, Action, Consistency, ConsistencyCheck, Operation, Value, WorkBudget, staleness,
 };
 
 impl Sim<'_> {
     pub fn recording(mut self) -> Recording {
-        let facts = self.facts();
+        let facts = self.summary_lines();
         let violation = self.unreported_violation();
-        let eventual = self.eventual_question();
+        let eventual = self.eventual_consistency_query();
         // Background timers may have run long after the last event in the diagram.
         let arrivals =
             self.journal.messages.iter().map(|message| message.arrived.unwrap_or(message.sent));
         let last = arrivals.chain(self.journal.marks.iter().map(|mark| mark.at)).max().unwrap_or(0);
-        (0..self.recipe_clients.len()).for_each(|client| self.end_holding(client));
+        (0..self.recipe_clients.len()).for_each(|client| self.record_holding_span(client));
         self.now.0 = last as u64;
         (0..self.lanes.len()).for_each(|lane| self.end_outage(lane));
         let history = self.history();
-        let question = self.question(Work::DEFAULT).or(eventual);
+        let question = self.consistency_query(WorkBudget::DEFAULT).or(eventual);
         let mut messages = self.journal.messages;
         let mut spans = self.journal.spans;
         messages.order_by_key(|message| message.sent);
@@ -38,7 +38,7 @@ impl Sim<'_> {
         let lanes = self.lane_names.to_vec();
         let marks = self.journal.marks;
         Recording {
-            scale: Scale::Microseconds,
+            scale: TimeScale::Microseconds,
             causes: Vec::new(),
             lanes,
             marks,
@@ -53,26 +53,31 @@ impl Sim<'_> {
 
     /// Returns the checker query for a store that guarantees only eventual consistency. The check
     /// passes if the replicas have converged.
-    /*>>eventual_consistency_query*/ fn eventual_question(&self) -> Option<Question> {
-        let work = if self.converged() == Some(true) { Work::DEFAULT } else { Work(0) };
-        let question = Question {
+    fn eventual_consistency_query(&self) -> Option<ConsistencyCheck> {
+        let work = if self.replicas_converged() == Some(true) {
+            WorkBudget::DEFAULT
+        } else {
+            WorkBudget(0)
+        };
+        let question = ConsistencyCheck {
             consistency: Consistency::EVENTUAL,
-            bound: staleness::Bound::default(),
+            bound: staleness::StalenessBound::default(),
             work,
         };
-        (self.store.promised() == Level::Eventual).then_some(question)
+        (self.store.checked_consistency() == ConsistencyLevel::Eventual).then_some(question)
     }
 
     /// Returns whether all replicas of each key are equal. Returns `None` unless the run has
     /// settled with every fault repaired, since eventual consistency guarantees nothing before
     /// that.
-    /*>>replicas_converged*/ pub fn converged(&self) -> Option<bool> {
+    pub fn replicas_converged(&self) -> Option<bool> {
         if !self.has_healed() {
             return None;
         }
-        let Some(quorum) = &self.store.quorum else { return self.logs_agree() };
+        let Some(quorum) = &self.store.quorum else { return self.replicas_agree() };
         Some(self.merged_versions().iter().all(|(key, newest)| {
-            let stored = |lane: usize| self.quorum_state.data[lane - self.first_node()].get(*key);
+            let stored =
+                |lane: usize| self.quorum_state.data[lane - self.first_node_lane()].get(*key);
             self.preference_list(key)
                 .take(quorum.n as usize)
                 .all(|lane| stored(lane) == Some(newest))
@@ -86,26 +91,29 @@ impl Sim<'_> {
         let Some(quorum) = &self.store.quorum else { return self.lost_from_log() };
         let is_lost = |(key, write): &&(String, Version)| {
             let supersedes_write = |older: &Version| match quorum.versions {
-                Versions::LastWriterWins => older.stamp > write.stamp,
-                Versions::Vectors => older.vector_clock.covers(&write.vector_clock),
+                ConflictResolution::LastWriterWins => older.stamp > write.stamp,
+                ConflictResolution::Vectors => older.vector_clock.covers(&write.vector_clock),
             };
-            let is_older =
-                |other: &Version| entries[other.operation_index()].precedes(&entries[write.operation_index()]);
-            self.quorum_state
-                .all_writes
-                .iter()
-                .any(|(other_key, other)| is_older(other) && other_key == key && supersedes_write(other))
+            let is_older = |other: &Version| {
+                entries[other.operation_index()].precedes(&entries[write.operation_index()])
+            };
+            self.quorum_state.all_writes.iter().any(|(other_key, other)| {
+                is_older(other) && other_key == key && supersedes_write(other)
+            })
         };
-        self.acknowledged().filter(is_lost).map(|(_, write)| &entries[write.operation_index()]).collect()
+        self.acknowledged_writes()
+            .filter(is_lost)
+            .map(|(_, write)| &entries[write.operation_index()])
+            .collect()
     }
 
     /// Returns the acknowledged writes whose log entry was replaced, or lies beyond the end of the
     /// last leader's log.
     fn lost_from_log(&self) -> Vec<&Operation> {
         let end = self
-            .current_leader()
+            .established_leader()
             .filter(|_| self.has_healed())
-            .map_or(u64::MAX, |leader| leader.applied.0);
+            .map_or(u64::MAX, |leader| leader.applied_index.0);
         let beyond = self
             .journal
             .write_ranks
@@ -114,7 +122,7 @@ impl Sim<'_> {
             .map(|(write, _)| write);
         let dropped: BTreeSet<_> = beyond
             .chain(&self.journal.replaced_writes)
-            .map(|(key, value)| (key.as_str().into(), int(*value)))
+            .map(|(key, value)| (key.as_str().into(), int_value(*value)))
             .collect();
         let is_dropped =
             |key: &Value, value: &Value| dropped.contains(&(key.clone(), value.clone()));
@@ -132,11 +140,10 @@ impl Sim<'_> {
         self.end_reason == Some(EndReason::Settled) && self.is_fault_free()
     }
 
-    /*>>acknowledged_writes*/ fn acknowledged(&self) -> impl Iterator<Item = &(String, Version)> {
-        self.quorum_state
-            .all_writes
-            .iter()
-            .filter(|(_, write)| self.journal.operations[write.operation_index()].answered.is_some())
+    fn acknowledged_writes(&self) -> impl Iterator<Item = &(String, Version)> {
+        self.quorum_state.all_writes.iter().filter(|(_, write)| {
+            self.journal.operations[write.operation_index()].answered.is_some()
+        })
     }
 
     /// Returns the versions of each key after merging the data and hints of all nodes.
@@ -145,7 +152,7 @@ impl Sim<'_> {
             self.quorum_state.hints.iter().flatten().map(|((_, key), versions)| (key, versions));
         let mut newest = BTreeMap::<_, Siblings>::new();
         for (key, versions) in self.quorum_state.data.iter().flatten().chain(hints) {
-            merge(newest.entry(key).or_default(), versions, self.quorum().versions);
+            merge_versions(newest.entry(key).or_default(), versions, self.quorum().versions);
         }
         newest.retain(|_, versions| !versions.is_empty());
         newest
@@ -153,23 +160,23 @@ impl Sim<'_> {
 
     /// Returns the first violation that the history checker does not report.
     fn unreported_violation(&self) -> Option<ViolatedProperty> {
-        let is_reported = self.history_violates_model(self.question(VERDICT_WORK_MAX));
-        let guaranteed = self.store.promised();
+        let is_reported = self.history_violates_model(self.consistency_query(VERDICT_WORK_MAX));
+        let guaranteed = self.store.checked_consistency();
         let recorded = self
             .journal
             .violations
             .iter()
-            .find(|violation| violation.promise != FENCING || !is_reported);
+            .find(|violation| violation.promise != FENCING_PROPERTY || !is_reported);
         if recorded.is_some()
             || is_reported
             || !self.recipe_clients.is_empty()
-            || !self.holds(Condition::Not(guaranteed))
+            || !self.holds(Condition::LevelViolated(guaranteed))
         {
             return recorded.cloned();
         }
         let Text { en, zh } = guaranteed.violation_text();
         let (property, text) = match guaranteed {
-            Level::Eventual => ("eventual", divergence_text()),
+            ConsistencyLevel::Eventual => ("eventual", divergence_text()),
             _ => (
                 "session",
                 text!("In the store's own order of writes, {en}.", "按存储自身的写入顺序，{zh}。"),
@@ -178,10 +185,13 @@ impl Sim<'_> {
         Some(ViolatedProperty { promise: property, at: self.now.0 as i64, text })
     }
 
-    /*>>summary_lines*/ fn facts(&self) -> Vec<Text> {
-        let mut facts =
-            if self.recipe_clients.is_empty() { self.data_facts() } else { self.recipe_facts() };
-        let timeouts = self.journal.timeouts;
+    fn summary_lines(&self) -> Vec<Text> {
+        let mut facts = if self.recipe_clients.is_empty() {
+            self.data_summary_lines()
+        } else {
+            self.recipe_summary_lines()
+        };
+        let timeouts = self.journal.timeout_count;
         let now = Duration(self.now.0);
         if timeouts > 0 {
             facts.push(text!(
@@ -202,17 +212,17 @@ impl Sim<'_> {
             }
             _ => {}
         }
-        if self.journal.messages.len().max(self.journal.marks.len()) >= DRAWN_MAX {
+        if self.journal.messages.len().max(self.journal.marks.len()) >= RECORDED_ITEMS_MAX {
             facts.push(text!(
-                "Only the first {DRAWN_MAX} messages and marks are kept.",
-                "只保留前 {DRAWN_MAX} 条消息和标记。"
+                "Only the first {RECORDED_ITEMS_MAX} messages and marks are kept.",
+                "只保留前 {RECORDED_ITEMS_MAX} 条消息和标记。"
             ));
         }
         facts
     }
 
-    /*>>data_summary_lines*/ fn data_facts(&self) -> Vec<Text> {
-        let mut facts = self.verdict_facts();
+    fn data_summary_lines(&self) -> Vec<Text> {
+        let mut facts = self.consistency_summary_lines();
         let lost = self.lost_writes().len();
         if lost > 0 || self.store.quorum.is_some() {
             facts.push(text!(
@@ -229,7 +239,8 @@ impl Sim<'_> {
                     .flatten()
                     .any(|version| version.vector_clock.covers(&write.vector_clock))
             };
-            let unseen = self.acknowledged().filter(|(key, write)| !is_known(key, write)).count();
+            let unseen =
+                self.acknowledged_writes().filter(|(key, write)| !is_known(key, write)).count();
             facts.push(text!(
                 "Acknowledged writes that a concurrent write replaced: {unseen}.",
                 "已确认却被并发写入覆盖的写入：{unseen} 次。",
@@ -244,14 +255,16 @@ impl Sim<'_> {
                 ));
             }
         }
-        if self.store.promised() == Level::Eventual && self.converged().is_none() {
+        if self.store.checked_consistency() == ConsistencyLevel::Eventual
+            && self.replicas_converged().is_none()
+        {
             facts.push(text!(
                 "The replicas were not compared: the run ends before every fault is mended and they have settled.",
                 "未比较各副本：运行结束时故障尚未全部恢复，或副本尚未稳定。",
             ));
         }
         if self.store.node_count() > 1 {
-            facts.extend(self.converged().map(|are_equal| {
+            facts.extend(self.replicas_converged().map(|are_equal| {
                 if are_equal {
                     text!("At the end all replicas are equal.", "结束时所有副本一致。")
                 } else {
@@ -264,8 +277,8 @@ impl Sim<'_> {
 
     /// Returns observations about the history beyond whether it meets the guaranteed consistency
     /// level.
-    /*>>consistency_summary_lines*/ fn verdict_facts(&self) -> Vec<Text> {
-        let (Some(history), guaranteed) = (self.history(), self.store.promised()) else {
+    fn consistency_summary_lines(&self) -> Vec<Text> {
+        let (Some(history), guaranteed) = (self.history(), self.store.checked_consistency()) else {
             return Vec::new();
         };
         let mut facts = Vec::new();
@@ -282,12 +295,12 @@ impl Sim<'_> {
                 "{reads} 次读取中有 {count} 次读到旧值，最多落后 {max_lag}。",
             ));
         }
-        let is_violated = self.holds(Condition::Not(guaranteed));
-        let stronger = guaranteed.stronger().filter(|level| {
+        let is_violated = self.holds(Condition::LevelViolated(guaranteed));
+        let stronger = guaranteed.next_stronger().filter(|level| {
             self.store.reads_identify_writes() || !level.needs_single_key_operations()
         });
         if let Some(stronger) =
-            stronger.filter(|level| !is_violated && self.holds(Condition::Not(*level)))
+            stronger.filter(|level| !is_violated && self.holds(Condition::LevelViolated(*level)))
         {
             let Text { en, zh } = stronger.violation_text();
             facts.push(text!(
@@ -295,7 +308,7 @@ impl Sim<'_> {
                 "更强的一致性模型则不成立：{zh}。"
             ));
         }
-        if !is_violated && self.history_violates_model(self.question(VERDICT_WORK_MAX)) {
+        if !is_violated && self.history_violates_model(self.consistency_query(VERDICT_WORK_MAX)) {
             facts.push(text!(
                 "The store did not order writes as they were called; in its own order the guarantee holds.",
                 "存储对写入的排序与调用顺序不同；按存储自身的顺序，该保证成立。",
@@ -304,30 +317,30 @@ impl Sim<'_> {
         facts
     }
 
-    /*>>recipe_summary_lines*/ fn recipe_facts(&self) -> Vec<Text> {
-        let grants = self.journal.grants;
+    fn recipe_summary_lines(&self) -> Vec<Text> {
+        let grants = self.journal.acquisition_count;
         let max_holders = self.journal.holders_max;
         let refused = self.journal.refused_writes;
         let recipe = self.recipe();
         match recipe.kind {
-            Kind::Lock => vec![text!(
+            RecipeKind::Lock => vec![text!(
                 "Grants of the lock: {grants}. Writes refused for an old token: {refused}.",
                 "锁共授予 {grants} 次；因令牌过旧而被拒绝的写入：{refused} 次。",
             )],
-            Kind::Election => vec![text!(
+            RecipeKind::Election => vec![text!(
                 "Elections: {grants}. Most leaders at one moment: {max_holders}.",
                 "共选举 {grants} 次；同一时刻最多有 {max_holders} 个领导者。",
             )],
-            Kind::Semaphore => vec![text!(
+            RecipeKind::Semaphore => vec![text!(
                 "Permits granted: {grants}. Most holders at one moment: {max_holders}.",
                 "许可共授予 {grants} 次；同一时刻最多有 {max_holders} 个持有者。",
             )],
-            Kind::Barrier if self.journal.violations.is_empty() => vec![text!(
+            RecipeKind::Barrier if self.journal.violations.is_empty() => vec![text!(
                 "Passages of the barrier: {grants}, none before all clients had arrived.",
                 "屏障共放行 {grants} 次，每次都在所有客户端到齐之后。",
             )],
-            Kind::Barrier | Kind::Queue => Vec::new(),
-            Kind::Configuration => {
+            RecipeKind::Barrier | RecipeKind::Queue => Vec::new(),
+            RecipeKind::Configuration => {
                 // The first client publishes, and all others watch.
                 let watchers = self.recipe_clients.len() - 1;
                 let current = self.recipe_clients[1..]

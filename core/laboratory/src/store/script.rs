@@ -1,6 +1,6 @@
 //! Steps of the script: an operation of a client, or a fault.
 
-use super::Level;
+use super::ConsistencyLevel;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
@@ -34,7 +34,7 @@ pub struct Step {
     pub via: Option<String>,
     /// The consistency level of this read.
     #[serde(default, skip_serializing_if = "is_default")]
-    pub consistency: Option<Level>,
+    pub consistency: Option<ConsistencyLevel>,
     /// A node or a client stops and loses its memory; a node keeps its disk.
     #[serde(default, skip_serializing_if = "is_default")]
     pub crash: Option<String>,
@@ -59,7 +59,7 @@ pub struct Step {
     pub cut: Option<DirectedLink>,
     /// Delays a link, one way.
     #[serde(default, skip_serializing_if = "is_default")]
-    pub slow: Option<Slow>,
+    pub slow: Option<LinkDelay>,
     /// Restores every cut or slow link.
     #[serde(default, skip_serializing_if = "is_default")]
     pub heal: Option<All>,
@@ -92,7 +92,7 @@ pub struct Transaction {
 /// An extra delay on one direction of a link.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-/*>>LinkDelay*/ pub struct Slow {
+pub struct LinkDelay {
     /// The sender, or `all`.
     pub from: String,
     /// The receiver, or `all`.
@@ -100,6 +100,9 @@ pub struct Transaction {
     /// The delay added to each message.
     pub by: Duration,
 }
+
+/// The older name of [`LinkDelay`].
+pub use self::LinkDelay as Slow;
 
 /// A client's operation on the key-value data.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]

@@ -1,6 +1,6 @@
 //! The settings of a [`super::Store`]. Default values are omitted when serialising.
 
-use super::mistake::RawRecipe;
+use super::raw_recipe::RawRecipe;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
@@ -20,14 +20,14 @@ pub struct Network {
 #[serde(default, deny_unknown_fields)]
 pub struct Clients {
     /// The number of clients.
-    #[serde(skip_serializing_if = "is_number::<3>")]
+    #[serde(skip_serializing_if = "equals_number::<3>")]
     pub count: u32,
     /// The total number of random operations, in addition to the scripted ones.
     #[serde(skip_serializing_if = "is_default")]
     pub operations: u32,
     /// The relative frequency of each kind of operation.
     #[serde(skip_serializing_if = "is_default")]
-    pub mix: Mix,
+    pub mix: OperationMix,
     /// The distribution of keys, which are named x, y, z, k4 and so on.
     #[serde(skip_serializing_if = "is_one_key")]
     pub keys: Keys,
@@ -38,14 +38,14 @@ pub struct Clients {
     #[serde(skip_serializing_if = "is_default_think")]
     pub think: Distribution,
     /// The maximum time that a client waits for a reply.
-    #[serde(skip_serializing_if = "is_millis::<500>")]
+    #[serde(skip_serializing_if = "equals_millis::<500>")]
     pub timeout: Duration,
 }
 
 /// The weight of each kind of operation. A kind that a file's `mix` omits has weight 0.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-/*>>OperationMix*/ pub struct Mix {
+pub struct OperationMix {
     /// Reads of one key.
     #[serde(default, skip_serializing_if = "is_default")]
     pub read: u16,
@@ -59,6 +59,9 @@ pub struct Clients {
     #[serde(default, skip_serializing_if = "is_default")]
     pub transaction: u16,
 }
+
+/// The older name of [`OperationMix`].
+pub use self::OperationMix as Mix;
 
 /// Replication without a leader.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -86,7 +89,7 @@ pub struct Quorum {
     pub sloppy: bool,
     /// The rule that reconciles two versions of a key.
     #[serde(default, skip_serializing_if = "is_default")]
-    pub versions: Versions,
+    pub versions: ConflictResolution,
     /// The amount by which each client's clock is ahead, by client name.
     #[serde(default, skip_serializing_if = "is_default")]
     pub ahead: BTreeMap<String, Duration>,
@@ -95,7 +98,7 @@ pub struct Quorum {
 /// A rule that reconciles two versions of a key.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-/*>>ConflictResolution*/ pub enum Versions {
+pub enum ConflictResolution {
     /// The version with the higher timestamp wins.
     #[default]
     LastWriterWins,
@@ -103,14 +106,17 @@ pub struct Quorum {
     Vectors,
 }
 
+/// The older name of [`ConflictResolution`].
+pub use self::ConflictResolution as Versions;
+
 /// A program that every client runs against the store.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(from = "RawRecipe", into = "RawRecipe")]
 pub struct Recipe {
     /// The coordination primitive to implement.
-    pub kind: Kind,
+    pub kind: RecipeKind,
     /// The data model to use.
-    pub style: Style,
+    pub style: DataModel,
     /// The number of times that each client runs the recipe.
     pub rounds: u32,
     /// The lifetime of a lease or a session without renewal.
@@ -129,7 +135,7 @@ pub struct Recipe {
 /// The coordination primitive that a recipe implements.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-/*>>RecipeKind*/ pub enum Kind {
+pub enum RecipeKind {
     /// One holder at a time writes to a resource.
     #[default]
     Lock,
@@ -145,10 +151,13 @@ pub struct Recipe {
     Configuration,
 }
 
+/// The older name of [`RecipeKind`].
+pub use self::RecipeKind as Kind;
+
 /// The data model under a recipe.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
-/*>>DataModel*/ pub enum Style {
+pub enum DataModel {
     /// Leases, revisions and persistent watches.
     #[default]
     Etcd,
@@ -156,13 +165,17 @@ pub struct Recipe {
     ZooKeeper,
 }
 
-/*>>DEFAULT_LATENCY*/ const LATENCY: Distribution = Distribution::Exponential { mean: Duration::from_millis(5) };
-/*>>DEFAULT_THINK_TIME*/ const THINK: Distribution = Distribution::Exponential { mean: Duration::from_millis(10) };
+/// The older name of [`DataModel`].
+pub use self::DataModel as Style;
+
+const DEFAULT_LATENCY: Distribution = Distribution::Exponential { mean: Duration::from_millis(5) };
+const DEFAULT_THINK_TIME: Distribution =
+    Distribution::Exponential { mean: Duration::from_millis(10) };
 const ONE_KEY: Keys = Keys { count: 1, skew: 0.0 };
 
 impl Default for Network {
     fn default() -> Self {
-        Self { latency: LATENCY }
+        Self { latency: DEFAULT_LATENCY }
     }
 }
 
@@ -173,16 +186,16 @@ impl Default for Clients {
         Self {
             count: 3,
             operations: 0,
-            mix: Mix::default(),
+            mix: OperationMix::default(),
             keys: ONE_KEY,
             start,
-            think: THINK,
+            think: DEFAULT_THINK_TIME,
             timeout,
         }
     }
 }
 
-impl Default for Mix {
+impl Default for OperationMix {
     fn default() -> Self {
         Self { read: 2, write: 1, cas: 0, transaction: 0 }
     }
@@ -192,8 +205,8 @@ impl Default for Recipe {
     fn default() -> Self {
         let [ttl, hold] = [600, 100].map(Duration::from_millis);
         Self {
-            kind: Kind::Lock,
-            style: Style::Etcd,
+            kind: RecipeKind::Lock,
+            style: DataModel::Etcd,
             rounds: 1,
             ttl,
             hold,
@@ -204,7 +217,7 @@ impl Default for Recipe {
     }
 }
 
-impl Mix {
+impl OperationMix {
     pub(super) fn weights(&self) -> [u64; 4] {
         [self.read, self.write, self.cas, self.transaction].map(u64::from)
     }
@@ -216,11 +229,11 @@ impl Quorum {
     }
 }
 
-/*>>equals_millis*/ pub(super) fn is_millis<const MILLIS: u64>(length: &Duration) -> bool {
+pub(super) fn equals_millis<const MILLIS: u64>(length: &Duration) -> bool {
     *length == Duration::from_millis(MILLIS)
 }
 
-/*>>equals_number*/ pub(super) fn is_number<const NUMBER: u32>(number: &u32) -> bool {
+pub(super) fn equals_number<const NUMBER: u32>(number: &u32) -> bool {
     *number == NUMBER
 }
 
@@ -229,5 +242,5 @@ fn is_one_key(keys: &Keys) -> bool {
 }
 
 fn is_default_think(think: &Distribution) -> bool {
-    *think == THINK
+    *think == DEFAULT_THINK_TIME
 }

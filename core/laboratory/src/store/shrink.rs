@@ -45,7 +45,7 @@ impl Shrinker {
 
     /// Adopts `candidate` if it is valid and the condition holds in its run. Returns whether it was
     /// adopted.
-    /*>>try_candidate*/ fn attempt(&mut self, candidate: &Store, seed: u64) -> bool {
+    fn try_candidate(&mut self, candidate: &Store, seed: u64) -> bool {
         self.cost_spent += 1;
         if self.cost_spent >= BUDGET || candidate.check().is_err() {
             return false;
@@ -72,10 +72,10 @@ impl Shrinker {
             let Clients { count, timeout, .. } = candidate.clients;
             candidate.clients = Clients { count, timeout, ..Clients::default() };
         }
-        self.attempt(&candidate, self.seed);
+        self.try_candidate(&candidate, self.seed);
     }
 
-    /*>>without_step*/ fn without(&self, index: usize) -> Store {
+    fn without_step(&self, index: usize) -> Store {
         let mut candidate = self.store.clone();
         candidate.script.remove(index);
         candidate
@@ -86,7 +86,7 @@ impl Shrinker {
         shrink((0..original.script.len()).collect(), &mut |indices: &[usize]| {
             let script = || indices.iter().map(|index| original.script[*index].clone()).collect();
             self.cost_spent < BUDGET
-                && self.attempt(&Store { script: script(), ..original.clone() }, self.seed)
+                && self.try_candidate(&Store { script: script(), ..original.clone() }, self.seed)
         });
     }
 
@@ -98,15 +98,17 @@ impl Shrinker {
         // replace the fault.
         let budget = if self.store.quorum.is_some() { BUDGET } else { FAULTS_BUDGET };
         steps <= RESEEDED_STEPS_MAX
-            && ((0..steps).any(|index| self.reseed(&self.without(index), STEP_BUDGET))
-                || (1..steps).contains(&faultless.script.len()) && self.reseed(&faultless, budget))
+            && ((0..steps)
+                .any(|index| self.try_other_seeds(&self.without_step(index), STEP_BUDGET))
+                || (1..steps).contains(&faultless.script.len())
+                    && self.try_other_seeds(&faultless, budget))
     }
 
-    /*>>try_other_seeds*/ fn reseed(&mut self, candidate: &Store, budget: u64) -> bool {
+    fn try_other_seeds(&mut self, candidate: &Store, budget: u64) -> bool {
         let end = (self.cost_spent + budget).min(BUDGET);
         let mut seed = 0;
         while self.cost_spent < end {
-            if self.attempt(&close_gaps(candidate, seed), seed) {
+            if self.try_candidate(&close_gaps(candidate, seed), seed) {
                 return true;
             }
             seed += 1;
@@ -125,7 +127,7 @@ impl Shrinker {
         changes.into_iter().any(|change| {
             let mut candidate = self.store.clone();
             change(&mut candidate);
-            candidate != self.store && self.attempt(&candidate, self.seed)
+            candidate != self.store && self.try_candidate(&candidate, self.seed)
         })
     }
 }

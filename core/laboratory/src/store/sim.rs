@@ -9,19 +9,19 @@
 use super::call::Call;
 use super::host::{Node, Proposal};
 use super::journal::{Journal, JournalDetail};
-use super::machine::Session;
 use super::network::{Link, Packet};
 use super::quorum::QuorumState;
 use super::recipe::{ClientTimer, RecipeClient};
+use super::state_machine::Session;
 use super::workload::Client;
-use super::{Level, Store};
-use crate::event_queue::{DEFAULT_RANK, EventQueue};
+use super::{ConsistencyLevel, Store};
+use crate::event_queue::{DEFAULT_TIE_BREAK_RANK, EventQueue};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::{KeySampler, Sampler};
 use switchyard_base::rng::Rng;
-use switchyard_consensus::{Alarm, AnyTimer, Index, Named as _, Plan};
+use switchyard_consensus::{AnyTimer, ControlPlaneConfig, Index, ProtocolTimer as _, TimerPurpose};
 use switchyard_history::store::lock::Resource;
 
 /// A run is cut off after this much work: a unit for each event, and for each item that an event
@@ -30,7 +30,7 @@ const WORK_MAX: u64 = 120_000;
 /// A run is cut off when the history has this many operations.
 const HISTORY_MAX: usize = 2_000;
 /// The time that replicas get to catch up after the last operation and the last fault.
-/*>>SETTLING_TIME*/ const SETTLE: Duration = Duration::from_secs(3);
+const SETTLING_TIME: Duration = Duration::from_secs(3);
 
 #[derive(Clone)]
 pub(super) enum Event {
@@ -60,7 +60,8 @@ pub(super) enum Event {
     Timer(AnyTimer, u64),
     Synced,
     Tick,
-    /// The TTL of the session's renewal with this number is over. The leader ends the session unless it has been renewed since.
+    /// The TTL of the session's renewal with this number is over. The leader ends the session
+    /// unless it has been renewed since.
     Expire(Session, u64),
     ClientTimer(ClientTimer, Session),
 }
@@ -76,7 +77,7 @@ pub(super) enum DrawPurpose {
 }
 
 #[derive(Clone, Default)]
-/*>>ParticipantState*/ pub(super) struct Lane {
+pub(super) struct ParticipantState {
     /// The time of the crash, while the participant is down.
     pub down_since: Option<Time>,
     pub paused_since: Option<Time>,
@@ -90,19 +91,19 @@ pub(super) struct Sim<'a> {
     pub seed: u64,
     pub now: Time,
     pub lane_names: Arc<[String]>,
-    /*>>protocol_plan*/ pub plan: Plan,
+    pub protocol_plan: ControlPlaneConfig,
     pub latency: Sampler,
     pub think_sampler: Sampler,
     pub keys: KeySampler,
     pub events: EventQueue<Event, AnyTimer>,
     /// The simulation effort so far, in the units of [`WORK_MAX`].
-    /*>>work_spent*/ pub work: u64,
-    pub lanes: Vec<Lane>,
+    pub work_spent: u64,
+    pub lanes: Vec<ParticipantState>,
     /// The links, indexed by sender and then by receiver.
     pub links: Vec<Vec<Link>>,
     pub clients: Vec<Client>,
     /// The number of random operations still to be generated.
-    /*>>random_operations_left*/ pub undrawn_count: u32,
+    pub random_operations_left: u32,
     /// The last value generated for a write.
     pub last_drawn_value: u32,
     pub steps_left: usize,
@@ -124,7 +125,8 @@ pub(super) struct Sim<'a> {
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum EndReason {
-    /// No event is left, or the clients and the script are done and the replicas agree or have had 3 s to catch up.
+    /// No event is left, or the clients and the script are done and the replicas agree or have had
+    /// 3 s to catch up.
     Settled,
     TimeLimit,
     /// The run reached [`WORK_MAX`] or [`HISTORY_MAX`].
@@ -158,17 +160,17 @@ impl<'a> Sim<'a> {
             seed,
             now: Time::ZERO,
             lane_names,
-            plan: store.plan(),
+            protocol_plan: store.control_plan(),
             latency: sampler(&store.network.latency),
             think_sampler: sampler(&store.clients.think),
             keys: KeySampler::new(&store.clients.keys),
             events: EventQueue::new(),
             // Setting up costs one unit for every 8 links and one for each script step.
-work: (count * count / 8 + store.script.len()) as u64,
-            lanes: vec![Lane::default(); count],
+            work_spent: (count * count / 8 + store.script.len()) as u64,
+            lanes: vec![ParticipantState::default(); count],
             links: vec![vec![Link::default(); count]; count],
             clients: vec![Client::default(); clients],
-            undrawn_count: store.clients.operations,
+            random_operations_left: store.clients.operations,
             last_drawn_value: scripted.max().unwrap_or(0),
             steps_left: store.script.len(),
             quorum_state: QuorumState::new(store),
@@ -191,7 +193,7 @@ work: (count * count / 8 + store.script.len()) as u64,
             end_reason: None,
         };
         for (index, step) in store.script.iter().enumerate() {
-            let client = step.client.as_ref().and_then(|name| sim.lane(name));
+            let client = step.client.as_ref().and_then(|name| sim.lane_by_name(name));
             sim.events.push(
                 step.at,
                 client.map_or(0, call_rank),
@@ -210,39 +212,40 @@ work: (count * count / 8 + store.script.len()) as u64,
     pub fn run_to(&mut self, end: Time) {
         while self.end_reason.is_none() {
             let next = self.events.next_time();
-            self.end_reason = self.end(next);
+            self.end_reason = self.reason_to_end(next);
             if self.end_reason.is_some() || next >= Some(end) {
                 return;
             }
             let Some((at, lane, event)) = self.events.pop() else { return };
             self.now = at;
-            self.work += 1;
-            self.handle(lane, event);
+            self.work_spent += 1;
+            self.handle_event(lane, event);
             let is_idle =
                 self.steps_left == 0 && (0..self.clients.len()).all(|client| self.is_done(client));
             self.idle_since = is_idle.then(|| self.idle_since.unwrap_or(self.now));
         }
     }
 
-    /*>>reason_to_end*/ fn end(&self, next: Option<Time>) -> Option<EndReason> {
+    fn reason_to_end(&self, next: Option<Time>) -> Option<EndReason> {
         let Some(next) = next else { return Some(EndReason::Settled) };
         // The timers of a protocol never stop; quorums run until no message is left.
         let is_settled = |idle| {
-            self.store.quorum.is_none() && self.logs_agree() == Some(true) || next > idle + SETTLE
+            self.store.quorum.is_none() && self.replicas_agree() == Some(true)
+                || next > idle + SETTLING_TIME
         };
         if self.idle_since.is_some_and(is_settled) {
             Some(EndReason::Settled)
         } else if next.0 > self.store.until.0 {
             Some(EndReason::TimeLimit)
         } else {
-            (self.work >= WORK_MAX || self.journal.operations.len() >= HISTORY_MAX)
+            (self.work_spent >= WORK_MAX || self.journal.operations.len() >= HISTORY_MAX)
                 .then_some(EndReason::CutOff)
         }
     }
 
-    /*>>handle_event*/ pub fn handle(&mut self, lane: usize, event: Event) {
+    pub fn handle_event(&mut self, lane: usize, event: Event) {
         let fires_while_paused =
-            matches!(event, Event::Timer(timer, _) if timer.alarm() == Alarm::Expiry);
+            matches!(event, Event::Timer(timer, _) if timer.alarm() == TimerPurpose::Expiry);
         match event {
             Event::Step(index) => {
                 self.steps_left -= 1;
@@ -258,7 +261,7 @@ work: (count * count / 8 + store.script.len()) as u64,
             Event::Deliver { from, sent, message_index, packet } => {
                 self.on_packet((from, lane), sent, message_index, packet)
             }
-            Event::Start if self.recipe_clients.is_empty() => self.think(lane),
+            Event::Start if self.recipe_clients.is_empty() => self.schedule_random_operation(lane),
             Event::Start => self.end_round_and_think(lane),
             Event::DrawOperation => self.on_draw_operation(lane),
             Event::QuorumTimeout(op) => self.on_quorum_timeout(lane, op),
@@ -275,32 +278,35 @@ work: (count * count / 8 + store.script.len()) as u64,
     }
 
     pub fn schedule_after(&mut self, delay: Duration, lane: usize, event: Event) {
-        self.events.push(self.now + delay, DEFAULT_RANK, lane, event);
+        self.events.push(self.now + delay, DEFAULT_TIE_BREAK_RANK, lane, event);
     }
 
     /// Returns the random stream for `purpose` and `subject` (a lane or a link) in the current
     /// millisecond.
     pub fn rng_for(&self, purpose: DrawPurpose, subject: usize) -> Rng {
-        Rng::at(self.seed, [(purpose as u64) << 32 | subject as u64, self.now.0 / 1_000])
+        Rng::from_key(self.seed, [(purpose as u64) << 32 | subject as u64, self.now.0 / 1_000])
     }
 
-    /*>>lane_by_name*/ pub fn lane(&self, name: &str) -> Option<usize> {
+    pub fn lane_by_name(&self, name: &str) -> Option<usize> {
         self.lane_names.iter().position(|candidate| candidate == name)
     }
 
     /// Returns the lane of the first node.
-    /*>>first_node_lane*/ pub fn first_node(&self) -> usize {
+    pub fn first_node_lane(&self) -> usize {
         self.clients.len()
     }
 
-    /// Returns whether any read relies on [`super::machine::StateMachine::closed_timestamp`].
-    /*>>uses_bounded_staleness*/ pub fn bounds_staleness(&self) -> bool {
+    /// Returns whether any read relies on [`super::state_machine::StateMachine::closed_timestamp`].
+    pub fn uses_bounded_staleness(&self) -> bool {
         let levels = self.store.script.iter().filter_map(|step| step.consistency);
-        levels.chain([self.store.consistency]).any(|level| level == Level::BoundedStaleness)
+        levels
+            .chain([self.store.consistency])
+            .any(|level| level == ConsistencyLevel::BoundedStaleness)
     }
 }
 
-/// Returns the rank that orders a client's calls among events at the same time. Rank 0 is for faults, and rank 1 for messages and timers.
+/// Returns the rank that orders a client's calls among events at the same time. Rank 0 is for
+/// faults, and rank 1 for messages and timers.
 pub(super) fn call_rank(client: usize) -> u8 {
     2 + client as u8
 }

@@ -9,7 +9,7 @@ use super::{BUILTINS, Counterexample, Store};
 use serde::Deserialize;
 use std::ops::Range;
 use switchyard_diagram::Recording;
-use switchyard_history::{Consistency, Holds, Question, Value, judge};
+use switchyard_history::{Consistency, ConsistencyCheck, Holds, Value, judge};
 use switchyard_scenario::from_text;
 
 #[derive(Deserialize)]
@@ -20,7 +20,7 @@ struct File {
 
 fn builtin(name: &str) -> File {
     let (_, _, yaml, ..) = BUILTINS.iter().find(|(candidate, ..)| *candidate == name).unwrap();
-from_text(yaml).unwrap()
+    from_text(yaml).unwrap()
 }
 
 fn run_builtin(name: &str) -> Recording {
@@ -29,7 +29,7 @@ fn run_builtin(name: &str) -> Recording {
     store.run(seed)
 }
 
-/*>>parse_store*/ fn store(text: &str) -> Store {
+fn parse_store(text: &str) -> Store {
     let store: Store = from_text(text).unwrap();
     store.check().unwrap();
     store
@@ -46,16 +46,16 @@ fn verdict(recording: &Recording) -> Holds {
 
 fn verdict_under(recording: &Recording, consistency: &str) -> Holds {
     let history = recording.history.as_ref().unwrap();
-    let question = Question {
-        consistency: Consistency::named(consistency).unwrap(),
-        ..Question::about(history)
+    let question = ConsistencyCheck {
+        consistency: Consistency::from_name(consistency).unwrap(),
+        ..ConsistencyCheck::default_for(history)
     };
     judge(history, &question).unwrap().holds
 }
 
 /// Returns the results of the operations called `name`, in call order, with `?` for an unanswered
 /// one.
-/*>>operation_results*/ fn answers(recording: &Recording, name: &str) -> Vec<String> {
+fn operation_results(recording: &Recording, name: &str) -> Vec<String> {
     let named = recording
         .history
         .as_ref()
@@ -67,7 +67,7 @@ fn verdict_under(recording: &Recording, consistency: &str) -> Holds {
 }
 
 /// Returns the diagram annotations that contain `part`, each prefixed with its participant's name.
-/*>>marks_containing*/ fn marks(recording: &Recording, part: &str) -> Vec<String> {
+fn marks_containing(recording: &Recording, part: &str) -> Vec<String> {
     let found = recording.marks.iter().filter(|mark| mark.text.en.contains(part));
     found.map(|mark| format!("{} {}", recording.lanes[mark.lane], mark.text.en)).collect()
 }

@@ -13,29 +13,29 @@
 //! injected bug `release_any`, step 5 deletes the first item, like a `DEL` of a Redis lock that
 //! does not compare the owner.
 
-use super::Kind;
+use super::RecipeKind;
 use super::call::Call;
-use super::machine::{Command, Item, Reply, int};
 use super::network::Packet;
 use super::recipe::{ClientTimer, Phase};
 use super::sim::{Event, Sim};
-use crate::event_queue::DEFAULT_RANK;
+use super::state_machine::{Command, Item, Reply, int_value};
+use crate::event_queue::DEFAULT_TIE_BREAK_RANK;
 use switchyard_base::clock::Duration;
 use switchyard_diagram::{Severity, text};
 use switchyard_history::{Action, Outcome, Value};
 
 /// The key of the property that the resource accepts no write with an outdated fencing token.
-/*>>FENCING_PROPERTY*/ pub(super) const FENCING: &str = "fencing";
-/*>>MUTUAL_EXCLUSION_PROPERTY*/ pub(super) const MUTUAL_EXCLUSION: &str = "mutual_exclusion";
-/*>>ONE_LEADER_PROPERTY*/ pub(super) const ONE_LEADER: &str = "one_leader";
-/*>>PERMIT_LIMIT_PROPERTY*/ pub(super) const PERMITS: &str = "permits";
+pub(super) const FENCING_PROPERTY: &str = "fencing";
+pub(super) const MUTUAL_EXCLUSION_PROPERTY: &str = "mutual_exclusion";
+pub(super) const ONE_LEADER_PROPERTY: &str = "one_leader";
+pub(super) const PERMIT_LIMIT_PROPERTY: &str = "permits";
 
 const RENEWALS_PER_TTL: u64 = 3;
 
 impl Sim<'_> {
     pub fn join_wait_queue(&mut self, client: usize) {
-        self.open_op(client, "acquire", self.lock_key(), Action::Acquire);
-        self.call(client, Command::OpenSession(self.recipe_clients[client].session));
+        self.record_recipe_call(client, "acquire", self.lock_key(), Action::Acquire);
+        self.call_leader(client, Command::OpenSession(self.recipe_clients[client].session));
     }
 
     pub fn on_lock_reply(&mut self, call: Call, reply: Option<Reply>) {
@@ -48,7 +48,10 @@ impl Sim<'_> {
             (Command::CloseSession(_) | Command::Unlock(_), reply) => {
                 let answer =
                     |reply: Reply| if reply.succeeded { Value::Nil } else { Value::Flag(false) };
-                self.close_op(client, reply.map(answer).map_or(Outcome::Unknown, Outcome::Ok));
+                self.record_recipe_outcome(
+                    client,
+                    reply.map(answer).map_or(Outcome::Unknown, Outcome::Ok),
+                );
                 self.end_round_and_think(client);
             }
             (Command::RenewSession(_), None) => {}
@@ -56,31 +59,31 @@ impl Sim<'_> {
                 if matches!(phase, Phase::Writing | Phase::Leaving) => {}
             // Opening the same session twice could revive it after its end, without its item.
             (Command::OpenSession(_), None) => {
-                self.close_op(client, Outcome::Failed);
+                self.record_recipe_outcome(client, Outcome::Failed);
                 self.end_round_and_think(client);
             }
-            (_, None) => self.call(client, call.command),
+            (_, None) => self.call_leader(client, call.command),
             (Command::Exists(..), Some(reply)) if reply.succeeded => self.wait_for_watch(client),
-            (Command::Exists(..), Some(_)) => self.poll(client),
+            (Command::Exists(..), Some(_)) => self.poll_awaited_state(client),
             (_, Some(Reply { succeeded: false, .. })) => self.lose_lease(client),
             (Command::RenewSession(_), Some(_)) => {
-                state.lease_expiry = state.lease_expiry.max(call.began + ttl)
+                state.lease_expiry = state.lease_expiry.max(call.started_at + ttl)
             }
             (Command::OpenSession(_), Some(_)) => {
-                state.lease_expiry = call.began + ttl;
+                state.lease_expiry = call.started_at + ttl;
                 let name = state.item_name();
                 self.schedule_after(
                     Duration(ttl.0 / RENEWALS_PER_TTL),
                     client,
                     Event::ClientTimer(ClientTimer::Renew, session),
                 );
-                self.call(
+                self.call_leader(
                     client,
                     Command::Create { name, value: session.client.into(), owner: Some(session) },
                 );
             }
             (Command::List(_), Some(reply)) => self.on_wait_queue(client, &reply.items),
-            (_, Some(_)) => self.poll(client),
+            (_, Some(_)) => self.poll_awaited_state(client),
         }
     }
 
@@ -99,20 +102,25 @@ impl Sim<'_> {
                     client,
                     Event::ClientTimer(ClientTimer::Renew, session),
                 );
-                self.call(client, Command::RenewSession(session));
+                self.call_leader(client, Command::RenewSession(session));
             }
             (ClientTimer::LeaseExpiry, Phase::Holding) if self.now < lease_expiry => {
                 self.events.push(
                     lease_expiry,
-                    DEFAULT_RANK,
+                    DEFAULT_TIE_BREAK_RANK,
                     client,
                     Event::ClientTimer(timer, session),
                 );
             }
             (ClientTimer::LeaseExpiry, Phase::Holding) => self.lose_lease(client),
-            (ClientTimer::WorkDone, Phase::Holding) if self.recipe().kind == Kind::Lock => {
+            (ClientTimer::WorkDone, Phase::Holding) if self.recipe().kind == RecipeKind::Lock => {
                 self.last_drawn_value += 1;
-                self.open_op(client, "write", "file", Action::Write(int(self.last_drawn_value)));
+                self.record_recipe_call(
+                    client,
+                    "write",
+                    "file",
+                    Action::Write(int_value(self.last_drawn_value)),
+                );
                 self.recipe_clients[client].phase = Phase::Writing;
                 let op = self.journal.operations.len() - 1;
                 self.schedule_after(
@@ -121,11 +129,13 @@ impl Sim<'_> {
                     Event::ClientTimer(ClientTimer::WriteTimeout(op), session),
                 );
                 // The resource is the last participant.
-self.send(client, self.lane_names.len() - 1,
+                self.send(
+                    client,
+                    self.lane_names.len() - 1,
                     Packet::ResourceWrite { op, token: token.into() },
                 );
             }
-            (ClientTimer::WorkDone, Phase::Holding) => self.leave(client),
+            (ClientTimer::WorkDone, Phase::Holding) => self.release(client),
             (ClientTimer::WriteTimeout(op), _) => self.on_resource_reply(client, op, None),
             _ => {}
         }
@@ -138,11 +148,11 @@ self.send(client, self.lane_names.len() - 1,
         let newer = self.journal.newest_writer.filter(|(highest, _)| *highest > token);
         if !is_accepted {
             self.journal.refused_writes += 1;
-            self.mark(lane, Severity::Good, || {
+            self.record_mark(lane, Severity::Good, || {
                 text!("refuses token {token} of {name}", "拒绝 {name} 的令牌 {token}")
             });
         } else if let Some((highest, other)) = newer {
-            self.mark(lane, Severity::Bad, || {
+            self.record_mark(lane, Severity::Bad, || {
                 text!("takes the old token {token} of {name}", "接受了 {name} 的旧令牌 {token}")
             });
             let other = &self.lane_names[other];
@@ -150,10 +160,10 @@ self.send(client, self.lane_names.len() - 1,
                 "The resource takes a write of {name} with token {token} after one of {other} with token {highest}.",
                 "资源在接受 {other} 持令牌 {highest} 的写入之后，又接受了 {name} 持令牌 {token} 的写入。",
             );
-            self.record_violation(FENCING, message);
+            self.record_violation(FENCING_PROPERTY, message);
         } else {
             self.journal.newest_writer = Some((token, client));
-            self.mark(lane, Severity::Plain, || {
+            self.record_mark(lane, Severity::Plain, || {
                 text!("takes token {token} of {name}", "接受 {name} 的令牌 {token}")
             });
         }
@@ -165,36 +175,36 @@ self.send(client, self.lane_names.len() - 1,
         if self.recipe_clients[client].op == Some(op) {
             let outcome =
                 |is_accepted| if is_accepted { Outcome::Ok(Value::Nil) } else { Outcome::Failed };
-            self.close_op(client, is_accepted.map_or(Outcome::Unknown, outcome));
-            self.leave(client);
+            self.record_recipe_outcome(client, is_accepted.map_or(Outcome::Unknown, outcome));
+            self.release(client);
         }
     }
 
     /// Records the time span during which the client believed that it was a holder.
-    /*>>record_holding_span*/ pub fn end_holding(&mut self, client: usize) {
+    pub fn record_holding_span(&mut self, client: usize) {
         let kind = self.recipe().kind;
         let state = &self.recipe_clients[client];
         if matches!(state.phase, Phase::Holding | Phase::Writing) {
             let token = state.value;
             let end = if self.steps_down() { state.lease_expiry.min(self.now) } else { self.now };
-            self.span(client, state.since..end, Severity::Good, || match kind {
-                Kind::Election => text!("leader", "领导者"),
-                Kind::Semaphore => text!("has a permit", "持有许可"),
+            self.record_span(client, state.since..end, Severity::Good, || match kind {
+                RecipeKind::Election => text!("leader", "领导者"),
+                RecipeKind::Semaphore => text!("has a permit", "持有许可"),
                 _ => text!("has token {token}", "持有令牌 {token}"),
             });
         }
     }
 
     fn lock_key(&self) -> &'static str {
-        if self.recipe().kind == Kind::Election { "leader" } else { "lock" }
+        if self.recipe().kind == RecipeKind::Election { "leader" } else { "lock" }
     }
 
     fn steps_down(&self) -> bool {
-        self.recipe().step_down && self.recipe().kind != Kind::Lock
+        self.recipe().step_down && self.recipe().kind != RecipeKind::Lock
     }
 
     fn permits(&self) -> usize {
-        if self.recipe().kind == Kind::Semaphore { self.recipe().permits as usize } else { 1 }
+        if self.recipe().kind == RecipeKind::Semaphore { self.recipe().permits as usize } else { 1 }
     }
 
     fn on_wait_queue(&mut self, client: usize, items: &[Item]) {
@@ -203,21 +213,24 @@ self.send(client, self.lane_names.len() - 1,
         match items.iter().position(|item| item.path.contains(&item_prefix)) {
             None => self.lose_lease(client),
             Some(position)
-                if position >= self.permits() && self.recipe().kind == Kind::Semaphore =>
+                if position >= self.permits() && self.recipe().kind == RecipeKind::Semaphore =>
             {
                 self.wait_for_watch(client)
             }
             Some(position) if position >= self.permits() => {
-                self.call(client, Command::Exists(state.session, items[position - 1].path.clone()));
+                self.call_leader(
+                    client,
+                    Command::Exists(state.session, items[position - 1].path.clone()),
+                );
             }
             Some(_) if self.steps_down() && self.now >= state.lease_expiry => {
                 self.lose_lease(client)
             }
-            Some(position) => self.hold(client, items[position].order as u32),
+            Some(position) => self.become_holder(client, items[position].order_key as u32),
         }
     }
 
-    /*>>become_holder*/ fn hold(&mut self, client: usize, token: u32) {
+    fn become_holder(&mut self, client: usize, token: u32) {
         let kind = self.recipe().kind;
         let state = &mut self.recipe_clients[client];
         state.phase = Phase::Holding;
@@ -225,8 +238,8 @@ self.send(client, self.lane_names.len() - 1,
         state.value = token;
         let session = state.session;
         let lease_expiry = state.lease_expiry;
-        self.close_op(client, Outcome::Ok(int(token)));
-        self.journal.grants += 1;
+        self.record_recipe_outcome(client, Outcome::Ok(int_value(token)));
+        self.journal.acquisition_count += 1;
         self.schedule_after(
             self.recipe().hold,
             client,
@@ -235,14 +248,14 @@ self.send(client, self.lane_names.len() - 1,
         if self.steps_down() {
             self.events.push(
                 lease_expiry,
-                DEFAULT_RANK,
+                DEFAULT_TIE_BREAK_RANK,
                 client,
                 Event::ClientTimer(ClientTimer::LeaseExpiry, session),
             );
         }
         // A lock's holder does not step down, so it is expected to overlap with the next once its
         // lease is over.
-        let ends_with_lease = self.steps_down() || kind == Kind::Lock;
+        let ends_with_lease = self.steps_down() || kind == RecipeKind::Lock;
         let holders =
             self.recipe_clients.iter().zip(self.lane_names.iter()).filter(|(state, _)| {
                 matches!(state.phase, Phase::Holding | Phase::Writing)
@@ -254,49 +267,51 @@ self.send(client, self.lane_names.len() - 1,
         let zh = names.join("、");
         self.journal.holders_max = self.journal.holders_max.max(count);
         let severity = if count > self.permits() { Severity::Bad } else { Severity::Good };
-        self.mark(client, severity, || match kind {
-            Kind::Election => text!("is elected", "当选"),
-            Kind::Semaphore => text!("gets a permit", "获得许可"),
+        self.record_mark(client, severity, || match kind {
+            RecipeKind::Election => text!("is elected", "当选"),
+            RecipeKind::Semaphore => text!("gets a permit", "获得许可"),
             _ => text!("gets the lock with token {token}", "获得锁，令牌为 {token}"),
         });
         match kind {
             _ if severity == Severity::Good => {}
-            Kind::Election => self.record_violation(
-                ONE_LEADER,
+            RecipeKind::Election => self.record_violation(
+                ONE_LEADER_PROPERTY,
                 text!("{en} lead at the same time.", "{zh} 同时自认为是领导者。"),
             ),
-            Kind::Lock => self.record_violation(
-                MUTUAL_EXCLUSION,
+            RecipeKind::Lock => self.record_violation(
+                MUTUAL_EXCLUSION_PROPERTY,
                 text!(
                     "{en} hold the lock at the same time, with valid leases.",
                     "{zh} 同时持有锁，且租约均有效。"
                 ),
             ),
             _ => self.record_violation(
-                PERMITS,
+                PERMIT_LIMIT_PROPERTY,
                 text!("{en} hold permits at the same time.", "{zh} 同时持有许可，超出了上限。"),
             ),
         }
     }
 
-    /*>>release*/ fn leave(&mut self, client: usize) {
-        self.end_holding(client);
+    fn release(&mut self, client: usize) {
+        self.record_holding_span(client);
         self.recipe_clients[client].phase = Phase::Leaving;
-        self.open_op(client, "release", self.lock_key(), Action::Release);
+        self.record_recipe_call(client, "release", self.lock_key(), Action::Release);
         let session = self.recipe_clients[client].session;
-        if self.recipe().releases_any() {
-            self.mark(client, Severity::Plain, || {
+        if self.recipe().releases_without_owner_check() {
+            self.record_mark(client, Severity::Plain, || {
                 text!("releases the lock, without checking its owner", "不核对持有者就释放锁")
             });
-            return self.call(client, Command::Unlock(session));
+            return self.call_leader(client, Command::Unlock(session));
         }
-        self.call(client, Command::CloseSession(session));
+        self.call_leader(client, Command::CloseSession(session));
     }
 
     fn lose_lease(&mut self, client: usize) {
-        self.end_holding(client);
-        self.mark(client, Severity::Fault, || text!("considers its lease lost", "认定租约已失效"));
-        self.close_op(client, Outcome::Failed);
+        self.record_holding_span(client);
+        self.record_mark(client, Severity::Fault, || {
+            text!("considers its lease lost", "认定租约已失效")
+        });
+        self.record_recipe_outcome(client, Outcome::Failed);
         self.end_round_and_think(client);
     }
 }

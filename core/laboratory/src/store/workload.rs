@@ -3,10 +3,10 @@
 
 use super::call::ReadTarget;
 use super::journal::JournalDetail;
-use super::machine::{Command, Reply, int};
 use super::script::Op;
 use super::sim::{DrawPurpose, Event, Sim, call_rank};
-use super::{Cas, Level, Step, Transaction};
+use super::state_machine::{Command, Reply, int_value};
+use super::{Cas, ConsistencyLevel, Step, Transaction};
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::Time;
 use switchyard_base::rng::Rng;
@@ -16,7 +16,7 @@ use switchyard_history::{Access, Action, Outcome, Value};
 #[derive(Clone, Default)]
 pub(super) struct Client {
     /// The pending operation's index in the history, and its consistency level.
-    pub open_operation: Option<(usize, Level)>,
+    pub open_operation: Option<(usize, ConsistencyLevel)>,
     /// Whether the next random operation is already scheduled.
     is_thinking: bool,
     /// Steps of the script that wait for the open operation.
@@ -24,11 +24,11 @@ pub(super) struct Client {
     /// The zero-based index of the node that the client believes to be the leader.
     pub leader: usize,
     /// The highest store revision that the client has seen.
-    /*>>seen_revision*/ seen: Revision,
+    seen_revision: Revision,
     /// The highest revision of a write that the client has read.
-    /*>>read_revision*/ read: Revision,
+    read_revision: Revision,
     /// The revision of the client's last write.
-    /*>>written_revision*/ written: Revision,
+    written_revision: Revision,
     /// The value and revision of the client's last write to each key.
     last_writes: BTreeMap<String, (u32, Revision)>,
     /// The value that the client last saw for each key.
@@ -41,26 +41,30 @@ impl Sim<'_> {
         self.lanes[client].down_since.is_some()
             || match self.recipe_clients.get(client) {
                 Some(recipe_client) => recipe_client.is_done(),
-                None => open_operation.is_none() && backlog.is_empty() && self.undrawn_count == 0,
+                None => {
+                    open_operation.is_none()
+                        && backlog.is_empty()
+                        && self.random_operations_left == 0
+                }
             }
     }
 
     /// Returns the end of a random think time, rounded up to a whole millisecond so that a shrunk
     /// script has readable times.
-    /*>>sample_think_time_end*/ pub fn think_end(&self, client: usize) -> Time {
+    pub fn sample_think_time_end(&self, client: usize) -> Time {
         let end =
             self.now + self.think_sampler.sample(&mut self.rng_for(DrawPurpose::Think, client));
         Time((end.0 / 1_000 + 1) * 1_000)
     }
 
-    /*>>schedule_random_operation*/ pub fn think(&mut self, client: usize) {
-        if self.undrawn_count > 0
+    pub fn schedule_random_operation(&mut self, client: usize) {
+        if self.random_operations_left > 0
             && self.now.0 >= self.store.clients.start.0
             && !self.clients[client].is_thinking
         {
             self.clients[client].is_thinking = true;
             self.events.push(
-                self.think_end(client),
+                self.sample_think_time_end(client),
                 call_rank(client),
                 client,
                 Event::DrawOperation,
@@ -70,26 +74,26 @@ impl Sim<'_> {
 
     pub fn on_draw_operation(&mut self, client: usize) {
         self.clients[client].is_thinking = false;
-        if self.undrawn_count == 0 || self.clients[client].open_operation.is_some() {
+        if self.random_operations_left == 0 || self.clients[client].open_operation.is_some() {
             return;
         }
-        self.undrawn_count -= 1;
-        let op = self.draw(client, &mut self.rng_for(DrawPurpose::Operation, client));
-        self.begin(client, Step::from_op(self.now, &self.lane_names[client], op));
+        self.random_operations_left -= 1;
+        let op = self.random_operation(client, &mut self.rng_for(DrawPurpose::Operation, client));
+        self.begin_operation(client, Step::from_op(self.now, &self.lane_names[client], op));
     }
 
     pub fn on_script_step(&mut self, client: usize, step: usize) {
         if self.lanes[client].down_since.is_none() {
             self.clients[client].backlog.push_back(step);
-            self.call_script_step(client);
+            self.start_queued_script_step(client);
         }
     }
 
-    /*>>start_queued_script_step*/ pub fn call_script_step(&mut self, client: usize) {
+    pub fn start_queued_script_step(&mut self, client: usize) {
         let is_free = self.clients[client].open_operation.is_none()
             && self.lanes[client].paused_since.is_none();
         if let Some(step) = self.clients[client].backlog.pop_front_if(|_| is_free) {
-            self.begin(client, self.store.script[step].clone());
+            self.begin_operation(client, self.store.script[step].clone());
         }
     }
 
@@ -98,8 +102,8 @@ impl Sim<'_> {
         if let Some((op, _)) = self.clients[client].open_operation.take() {
             self.record_answer(op, outcome);
         }
-        self.call_script_step(client);
-        self.think(client);
+        self.start_queued_script_step(client);
+        self.schedule_random_operation(client);
     }
 
     /// Drops a crashed client's pending operations. Its session state survives, as if it were on
@@ -121,20 +125,20 @@ impl Sim<'_> {
             let overlay = state
                 .last_writes
                 .get(key)
-                .filter(|_| matches!(level, Level::Causal | Level::Session));
-            let value = match overlay.filter(|(_, revision)| *revision >= item.order) {
+                .filter(|_| matches!(level, ConsistencyLevel::Causal | ConsistencyLevel::Session));
+            let value = match overlay.filter(|(_, revision)| *revision >= item.order_key) {
                 Some((value, _)) => *value,
                 None => {
-                    state.read = state.read.max(item.order);
+                    state.read_revision = state.read_revision.max(item.order_key);
                     item.value
                 }
             };
             state.values.insert(key.clone(), value);
             read_values.push(value);
         }
-        state.seen = state.seen.max(reply.revision);
+        state.seen_revision = state.seen_revision.max(reply.revision);
         for (key, value) in op.writes().into_iter().filter(|_| reply.succeeded) {
-            state.written = reply.revision;
+            state.written_revision = reply.revision;
             state.last_writes.insert(key.clone(), (value, reply.revision));
             state.values.insert(key.clone(), value);
         }
@@ -144,14 +148,14 @@ impl Sim<'_> {
                     as_transaction(op, Some((&read_values, reply.succeeded)));
                 Value::Nil
             }
-            Op::Read(_) => int(read_values.first().copied().unwrap_or(0)),
+            Op::Read(_) => int_value(read_values.first().copied().unwrap_or(0)),
             Op::Cas(_) => Value::Flag(reply.succeeded),
             Op::Write(..) | Op::Transaction(_) => Value::Nil,
         };
         self.finish_operation(client, Outcome::Ok(answer));
     }
 
-    /*>>random_operation*/ fn draw(&mut self, client: usize, rng: &mut Rng) -> Op {
+    fn random_operation(&mut self, client: usize, rng: &mut Rng) -> Op {
         let [read, write, cas, transaction] = self.store.clients.mix.weights();
         let kind = rng.below(read + write + cas + transaction);
         let key = key_name(self.keys.sample(rng));
@@ -173,15 +177,15 @@ impl Sim<'_> {
         }
     }
 
-    /*>>begin_operation*/ fn begin(&mut self, client: usize, mut step: Step) {
+    fn begin_operation(&mut self, client: usize, mut step: Step) {
         let Some(op) = step.op() else { return };
         let (name, key, action) = match &op {
             Op::Read(key) if !self.journal.has_transactions => ("read", key.as_str(), Action::Read),
             Op::Write(key, value) if !self.journal.has_transactions => {
-                ("write", key.as_str(), Action::Write(int(*value)))
+                ("write", key.as_str(), Action::Write(int_value(*value)))
             }
             Op::Cas(Cas { key, from, to }) if !self.journal.has_transactions => {
-                ("cas", key.as_str(), Action::Cas(int(*from), int(*to)))
+                ("cas", key.as_str(), Action::Cas(int_value(*from), int_value(*to)))
             }
             _ => ("txn", "", as_transaction(&op, None)),
         };
@@ -189,7 +193,7 @@ impl Sim<'_> {
         let level = if step.read.is_some() {
             step.consistency.unwrap_or(self.store.consistency)
         } else {
-            Level::Linearizable
+            ConsistencyLevel::Linearizable
         };
         self.clients[client].open_operation = Some((index, level));
         if self.store.quorum.is_some() {
@@ -198,12 +202,12 @@ impl Sim<'_> {
             let via = step
                 .via
                 .as_ref()
-                .and_then(|name| self.lane(name))
-                .unwrap_or_else(|| self.any_replica(client));
+                .and_then(|name| self.lane_by_name(name))
+                .unwrap_or_else(|| self.random_replica(client));
             step.via = Some(self.lane_names[via].clone());
-            self.call_at(client, Command::Data(op), target, via);
+            self.call_node(client, Command::Data(op), target, via);
         } else {
-            self.call(client, Command::Data(op));
+            self.call_leader(client, Command::Data(op));
         }
         if self.journal.detail == JournalDetail::Diagram {
             self.journal.steps.push(Step { at: self.now, ..step });
@@ -212,23 +216,29 @@ impl Sim<'_> {
 
     /// Returns the state that a replica must reach before it answers a read, or `None` if only the
     /// leader may answer.
-    fn read_target(&self, client: usize, level: Level) -> Option<ReadTarget> {
+    fn read_target(&self, client: usize, level: ConsistencyLevel) -> Option<ReadTarget> {
         let state = &self.clients[client];
         let (revision, closed) = match level {
-            Level::Linearizable => return None,
-            Level::Sequential => (state.seen, 0),
-            Level::Causal | Level::Session | Level::MonotonicReads => (state.read, 0),
-            Level::ReadYourWrites => (state.written, 0),
-            Level::BoundedStaleness => (0, self.now.0.saturating_sub(self.store.staleness.0)),
-            Level::MonotonicWrites | Level::WritesFollowReads | Level::Eventual => (0, 0),
+            ConsistencyLevel::Linearizable => return None,
+            ConsistencyLevel::Sequential => (state.seen_revision, 0),
+            ConsistencyLevel::Causal
+            | ConsistencyLevel::Session
+            | ConsistencyLevel::MonotonicReads => (state.read_revision, 0),
+            ConsistencyLevel::ReadYourWrites => (state.written_revision, 0),
+            ConsistencyLevel::BoundedStaleness => {
+                (0, self.now.0.saturating_sub(self.store.staleness.0))
+            }
+            ConsistencyLevel::MonotonicWrites
+            | ConsistencyLevel::WritesFollowReads
+            | ConsistencyLevel::Eventual => (0, 0),
         };
-        Some(ReadTarget::Replica { revision, closed: Time(closed) })
+        Some(ReadTarget::Replica { revision, min_proposal_time: Time(closed) })
     }
 
-    /*>>random_replica*/ fn any_replica(&self, client: usize) -> usize {
+    fn random_replica(&self, client: usize) -> usize {
         // The last node of primary-backup is the view service, which has no data.
         let replicas = (self.nodes.len() - usize::from(self.has_view_service())).max(1);
-        self.first_node()
+        self.first_node_lane()
             + self.rng_for(DrawPurpose::Replica, client).below(replicas as u64) as usize
     }
 }
@@ -237,7 +247,9 @@ impl Sim<'_> {
 /// `result` holds the values read and whether the writes took effect.
 fn as_transaction(op: &Op, result: Option<(&[u32], bool)>) -> Action {
     let value = |index: usize| {
-        result.and_then(|(values, _)| values.get(index)).map_or(Value::Nil, |value| int(*value))
+        result
+            .and_then(|(values, _)| values.get(index))
+            .map_or(Value::Nil, |value| int_value(*value))
     };
     let reads = op
         .reads()
@@ -247,7 +259,7 @@ fn as_transaction(op: &Op, result: Option<(&[u32], bool)>) -> Action {
     let writes = op.writes().into_iter().filter(|_| result.is_none_or(|(_, succeeded)| succeeded));
     Action::Transaction(
         reads
-            .chain(writes.map(|(key, value)| Access::Write(key.as_str().into(), int(value))))
+            .chain(writes.map(|(key, value)| Access::Write(key.as_str().into(), int_value(value))))
             .collect(),
     )
 }

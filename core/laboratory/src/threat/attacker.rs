@@ -6,12 +6,12 @@
 //! If the message is refused as not encrypted, it opens a session.
 
 use super::channel::encrypt_record;
-use super::envelope::{Body, Command, Credential, Refusal, SignedMessage};
+use super::envelope::{Command, Credential, MessageBody, Refusal, SignedMessage};
 use super::knowledge::Knowledge;
-use super::script::ALL;
+use super::script::WILDCARD_NAME;
 use super::sim::{Event, Origin, Packet, Sim};
 use super::term::{Key, Nonce, Term};
-use super::{Action, Attack, Power};
+use super::{Action, Attack, Capability};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_consensus::raft;
 use switchyard_diagram::{Severity, Text, text};
@@ -43,13 +43,13 @@ pub(super) struct AttackStep {
     pub description: Text,
     pub outcome: AttackOutcome,
     /// The claimed sender, the receiver and the body of the forged message, if any.
-    forgery: Option<([usize; 2], Body)>,
+    forgery: Option<([usize; 2], MessageBody)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum AttackOutcome {
     /// The attack has had no result so far.
-    /*>>Pending*/ Open,
+    Pending,
     Succeeded,
     Refused(Refusal),
     /// The threat model does not give the attacker the required capability.
@@ -62,10 +62,10 @@ impl Sim<'_> {
     pub fn init_attacker(&mut self) {
         let attacker = &self.threat.attacker;
         for name in &attacker.stolen_tokens {
-            self.learn(self.credential(self.lane(name)).term());
+            self.learn(self.credential(self.lane_by_name(name)).into_term());
         }
         for name in attacker.stolen_keys.iter().chain(&attacker.captured) {
-            self.take_key(self.lane(name));
+            self.learn_private_key(self.lane_by_name(name));
         }
         for (index, attempt) in attacker.script.iter().enumerate() {
             for repetition in 0..u64::from(attempt.times) {
@@ -79,7 +79,7 @@ impl Sim<'_> {
     }
 
     /// Reveals a node's new secret to the attacker if that node is captured.
-    /*>>leak_if_captured*/ pub fn leak(&mut self, lane: usize, secret: Term) {
+    pub fn leak_if_captured(&mut self, lane: usize, secret: Term) {
         if self.is_captured(lane) {
             self.learn(secret);
         }
@@ -87,27 +87,32 @@ impl Sim<'_> {
 
     pub fn on_attempt(&mut self, index: usize) {
         match &self.threat.attacker.script[index].tries {
-            Attack::Replay(name) => self.replay(self.lane(name)),
+            Attack::Replay(name) => self.replay(self.lane_by_name(name)),
             Attack::Forge { of: victim, command } => {
-                let client = self.lane(victim);
-                let serial = FORGED_SERIALS + self.events.next_number();
+                let client = self.lane_by_name(victim);
+                let serial = FORGED_SERIALS + self.events.next_sequence_number();
                 self.forge(
                     [client, self.leader()],
-                    Body::Command(Command { client, serial, action: command.clone() }),
+                    MessageBody::Command(Command { client, serial, action: command.clone() }),
                 );
             }
             Attack::Alter { of: victim, command } => {
-                _ = self.attacker_state.intercepts.insert(self.lane(victim), command.clone())
+                _ = self
+                    .attacker_state
+                    .intercepts
+                    .insert(self.lane_by_name(victim), command.clone())
             }
             Attack::Heartbeat(name) => {
-                self.forge([self.lane(name), self.leader()], Body::Heartbeat)
+                self.forge([self.lane_by_name(name), self.leader()], MessageBody::Heartbeat)
             }
             Attack::Drop { between, lasting: duration } => {
                 self.attacker_state.cuts.push((between.clone(), self.now + duration.0))
             }
-            Attack::VoteTwice(name) => _ = self.attacker_state.impersonated.insert(self.lane(name)),
+            Attack::VoteTwice(name) => {
+                _ = self.attacker_state.impersonated.insert(self.lane_by_name(name))
+            }
             Attack::Erase { of: victim, entry } => {
-                let lane = self.lane(victim);
+                let lane = self.lane_by_name(victim);
                 let description = text!(
                     "erases entry {entry} of the log of {victim}",
                     "删除 {victim} 日志的第 {entry} 条"
@@ -120,7 +125,7 @@ impl Sim<'_> {
                     AttackOutcome::MissingInput
                 };
                 if outcome == AttackOutcome::Succeeded {
-                    self.mark(self.attacker_lane(), Severity::Fault, description.clone());
+                    self.record_mark(self.attacker_lane(), Severity::Fault, description.clone());
                 }
                 self.record_step(description, outcome);
             }
@@ -129,10 +134,10 @@ impl Sim<'_> {
 
     /// Lets the attacker observe a packet sent by the cluster. Returns whether the attacker
     /// intercepts it.
-    /*>>try_intercept*/ pub fn tap(&mut self, packet: &Packet) -> bool {
+    pub fn try_intercept(&mut self, packet: &Packet) -> bool {
         let ends = [packet.from, packet.to];
         let is_handshake = self.decrypt(packet).is_some_and(|body| body.is_handshake());
-        if self.can(Power::Read, ends) {
+        if self.has_capability(Capability::Read, ends) {
             self.attacker_state.read_count += 1;
             self.learn(packet.term.clone());
             if !is_handshake {
@@ -144,14 +149,16 @@ impl Sim<'_> {
             .cuts
             .iter()
             .any(|(between, until)| self.now < *until && self.matches_link(between, ends));
-        let is_intercepted =
-            self.can(Power::Drop, ends) && (is_cut || self.substitute(packet).is_some());
+        let is_intercepted = self.has_capability(Capability::Drop, ends)
+            && (is_cut || self.replacement_for(packet).is_some());
         if !is_intercepted
             && !is_handshake
             && self.attacker_state.intercepts.remove(&packet.from).is_some()
         {
-            let client = self.name(packet.from);
-            let outcome = if self.can(Power::Read, ends) && self.can(Power::Drop, ends) {
+            let client = self.participant_name(packet.from);
+            let outcome = if self.has_capability(Capability::Read, ends)
+                && self.has_capability(Capability::Drop, ends)
+            {
                 AttackOutcome::MissingInput
             } else {
                 AttackOutcome::NotCapable
@@ -171,7 +178,7 @@ impl Sim<'_> {
         if let Origin::AttackStep(attack_step) = packet.origin {
             self.learn(packet.term.clone());
             self.send_forgery(attack_step);
-        } else if let Some((ends, body)) = self.substitute(packet) {
+        } else if let Some((ends, body)) = self.replacement_for(packet) {
             self.attacker_state.intercepts.remove(&packet.from);
             self.forge(ends, body);
         }
@@ -190,14 +197,15 @@ impl Sim<'_> {
             *outcome = AttackOutcome::Refused(refusal);
             return true;
         };
-        let key = Key::Ephemeral(self.events.next_number());
+        let key = Key::Ephemeral(self.events.next_sequence_number());
         self.learn(Term::PrivateKey(key));
-        let term = self.best_envelope(ends, Body::Hello.content_with([Term::PublicKey(key)]));
+        let term =
+            self.best_envelope(ends, MessageBody::Hello.into_content_with([Term::PublicKey(key)]));
         self.inject(Packet {
             from: ends[0],
             to: ends[1],
             term,
-            label: Body::Hello.label(),
+            label: MessageBody::Hello.label(),
             origin: Origin::AttackStep(attack_step),
         });
         false
@@ -205,23 +213,23 @@ impl Sim<'_> {
 
     /// Returns the sender, receiver and body of the forgery that should replace `packet`, if the
     /// attacker can read it and wants to replace it.
-    /*>>replacement_for*/ fn substitute(&self, packet: &Packet) -> Option<([usize; 2], Body)> {
+    fn replacement_for(&self, packet: &Packet) -> Option<([usize; 2], MessageBody)> {
         let from = packet.from;
         let to = packet.to;
-        match self.decrypt(packet).filter(|_| self.can(Power::Read, [from, to]))? {
-            Body::Command(command) => Some((
+        match self.decrypt(packet).filter(|_| self.has_capability(Capability::Read, [from, to]))? {
+            MessageBody::Command(command) => Some((
                 [from, to],
-                Body::Command(Command {
+                MessageBody::Command(Command {
                     action: self.attacker_state.intercepts.get(&from)?.clone(),
                     ..command
                 }),
             )),
-            Body::Raft(raft::Message::RequestVote { term, .. })
+            MessageBody::Raft(raft::Message::RequestVote { term, .. })
                 if self.attacker_state.impersonated.contains(&to) =>
             {
                 Some((
                     [to, from],
-                    Body::Raft(raft::Message::RequestVoteReply {
+                    MessageBody::Raft(raft::Message::RequestVoteReply {
                         term,
                         granted: true,
                         pre_vote: false,
@@ -232,18 +240,18 @@ impl Sim<'_> {
         }
     }
 
-    fn decrypt(&self, packet: &Packet) -> Option<Body> {
+    fn decrypt(&self, packet: &Packet) -> Option<MessageBody> {
         let message = match &packet.term {
             Term::Encrypted(key, plaintext) if self.attacker_state.knowledge.can_derive(key) => {
                 plaintext.items().pop()?
             }
             term => term,
         };
-        Body::from_content(&SignedMessage::from_term(message)?.content).cloned()
+        MessageBody::from_content(&SignedMessage::from_term(message)?.content).cloned()
     }
 
     fn replay(&mut self, from: usize) {
-        let name = self.name(from);
+        let name = self.participant_name(from);
         let Some(packet) = self.attacker_state.recorded.get(&from).cloned() else {
             self.record_step(
                 text!("replays a message of {name}", "重放 {name} 的消息"),
@@ -252,29 +260,29 @@ impl Sim<'_> {
             return;
         };
         let label = &packet.label;
-        let outcome = if self.can(Power::Replay, [from, packet.to]) {
-            AttackOutcome::Open
+        let outcome = if self.has_capability(Capability::Replay, [from, packet.to]) {
+            AttackOutcome::Pending
         } else {
             AttackOutcome::NotCapable
         };
         let attack_step =
             self.record_step(text!("replays {label} of {name}", "重放 {name} 的 {label}"), outcome);
-        if outcome == AttackOutcome::Open {
+        if outcome == AttackOutcome::Pending {
             self.inject(Packet { origin: Origin::AttackStep(attack_step), ..packet });
         }
     }
 
-    fn forge(&mut self, ends: [usize; 2], body: Body) {
-        let name = self.name(ends[0]);
+    fn forge(&mut self, ends: [usize; 2], body: MessageBody) {
+        let name = self.participant_name(ends[0]);
         let label = body.label();
-        let outcome = if self.can(Power::Forge, ends) {
-            AttackOutcome::Open
+        let outcome = if self.has_capability(Capability::Forge, ends) {
+            AttackOutcome::Pending
         } else {
             AttackOutcome::NotCapable
         };
         let attack_step =
             self.record_step(text!("sends {label} as {name}", "冒充 {name} 发送 {label}"), outcome);
-        if outcome == AttackOutcome::Open {
+        if outcome == AttackOutcome::Pending {
             self.attacker_state.attack_steps[attack_step].forgery = Some((ends, body));
             self.send_forgery(attack_step);
         }
@@ -287,12 +295,13 @@ impl Sim<'_> {
             return;
         };
         let label = body.label();
-        let mut term = self.best_envelope([from, to], body.content());
+        let mut term = self.best_envelope([from, to], body.into_content());
         let mut sessions = self.endpoints[to].sessions.iter();
         if let Some(session) = sessions.find(|session| {
             session.peer == from && self.attacker_state.knowledge.can_derive(&session.key)
         }) {
-            term = encrypt_record(session.key.clone(), from, self.events.next_number(), term);
+            term =
+                encrypt_record(session.key.clone(), from, self.events.next_sequence_number(), term);
         }
         self.inject(Packet { from, to, term, label, origin: Origin::AttackStep(attack_step) });
     }
@@ -301,7 +310,7 @@ impl Sim<'_> {
     /// is known.
     fn best_envelope(&mut self, [from, to]: [usize; 2], content: Term) -> Term {
         if self.is_captured(from) {
-            self.take_key(from);
+            self.learn_private_key(from);
         }
         let knowledge = &self.attacker_state.knowledge;
         let credentials =
@@ -313,8 +322,9 @@ impl Sim<'_> {
             best.as_ref().map_or(Key::Identity { lane: from, generation: 0 }, Credential::key);
         let signature = Some(SignedMessage::signature(key, to, &content))
             .filter(|signature| knowledge.can_derive(signature));
-        let credential = best.map_or(Term::Nothing, Credential::term);
-        SignedMessage { content, credential, signature: signature.unwrap_or(Term::Nothing) }.term()
+        let credential = best.map_or(Term::Nothing, Credential::into_term);
+        SignedMessage { content, credential, signature: signature.unwrap_or(Term::Nothing) }
+            .into_term()
     }
 
     /// Transmits a packet for the attacker. All of its packets pass through here, which asserts
@@ -327,7 +337,7 @@ impl Sim<'_> {
         self.attacker_state
             .sent_terms
             .push((self.attacker_state.seen_terms.len(), packet.term.clone()));
-        let label = format!("{} ({})", packet.label, self.name(packet.from));
+        let label = format!("{} ({})", packet.label, self.participant_name(packet.from));
         self.transmit([self.attacker_lane(), packet.to], Packet { label, ..packet });
     }
 
@@ -336,11 +346,11 @@ impl Sim<'_> {
         self.attacker_state.attack_steps.len() - 1
     }
 
-    /*>>learn_private_key*/ fn take_key(&mut self, lane: usize) {
+    fn learn_private_key(&mut self, lane: usize) {
         let credential = self.credential(lane);
         self.learn(Term::PrivateKey(credential.key()));
         if lane >= self.threat.clients.len() {
-            self.learn(credential.term());
+            self.learn(credential.into_term());
         }
     }
 
@@ -348,10 +358,10 @@ impl Sim<'_> {
         self.attacker_state.seen_terms.push(term.clone());
         for term in self.attacker_state.knowledge.learn(term).to_vec() {
             match term {
-                Term::Nonce(Nonce::Input { client, .. }) => self.on_input_known(client),
+                Term::Nonce(Nonce::Input { client, .. }) => self.on_secret_input_leaked(client),
                 Term::Nonce(Nonce::Token { client, .. }) => {
-                    let client = self.name(client);
-                    self.mark(
+                    let client = self.participant_name(client);
+                    self.record_mark(
                         self.attacker_lane(),
                         Severity::Fault,
                         text!("has the token of {client}", "得到 {client} 的令牌"),
@@ -362,7 +372,7 @@ impl Sim<'_> {
         }
     }
 
-    /*>>has_capability*/ fn can(&self, power: Power, ends: [usize; 2]) -> bool {
+    fn has_capability(&self, power: Capability, ends: [usize; 2]) -> bool {
         let attacker = &self.threat.attacker;
         let is_neighbour =
             |lane: usize| attacker.neighbour_of.contains(&self.recording.lanes[lane]);
@@ -372,12 +382,13 @@ impl Sim<'_> {
             .any(|link| link.can.contains(&power) && self.matches_link(&link.between, ends))
             || ends
                 .into_iter()
-                .any(|end| self.is_captured(end) || power == Power::Read && is_neighbour(end))
+                .any(|end| self.is_captured(end) || power == Capability::Read && is_neighbour(end))
     }
 
     fn matches_link(&self, [first, second]: &[String; 2], [from, to]: [usize; 2]) -> bool {
-        let matches_name =
-            |name: &String, lane: usize| name == ALL || *name == self.recording.lanes[lane];
+        let matches_name = |name: &String, lane: usize| {
+            name == WILDCARD_NAME || *name == self.recording.lanes[lane]
+        };
         matches_name(first, from) && matches_name(second, to)
             || matches_name(first, to) && matches_name(second, from)
     }

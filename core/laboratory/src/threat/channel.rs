@@ -6,7 +6,7 @@
 //! session. Encryption alone does not prove who is at the other end: certificates and tokens do.
 
 use super::Defence;
-use super::envelope::{Body, Credential, Refusal, SignedMessage};
+use super::envelope::{Credential, MessageBody, Refusal, SignedMessage};
 use super::sim::{Origin, Packet, Sim};
 use super::term::{Key, Nonce, Term};
 use std::collections::{BTreeMap, BTreeSet};
@@ -27,7 +27,7 @@ pub(super) struct Session {
     pub key: Term,
     /// Whether the peer is known to have the key.
     is_confirmed: bool,
-    /*>>received_record_numbers*/ received: BTreeSet<u64>,
+    received_record_numbers: BTreeSet<u64>,
 }
 
 /// A handshake that waits for its answer.
@@ -35,7 +35,7 @@ struct PendingHandshake {
     key: Key,
     hello_sent: Option<u64>,
     /// The messages that wait for the handshake, each with the time at which it was queued.
-    held: Vec<(u64, Body, Origin)>,
+    held: Vec<(u64, MessageBody, Origin)>,
 }
 
 /// The overhead of the handshakes between honest participants.
@@ -52,25 +52,25 @@ pub(super) fn encrypt_record(key: Term, from: usize, number: u64, message: Term)
 }
 
 impl Sim<'_> {
-    pub fn send(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
+    pub fn send(&mut self, from: usize, to: usize, body: MessageBody, origin: Origin) {
         let mut sessions = self.endpoints[from].sessions.iter();
         let key = sessions
             .find(|session| session.peer == to && session.is_confirmed)
             .map(|session| session.key.clone());
         if key.is_none() && self.threat.has_defence(Defence::Encryption) {
-            return self.hold(from, to, body, origin);
+            return self.queue_until_handshake(from, to, body, origin);
         }
         let label = body.label();
-        let mut term = self.envelope(from, to, body.content());
+        let mut term = self.wrap_in_envelope(from, to, body.into_content());
         if let Some(key) = key {
-            term = encrypt_record(key, from, self.events.next_number(), term);
+            term = encrypt_record(key, from, self.events.next_sequence_number(), term);
         }
         self.transmit([from, to], Packet { from, to, term, label, origin });
     }
 
-    /*>>queue_until_handshake*/ fn hold(&mut self, from: usize, to: usize, body: Body, origin: Origin) {
+    fn queue_until_handshake(&mut self, from: usize, to: usize, body: MessageBody, origin: Origin) {
         let now = self.now;
-        let key = Key::Ephemeral(self.events.next_number());
+        let key = Key::Ephemeral(self.events.next_sequence_number());
         let handshake = self.endpoints[from]
             .pending_handshakes
             .entry(to)
@@ -79,24 +79,34 @@ impl Sim<'_> {
         if handshake.hello_sent.is_none_or(|sent| now >= sent + HELLO_RETRY) {
             handshake.hello_sent = Some(now);
             let key = handshake.key;
-            self.leak(from, Term::PrivateKey(key));
-            let term = self.envelope(from, to, Body::Hello.content_with([Term::PublicKey(key)]));
+            self.leak_if_captured(from, Term::PrivateKey(key));
+            let term = self.wrap_in_envelope(
+                from,
+                to,
+                MessageBody::Hello.into_content_with([Term::PublicKey(key)]),
+            );
             self.transmit(
                 [from, to],
-                Packet { from, to, term, label: Body::Hello.label(), origin: Origin::Honest },
+                Packet {
+                    from,
+                    to,
+                    term,
+                    label: MessageBody::Hello.label(),
+                    origin: Origin::Honest,
+                },
             );
         }
     }
 
     /// Wraps `content` with the credential and signature that the enabled defences require of its
     /// sender.
-    /*>>wrap_in_envelope*/ fn envelope(&mut self, from: usize, to: usize, content: Term) -> Term {
+    fn wrap_in_envelope(&mut self, from: usize, to: usize, content: Term) -> Term {
         let has = |defence| self.threat.has_defence(defence);
-        let (attaches_credential, signs) = match Body::from_content(&content) {
+        let (attaches_credential, signs) = match MessageBody::from_content(&content) {
             _ if from >= self.threat.clients.len() => {
                 (has(Defence::Certificates), has(Defence::Certificates))
             }
-            Some(Body::Command(_)) => (has(Defence::Tokens), has(Defence::Signatures)),
+            Some(MessageBody::Command(_)) => (has(Defence::Tokens), has(Defence::Signatures)),
             // A client's `Hello` is not encrypted, and must not show the token.
             _ => (false, false),
         };
@@ -108,10 +118,10 @@ impl Sim<'_> {
         };
         SignedMessage {
             content,
-            credential: if attaches_credential { credential.term() } else { Term::Nothing },
+            credential: if attaches_credential { credential.into_term() } else { Term::Nothing },
             signature,
         }
-        .term()
+        .into_term()
     }
 
     /// Returns a client's current token or a node's current certificate. Both are renewed after two
@@ -148,12 +158,12 @@ impl Sim<'_> {
             Origin::AttackStep(attack_step) => self.on_attack_refused(attack_step, refusal),
             _ => {
                 self.refusals.insert((lane, refusal))
-                    || matches!(refusal, Refusal::Role | Refusal::Quota)
+                    || matches!(refusal, Refusal::InsufficientRole | Refusal::QuotaExceeded)
             }
         };
         if should_report {
             let Text { en, zh } = refusal.text();
-            self.mark(
+            self.record_mark(
                 lane,
                 Severity::Fault,
                 Text { en: format!("refuses: {en}"), zh: format!("拒绝：{zh}") },
@@ -163,9 +173,9 @@ impl Sim<'_> {
 
     fn receive(&mut self, packet: &Packet) -> Result<(), Refusal> {
         let message = self
-            .open(packet)
+            .decrypt_record(packet)
             .and_then(|term| SignedMessage::from_term(&term).ok_or(Refusal::Unreadable))?;
-        let body = Body::from_content(&message.content).ok_or(Refusal::Unreadable)?;
+        let body = MessageBody::from_content(&message.content).ok_or(Refusal::Unreadable)?;
         if self.threat.has_defence(Defence::Encryption)
             && !body.is_handshake()
             && !matches!(packet.term, Term::Encrypted(..))
@@ -174,17 +184,17 @@ impl Sim<'_> {
         }
         self.authenticate(packet, &message, body)?;
         // The content lists the body first, and then the attached key.
-match (body, message.content.items().get(1)) {
-            (Body::Hello, Some(key)) => self.on_hello(packet, key),
-            (Body::Welcome, Some(Term::Encrypted(public_key, key))) => {
+        match (body, message.content.items().get(1)) {
+            (MessageBody::Hello, Some(key)) => self.on_hello(packet, key),
+            (MessageBody::Welcome, Some(Term::Encrypted(public_key, key))) => {
                 self.on_welcome(packet, public_key, key)
             }
-            _ => return self.on_body(packet, body),
+            _ => return self.on_authenticated_message(packet, body),
         }
         Ok(())
     }
 
-    /*>>decrypt_record*/ fn open(&mut self, packet: &Packet) -> Result<Term, Refusal> {
+    fn decrypt_record(&mut self, packet: &Packet) -> Result<Term, Refusal> {
         let Term::Encrypted(key, plaintext) = &packet.term else { return Ok(packet.term.clone()) };
         let mut sessions = self.endpoints[packet.to].sessions.iter_mut();
         let session = sessions.find(|session| session.peer == packet.from && session.key == **key);
@@ -194,7 +204,7 @@ match (body, message.content.items().get(1)) {
             {
                 session.is_confirmed = true;
                 session
-                    .received
+                    .received_record_numbers
                     .insert(number)
                     .then(|| message.clone())
                     .ok_or(Refusal::ReplayedRecord)
@@ -207,7 +217,7 @@ match (body, message.content.items().get(1)) {
         &self,
         &Packet { from, to, .. }: &Packet,
         message: &SignedMessage,
-        body: &Body,
+        body: &MessageBody,
     ) -> Result<(), Refusal> {
         let require_credential = |missing, expired| {
             let credential = Credential::from_term(&message.credential, from).ok_or(missing)?;
@@ -221,12 +231,14 @@ match (body, message.content.items().get(1)) {
             }
         };
         if from >= self.threat.clients.len() && self.threat.has_defence(Defence::Certificates) {
-            require_signature(require_credential(Refusal::NoCertificate, Refusal::CertificateExpired)?.key())?;
+            require_signature(
+                require_credential(Refusal::NoCertificate, Refusal::CertificateExpired)?.key(),
+            )?;
         }
-        if matches!(body, Body::Command(_)) && self.threat.has_defence(Defence::Tokens) {
+        if matches!(body, MessageBody::Command(_)) && self.threat.has_defence(Defence::Tokens) {
             require_credential(Refusal::NoToken, Refusal::TokenExpired)?;
         }
-        if matches!(body, Body::Command(_)) && self.threat.has_defence(Defence::Signatures) {
+        if matches!(body, MessageBody::Command(_)) && self.threat.has_defence(Defence::Signatures) {
             require_signature(Key::Identity { lane: from, generation: 0 })?;
         }
         Ok(())
@@ -239,25 +251,28 @@ match (body, message.content.items().get(1)) {
         &Packet { from: peer, to: lane, origin, .. }: &Packet,
         public_key: &Term,
     ) {
-        let key =
-            Term::Nonce(Nonce::Session { ends: [peer, lane], number: self.events.next_number() });
-        self.leak(lane, key.clone());
-        let term = self.envelope(
+        let key = Term::Nonce(Nonce::Session {
+            ends: [peer, lane],
+            number: self.events.next_sequence_number(),
+        });
+        self.leak_if_captured(lane, key.clone());
+        let term = self.wrap_in_envelope(
             lane,
             peer,
-            Body::Welcome.content_with([Term::encrypted(public_key.clone(), key.clone())]),
+            MessageBody::Welcome
+                .into_content_with([Term::encrypted(public_key.clone(), key.clone())]),
         );
         self.endpoints[lane].sessions.push(Session {
             peer,
             key,
             is_confirmed: false,
-            received: BTreeSet::new(),
+            received_record_numbers: BTreeSet::new(),
         });
         let reply_to =
             if matches!(origin, Origin::AttackStep(_)) { self.attacker_lane() } else { peer };
         self.transmit(
             [lane, reply_to],
-            Packet { from: lane, to: peer, term, label: Body::Welcome.label(), origin },
+            Packet { from: lane, to: peer, term, label: MessageBody::Welcome.label(), origin },
         );
     }
 
@@ -281,7 +296,7 @@ match (body, message.content.items().get(1)) {
             peer,
             key: key.clone(),
             is_confirmed: true,
-            received: BTreeSet::new(),
+            received_record_numbers: BTreeSet::new(),
         });
         self.handshake_cost.handshakes += 1;
         for (since, body, origin) in held {

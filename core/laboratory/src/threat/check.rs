@@ -1,12 +1,12 @@
 //! Validation of an attack scenario, and the bounds that keep a run short. A lane is the index of a
 //! client or node.
 
-use super::script::ALL;
-use super::{Action, Attack, Threat};
+use super::script::WILDCARD_NAME;
+use super::{Action, Attack, ThreatScenario};
 use std::fmt::Display;
 use std::ops::{Range, RangeInclusive};
 use switchyard_base::clock::Duration;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::Problem;
 
 const STEPS_MAX: usize = 32;
@@ -15,9 +15,9 @@ const NAME_CHARS_MAX: usize = 12;
 const MILLISECOND: Duration = Duration::from_millis(1);
 const DURATION_RANGE: RangeInclusive<Duration> = MILLISECOND..=Duration::from_secs(3600);
 
-/*>>CheckResult*/ type Checked = Result<(), Problem>;
+type CheckResult = Result<(), Problem>;
 
-impl Threat {
+impl ThreatScenario {
     /// Checks that the fields are consistent and within their bounds.
     ///
     /// # Errors
@@ -54,16 +54,16 @@ impl Threat {
         self.check_attacker()
     }
 
-    fn check_clients(&self) -> Checked {
+    fn check_clients(&self) -> CheckResult {
         check_range("clients", self.clients.len(), 0..=4)?;
-        let names = self.names();
+        let names = self.participant_names();
         for (index, name) in names[self.client_lanes()].iter().enumerate() {
             let path = format!("clients.{index}.name");
             let is_word = (1..=NAME_CHARS_MAX).contains(&name.chars().count())
                 && name.chars().all(char::is_alphanumeric);
             require(&path, is_word, format!("expected 1 to {NAME_CHARS_MAX} letters or digits"))?;
-            let is_taken =
-                names[index + 1..].contains(name) || [ALL, "attacker"].contains(&name.as_str());
+            let is_taken = names[index + 1..].contains(name)
+                || [WILDCARD_NAME, "attacker"].contains(&name.as_str());
             require(
                 &path,
                 !is_taken,
@@ -73,7 +73,7 @@ impl Threat {
         Ok(())
     }
 
-    fn check_attacker(&self) -> Checked {
+    fn check_attacker(&self) -> CheckResult {
         let attacker = &self.attacker;
         check_range("attacker.links", attacker.links.len(), 0..=LIST_MAX)?;
         for (index, link) in attacker.links.iter().enumerate() {
@@ -108,7 +108,7 @@ impl Threat {
         Ok(())
     }
 
-    fn check_attack(&self, path: &str, attack: &Attack) -> Checked {
+    fn check_attack(&self, path: &str, attack: &Attack) -> CheckResult {
         match attack {
             Attack::Replay(name) => self.check_name(&format!("{path}.replay"), name, self.lanes()),
             Attack::Forge { of: victim, command } => {
@@ -134,7 +134,7 @@ impl Threat {
         }
     }
 
-    fn check_forgery(&self, path: &str, client: &str, command: &Action) -> Checked {
+    fn check_forgery(&self, path: &str, client: &str, command: &Action) -> CheckResult {
         self.check_name(&format!("{path}.of"), client, self.client_lanes())?;
         let path = format!("{path}.command");
         require(&path, command.is_command(), "expected submit, cancel, drain or policy")?;
@@ -143,7 +143,7 @@ impl Threat {
         self.check_action(&path, command)
     }
 
-    fn check_action(&self, path: &str, action: &Action) -> Checked {
+    fn check_action(&self, path: &str, action: &Action) -> CheckResult {
         match action {
             Action::Submit { work, .. } => {
                 check_range(&format!("{path}.submit.work"), *work, DURATION_RANGE)
@@ -155,15 +155,15 @@ impl Threat {
         }
     }
 
-    fn check_ends(&self, path: &str, ends: &[String; 2]) -> Checked {
-        let mut named = ends.iter().enumerate().filter(|(_, name)| *name != ALL);
+    fn check_ends(&self, path: &str, ends: &[String; 2]) -> CheckResult {
+        let mut named = ends.iter().enumerate().filter(|(_, name)| *name != WILDCARD_NAME);
         named.try_for_each(|(end, name)| {
             self.check_name(&format!("{path}.{end}"), name, self.lanes())
         })
     }
 
-    fn check_name(&self, path: &str, name: &str, lanes: Range<usize>) -> Checked {
-        let names = &self.names()[lanes];
+    fn check_name(&self, path: &str, name: &str, lanes: Range<usize>) -> CheckResult {
+        let names = &self.participant_names()[lanes];
         let expected = match names {
             [] => "a name from `clients`".to_owned(),
             _ => format!("one of {}", names.join(", ")),
@@ -171,7 +171,7 @@ impl Threat {
         require(
             path,
             names.iter().any(|candidate| candidate == name),
-            format!("expected {expected}, not `{}`", short(name)),
+            format!("expected {expected}, not `{}`", truncate_for_message(name)),
         )
     }
 
@@ -184,7 +184,11 @@ impl Threat {
     }
 }
 
-fn check_range<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclusive<T>) -> Checked {
+fn check_range<T: PartialOrd + Display>(
+    path: &str,
+    value: T,
+    range: RangeInclusive<T>,
+) -> CheckResult {
     require(
         path,
         range.contains(&value),
@@ -192,7 +196,7 @@ fn check_range<T: PartialOrd + Display>(path: &str, value: T, range: RangeInclus
     )
 }
 
-fn require(path: &str, holds: bool, message: impl Into<String>) -> Checked {
+fn require(path: &str, holds: bool, message: impl Into<String>) -> CheckResult {
     if holds {
         Ok(())
     } else {

@@ -4,18 +4,18 @@
 //! A crashed node never returns, so nothing is written to a disk.
 
 use super::audit::AuditLog;
-use super::envelope::{Body, Command, Refusal};
+use super::envelope::{Command, MessageBody, Refusal};
 use super::scheduler::{LogEntry, Scheduler};
 use super::sim::{Event, Origin, Packet, SUSPICION_TIMEOUT, Sim};
 use super::{Action, Defence};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::ReplicaId;
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_consensus::raft::{self, Params, Raft};
 use switchyard_consensus::{
-    Boot, Effect, Index, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request,
-    RequestId, Role, Stamp,
+    Effect, Index, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request, RequestId,
+    Role, Stamp, StartupConfig,
 };
 use switchyard_diagram::{Severity, text};
 
@@ -33,13 +33,13 @@ pub(super) struct Node {
 impl Sim<'_> {
     /// Starts the replicas. n1 campaigns at once, so that a short run does not begin with an
     /// election timeout.
-    /*>>start_replicas*/ pub fn boot(&mut self) {
+    pub fn start_replicas(&mut self) {
         let lanes = self.threat.control_lanes();
-        let params = Params { check_quorum: true, ..Params::paper() };
-        let membership = Membership::from_voters(ReplicaSet::first(lanes.len()));
+        let params = Params { check_quorum: true, ..Params::without_extensions() };
+        let membership = Membership::from_voters(ReplicaSet::first_n(lanes.len()));
         for lane in lanes.clone() {
             let mut out = Outbox::without_notes();
-            let boot = Boot {
+            let boot = StartupConfig {
                 id: self.replica_id(lane),
                 params,
                 membership,
@@ -54,7 +54,7 @@ impl Sim<'_> {
                 last_heartbeats: BTreeMap::new(),
             };
             self.nodes.insert(lane, node);
-            self.perform(lane, Origin::Honest, out);
+            self.perform_effects(lane, Origin::Honest, out);
         }
         self.call_handler(lanes.start, Origin::Honest, |raft, out| {
             raft.on_request(Request::Campaign, out)
@@ -79,34 +79,36 @@ impl Sim<'_> {
         self.nodes.get_mut(&lane).expect("the lane is a control node's")
     }
 
-    /*>>on_authenticated_message*/ pub fn on_body(
+    pub fn on_authenticated_message(
         &mut self,
         &Packet { from, to: lane, origin, .. }: &Packet,
-        body: &Body,
+        body: &MessageBody,
     ) -> Result<(), Refusal> {
         let now = self.now;
         let attack_step =
             if let Origin::AttackStep(attack_step) = origin { Some(attack_step) } else { None };
         match body {
-            Body::Command(_) | Body::Heartbeat | Body::Done(_) if !self.is_leader(lane) => {
+            MessageBody::Command(_) | MessageBody::Heartbeat | MessageBody::Done(_)
+                if !self.is_leader(lane) =>
+            {
                 return Err(Refusal::NotLeader);
             }
-            Body::Command(command) => {
+            MessageBody::Command(command) => {
                 // The command is accepted or refused later, when it is applied.
                 self.propose(lane, LogEntry::Command { command: command.clone(), attack_step });
                 return Ok(());
             }
-            Body::Heartbeat => {
+            MessageBody::Heartbeat => {
                 self.node_mut(lane).last_heartbeats.insert(from, now);
                 self.on_heartbeat(lane, from);
                 if self.nodes[&lane].scheduler.suspected.contains(&from) {
                     self.propose(lane, LogEntry::Trust(from));
                 }
             }
-            Body::Done(task) => self.propose(lane, LogEntry::Done(*task)),
-            Body::Assign(task, command) => self.on_assign(lane, *task, command),
-            Body::Stop(task) if self.is_running(lane, *task) => self.stop_task(lane),
-            Body::Raft(message) if self.check_commits_kept(lane, message) => {
+            MessageBody::Done(task) => self.propose(lane, LogEntry::Done(*task)),
+            MessageBody::Assign(task, command) => self.on_assign(lane, *task, command),
+            MessageBody::Stop(task) if self.is_running(lane, *task) => self.stop_task(lane),
+            MessageBody::Raft(message) if self.check_commits_kept(lane, message) => {
                 let from = self.replica_id(from);
                 let reply_origin =
                     if origin == Origin::Background { origin } else { Origin::Honest };
@@ -146,23 +148,26 @@ impl Sim<'_> {
         handler(&mut self.node_mut(lane).raft, &mut out);
         if !was_leader && self.is_leader(lane) {
             self.node_mut(lane).last_heartbeats =
-                self.threat.worker_lanes().map(|worker| (worker, self.now)).gather();
+                self.threat.worker_lanes().map(|worker| (worker, self.now)).collect_ordered();
             self.on_elected(lane);
         } else if was_leader && !self.is_leader(lane) {
-            self.mark(lane, Severity::Fault, text!("steps down", "退位"));
+            self.record_mark(lane, Severity::Fault, text!("steps down", "退位"));
         }
-        self.perform(lane, reply_origin, out);
+        self.perform_effects(lane, reply_origin, out);
     }
 
     fn propose(&mut self, lane: usize, command: LogEntry) {
-        let proposal =
-            Proposal { id: RequestId(self.events.next_number()), stamp: Stamp::default(), command };
+        let proposal = Proposal {
+            id: RequestId(self.events.next_sequence_number()),
+            stamp: Stamp::default(),
+            command,
+        };
         self.call_handler(lane, Origin::Honest, |raft, out| {
             raft.on_request(Request::Propose(proposal), out)
         });
     }
 
-    /*>>perform_effects*/ fn perform(&mut self, lane: usize, reply_origin: Origin, out: Outbox<Replica>) {
+    fn perform_effects(&mut self, lane: usize, reply_origin: Origin, out: Outbox<Replica>) {
         for effect in out.into_effects() {
             match effect {
                 Effect::Send { to, message } => {
@@ -176,7 +181,7 @@ impl Sim<'_> {
                     self.send(
                         lane,
                         self.threat.clients.len() + to.index(),
-                        Body::Raft(message),
+                        MessageBody::Raft(message),
                         origin,
                     );
                 }
@@ -222,8 +227,8 @@ impl Sim<'_> {
                 let is_new = !scheduler.suspected.contains(&worker);
                 scheduler.suspect(worker);
                 if is_first && is_new {
-                    let worker = self.name(worker);
-                    self.mark(
+                    let worker = self.participant_name(worker);
+                    self.record_mark(
                         lane,
                         Severity::Plain,
                         text!("suspects {worker}", "怀疑 {worker} 已失效"),
@@ -237,7 +242,7 @@ impl Sim<'_> {
             self.node_mut(lane).scheduler.assign_next_task(threat)
         {
             if is_first {
-                self.send(lane, worker, Body::Assign(task, command), Origin::Honest);
+                self.send(lane, worker, MessageBody::Assign(task, command), Origin::Honest);
             }
         }
     }
@@ -252,7 +257,7 @@ impl Sim<'_> {
         let threat = self.threat;
         let node = self.node_mut(lane);
         let outcome = node.scheduler.authorize(threat, command).map(|()| {
-            node.audit_log.append(Body::Command(command.clone()).content_with([]));
+            node.audit_log.append(MessageBody::Command(command.clone()).into_content_with([]));
             node.scheduler.execute(threat, command)
         });
         match outcome {
@@ -272,7 +277,7 @@ impl Sim<'_> {
                         .settled_commands
                         .extend(self.nodes[&lane].scheduler.task(task).cloned());
                     worker_to_stop.into_iter().for_each(|worker| {
-                        self.send(lane, worker, Body::Stop(task), Origin::Honest)
+                        self.send(lane, worker, MessageBody::Stop(task), Origin::Honest)
                     });
                 }
             }

@@ -1,7 +1,7 @@
 //! The protocol's messages as symbolic terms, and the reasons for which a receiver refuses one.
 //!
 //! A [`SignedMessage`] is a list of its content, a credential and a signature; the last two may be
-//! empty. The content is a [`Body`] followed by any attached keys and secrets.
+//! empty. The content is a [`MessageBody`] followed by any attached keys and secrets.
 
 use super::Action;
 use super::control::RaftMessage;
@@ -12,7 +12,7 @@ use switchyard_consensus::{Payload, raft};
 use switchyard_diagram::{Text, text};
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-/*>>MessageBody*/ pub(super) enum Body {
+pub(super) enum MessageBody {
     /// Opens a handshake. An ephemeral public key is attached.
     Hello,
     /// Completes a handshake. The session key is attached, encrypted for the ephemeral key.
@@ -60,34 +60,34 @@ pub(super) enum Refusal {
     TokenExpired,
     NoSignature,
     ReplayedSerial,
-    /*>>InsufficientRole*/ Role,
-    /*>>QuotaExceeded*/ Quota,
+    InsufficientRole,
+    QuotaExceeded,
     NotLeader,
 }
 
-impl Body {
+impl MessageBody {
     /// Converts the body to a content term, attaching the confidential inputs of the tasks that it
     /// mentions.
-    /*>>into_content*/ pub fn content(self) -> Term {
+    pub fn into_content(self) -> Term {
         let inputs: Vec<_> = match &self {
             Self::Command(command) | Self::Assign(_, command) => {
-                command.input().into_iter().collect()
+                command.secret_input().into_iter().collect()
             }
             Self::Raft(raft::Message::AppendEntries { entries, .. }) => entries
                 .iter()
                 .filter_map(|entry| match &entry.payload {
                     Payload::Command { command: LogEntry::Command { command, .. }, .. } => {
-                        command.input()
+                        command.secret_input()
                     }
                     _ => None,
                 })
                 .collect(),
             _ => Vec::new(),
         };
-        self.content_with(inputs)
+        self.into_content_with(inputs)
     }
 
-    /*>>into_content_with*/ pub fn content_with(
+    pub fn into_content_with(
         self,
         attachments: impl IntoIterator<Item = Term, IntoIter: DoubleEndedIterator>,
     ) -> Term {
@@ -119,7 +119,7 @@ impl Body {
 }
 
 impl Command {
-    /*>>secret_input*/ fn input(&self) -> Option<Term> {
+    fn secret_input(&self) -> Option<Term> {
         let input = Term::Nonce(Nonce::Input { client: self.client, serial: self.serial });
         matches!(self.action, Action::Submit { secret: true, .. }).then_some(input)
     }
@@ -132,7 +132,7 @@ impl SignedMessage {
         Term::signed(key, Term::pair(Term::Name(to), content.clone()))
     }
 
-    /*>>into_term*/ pub fn term(self) -> Term {
+    pub fn into_term(self) -> Term {
         Term::list([self.content, self.credential, self.signature])
     }
 
@@ -147,7 +147,7 @@ impl SignedMessage {
 }
 
 impl Credential {
-    /*>>into_term*/ pub fn term(self) -> Term {
+    pub fn into_term(self) -> Term {
         Term::signed(
             Key::Authority,
             Term::list([Term::Name(self.lane), self.subject, Term::Number(self.expiry)]),
@@ -185,8 +185,8 @@ impl Refusal {
             Self::TokenExpired => text!("token expired", "令牌已过期"),
             Self::NoSignature => text!("no valid signature", "没有有效签名"),
             Self::ReplayedSerial => text!("sequence number used before", "序号已用过"),
-            Self::Role => text!("beyond the role", "超出角色权限"),
-            Self::Quota => text!("over the quota", "超出配额"),
+            Self::InsufficientRole => text!("beyond the role", "超出角色权限"),
+            Self::QuotaExceeded => text!("over the quota", "超出配额"),
             Self::NotLeader => text!("not the leader", "不是领导者"),
         }
     }

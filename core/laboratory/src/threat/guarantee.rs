@@ -15,7 +15,7 @@ pub(super) enum Guarantee {
     ElectionSafety,
     LeaderCompleteness,
     TamperEvidence,
-    /*>>FailureDetection*/ Detection,
+    FailureDetection,
     Availability,
     Authenticity,
     Confidentiality,
@@ -43,7 +43,7 @@ impl Guarantee {
             Self::ElectionSafety => "election_safety",
             Self::LeaderCompleteness => "leader_completeness",
             Self::TamperEvidence => "tamper_evidence",
-            Self::Detection => "detection",
+            Self::FailureDetection => "detection",
             Self::Availability => "availability",
             Self::Authenticity => "authenticity",
             Self::Confidentiality => "confidentiality",
@@ -51,14 +51,14 @@ impl Guarantee {
     }
 
     /// Returns the property as a clause for use within a sentence.
-    /*>>description*/ pub fn claim(self) -> Text {
+    pub fn description(self) -> Text {
         match self {
             Self::ElectionSafety => text!("a term has one leader", "每个任期只有一个领导者"),
             Self::LeaderCompleteness => text!("committed entries stay", "已提交的条目不会丢失"),
             Self::TamperEvidence => {
                 text!("an edit of the audit log is noticed", "审计日志被改动会被发现")
             }
-            Self::Detection => text!("a dead worker is suspected", "失效的工作节点会被察觉"),
+            Self::FailureDetection => text!("a dead worker is suspected", "失效的工作节点会被察觉"),
             Self::Availability => text!("submitted tasks start in time", "提交的任务按时开始"),
             Self::Authenticity => text!(
                 "only the clients' own commands take effect, once each",
@@ -76,14 +76,14 @@ impl Sim<'_> {
         let term = self.nodes[&lane].raft.term();
         let Some(other) = self.checker.leaders.insert(term, lane).filter(|other| *other != lane)
         else {
-            return self.mark(
+            return self.record_mark(
                 lane,
                 Severity::Good,
                 text!("leads in term {term}", "成为任期 {term} 的领导者"),
             );
         };
-        let first = self.name(other.min(lane));
-        let second = self.name(other.max(lane));
+        let first = self.participant_name(other.min(lane));
+        let second = self.participant_name(other.max(lane));
         let sentence = text!(
             "{first} and {second} both lead in term {term}.",
             "{first} 和 {second} 都是任期 {term} 的领导者。"
@@ -97,7 +97,8 @@ impl Sim<'_> {
         self.end = self.now;
     }
 
-    /// Returns false, and ends the run, if `message` shows that a leader of the node's term or a later one lacks an entry that the node knows to be committed.
+    /// Returns false, and ends the run, if `message` shows that a leader of the node's term or a
+    /// later one lacks an entry that the node knows to be committed.
     pub fn check_commits_kept(&mut self, lane: usize, message: &RaftMessage) -> bool {
         let raft::Message::AppendEntries { term, prev_log_index, prev_log_term, entries, .. } =
             message
@@ -129,7 +130,7 @@ impl Sim<'_> {
     }
 
     pub fn on_executed(&mut self, lane: usize, command: &Command) {
-        let client = self.name(command.client);
+        let client = self.participant_name(command.client);
         let label = command.action.label();
         if !self.checker.issued_commands.contains(command) {
             let sentence = text!(
@@ -157,8 +158,8 @@ impl Sim<'_> {
         self.checker.executed.push(command.clone());
     }
 
-    /*>>on_secret_input_leaked*/ pub fn on_input_known(&mut self, client: usize) {
-        let client = self.name(client);
+    pub fn on_secret_input_leaked(&mut self, client: usize) {
+        let client = self.participant_name(client);
         let sentence = text!(
             "The attacker knows the secret input of a task of {client}.",
             "攻击者得知了 {client} 的任务的机密输入。"
@@ -171,11 +172,11 @@ impl Sim<'_> {
         );
     }
 
-    /*>>on_start_deadline*/ pub fn on_start_due(&mut self, command: &Command) {
+    pub fn on_start_deadline(&mut self, command: &Command) {
         if self.checker.settled_commands.contains(command) {
             return;
         }
-        let client = self.name(command.client);
+        let client = self.participant_name(command.client);
         let start_timeout = self.threat.patience;
         let leader = self.leader();
         let Text { en, zh } =
@@ -209,15 +210,15 @@ impl Sim<'_> {
     pub fn on_heartbeat(&mut self, lane: usize, worker: usize) {
         let is_long_dead =
             self.crash_times.get(&worker).is_some_and(|crash| self.now > crash + SUSPICION_TIMEOUT);
-        if is_long_dead && !self.checker.violations.contains_key(&Guarantee::Detection) {
-            let leader = self.name(lane);
-            let worker = self.name(worker);
+        if is_long_dead && !self.checker.violations.contains_key(&Guarantee::FailureDetection) {
+            let leader = self.participant_name(lane);
+            let worker = self.participant_name(worker);
             let sentence = text!(
                 "{worker} is dead, and {leader} believes it is alive.",
                 "{worker} 已经崩溃，{leader} 却以为它还活着。"
             );
             self.record_violation(
-                Guarantee::Detection,
+                Guarantee::FailureDetection,
                 lane,
                 text!("trusts the dead {worker}", "仍信任已崩溃的 {worker}"),
                 sentence,
@@ -225,13 +226,13 @@ impl Sim<'_> {
         }
     }
 
-    /*>>verify_audit_logs*/ pub fn audit(&mut self) {
+    pub fn verify_audit_logs(&mut self) {
         for lane in self.threat.control_lanes() {
             let log = &self.nodes[&lane].audit_log;
-            let node = self.name(lane);
+            let node = self.participant_name(lane);
             if !log.verify() {
                 self.checker.failed_audits.push(lane);
-                self.mark(
+                self.record_mark(
                     lane,
                     Severity::Good,
                     text!("the audit finds the edit", "审计发现日志被改动"),
@@ -252,7 +253,7 @@ impl Sim<'_> {
     }
 
     fn record_violation(&mut self, guarantee: Guarantee, lane: usize, mark: Text, text: Text) {
-        self.mark(lane, Severity::Bad, mark);
+        self.record_mark(lane, Severity::Bad, mark);
         self.checker.violations.entry(guarantee).or_insert(ViolatedProperty {
             promise: guarantee.key(),
             at: self.now as i64,

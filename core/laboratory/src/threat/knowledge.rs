@@ -35,7 +35,7 @@ impl Knowledge {
             }
             if let Some(position) = self.locked.iter().position(|(key, _)| self.can_derive(key)) {
                 let (_, plaintexts) = self.locked.remove(position);
-worklist = plaintexts;
+                worklist = plaintexts;
             }
         }
         &self.terms[before..]
@@ -73,7 +73,7 @@ worklist = plaintexts;
             Term::Pair(first, second) => worklist.extend([second.clone(), first.clone()]),
             Term::Signed(_, content) => worklist.push(content.clone()),
             Term::Encrypted(key, plaintext) => {
-                let key = key.inverse();
+                let key = key.decryption_key();
                 match self.locked.iter_mut().find(|(needed_key, _)| *needed_key == key) {
                     Some((_, plaintexts)) => plaintexts.push(plaintext.clone()),
                     None => self.locked.push((key, vec![plaintext.clone()])),

@@ -5,16 +5,16 @@ use super::attacker::AttackOutcome;
 use super::channel::HandshakeCost;
 use super::sim::Sim;
 use super::term::{Key, Nonce, Term};
-use super::{Defence, Threat};
+use super::{Defence, ThreatScenario};
 use switchyard_base::clock::Duration;
 use switchyard_diagram::{Recording, Text, text};
 use switchyard_scenario::is_default;
 
 /// Runs the scenario, and runs it again with each defence toggled, using the same seed.
-pub(super) fn compare_defences(threat: &Threat, seed: u64) -> Recording {
+pub(super) fn compare_defences(threat: &ThreatScenario, seed: u64) -> Recording {
     let sim = Sim::run(threat, seed);
     let mut facts = vec![sim.knowledge_text()];
-    facts.extend(sim.attack_facts());
+    facts.extend(sim.attack_summary_lines());
     // The most severe violation is the verdict, so only the others are listed.
     facts.extend(sim.checker.violations.values().skip(1).map(|violation| violation.text.clone()));
     let mut cost = sim.handshake_cost;
@@ -25,7 +25,7 @@ pub(super) fn compare_defences(threat: &Threat, seed: u64) -> Recording {
         if defence == Defence::Encryption && toggled.has_defence(defence) {
             cost = other.handshake_cost;
         }
-        match sim.difference(&other, defence) {
+        match sim.describe_difference(&other, defence) {
             Some(fact) => facts.push(fact),
             None => without_effect.push(defence.title()),
         }
@@ -50,7 +50,7 @@ pub(super) fn compare_defences(threat: &Threat, seed: u64) -> Recording {
 
 impl Sim<'_> {
     fn knowledge_text(&self) -> Text {
-        let secrets = tally(
+        let secrets = collapse_duplicates(
             self.attacker_state.knowledge.terms().iter().filter_map(|term| self.secret_label(term)),
         );
         if secrets.is_empty() {
@@ -70,7 +70,7 @@ impl Sim<'_> {
                 (text!("a secret input", "机密输入"), client)
             }
             Term::Nonce(Nonce::Session { ends, .. }) => {
-                let [first, second] = ends.map(|lane| self.name(lane));
+                let [first, second] = ends.map(|lane| self.participant_name(lane));
                 return Some(text!(
                     "a session key for {first} and {second}",
                     "{first} 与 {second} 的会话密钥"
@@ -78,11 +78,11 @@ impl Sim<'_> {
             }
             _ => return None,
         };
-        let owner = self.name(owner);
+        let owner = self.participant_name(owner);
         Some(text!("{en} of {owner}", "{owner} 的{zh}"))
     }
 
-    /*>>attack_summary_lines*/ fn attack_facts(&self) -> Vec<Text> {
+    fn attack_summary_lines(&self) -> Vec<Text> {
         let read = self.attacker_state.read_count;
         let dropped = self.attacker_state.dropped_count;
         let traffic = text!(
@@ -95,14 +95,18 @@ impl Sim<'_> {
                 [": ", "："],
             )
         });
-        let actions =
-            tally(actions).into_iter().map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
-        let audits = self.checker.failed_audits.iter().map(|lane| self.name(*lane)).map(|node| {
-            text!(
-                "The log of {node} does not lead to the auditor's hash.",
-                "{node} 的日志与审计方保存的哈希值不符。"
-            )
-        });
+        let actions = collapse_duplicates(actions)
+            .into_iter()
+            .map(|Text { en, zh }| text!("It {en}.", "它{zh}。"));
+        let audits =
+            self.checker.failed_audits.iter().map(|lane| self.participant_name(*lane)).map(
+                |node| {
+                    text!(
+                        "The log of {node} does not lead to the auditor's hash.",
+                        "{node} 的日志与审计方保存的哈希值不符。"
+                    )
+                },
+            );
         (!is_default(&self.threat.attacker))
             .then_some(traffic)
             .into_iter()
@@ -113,17 +117,17 @@ impl Sim<'_> {
 
     /// Describes the properties that hold in only one of the two runs, or returns `None` if the
     /// runs agree.
-    /*>>describe_difference*/ fn difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
+    fn describe_difference(&self, other: &Sim<'_>, defence: Defence) -> Option<Text> {
         let original_violations = &self.checker.violations;
         let toggled_violations = &other.checker.violations;
         let gained = original_violations
             .keys()
             .filter(|guarantee| !toggled_violations.contains_key(guarantee))
-            .map(|guarantee| guarantee.claim());
+            .map(|guarantee| guarantee.description());
         let lost = toggled_violations
             .keys()
             .filter(|guarantee| !original_violations.contains_key(guarantee))
-            .map(|guarantee| guarantee.claim());
+            .map(|guarantee| guarantee.description());
         let lost =
             lost.map(|Text { en, zh }| text!("it no longer holds that {en}", "“{zh}”不再成立"));
         let changes: Vec<_> = gained.chain(lost).collect();
@@ -142,7 +146,7 @@ impl Sim<'_> {
 
 fn outcome_text(outcome: AttackOutcome) -> Text {
     match outcome {
-        AttackOutcome::Open => text!("nothing comes of it", "没有结果"),
+        AttackOutcome::Pending => text!("nothing comes of it", "没有结果"),
         AttackOutcome::Succeeded => text!("it succeeds", "成功"),
         AttackOutcome::Refused(refusal) => {
             join_texts([text!("it is refused", "被拒绝"), refusal.text()], [", ", "，"])
@@ -154,7 +158,7 @@ fn outcome_text(outcome: AttackOutcome) -> Text {
 
 fn encryption_cost(
     HandshakeCost { handshakes, held_messages, longest_wait }: HandshakeCost,
-    threat: &Threat,
+    threat: &ThreatScenario,
 ) -> Text {
     let wait_ms = longest_wait.div_ceil(1000);
     let Text { en, zh } = if threat.has_defence(Defence::Encryption) {
@@ -170,7 +174,7 @@ fn encryption_cost(
 }
 
 /// Removes duplicate texts, appending a count to each text that occurs more than once.
-/*>>collapse_duplicates*/ fn tally(texts: impl Iterator<Item = Text>) -> Vec<Text> {
+fn collapse_duplicates(texts: impl Iterator<Item = Text>) -> Vec<Text> {
     let mut counted: Vec<(Text, u32)> = Vec::new();
     for text in texts {
         match counted.iter_mut().find(|(existing, _)| *existing == text) {

@@ -1,7 +1,7 @@
 //! The replicated state machine: tasks, workers, and the authorization of commands.
 
 use super::envelope::{Command, Refusal};
-use super::{Action, Defence, Policy, Role, Threat};
+use super::{Action, Defence, Policy, Role, ThreatScenario};
 use std::collections::BTreeSet;
 
 /// The payload of a Raft log entry.
@@ -37,7 +37,7 @@ enum State {
 }
 
 impl Scheduler {
-    pub fn authorize(&mut self, threat: &Threat, command: &Command) -> Result<(), Refusal> {
+    pub fn authorize(&mut self, threat: &ThreatScenario, command: &Command) -> Result<(), Refusal> {
         if threat.has_defence(Defence::Signatures)
             && !self.serials.insert((command.client, command.serial))
         {
@@ -54,7 +54,7 @@ impl Scheduler {
             _ => Role::Admin,
         };
         if threat.has_defence(Defence::Roles) && threat.clients[command.client].role < needed {
-            return Err(Refusal::Role);
+            return Err(Refusal::InsufficientRole);
         }
         let unfinished = self
             .tasks
@@ -65,19 +65,19 @@ impl Scheduler {
             && is_submit
             && unfinished.count() >= threat.quota.into()
         {
-            return Err(Refusal::Quota);
+            return Err(Refusal::QuotaExceeded);
         }
         Ok(())
     }
 
     /// Carries out a command. Returns the worker that has to stop a cancelled task.
-    pub fn execute(&mut self, threat: &Threat, command: &Command) -> Option<usize> {
+    pub fn execute(&mut self, threat: &ThreatScenario, command: &Command) -> Option<usize> {
         match &command.action {
             Action::Submit { .. } => self.tasks.push((command.clone(), State::Waiting)),
             Action::Cancel(task) => return self.end_task(*task),
-            Action::Drain(worker) => {
-                self.drained.extend(threat.names().iter().position(|name| name == worker))
-            }
+            Action::Drain(worker) => self
+                .drained
+                .extend(threat.participant_names().iter().position(|name| name == worker)),
             Action::Policy(policy) => self.policy = *policy,
             Action::Crash | Action::Campaign => {}
         }
@@ -105,7 +105,7 @@ impl Scheduler {
 
     /// Assigns a waiting task to a free worker, and returns the worker, the task's number and its
     /// command.
-    pub fn assign_next_task(&mut self, threat: &Threat) -> Option<(usize, u32, Command)> {
+    pub fn assign_next_task(&mut self, threat: &ThreatScenario) -> Option<(usize, u32, Command)> {
         let is_free =
             |worker| self.tasks.iter().all(|(_, state)| *state != State::RunningOn(worker));
         let worker =
@@ -126,6 +126,6 @@ impl Scheduler {
 
     pub fn task(&self, number: u32) -> Option<&Command> {
         let (command, _) = self.tasks.get((number as usize).checked_sub(1)?)?;
-Some(command)
+        Some(command)
     }
 }

@@ -1,12 +1,12 @@
 //! The script of a scenario: the cluster's events and the attacker's attempts.
 
-use super::{is, is_millis};
+use super::{equals_millis, equals_number};
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::Duration;
 use switchyard_scenario::is_default;
 
 /// The wildcard that matches every client and node at one end of a link.
-/*>>WILDCARD_NAME*/ pub(super) const ALL: &str = "all";
+pub(super) const WILDCARD_NAME: &str = "all";
 
 /// A scripted action of a client or a node.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -79,7 +79,7 @@ pub struct Attacker {
     pub captured: Vec<String>,
     /// The scripted attacks.
     #[serde(skip_serializing_if = "Vec::is_empty")]
-    pub script: Vec<Attempt>,
+    pub script: Vec<ScheduledAttack>,
 }
 
 /// The attacker's capabilities on a link, in both directions.
@@ -89,13 +89,13 @@ pub struct Link {
     /// The link's endpoints, each a name or `all`.
     pub between: [String; 2],
     /// The capabilities.
-    pub can: Vec<Power>,
+    pub can: Vec<Capability>,
 }
 
 /// A capability of the attacker on a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-/*>>Capability*/ pub enum Power {
+pub enum Capability {
     /// See each message.
     Read,
     /// Keep a message from arriving.
@@ -106,21 +106,27 @@ pub struct Link {
     Forge,
 }
 
+/// The older name of [`Capability`].
+pub use self::Capability as Power;
+
 /// A scheduled attack.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-/*>>ScheduledAttack*/ pub struct Attempt {
+pub struct ScheduledAttack {
     /// The time of the first attempt.
     pub at: Duration,
     /// The attack.
     pub tries: Attack,
     /// The number of attempts. Default 1.
-    #[serde(default = "once", skip_serializing_if = "is::<1>")]
+    #[serde(default = "once", skip_serializing_if = "equals_number::<1>")]
     pub times: u8,
     /// The time between repetitions. Default 100 ms.
-    #[serde(default = "period", skip_serializing_if = "is_millis::<100>")]
+    #[serde(default = "period", skip_serializing_if = "equals_millis::<100>")]
     pub every: Duration,
 }
+
+/// The older name of [`ScheduledAttack`].
+pub use self::ScheduledAttack as Attempt;
 
 /// An action of the attacker.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -4,16 +4,16 @@
 use super::attacker::AttackerState;
 use super::channel::{Endpoint, HandshakeCost};
 use super::control::Node;
-use super::envelope::{Body, Command, Refusal};
+use super::envelope::{Command, MessageBody, Refusal};
 use super::guarantee::Checker;
 use super::term::Term;
-use super::{Action, Threat};
-use crate::event_queue::{DEFAULT_RANK, EventQueue};
+use super::{Action, ThreatScenario};
+use crate::event_queue::{DEFAULT_TIE_BREAK_RANK, EventQueue};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{Protocol as _, Request, raft};
-use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
+use switchyard_diagram::{Mark, Message, Recording, Severity, Span, Text, TimeScale, text};
 
 /// The interval of the workers' heartbeats and of the failure detector's checks, in microseconds.
 const HEARTBEAT_INTERVAL: u64 = 100_000;
@@ -23,7 +23,7 @@ pub(super) const SUSPICION_TIMEOUT: u64 = 300_000;
 const EVENTS_MAX: u64 = 10_000;
 
 pub(super) struct Sim<'a> {
-    pub threat: &'a Threat,
+    pub threat: &'a ThreatScenario,
     seed: u64,
     /// The current time. All times in this simulation are in microseconds.
     pub now: u64,
@@ -40,7 +40,8 @@ pub(super) struct Sim<'a> {
     pub attacker_state: AttackerState,
     pub checker: Checker,
     pub handshake_cost: HandshakeCost,
-    /// The pairs of receiver and reason for which an honest message was refused. Repeats are not marked in the diagram, except for refusals by role or quota.
+    /// The pairs of receiver and reason for which an honest message was refused. Repeats are not
+    /// marked in the diagram, except for refusals by role or quota.
     pub refusals: BTreeSet<(usize, Refusal)>,
     pub recording: Recording,
 }
@@ -53,10 +54,11 @@ pub(super) enum Event {
     Timer(raft::Timer),
     Finish(u32),
     /// A submitted task should have started.
-    /*>>StartDeadline*/ StartDue(Command),
+    StartDeadline(Command),
 }
 
-/// A symbolic message in flight. Only `from`, `to` and `term` affect whether the receiver accepts it.
+/// A symbolic message in flight. Only `from`, `to` and `term` affect whether the receiver accepts
+/// it.
 #[derive(Clone)]
 pub(super) struct Packet {
     /// The claimed sender, which may be forged.
@@ -78,8 +80,8 @@ pub(super) enum Origin {
 
 impl<'a> Sim<'a> {
     /// Runs a checked scenario to its end.
-    pub fn run(threat: &'a Threat, seed: u64) -> Self {
-        let mut lanes = threat.names();
+    pub fn run(threat: &'a ThreatScenario, seed: u64) -> Self {
+        let mut lanes = threat.participant_names();
         let endpoints = lanes.iter().map(|_| Endpoint::default()).collect();
         lanes.push("attacker".to_owned());
         let mut sim = Self {
@@ -97,7 +99,7 @@ impl<'a> Sim<'a> {
             checker: Checker::default(),
             handshake_cost: HandshakeCost::default(),
             refusals: BTreeSet::new(),
-            recording: Recording { scale: Scale::Microseconds, lanes, ..Recording::default() },
+            recording: Recording { scale: TimeScale::Microseconds, lanes, ..Recording::default() },
         };
         sim.begin();
         let mut count = 0;
@@ -117,16 +119,16 @@ impl<'a> Sim<'a> {
         }
         sim.now = sim.end;
         sim.running.clone().into_keys().for_each(|worker| sim.stop_task(worker));
-        sim.audit();
+        sim.verify_audit_logs();
         sim
     }
 
     fn begin(&mut self) {
         let threat = self.threat;
         self.init_attacker();
-        self.boot();
+        self.start_replicas();
         for (index, step) in threat.script.iter().enumerate() {
-            self.schedule_after(step.at.0, self.lane(&step.who), Event::Step(index));
+            self.schedule_after(step.at.0, self.lane_by_name(&step.who), Event::Step(index));
         }
         for lane in threat.control_lanes().chain(threat.worker_lanes()) {
             self.schedule_after(HEARTBEAT_INTERVAL, lane, Event::Tick);
@@ -152,7 +154,7 @@ impl<'a> Sim<'a> {
                 if self.nodes.contains_key(&lane) {
                     self.detect_failures(lane)
                 } else {
-                    self.send(lane, self.leader(), Body::Heartbeat, Origin::Background)
+                    self.send(lane, self.leader(), MessageBody::Heartbeat, Origin::Background)
                 }
             }
             Event::Timer(timer) => {
@@ -160,10 +162,10 @@ impl<'a> Sim<'a> {
             }
             Event::Finish(task) if self.is_running(lane, task) => {
                 self.stop_task(lane);
-                self.send(lane, self.leader(), Body::Done(task), Origin::Honest);
+                self.send(lane, self.leader(), MessageBody::Done(task), Origin::Honest);
             }
             Event::Finish(_) => {}
-            Event::StartDue(command) => self.on_start_due(&command),
+            Event::StartDeadline(command) => self.on_start_deadline(&command),
         }
     }
 
@@ -172,7 +174,7 @@ impl<'a> Sim<'a> {
             Action::Crash => {
                 self.crash_times.insert(lane, self.now);
                 self.stop_task(lane);
-                self.mark(lane, Severity::Fault, text!("crashes", "崩溃"));
+                self.record_mark(lane, Severity::Fault, text!("crashes", "崩溃"));
             }
             Action::Campaign => self.call_handler(lane, Origin::Honest, |raft, out| {
                 raft.on_request(Request::Campaign, out)
@@ -190,10 +192,10 @@ impl<'a> Sim<'a> {
                     self.schedule_after(
                         self.threat.patience.0,
                         lane,
-                        Event::StartDue(command.clone()),
+                        Event::StartDeadline(command.clone()),
                     );
                 }
-                self.send(lane, self.leader(), Body::Command(command), Origin::Honest);
+                self.send(lane, self.leader(), MessageBody::Command(command), Origin::Honest);
             }
         }
     }
@@ -206,7 +208,7 @@ impl<'a> Sim<'a> {
         self.running.insert(worker, (task, self.recording.spans.len()));
         self.schedule_after(work, worker, Event::Finish(task));
         let at = self.now as i64;
-        let client = self.name(command.client);
+        let client = self.participant_name(command.client);
         let is_legitimate = self.checker.issued_commands.contains(command)
             && !self.checker.settled_commands.contains(command);
         let text = text!("t{task} of {client}", "{client} 的 t{task}");
@@ -235,11 +237,13 @@ impl<'a> Sim<'a> {
             let label = packet.label.clone();
             self.recording.messages.push(Message { from, to, sent, arrived: None, label });
         }
-        // Each link has a fixed random delay of up to a fifth above the minimum, so it preserves message order and does not depend on the enabled defences.
+        // Each link has a fixed random delay of up to a fifth above the minimum, so it preserves
+        // message order and does not depend on the enabled defences.
         let min_delay = self.threat.latency.0;
         let delay =
-            min_delay + Rng::at(self.seed, [from as u64, to as u64]).below(min_delay / 5 + 1);
-        let is_intercepted = ![from, to].contains(&self.attacker_lane()) && self.tap(&packet);
+            min_delay + Rng::from_key(self.seed, [from as u64, to as u64]).below(min_delay / 5 + 1);
+        let is_intercepted =
+            ![from, to].contains(&self.attacker_lane()) && self.try_intercept(&packet);
         let to = if is_intercepted { self.attacker_lane() } else { to };
         if let Some(index) = message_index {
             self.recording.messages[index].to = to;
@@ -248,14 +252,14 @@ impl<'a> Sim<'a> {
     }
 
     pub fn schedule_after(&mut self, delay: u64, lane: usize, event: Event) {
-        self.events.push(Time(self.now + delay), DEFAULT_RANK, lane, event);
+        self.events.push(Time(self.now + delay), DEFAULT_TIE_BREAK_RANK, lane, event);
     }
 
     pub fn timer_rng(&self, lane: usize) -> Rng {
-        Rng::at(!self.seed, [lane as u64, self.now])
+        Rng::from_key(!self.seed, [lane as u64, self.now])
     }
 
-    /*>>record_mark*/ pub fn mark(&mut self, lane: usize, severity: Severity, text: Text) {
+    pub fn record_mark(&mut self, lane: usize, severity: Severity, text: Text) {
         self.recording.marks.push(Mark { lane, at: self.now as i64, text, tone: severity });
     }
 
@@ -263,11 +267,11 @@ impl<'a> Sim<'a> {
         self.endpoints.len()
     }
 
-    /*>>participant_name*/ pub fn name(&self, lane: usize) -> String {
+    pub fn participant_name(&self, lane: usize) -> String {
         self.recording.lanes[lane].clone()
     }
 
-    /*>>lane_by_name*/ pub fn lane(&self, name: &str) -> usize {
+    pub fn lane_by_name(&self, name: &str) -> usize {
         self.recording
             .lanes
             .iter()

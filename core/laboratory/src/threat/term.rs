@@ -1,7 +1,7 @@
 //! Symbolic messages. Terms are equal only if they are built alike: hashes never collide, and keys
 //! are never guessed.
 
-use super::envelope::Body;
+use super::envelope::MessageBody;
 use std::rc::Rc;
 
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
@@ -12,7 +12,7 @@ pub(super) enum Term {
     Name(usize),
     Number(u64),
     /// A protocol message body, which contains no secret.
-    Payload(Rc<Body>),
+    Payload(Rc<MessageBody>),
     PublicKey(Key),
     PrivateKey(Key),
     Nonce(Nonce),
@@ -91,7 +91,7 @@ impl Term {
     }
 
     /// Returns the key that decrypts what this key encrypts.
-    /*>>decryption_key*/ pub fn inverse(&self) -> Self {
+    pub fn decryption_key(&self) -> Self {
         if let Self::PublicKey(key) = self { Self::PrivateKey(*key) } else { self.clone() }
     }
 }

@@ -4,22 +4,23 @@ mod attacks;
 mod derivation;
 mod files;
 
-use super::{BUILTINS, Threat};
+use super::{BUILTINS, ThreatScenario};
 use serde::Deserialize;
 use switchyard_base::rng::Rng;
 use switchyard_scenario::from_text;
 
 #[derive(Deserialize)]
 struct File {
-    threat: Threat,
+    threat: ThreatScenario,
 }
 
-fn builtin(name: &str) -> Threat {
-    let (_, text, ..) = BUILTINS.iter().find(|(candidate, ..)| *candidate == name).expect("it is built in");
+fn builtin(name: &str) -> ThreatScenario {
+    let (_, text, ..) =
+        BUILTINS.iter().find(|(candidate, ..)| *candidate == name).expect("it is built in");
     from_text::<File>(text).expect("it is read").threat
 }
 
-/*>>parse_threat*/ fn parsed(text: &str) -> Threat {
+fn parse_threat(text: &str) -> ThreatScenario {
     from_text(text).expect("it is read")
 }
 

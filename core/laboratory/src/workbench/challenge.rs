@@ -1,6 +1,6 @@
 //! The challenges of Gossip Glomers (fly.io/dist-sys), each with the tests that its page demands.
 
-use super::{Nemesis, Test, Thresholds};
+use super::{Nemesis, TestSettings, Thresholds};
 use switchyard_base::clock::Duration;
 use switchyard_history::workload::{Options, Workload};
 
@@ -10,7 +10,7 @@ use switchyard_history::workload::{Options, Workload};
 pub struct Challenge {
     /// The challenge's name, such as `3c`.
     pub name: &'static str,
-    tests: fn() -> Vec<Test>,
+    tests: fn() -> Vec<TestSettings>,
 }
 
 /// All challenges, in their published order.
@@ -18,7 +18,10 @@ pub const CHALLENGES: [Challenge; 14] = [
     Challenge {
         name: "1",
         tests: || {
-            vec![Test { time_limit: Duration::from_secs(10), ..base_test(Workload::Echo, 1, 5) }]
+            vec![TestSettings {
+                time_limit: Duration::from_secs(10),
+                ..base_test(Workload::Echo, 1, 5)
+            }]
         },
     },
     Challenge { name: "2", tests: || vec![with_partitions(with_availability(unique_ids()))] },
@@ -58,7 +61,7 @@ impl Challenge {
     ///
     /// # Errors
     /// Returns an error if `name` is unknown, with a list of the valid names.
-    /*>>from_name*/ pub fn named(name: &str) -> Result<Self, String> {
+    pub fn from_name(name: &str) -> Result<Self, String> {
         let found = CHALLENGES.into_iter().find(|challenge| challenge.name == name);
         found.ok_or_else(|| {
             format!(
@@ -69,32 +72,32 @@ impl Challenge {
     }
 
     /// Returns the challenge's one or two tests.
-    pub fn tests(self) -> Vec<Test> {
+    pub fn tests(self) -> Vec<TestSettings> {
         (self.tests)()
     }
 }
 
-fn base_test(workload: Workload, nodes: usize, rate: u32) -> Test {
+fn base_test(workload: Workload, nodes: usize, rate: u32) -> TestSettings {
     let time_limit = Duration::from_secs(20);
     let rate = rate.into();
-    Test {
-        nodes: Test::node_names(nodes),
+    TestSettings {
+        nodes: TestSettings::node_names(nodes),
         concurrency: nodes,
         time_limit,
         rate,
-        ..Test::new(workload)
+        ..TestSettings::new(workload)
     }
 }
 
-fn unique_ids() -> Test {
-    Test { time_limit: Duration::from_secs(30), ..base_test(Workload::UniqueIds, 3, 1_000) }
+fn unique_ids() -> TestSettings {
+    TestSettings { time_limit: Duration::from_secs(30), ..base_test(Workload::UniqueIds, 3, 1_000) }
 }
 
-fn high_rate_test(workload: Workload, nodes: usize) -> Test {
-    Test { concurrency: 2 * nodes, ..base_test(workload, nodes, 1_000) }
+fn high_rate_test(workload: Workload, nodes: usize) -> TestSettings {
+    TestSettings { concurrency: 2 * nodes, ..base_test(workload, nodes, 1_000) }
 }
 
-fn isolation_test(model: &str, nodes: usize) -> Test {
+fn isolation_test(model: &str, nodes: usize) -> TestSettings {
     let mut test = high_rate_test(Workload::TxnRwRegister, nodes);
     test.checks.consistency_models =
         vec![Options::consistency_model(model).expect("the table names known models")];
@@ -104,18 +107,24 @@ fn isolation_test(model: &str, nodes: usize) -> Test {
 
 /// Returns two broadcast tests: one without faults, which must meet the thresholds, and one with
 /// partitions, which only has to be valid.
-fn efficiency_tests(messages_per_operation: u64, median_ms: u64, maximum_ms: u64) -> Vec<Test> {
-    let test =
-        Test { latency: Duration::from_millis(100), ..base_test(Workload::Broadcast, 25, 100) };
+fn efficiency_tests(
+    messages_per_operation: u64,
+    median_ms: u64,
+    maximum_ms: u64,
+) -> Vec<TestSettings> {
+    let test = TestSettings {
+        latency: Duration::from_millis(100),
+        ..base_test(Workload::Broadcast, 25, 100)
+    };
     let thresholds = Some(Thresholds { messages_per_operation, median_ms, maximum_ms });
-    vec![Test { thresholds, ..test.clone() }, with_partitions(test)]
+    vec![TestSettings { thresholds, ..test.clone() }, with_partitions(test)]
 }
 
-fn with_partitions(test: Test) -> Test {
-    Test { nemeses: vec![Nemesis::Partition], ..test }
+fn with_partitions(test: TestSettings) -> TestSettings {
+    TestSettings { nemeses: vec![Nemesis::Partition], ..test }
 }
 
-fn with_availability(mut test: Test) -> Test {
+fn with_availability(mut test: TestSettings) -> TestSettings {
     test.checks.availability = Some(1.0);
     test
 }

@@ -8,11 +8,11 @@ use super::generator::{Call, Operation};
 use super::host::{Event, Host, LAST_RANK, Phase};
 use super::journal::Address;
 use super::run::Symptom;
-use super::{Abort, Test, answers};
+use super::{Abort, TestSettings, replies};
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use switchyard_base::clock::Time;
-use switchyard_base::hint::cut;
+use switchyard_base::hint::truncate_chars;
 use switchyard_base::rng::Rng;
 use switchyard_history::workload::{Entry, Failure, Kind, Workload};
 
@@ -28,9 +28,9 @@ pub(super) struct Worker {
     msg_id: u64,
     process: u64,
     /// The type of the request that is awaiting a reply.
-    /*>>awaited_request*/ awaited: Option<&'static str>,
+    awaited_request: Option<&'static str>,
     /// The history index of the pending operation's invocation.
-    /*>>pending_invocation*/ open: Option<usize>,
+    pending_invocation: Option<usize>,
     /// The queued operations. Scripted ones have their scheduled time.
     pub queue: VecDeque<(Option<Time>, Operation)>,
     /// The next offset of each assigned key, in the `kafka` workload.
@@ -59,8 +59,8 @@ impl Worker {
             client,
             msg_id: 0,
             process,
-            awaited: None,
-            open: None,
+            awaited_request: None,
+            pending_invocation: None,
             queue,
             next_offsets,
             uncommitted_poll: None,
@@ -68,16 +68,16 @@ impl Worker {
     }
 
     pub fn is_free(&self) -> bool {
-        self.awaited.is_none() && self.queue.is_empty()
+        self.awaited_request.is_none() && self.queue.is_empty()
     }
 
-    /*>>abandon_request*/ pub fn give_up(&mut self) {
-        self.awaited = None;
+    pub fn abandon_request(&mut self) {
+        self.awaited_request = None;
     }
 }
 
 impl KeyGroup {
-    pub fn all(test: &Test) -> Vec<Self> {
+    pub fn all(test: &TestSettings) -> Vec<Self> {
         let count = test.concurrency / (2 * test.nodes.len());
         (0..count as u64).map(|key| Self { key, processes: BTreeSet::new() }).collect()
     }
@@ -85,8 +85,8 @@ impl KeyGroup {
 
 impl Host<'_> {
     /// Lets a worker do what it has queued, until it has to wait for an answer.
-    /*>>run_queued_operations*/ pub fn proceed(&mut self, worker: usize) {
-        while self.workers[worker].awaited.is_none() {
+    pub fn run_queued_operations(&mut self, worker: usize) {
+        while self.workers[worker].awaited_request.is_none() {
             let Some((at, operation)) = self.workers[worker].queue.pop_front() else { return };
             if let Some(at) = at {
                 let call = Call {
@@ -118,7 +118,7 @@ impl Host<'_> {
             self.workers[worker]
                 .queue
                 .extend(operations.iter().map(|operation| (None, operation.clone())));
-            self.proceed(worker);
+            self.run_queued_operations(worker);
         }
     }
 
@@ -159,15 +159,16 @@ impl Host<'_> {
                 ("poll", json!([["poll"]]), json!({"offsets": self.workers[worker].next_offsets}))
             }
             Operation::Assign { keys, unpolled } => {
-                return self.assign(worker, self.kafka_offsets.keys_to_assign(&keys, unpolled));
+                return self
+                    .assign_keys(worker, self.kafka_offsets.keys_to_assign(&keys, unpolled));
             }
-            Operation::Rewind => return self.rewind(worker),
+            Operation::Rewind => return self.rewind_offsets(worker),
             Operation::Crash => {
-                self.invoke(worker, "crash", Value::Null);
-                return self.complete(worker, Kind::Info, None, None);
+                self.record_invocation(worker, "crash", Value::Null);
+                return self.record_completion(worker, Kind::Info, None, None);
             }
         };
-        self.invoke(worker, function, value);
+        self.record_invocation(worker, function, value);
         self.send_request(worker, function, fields);
     }
 
@@ -184,13 +185,13 @@ impl Host<'_> {
         (group.key, index % (2 * nodes) < nodes)
     }
 
-    /*>>record_invocation*/ pub fn invoke(&mut self, worker: usize, function: &'static str, value: Value) {
-        let time = self.nanoseconds();
+    pub fn record_invocation(&mut self, worker: usize, function: &'static str, value: Value) {
+        let time = self.now_nanos();
         let worker = &mut self.workers[worker];
         let mut entry =
             Entry::invoke(time, worker.process, &self.test.nodes[worker.node], function, value);
         entry.is_final = matches!(self.phase, Phase::Final(_));
-        worker.open = Some(self.run.history.len());
+        worker.pending_invocation = Some(self.run.history.len());
         self.run.history.push(entry);
     }
 
@@ -203,29 +204,29 @@ impl Host<'_> {
             self.test.client_timeout()
         };
         let worker = &mut self.workers[worker];
-        worker.awaited = Some(request);
+        worker.awaited_request = Some(request);
         worker.msg_id += 1;
         let Worker { node, client, msg_id, .. } = *worker;
         body["type"] = request.into();
         body["msg_id"] = msg_id.into();
-        self.post(Address::Client(client), Address::Node(node), &body);
+        self.send_body(Address::Client(client), Address::Node(node), &body);
         self.schedule(self.now + client_timeout, LAST_RANK, Event::Timeout(client, msg_id));
     }
 
     /// Handles a node's reply to `client`. A reply that is no longer awaited is dropped.
     pub fn on_answer(&mut self, client: usize, body: Value, line: &str) -> Result<(), Abort> {
         if !body["in_reply_to"].is_u64() {
-            self.run.note_symptom(Symptom::NoReplyId, |_| {
+            self.run.record_symptom(Symptom::NoReplyId, |_| {
                 format!(
                     "An answer was dropped, because its in_reply_to is not the msg_id of a request: {}",
-                    cut(line, 300)
+                    truncate_chars(line, 300)
                 )
             });
         } else if body.get("msg_id").is_some_and(|id| !id.is_i64()) {
-            self.run.note_symptom(Symptom::WrongMessageId, |_| {
+            self.run.record_symptom(Symptom::WrongMessageId, |_| {
                 format!(
                     "Maelstrom rejects an answer whose msg_id is not an integer: {}",
-                    cut(line, 300)
+                    truncate_chars(line, 300)
                 )
             });
         }
@@ -233,7 +234,12 @@ impl Host<'_> {
         else {
             return Ok(());
         };
-        self.on_outcome(worker, request, answers::read(self.test.workload, request, body), line)
+        self.on_outcome(
+            worker,
+            request,
+            replies::parse_reply(self.test.workload, request, body),
+            line,
+        )
     }
 
     pub fn on_timeout(&mut self, client: usize, msg_id: u64) -> Result<(), Abort> {
@@ -249,8 +255,9 @@ impl Host<'_> {
         msg_id: Option<u64>,
     ) -> Option<(usize, &'static str)> {
         let worker = &mut self.workers[self.worker_of_client[client]];
-        let request =
-            worker.awaited.take_if(|_| worker.client == client && Some(worker.msg_id) == msg_id)?;
+        let request = worker
+            .awaited_request
+            .take_if(|_| worker.client == client && Some(worker.msg_id) == msg_id)?;
         Some((self.worker_of_client[client], request))
     }
 
@@ -261,7 +268,7 @@ impl Host<'_> {
         outcome: Result<Value, Failure>,
         line: &str,
     ) -> Result<(), Abort> {
-        let Some(open) = self.workers[worker].open else {
+        let Some(open) = self.workers[worker].pending_invocation else {
             return self.on_setup_answer(worker, request, outcome.err(), line);
         };
         let Entry { f: function, value: argument, .. } = &self.run.history[open];
@@ -272,37 +279,47 @@ impl Host<'_> {
                 self.on_kafka_answer(worker, request, argument.clone(), answer)
             }
             (Ok(answer), "read") if workload == Workload::LinKv => {
-                self.complete(worker, Kind::Ok, Some(json!([argument[0], answer])), None);
+                self.record_completion(worker, Kind::Ok, Some(json!([argument[0], answer])), None);
             }
             (Ok(answer), "echo" | "generate" | "read" | "txn") => {
-                self.complete(worker, Kind::Ok, Some(answer), None)
+                self.record_completion(worker, Kind::Ok, Some(answer), None)
             }
-            (Ok(_), _) => self.complete(worker, Kind::Ok, None, None),
+            (Ok(_), _) => self.record_completion(worker, Kind::Ok, None, None),
             (Err(failure), function) => {
                 let polled = self.workers[worker].uncommitted_poll.take();
-                self.complete(worker, kind_of(&failure, workload, function), polled, Some(failure));
+                self.record_completion(
+                    worker,
+                    classify_failure(&failure, workload, function),
+                    polled,
+                    Some(failure),
+                );
             }
         }
-        if is_poll && self.workers[worker].open.is_none() && self.poll_again_later(worker) {
+        if is_poll
+            && self.workers[worker].pending_invocation.is_none()
+            && self.poll_again_later(worker)
+        {
             return Ok(());
         }
-        self.proceed(worker);
+        self.run_queued_operations(worker);
         Ok(())
     }
 
     /// Records the outcome of the worker's pending operation. If `value` is `None`, the
     /// invocation's value is reused.
-    /*>>record_completion*/ pub fn complete(
+    pub fn record_completion(
         &mut self,
         worker: usize,
         kind: Kind,
         value: Option<Value>,
         error: Option<Failure>,
     ) {
-        let call = &self.run.history
-            [self.workers[worker].open.take().expect("only an open operation is completed")];
+        let call = &self.run.history[self.workers[worker]
+            .pending_invocation
+            .take()
+            .expect("only an open operation is completed")];
         let mut entry =
-            call.completed(self.nanoseconds(), kind, value.unwrap_or_else(|| call.value.clone()));
+            call.completed(self.now_nanos(), kind, value.unwrap_or_else(|| call.value.clone()));
         entry.error = error;
         self.run.history.push(entry);
         if kind == Kind::Info {
@@ -330,15 +347,16 @@ impl Host<'_> {
 
 /// Returns whether Maelstrom's client would leave `failure` unhandled. Its set and counter clients
 /// handle no failures.
-/*>>is_unhandled_failure*/ pub(super) fn is_exception(failure: &Failure, workload: Workload) -> bool {
+pub(super) fn is_unhandled_failure(failure: &Failure, workload: Workload) -> bool {
     matches!(failure, Failure::Malformed(_))
         || matches!(workload, Workload::GSet | Workload::GCounter | Workload::PnCounter)
 }
 
-/// Classifies a failure as definite (`Fail`) or indeterminate (`Info`). Any handled error of a `read` or an `assign` is definite.
-/*>>classify_failure*/ fn kind_of(failure: &Failure, workload: Workload, function: &str) -> Kind {
+/// Classifies a failure as definite (`Fail`) or indeterminate (`Info`). Any handled error of a
+/// `read` or an `assign` is definite.
+fn classify_failure(failure: &Failure, workload: Workload, function: &str) -> Kind {
     match function {
-        _ if is_exception(failure, workload) => Kind::Info,
+        _ if is_unhandled_failure(failure, workload) => Kind::Info,
         "read" | "assign" => Kind::Fail,
         _ if failure.is_definite() => Kind::Fail,
         _ => Kind::Info,

@@ -4,7 +4,7 @@
 use super::clients::Worker;
 use super::host::{Event, FIRST_RANK, Host, Phase};
 use super::journal::{Address, Delivery};
-use super::nemesis::Effect;
+use super::nemesis::FaultEffect;
 use super::{Abort, Input, Topology};
 use serde_json::{Map, Value, json};
 use switchyard_base::clock::Time;
@@ -14,7 +14,7 @@ use switchyard_history::workload::{Entry, Failure, Workload};
 /// The workbench's bookkeeping for one node under test.
 #[derive(Clone, Default)]
 pub(super) struct HostedNode {
-    /*>>status*/ pub health: Health,
+    pub status: NodeStatus,
     /// The events that became due while the node was paused or starting, in order.
     pub deferred: Vec<Event>,
     /// The latest second in which the node sent messages.
@@ -28,7 +28,7 @@ pub(super) struct HostedNode {
 }
 
 #[derive(Clone, Copy, Default, PartialEq, Eq)]
-/*>>NodeStatus*/ pub(super) enum Health {
+pub(super) enum NodeStatus {
     #[default]
     Down,
     /// The node has not yet answered `init` or `topology`.
@@ -40,10 +40,11 @@ pub(super) struct HostedNode {
 impl Host<'_> {
     pub fn start_node(&mut self, node: usize) -> Result<(), Abort> {
         let hosted = &mut self.hosted_nodes[node];
-        hosted.health = Health::Starting;
+        hosted.status = NodeStatus::Starting;
         hosted.start_count += 1;
         hosted.init_id = self.run.journal.messages.len();
-        let seed = Rng::at(self.script.seed, [u64::MAX - hosted.start_count, node as u64]).bits();
+        let seed = Rng::from_key(self.script.seed, [u64::MAX - hosted.start_count, node as u64])
+            .next_u64();
         self.nodes.send_input(self.now, node, Input::Start(seed))?;
         self.send_request(
             node,
@@ -115,10 +116,10 @@ impl Host<'_> {
     /// Returns whether `event` must be deferred for the node at index `lane`. A node's first input
     /// must be `init`. After a restart it gets no requests until it is ready, but does get replies,
     /// which it may need to become ready.
-    /*>>must_defer*/ pub fn must_wait(&self, lane: usize, event: &Event) -> bool {
-        match (self.hosted_nodes.get(lane).map(|hosted| hosted.health), event) {
-            (Some(Health::Paused), _) => true,
-            (Some(Health::Starting), Event::Deliver(id, line) | Event::Duplicate(id, line)) => {
+    pub fn must_defer(&self, lane: usize, event: &Event) -> bool {
+        match (self.hosted_nodes.get(lane).map(|hosted| hosted.status), event) {
+            (Some(NodeStatus::Paused), _) => true,
+            (Some(NodeStatus::Starting), Event::Deliver(id, line) | Event::Duplicate(id, line)) => {
                 let messages = &self.run.journal.messages;
                 let is_setup = messages[*id].from == Address::Client(lane);
                 let has_init =
@@ -132,7 +133,7 @@ impl Host<'_> {
     }
 
     fn wake(&mut self, node: usize) {
-        self.hosted_nodes[node].health = Health::Up;
+        self.hosted_nodes[node].status = NodeStatus::Up;
         for event in std::mem::take(&mut self.hosted_nodes[node].deferred) {
             self.events.push(self.now, FIRST_RANK, node, event);
         }
@@ -141,19 +142,19 @@ impl Host<'_> {
     pub fn begin_fault(&mut self, fault: usize) -> Result<(), Abort> {
         let effect = &self.script.faults[fault].effect;
         match *effect {
-            Effect::Kill(node) if self.hosted_nodes[node].health != Health::Down => {
+            FaultEffect::Kill(node) if self.hosted_nodes[node].status != NodeStatus::Down => {
                 self.kill(node)?
             }
-            Effect::Pause(node) if self.hosted_nodes[node].health == Health::Up => {
-                self.hosted_nodes[node].health = Health::Paused;
+            FaultEffect::Pause(node) if self.hosted_nodes[node].status == NodeStatus::Up => {
+                self.hosted_nodes[node].status = NodeStatus::Paused;
                 self.nodes.send_input(self.now, node, Input::Pause)?;
             }
-            Effect::Kill(_) | Effect::Pause(_) => return Ok(()),
-            Effect::Cut(_) | Effect::Loss | Effect::Duplicate => {}
+            FaultEffect::Kill(_) | FaultEffect::Pause(_) => return Ok(()),
+            FaultEffect::Cut(_) | FaultEffect::Loss | FaultEffect::Duplicate => {}
         }
         self.active_faults.push(fault);
-        self.run.outages.push((fault, self.now..Time::NEVER));
-        let [start_name, _] = effect.names();
+        self.run.fault_periods.push((fault, self.now..Time::NEVER));
+        let [start_name, _] = effect.history_function_names();
         self.record_fault(effect, start_name);
         Ok(())
     }
@@ -163,15 +164,15 @@ impl Host<'_> {
             return Ok(());
         };
         self.active_faults.remove(position);
-        let outage = self.run.outages.iter_mut().rfind(|(index, _)| *index == fault);
+        let outage = self.run.fault_periods.iter_mut().rfind(|(index, _)| *index == fault);
         let (_, period) = outage.expect("it was entered when it began");
-period.end = self.now;
+        period.end = self.now;
         let effect = &self.script.faults[fault].effect;
-        let [_, end_name] = effect.names();
+        let [_, end_name] = effect.history_function_names();
         self.record_fault(effect, end_name);
         match *effect {
-            Effect::Kill(node) => self.start_node(node),
-            Effect::Pause(node) if self.hosted_nodes[node].health == Health::Paused => {
+            FaultEffect::Kill(node) => self.start_node(node),
+            FaultEffect::Pause(node) if self.hosted_nodes[node].status == NodeStatus::Paused => {
                 self.wake(node);
                 self.nodes.send_input(self.now, node, Input::Resume)
             }
@@ -180,8 +181,8 @@ period.end = self.now;
     }
 
     fn kill(&mut self, node: usize) -> Result<(), Abort> {
-        self.hosted_nodes[node].health = Health::Down;
-        self.workers[node].give_up();
+        self.hosted_nodes[node].status = NodeStatus::Down;
+        self.workers[node].abandon_request();
         self.events.cancel_timer(node, ());
         self.nodes.send_input(self.now, node, Input::Kill)?;
         // The messages that waited are delivered to a node that is down, and so are dropped.
@@ -189,10 +190,10 @@ period.end = self.now;
         waiting.into_iter().try_for_each(|event| self.on_event(node, event))
     }
 
-    fn record_fault(&mut self, effect: &Effect, function: &'static str) {
+    fn record_fault(&mut self, effect: &FaultEffect, function: &'static str) {
         let names = &self.test.nodes;
         let value = match effect {
-            Effect::Cut(links) => {
+            FaultEffect::Cut(links) => {
                 let unreached = |node| {
                     links
                         .iter()
@@ -204,15 +205,15 @@ period.end = self.now;
                     cut_off.map(|node| (names[node].clone(), unreached(node).collect())).collect(),
                 )
             }
-            Effect::Kill(node) | Effect::Pause(node) => names[*node].as_str().into(),
-            Effect::Loss | Effect::Duplicate => self.test.nemesis_probability.into(),
+            FaultEffect::Kill(node) | FaultEffect::Pause(node) => names[*node].as_str().into(),
+            FaultEffect::Loss | FaultEffect::Duplicate => self.test.nemesis_probability.into(),
         };
-        self.run.history.push(Entry::nemesis(self.nanoseconds(), function, value));
+        self.run.history.push(Entry::nemesis(self.now_nanos(), function, value));
     }
 }
 
-impl Effect {
-    /*>>label*/ pub(super) fn noun(&self) -> &'static str {
+impl FaultEffect {
+    pub(super) fn label(&self) -> &'static str {
         match self {
             Self::Cut(_) => "partition",
             Self::Kill(_) => "kill",
@@ -224,7 +225,7 @@ impl Effect {
 
     /// Returns the function names (Jepsen's `:f`) of the history entries for the fault's start and
     /// end.
-    /*>>history_function_names*/ fn names(&self) -> [&'static str; 2] {
+    fn history_function_names(&self) -> [&'static str; 2] {
         match self {
             Self::Cut(_) => ["start-partition", "stop-partition"],
             Self::Kill(_) => ["kill", "start"],

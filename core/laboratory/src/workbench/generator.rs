@@ -6,7 +6,7 @@
 //! offset. The keys of `kafka` and of transactions are generated as slots, which [`KeySlots`]
 //! resolves when a call is made, so that a dropped call uses up no key.
 
-use super::Test;
+use super::TestSettings;
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -83,7 +83,7 @@ impl Operation {
 }
 
 /// Generates the calls of a run, sorted by time.
-/*>>generate_calls*/ pub(super) fn draw_calls(test: &Test, seed: u64) -> Vec<Call> {
+pub(super) fn generate_calls(test: &TestSettings, seed: u64) -> Vec<Call> {
     let mut generator = Generator { test, rng: Rng::stream(seed, "operations"), value_count: 0 };
     let call = |at, operation| Call { at, worker: None, operation };
     let mut calls: Vec<_> = arrival_times(test, test.rate, Rng::stream(seed, "gaps"))
@@ -101,17 +101,17 @@ impl Operation {
 }
 
 /// Returns arrival times at `rate` per second. The gaps are uniform between 0 and twice their mean.
-fn arrival_times(test: &Test, rate: f64, mut rng: Rng) -> impl Iterator<Item = Time> {
+fn arrival_times(test: &TestSettings, rate: f64, mut rng: Rng) -> impl Iterator<Item = Time> {
     let limit = test.time_limit.as_secs_f64();
     let mut seconds = 0.0;
     std::iter::from_fn(move || {
-        seconds += rng.unit() * 2.0 / rate;
+        seconds += rng.next_f64() * 2.0 / rate;
         (seconds < limit).then_some(Time((seconds * 1e6) as u64))
     })
 }
 
 struct Generator<'t> {
-    test: &'t Test,
+    test: &'t TestSettings,
     rng: Rng,
     /// The number of values that were broadcast or added to the set.
     value_count: i64,
@@ -130,7 +130,7 @@ impl Generator<'_> {
             Workload::Kafka => self.kafka_operation(),
             Workload::TxnRwRegister | Workload::TxnListAppend => {
                 let length = 1 + self.rng.below(self.test.max_txn_length as u64);
-                Operation::Txn((0..length).map(|_| self.step()).collect())
+                Operation::Txn((0..length).map(|_| self.random_access()).collect())
             }
             Workload::GCounter if self.rng.below(3) == 0 => {
                 Operation::Add(self.rng.below(5) as i64)
@@ -153,25 +153,26 @@ impl Generator<'_> {
 
     fn kafka_operation(&mut self) -> Operation {
         // One operation in 64 is an assignment, and a third of those add the unpolled keys.
-if self.rng.below(64) == 0 {
-            let keys = (0..=self.rng.below(ASSIGNED_MAX)).map(|_| self.slot()).collect();
+        if self.rng.below(64) == 0 {
+            let keys = (0..=self.rng.below(ASSIGNED_MAX)).map(|_| self.random_slot()).collect();
             return Operation::Assign { keys, unpolled: self.rng.below(3) == 0 };
         }
-        match self.step() {
+        match self.random_access() {
             (key, Some(message)) => Operation::Send { key, message },
             (_, None) => Operation::Poll,
         }
     }
 
-    /// Draws a key slot with a read (`None`) or a write, whose value 0 is a placeholder for `KeySlots::resolve`.
-    /*>>random_access*/ fn step(&mut self) -> (u64, Option<u64>) {
-        (self.slot(), (self.rng.below(2) != 0).then_some(0))
+    /// Draws a key slot with a read (`None`) or a write, whose value 0 is a placeholder for
+    /// `KeySlots::resolve`.
+    fn random_access(&mut self) -> (u64, Option<u64>) {
+        (self.random_slot(), (self.rng.below(2) != 0).then_some(0))
     }
 
     /// Draws a key slot, each twice as likely as the one before. This works because each extra
     /// trailing zero bit is half as likely.
-    /*>>random_slot*/ fn slot(&mut self) -> u64 {
-        let mut runs = std::iter::repeat_with(|| u64::from(self.rng.bits().trailing_zeros()));
+    fn random_slot(&mut self) -> u64 {
+        let mut runs = std::iter::repeat_with(|| u64::from(self.rng.next_u64().trailing_zeros()));
         runs.find_map(|run| (self.test.key_count as u64).checked_sub(run + 1))
             .expect("the draws do not end")
     }
@@ -190,7 +191,7 @@ struct Slot {
 }
 
 impl KeySlots {
-    pub fn new(test: &Test) -> Self {
+    pub fn new(test: &TestSettings) -> Self {
         Self {
             slots: (0..test.key_count as u64).map(|key| Slot { key, write_count: 0 }).collect(),
             writes_max: test.max_writes_per_key,
@@ -203,15 +204,15 @@ impl KeySlots {
             Operation::Assign { keys, .. } => {
                 keys.iter_mut().for_each(|key| *key = self.slots[*key as usize].key)
             }
-            Operation::Send { key, message } => self.step(key, Some(message)),
+            Operation::Send { key, message } => self.resolve_access(key, Some(message)),
             Operation::Txn(steps) => {
-                steps.iter_mut().for_each(|(key, value)| self.step(key, value.as_mut()))
+                steps.iter_mut().for_each(|(key, value)| self.resolve_access(key, value.as_mut()))
             }
             _ => {}
         }
     }
 
-    /*>>resolve_access*/ fn step(&mut self, key: &mut u64, written: Option<&mut u64>) {
+    fn resolve_access(&mut self, key: &mut u64, written: Option<&mut u64>) {
         let slot = *key as usize;
         *key = self.slots[slot].key;
         let Some(value) = written else { return };

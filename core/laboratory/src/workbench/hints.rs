@@ -2,11 +2,11 @@
 //! machine.
 
 use super::run::Symptom;
-use super::{FailureReason, Run, count};
+use super::{FailureReason, Run, count_with_noun};
 use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::Duration;
-use switchyard_history::workload::{Entry, Failure, Kind, Workload, operations};
+use switchyard_history::workload::{Entry, Failure, Kind, Workload, operation_entry_indices};
 
 /// The findings that mean only that something did not happen in time. All others hold however slow
 /// the machine is.
@@ -34,16 +34,15 @@ impl Run {
             .filter(|(symptom, _)| has_failed || **symptom != Symptom::StaleRead);
         let mut hints: Vec<_> = symptoms.map(|(_, sentence)| sentence.clone()).collect();
         if has_failed {
-            hints.extend(self.lost_append());
+            hints.extend(self.describe_lost_append());
             let late = self
                 .history
                 .iter()
                 .filter(|entry| entry.is_final && entry.error == Some(Failure::Timeout))
                 .count();
-            hints.extend(
-                (late > 0)
-                    .then(|| format!("{} got no answer in time.", count(late, "final operation"))),
-            );
+            hints.extend((late > 0).then(|| {
+                format!("{} got no answer in time.", count_with_noun(late, "final operation"))
+            }));
         }
         hints
     }
@@ -60,7 +59,7 @@ impl Run {
                         .then(|| format!("nodes waited {} for a processor", lag.mean_wait))
                 })
                 .or_else(|| {
-                    (2 * self.script.calls.len() < self.planned_count)
+                    (2 * self.script.calls.len() < self.planned_call_count)
                         .then(|| "most operations were dropped".to_owned())
                 }),
             name => self.overload_text().filter(|_| TIMING_FINDINGS.contains(&name)),
@@ -83,17 +82,17 @@ impl Run {
     }
 
     /// Returns the invocation and the outcome of each successful transaction, in invocation order.
-    /*>>committed_transactions*/ fn committed(&self) -> impl Iterator<Item = (&Entry, &Entry)> {
-        let pairs = operations(&self.history).into_iter();
+    fn committed_transactions(&self) -> impl Iterator<Item = (&Entry, &Entry)> {
+        let pairs = operation_entry_indices(&self.history).into_iter();
         let pairs = pairs
             .filter_map(|(call, outcome)| Some((&self.history[call], &self.history[outcome?])));
         pairs.filter(|(_, outcome)| outcome.kind == Kind::Ok)
     }
 
-    /*>>describe_lost_append*/ fn lost_append(&self) -> Option<String> {
+    fn describe_lost_append(&self) -> Option<String> {
         let mut appended = BTreeMap::<String, Vec<(&Value, &Entry)>>::new();
         for (call, outcome) in
-            self.committed().filter(|_| self.test.workload == Workload::TxnListAppend)
+            self.committed_transactions().filter(|_| self.test.workload == Workload::TxnListAppend)
         {
             for step in steps(outcome) {
                 // A step is `[function, key, value]`.
@@ -117,7 +116,7 @@ impl Run {
     }
 
     /// Returns the first node that never read a value written through another node.
-    /*>>node_without_remote_reads*/ pub(super) fn isolated_node(&self) -> Option<&str> {
+    pub(super) fn node_without_remote_reads(&self) -> Option<&str> {
         // A step is `[function, key, value]`.
         let key_and_value = |step: &Value| (step[1].as_u64(), step[2].as_u64());
         let invocations = self.history.iter().filter(|entry| entry.kind == Kind::Invoke);
@@ -131,7 +130,7 @@ impl Run {
             })
         };
         let connected: BTreeSet<_> = self
-            .committed()
+            .committed_transactions()
             .map(|(_, outcome)| outcome)
             .filter(reads_others)
             .map(|entry| &entry.node)

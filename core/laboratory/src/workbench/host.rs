@@ -4,15 +4,15 @@
 //! clock.
 
 use super::clients::{KeyGroup, Worker};
-use super::consumer::KafkaOffsets;
-use super::faults::{Health, HostedNode};
+use super::faults::{HostedNode, NodeStatus};
 use super::generator::{Call, KeySlots};
 use super::journal::Journal;
-use super::nemesis::Effect;
+use super::kafka_client::KafkaOffsets;
+use super::nemesis::FaultEffect;
 use super::network::LATENCY_MIN;
 use super::services::Services;
-use super::{Abort, Input, Nodes, Notice, Output, Run, Script, Test};
-use crate::event_queue::{DEFAULT_RANK, EventQueue};
+use super::{Abort, Input, Nodes, Output, Run, RunNotification, Script, TestSettings};
+use crate::event_queue::{DEFAULT_TIE_BREAK_RANK, EventQueue};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
@@ -21,11 +21,11 @@ use switchyard_base::rng::Rng;
 use switchyard_history::workload::Workload;
 
 /// The time between the last operation and the final reads.
-/*>>RECOVERY_TIME*/ const RECOVERY: Duration = Duration::from_secs(10);
+const RECOVERY_TIME: Duration = Duration::from_secs(10);
 /// The rank of faults and of deferred events, which precede other events at the same time.
-pub(super) const FIRST_RANK: u8 = DEFAULT_RANK - 1;
+pub(super) const FIRST_RANK: u8 = DEFAULT_TIE_BREAK_RANK - 1;
 /// The rank of timeouts and phase changes, which follow other events at the same time.
-pub(super) const LAST_RANK: u8 = DEFAULT_RANK + 1;
+pub(super) const LAST_RANK: u8 = DEFAULT_TIE_BREAK_RANK + 1;
 
 #[derive(Clone)]
 pub(super) enum Event {
@@ -61,7 +61,7 @@ pub(super) enum Phase {
 }
 
 pub(super) struct Host<'a> {
-    pub test: &'a Test,
+    pub test: &'a TestSettings,
     pub script: &'a Script,
     pub nodes: &'a mut dyn Nodes,
     pub now: Time,
@@ -88,22 +88,22 @@ pub(super) struct Host<'a> {
     pub run: Run,
 }
 
-impl Test {
+impl TestSettings {
     /// Runs `script` against nodes that have not been started. The test must have passed
-    /// [`Test::check`].
+    /// [`TestSettings::check`].
     pub fn run(&self, script: &Script, nodes: &mut dyn Nodes) -> Run {
         let mut host = Host::new(self, script, nodes);
-        host.run.abort = host.play().err();
+        host.run.abort = host.run_event_loop().err();
         Run { ended_at: host.now, ..host.run }
     }
 }
 
 impl<'a> Host<'a> {
-    fn new(test: &'a Test, script: &'a Script, nodes: &'a mut dyn Nodes) -> Self {
+    fn new(test: &'a TestSettings, script: &'a Script, nodes: &'a mut dyn Nodes) -> Self {
         let count = test.nodes.len();
         let mut executed = script.clone();
         executed.calls = Vec::new();
-        executed.has_slots = false;
+        executed.has_unresolved_keys = false;
         Self {
             test,
             script,
@@ -133,16 +133,16 @@ impl<'a> Host<'a> {
                 initialised_at: None,
                 ended_at: Time::ZERO,
                 lag: None,
-                planned_count: script.calls.len(),
+                planned_call_count: script.calls.len(),
                 symptoms: BTreeMap::new(),
                 journal: Journal::default(),
                 invocations: Vec::new(),
-                outages: Vec::new(),
+                fault_periods: Vec::new(),
             },
         }
     }
 
-    /*>>run_event_loop*/ fn play(&mut self) -> Result<(), Abort> {
+    fn run_event_loop(&mut self) -> Result<(), Abort> {
         (0..self.hosted_nodes.len()).try_for_each(|node| self.start_node(node))?;
         while self.phase != Phase::Over {
             let due = self
@@ -174,7 +174,7 @@ impl<'a> Host<'a> {
                     self.now,
                     (node, ()),
                     [delay; 2],
-                    Rng::at(0, [0; 2]),
+                    Rng::from_key(0, [0; 2]),
                     |(), _| Event::Alarm,
                 );
             }
@@ -183,14 +183,14 @@ impl<'a> Host<'a> {
     }
 
     pub fn on_event(&mut self, lane: usize, event: Event) -> Result<(), Abort> {
-        if self.must_wait(lane, &event) {
+        if self.must_defer(lane, &event) {
             self.hosted_nodes[lane].deferred.push(event);
             return Ok(());
         }
         match event {
             Event::Deliver(id, line) => self.on_deliver(id, &line)?,
             Event::Duplicate(id, line) => self.on_duplicate(lane, id, &line)?,
-            Event::Alarm if self.hosted_nodes[lane].health == Health::Down => {}
+            Event::Alarm if self.hosted_nodes[lane].status == NodeStatus::Down => {}
             Event::Alarm => self.nodes.send_input(self.now, lane, Input::Alarm)?,
             Event::Timeout(client, msg_id) => self.on_timeout(client, msg_id)?,
             Event::Call(index) => self.on_call(index),
@@ -201,7 +201,7 @@ impl<'a> Host<'a> {
                 self.phase = Phase::Final(self.now);
                 self.start_final_reads();
             }
-            Event::Proceed(worker) => self.proceed(worker),
+            Event::Proceed(worker) => self.run_queued_operations(worker),
         }
         Ok(())
     }
@@ -212,7 +212,7 @@ impl<'a> Host<'a> {
         let first = self.hosted_nodes.len();
         let count = self.test.concurrency;
         let start =
-            Rng::at(self.script.seed, [u64::MAX, index as u64]).below(count as u64) as usize;
+            Rng::from_key(self.script.seed, [u64::MAX, index as u64]).below(count as u64) as usize;
         let free = || {
             (0..count)
                 .map(|offset| (start + offset) % count)
@@ -220,16 +220,16 @@ impl<'a> Host<'a> {
         };
         let Some(worker) = worker.or_else(free) else { return };
         let mut operation = operation.clone();
-        if self.script.has_slots {
+        if self.script.has_unresolved_keys {
             self.keys.resolve(&mut operation);
         }
         self.workers[first + worker].queue.push_back((Some(*at), operation));
-        self.proceed(first + worker);
+        self.run_queued_operations(first + worker);
     }
 
     fn schedule_call(&mut self, index: usize) {
         if let Some(call) = self.script.calls.get(index) {
-            self.schedule(self.absolute_time(call.at), DEFAULT_RANK, Event::Call(index));
+            self.schedule(self.absolute_time(call.at), DEFAULT_TIE_BREAK_RANK, Event::Call(index));
         }
     }
 
@@ -245,17 +245,17 @@ impl<'a> Host<'a> {
         );
         match self.phase {
             Phase::Initialising
-                if self.hosted_nodes.iter().all(|hosted| hosted.health == Health::Up) =>
+                if self.hosted_nodes.iter().all(|hosted| hosted.status == NodeStatus::Up) =>
             {
                 self.start_operations();
-                self.nodes.notify(Notice::Operating)?;
+                self.nodes.notify(RunNotification::Operating)?;
             }
             Phase::Draining if has_final_reads && are_free() => {
                 self.phase = Phase::Recovering;
                 for fault in self.active_faults.clone() {
                     self.schedule(self.now, FIRST_RANK, Event::EndFault(fault));
                 }
-                self.schedule(self.now + RECOVERY, LAST_RANK, Event::FinalReads);
+                self.schedule(self.now + RECOVERY_TIME, LAST_RANK, Event::FinalReads);
             }
             Phase::Draining | Phase::Final(_) if are_free() => self.phase = Phase::Over,
             _ => {}
@@ -270,7 +270,9 @@ impl<'a> Host<'a> {
             self.schedule(self.absolute_time(fault.from), FIRST_RANK, Event::BeginFault(index));
             // The last cut outlasts the open operations, as in Maelstrom: a node that waits for its
             // end is not available.
-            if fault.until.0 < self.test.time_limit.0 || !matches!(fault.effect, Effect::Cut(_)) {
+            if fault.until.0 < self.test.time_limit.0
+                || !matches!(fault.effect, FaultEffect::Cut(_))
+            {
                 self.schedule(self.absolute_time(fault.until), FIRST_RANK, Event::EndFault(index));
             }
         }
@@ -288,7 +290,7 @@ impl<'a> Host<'a> {
     }
 
     /// Returns the current time in nanoseconds, the unit of the history.
-    /*>>now_nanos*/ pub fn nanoseconds(&self) -> u64 {
+    pub fn now_nanos(&self) -> u64 {
         self.now.0.saturating_mul(1_000)
     }
 }

@@ -2,11 +2,11 @@
 //! Maelstrom reports.
 
 use super::services::SERVICES;
-use super::{Test, format_seconds};
+use super::{TestSettings, format_seconds};
 use serde_json::Value;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
-use switchyard_base::hint::cut;
+use switchyard_base::hint::truncate_chars;
 use switchyard_history::workload::Edn;
 
 /// The maximum number of messages in a run. Exceeding it aborts the run.
@@ -24,7 +24,7 @@ pub(super) enum Address {
 }
 
 impl Address {
-    pub fn name(self, test: &Test) -> String {
+    pub fn name(self, test: &TestSettings) -> String {
         match self {
             Self::Node(node) => test.nodes[node].clone(),
             Self::Service(service) => SERVICES[service].to_owned(),
@@ -42,10 +42,10 @@ pub(super) enum Delivery {
     /// The message is in flight, or is waiting for a node that is paused or starting.
     Pending,
     Arrived(Time),
-    /*>>LinkCut*/ Cut,
+    LinkCut,
     Lost,
     /// The receiver was down.
-    /*>>ReceiverDown*/ Dropped,
+    ReceiverDown,
 }
 
 impl Delivery {
@@ -53,9 +53,9 @@ impl Delivery {
         match self {
             Self::Pending => "on its way at the end".to_owned(),
             Self::Arrived(at) => format!("arrives at {}", format_seconds(at)),
-            Self::Cut => "cut".to_owned(),
+            Self::LinkCut => "cut".to_owned(),
             Self::Lost => "lost".to_owned(),
-            Self::Dropped => "its receiver is down".to_owned(),
+            Self::ReceiverDown => "its receiver is down".to_owned(),
         }
     }
 }
@@ -79,8 +79,8 @@ impl SentMessage {
         message.map(|mut message| message["body"].take()).unwrap_or_default()
     }
 
-    pub fn describe(&self, test: &Test) -> String {
-        let line = cut(self.line.as_deref().unwrap_or("a message"), 300);
+    pub fn describe(&self, test: &TestSettings) -> String {
+        let line = truncate_chars(self.line.as_deref().unwrap_or("a message"), 300);
         format!("at {} {} sends {line}", format_seconds(self.at), self.from.name(test))
     }
 }

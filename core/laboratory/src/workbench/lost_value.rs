@@ -1,21 +1,24 @@
 //! Explains why a broadcast value did not reach a node, by tracing the messages that carried it.
 //!
-//! Messages between nodes have no fixed schema, so a message counts as carrying a value if it was sent after the broadcast and the value occurs anywhere in its body, outside `msg_id` and `in_reply_to`. A counter that happens to equal the value is mistaken for it.
+//! Messages between nodes have no fixed schema, so a message counts as carrying a value if it was
+//! sent after the broadcast and the value occurs anywhere in its body, outside `msg_id` and
+//! `in_reply_to`. A counter that happens to equal the value is mistaken for it.
 
 use super::journal::{Address, Delivery, SentMessage};
-use super::nemesis::Effect;
+use super::nemesis::FaultEffect;
 use super::{Run, format_seconds};
 use serde_json::Value;
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
-use switchyard_history::workload::Missing;
+use switchyard_history::workload::MissingValue;
 
 /// An explanation of how a broadcast value was lost.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct LostValue {
-    pub missing: Missing,
-    /// The IDs of the messages that were sent with the value to a node that lacked it, whether or not they arrived.
-    /*>>carrier_message_ids*/ pub carriers: Vec<usize>,
+    pub missing: MissingValue,
+    /// The IDs of the messages that were sent with the value to a node that lacked it, whether or
+    /// not they arrived.
+    pub carrier_message_ids: Vec<usize>,
     /// The time at which the value was lost.
     pub at: Time,
     pub sentence: String,
@@ -23,9 +26,9 @@ pub(super) struct LostValue {
 
 impl Run {
     /// Explains the loss of a value, or returns `None` if the recorded messages show no cause.
-    pub(super) fn trace_lost_value(&self, missing: &Missing) -> Option<LostValue> {
+    pub(super) fn trace_lost_value(&self, missing: &MissingValue) -> Option<LostValue> {
         let call = self.history.get(missing.invoked)?;
-        let Missing { node: name, value, .. } = missing;
+        let MissingValue { node: name, value, .. } = missing;
         let node_index =
             |name: &str| self.test.nodes.iter().position(|candidate| candidate == name);
         let origin = node_index(&call.node)?;
@@ -64,9 +67,9 @@ impl Run {
         let (at, sentence) = match learned {
             Some(learned) => {
                 let is_killed =
-                    |fault: usize| self.script.faults[fault].effect == Effect::Kill(node);
+                    |fault: usize| self.script.faults[fault].effect == FaultEffect::Kill(node);
                 let (_, down) = self
-                    .outages
+                    .fault_periods
                     .iter()
                     .find(|(fault, time)| is_killed(*fault) && time.start >= learned)?;
                 let received = format_seconds(learned);
@@ -103,7 +106,7 @@ impl Run {
                 )
             }
         };
-        Some(LostValue { missing: missing.clone(), carriers, at, sentence })
+        Some(LostValue { missing: missing.clone(), carrier_message_ids: carriers, at, sentence })
     }
 }
 
@@ -128,9 +131,9 @@ fn describe_failed_deliveries(failed: &[&SentMessage], destination: &str) -> Opt
         count => (format!("all {count} messages"), "were"),
     };
     let labels = [
-        (Delivery::Cut, "cut"),
+        (Delivery::LinkCut, "cut"),
         (Delivery::Lost, "lost"),
-        (Delivery::Dropped, "sent to a node that was down"),
+        (Delivery::ReceiverDown, "sent to a node that was down"),
         (Delivery::Pending, "sent too late"),
     ];
     let occurred = labels

@@ -1,7 +1,7 @@
 //! Generates the faults of a run in advance. Each nemesis (Jepsen's term for a fault injector)
 //! alternately starts and ends a fault, independently of the others.
 
-use super::Test;
+use super::TestSettings;
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -31,13 +31,13 @@ pub enum Nemesis {
 pub(super) struct Fault {
     pub from: Time,
     pub until: Time,
-    pub effect: Effect,
+    pub effect: FaultEffect,
 }
 
-/// The effect of a fault. Nodes are indices into [`Test::nodes`].
+/// The effect of a fault. Nodes are indices into [`TestSettings::nodes`].
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-/*>>FaultEffect*/ pub(super) enum Effect {
+pub(super) enum FaultEffect {
     /// The cut links, each as a sender and a receiver.
     Cut(Vec<(usize, usize)>),
     Kill(usize),
@@ -59,7 +59,7 @@ impl Nemesis {
 
     /// Generates this nemesis's faults. The first partition starts immediately, as in Maelstrom.
     /// Other faults start after a delay, so that there is state to lose.
-    /*>>generate_faults*/ fn faults(self, test: &Test, mut rng: Rng) -> Vec<Fault> {
+    fn generate_faults(self, test: &TestSettings, mut rng: Rng) -> Vec<Fault> {
         let gap = |rng: &mut Rng| {
             Duration::from_millis(1 + rng.below(2 * test.nemesis_interval.0 / 1_000))
         };
@@ -69,18 +69,22 @@ impl Nemesis {
             if self == Self::Partition { Time::ZERO } else { Time::ZERO + gap(&mut rng) };
         while from < end {
             let until = (from + gap(&mut rng)).min(end);
-            faults.push(Fault { from, until, effect: self.effect(test.nodes.len(), &mut rng) });
+            faults.push(Fault {
+                from,
+                until,
+                effect: self.random_effect(test.nodes.len(), &mut rng),
+            });
             from = until + gap(&mut rng);
         }
         faults
     }
 
-    /*>>random_effect*/ fn effect(self, count: usize, rng: &mut Rng) -> Effect {
+    fn random_effect(self, count: usize, rng: &mut Rng) -> FaultEffect {
         let mut order: Vec<_> = (0..count).collect();
         (1..count).for_each(|index| order.swap(index, rng.below(index as u64 + 1) as usize));
         let cut = |is_cut: &dyn Fn(usize, usize) -> bool| {
             let pairs = (0..count).flat_map(|from| (0..count).map(move |to| (from, to)));
-            Effect::Cut(
+            FaultEffect::Cut(
                 pairs.filter(|&(from, to)| from != to && is_cut(order[from], order[to])).collect(),
             )
         };
@@ -97,19 +101,20 @@ impl Nemesis {
             (Self::Partition, _) => split(1),
             (Self::OneWay, 0 | 1) => cut(&|from, _| from == 0),
             (Self::OneWay, _) => cut(&|_, to| to == 0),
-            (Self::Kill, _) => Effect::Kill(order[0]),
-            (Self::Pause, _) => Effect::Pause(order[0]),
-            (Self::Loss, _) => Effect::Loss,
-            (Self::Duplicate, _) => Effect::Duplicate,
+            (Self::Kill, _) => FaultEffect::Kill(order[0]),
+            (Self::Pause, _) => FaultEffect::Pause(order[0]),
+            (Self::Loss, _) => FaultEffect::Loss,
+            (Self::Duplicate, _) => FaultEffect::Duplicate,
         }
     }
 }
 
 /// Generates the faults of all enabled nemeses, sorted by start time.
-/*>>generate_faults*/ pub(super) fn faults(test: &Test, seed: u64) -> Vec<Fault> {
+pub(super) fn generate_faults(test: &TestSettings, seed: u64) -> Vec<Fault> {
     let chosen = Nemesis::ALL.into_iter().filter(|(_, nemesis)| test.nemeses.contains(nemesis));
-    let mut faults: Vec<_> =
-        chosen.flat_map(|(name, nemesis)| nemesis.faults(test, Rng::stream(seed, name))).collect();
+    let mut faults: Vec<_> = chosen
+        .flat_map(|(name, nemesis)| nemesis.generate_faults(test, Rng::stream(seed, name)))
+        .collect();
     faults.sort_by_key(|fault| fault.from);
     faults
 }
@@ -122,13 +127,15 @@ mod tests {
     #[test]
     fn partitions_of_7_nodes_have_4_shapes() {
         let shape = |seed| {
-            let Effect::Cut(links) = Nemesis::Partition.effect(7, &mut Rng::stream(seed, "test"))
+            let FaultEffect::Cut(links) =
+                Nemesis::Partition.random_effect(7, &mut Rng::stream(seed, "test"))
             else {
                 panic!()
             };
             assert!(links.iter().all(|&(from, to)| links.contains(&(to, from))));
-            let mut reached: Vec<_> =
-                (0..7).map(|node| 7 - links.iter().filter(|&&(from, _)| from == node).count()).collect();
+            let mut reached: Vec<_> = (0..7)
+                .map(|node| 7 - links.iter().filter(|&&(from, _)| from == node).count())
+                .collect();
             reached.sort_unstable();
             reached
         };

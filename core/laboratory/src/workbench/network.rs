@@ -4,20 +4,20 @@
 //! A message is delivered as it was printed, with an `id` added, so its numbers and the order of
 //! its fields are preserved. Messages that are sent while their link is cut are lost.
 
-use super::answers::quote_long_integers;
-use super::faults::Health;
+use super::faults::NodeStatus;
 use super::host::{Event, Host, Phase};
 use super::journal::{Address, Delivery, MESSAGES_MAX, SentMessage};
-use super::nemesis::Effect;
+use super::nemesis::FaultEffect;
+use super::replies::quote_long_integers;
 use super::run::Symptom;
 use super::services::SERVICES;
-use super::{Abort, Input, Notice, format_seconds};
-use crate::event_queue::DEFAULT_RANK;
+use super::{Abort, Input, RunNotification, format_seconds};
+use crate::event_queue::DEFAULT_TIE_BREAK_RANK;
 use serde_json::Value;
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use switchyard_base::clock::{Duration, SECOND};
-use switchyard_base::hint::{cut, short};
+use switchyard_base::clock::{Duration, MICROS_PER_SECOND};
+use switchyard_base::hint::{truncate_chars, truncate_for_message};
 use switchyard_base::rng::Rng;
 use switchyard_history::workload::Workload;
 
@@ -29,12 +29,12 @@ const MESSAGE_RATE_MAX: u32 = 50_000;
 /// The number of messages from a node, within one second, between checks for a message storm.
 const STORM_SAMPLE: usize = 2_000;
 /// The maximum number of bytes in flight.
-/*>>IN_FLIGHT_BYTES_MAX*/ const IN_FLIGHT_MAX: usize = 256_000_000;
+const IN_FLIGHT_BYTES_MAX: usize = 256_000_000;
 
 impl Host<'_> {
     pub fn on_line(&mut self, node: usize, line: &str) -> Result<(), Abort> {
         let abort = |reason: &str| Abort::new(node, reason).with_line(line);
-        let second = self.now.0 / SECOND;
+        let second = self.now.0 / MICROS_PER_SECOND;
         let hosted = &mut self.hosted_nodes[node];
         hosted.sent_in_second =
             if hosted.last_send_second == second { hosted.sent_in_second + 1 } else { 1 };
@@ -44,8 +44,10 @@ impl Host<'_> {
                 "floods the network with more than {MESSAGE_RATE_MAX} messages in a second"
             )));
         }
-        if self.bytes_in_flight > IN_FLIGHT_MAX || self.run.journal.messages.len() >= MESSAGES_MAX {
-            let megabytes = IN_FLIGHT_MAX / 1_000_000;
+        if self.bytes_in_flight > IN_FLIGHT_BYTES_MAX
+            || self.run.journal.messages.len() >= MESSAGES_MAX
+        {
+            let megabytes = IN_FLIGHT_BYTES_MAX / 1_000_000;
             return Err(abort(&format!(
                 "exceeds the run's {MESSAGES_MAX} messages, or {megabytes} MB on their way"
             )));
@@ -65,11 +67,12 @@ impl Host<'_> {
         self.send(Address::Node(node), ends, line.into());
         let is_storm_check_due =
             (self.hosted_nodes[node].sent_in_second as usize).is_multiple_of(STORM_SAMPLE);
-        if let Some(storm) = (is_storm_check_due && !self.run.symptoms.contains_key(&Symptom::MessageStorm))
-            .then(|| self.detect_message_storm(node))
-            .flatten()
+        if let Some(storm) = (is_storm_check_due
+            && !self.run.symptoms.contains_key(&Symptom::MessageStorm))
+        .then(|| self.detect_message_storm(node))
+        .flatten()
         {
-            self.nodes.notify(Notice::MessageStorm(node, &storm))?;
+            self.nodes.notify(RunNotification::MessageStorm(node, &storm))?;
             self.run.symptoms.insert(Symptom::MessageStorm, storm);
         }
         Ok(())
@@ -103,7 +106,7 @@ impl Host<'_> {
         let ((to, body), count) = repeats.into_iter().max_by_key(|(_, count)| *count)?;
         let names = &self.test.nodes;
         let at = format_seconds(self.now);
-        let body = cut(&body, 200);
+        let body = truncate_chars(&body, 200);
         (count >= (STORM_SAMPLE / 20).max(20 * client_requests)).then(|| {
             format!(
                 "A message storm: by {at}, {count} of the latest {sampled} messages of {} were {body}, to {}. A node should pass a \
@@ -123,7 +126,7 @@ impl Host<'_> {
         {
             return Err(format!(
                 "printed a message with the field {:?} outside its body",
-                short(key)
+                truncate_for_message(key)
             ));
         }
         let end = |field: &str| {
@@ -131,7 +134,7 @@ impl Host<'_> {
             address.ok_or_else(|| {
                 format!(
                     "printed a message whose {field}, {}, names nobody",
-                    short(&message[field].to_string())
+                    truncate_for_message(&message[field].to_string())
                 )
             })
         };
@@ -154,7 +157,7 @@ impl Host<'_> {
     }
 
     /// Sends a message of a client or a service.
-    /*>>send_body*/ pub fn post(&mut self, from: Address, to: Address, body: &Value) {
+    pub fn send_body(&mut self, from: Address, to: Address, body: &Value) {
         let id = self.run.journal.messages.len();
         let src = from.name(self.test);
         let dest = to.name(self.test);
@@ -173,13 +176,15 @@ impl Host<'_> {
         let mut is_duplicated = false;
         if let (Address::Node(src), Address::Node(to)) = (src, to) {
             for fault in self.active_faults.iter().filter(|_| src != to) {
-                let mut is_hit = || rng.unit() < self.test.nemesis_probability;
+                let mut is_hit = || rng.next_f64() < self.test.nemesis_probability;
                 match &self.script.faults[*fault].effect {
-                    Effect::Cut(links) if links.contains(&(src, to)) => delivery = Delivery::Cut,
-                    Effect::Loss if delivery == Delivery::Pending && is_hit() => {
+                    FaultEffect::Cut(links) if links.contains(&(src, to)) => {
+                        delivery = Delivery::LinkCut
+                    }
+                    FaultEffect::Loss if delivery == Delivery::Pending && is_hit() => {
                         delivery = Delivery::Lost
                     }
-                    Effect::Duplicate if is_hit() => is_duplicated = true,
+                    FaultEffect::Duplicate if is_hit() => is_duplicated = true,
                     _ => {}
                 }
             }
@@ -209,7 +214,7 @@ impl Host<'_> {
                 arrival = arrival + LATENCY_MIN;
             }
             self.bytes_in_flight += length;
-            self.events.push(arrival, DEFAULT_RANK, lane, event);
+            self.events.push(arrival, DEFAULT_TIE_BREAK_RANK, lane, event);
         }
     }
 
@@ -217,7 +222,8 @@ impl Host<'_> {
     /// earlier messages on that link at that time. The draws therefore do not change when a
     /// shrinker removes other operations.
     fn rng_for(&mut self, src: Address, to: Address) -> Rng {
-        // Each endpoint fits into a byte: nodes count up from 0, services down from 0xff, and all clients share 0x80.
+        // Each endpoint fits into a byte: nodes count up from 0, services down from 0xff, and all
+        // clients share 0x80.
         let number = |address| match address {
             Address::Node(node) => node as u64,
             Address::Service(service) => 0xff - service as u64,
@@ -227,7 +233,7 @@ impl Host<'_> {
         let (latest, count) = self.link_usage.entry(link).or_default();
         *count = if *latest == self.now { *count + 1 } else { 0 };
         *latest = self.now;
-        Rng::at(self.script.seed, [*count << 16 | link, self.now.0])
+        Rng::from_key(self.script.seed, [*count << 16 | link, self.now.0])
     }
 
     pub fn on_deliver(&mut self, id: usize, line: &str) -> Result<(), Abort> {
@@ -238,8 +244,8 @@ impl Host<'_> {
             serde_json::from_str::<Value>(line).expect("it was parsed or written when it was sent")
         };
         match sent.to {
-            Address::Node(node) if self.hosted_nodes[node].health == Health::Down => {
-                sent.delivery = Delivery::Dropped
+            Address::Node(node) if self.hosted_nodes[node].status == NodeStatus::Down => {
+                sent.delivery = Delivery::ReceiverDown
             }
             Address::Node(node) => self.nodes.send_input(self.now, node, Input::Line(line))?,
             Address::Client(client) if self.test.workload == Workload::UniqueIds => {
@@ -253,7 +259,7 @@ impl Host<'_> {
 
     pub fn on_duplicate(&mut self, node: usize, id: usize, line: &str) -> Result<(), Abort> {
         self.bytes_in_flight -= line.len();
-        if self.hosted_nodes[node].health == Health::Down {
+        if self.hosted_nodes[node].status == NodeStatus::Down {
             return Ok(());
         }
         self.run.journal.duplicates.push((id, self.now));
@@ -263,20 +269,20 @@ impl Host<'_> {
     fn on_request(&mut self, service: usize, message: &Value) {
         let src = message["src"].as_str().unwrap_or_default();
         let request = &message["body"];
-        let Some(mut answer) = self.services.answer(self.now, service, src, request) else {
+        let Some(mut answer) = self.services.handle_request(self.now, service, src, request) else {
             let name = SERVICES[service];
-            let kind = short(&request["type"].to_string());
+            let kind = truncate_for_message(&request["type"].to_string());
             let supported = if name == "lin-tso" { "only ts" } else { "read, write and cas" };
-            return self.run.note_symptom(Symptom::UnknownRequest, |_| {
+            return self.run.record_symptom(Symptom::UnknownRequest, |_| {
                 format!("{name} does not answer the request {kind} of {src}: it has {supported}.")
             });
         };
         if let Some(newest) =
             self.services.take_missed_value().filter(|_| matches!(self.phase, Phase::Final(_)))
         {
-            let key = short(&request["key"].to_string());
-            let newest = short(&newest.to_string());
-            self.run.note_symptom(Symptom::StaleRead, |_| {
+            let key = truncate_for_message(&request["key"].to_string());
+            let newest = truncate_for_message(&newest.to_string());
+            self.run.record_symptom(Symptom::StaleRead, |_| {
                 format!(
                     "During the final reads, seq-kv gave {src} an old state of {key}, whose value was {newest} by then. It may \
                      do so until the node has written something."
@@ -286,6 +292,6 @@ impl Host<'_> {
         answer["in_reply_to"] = request["msg_id"].clone();
         self.address(src)
             .into_iter()
-            .for_each(|to| self.post(Address::Service(service), to, &answer));
+            .for_each(|to| self.send_body(Address::Service(service), to, &answer));
     }
 }

@@ -2,7 +2,8 @@
 
 use switchyard_base::clock::Time;
 
-/// The nodes of a run, identified by their indices in [`Test::nodes`](super::Test::nodes).
+/// The nodes of a run, identified by their indices in
+/// [`TestSettings::nodes`](super::TestSettings::nodes).
 pub trait Nodes {
     /// Sends `input` to a node, without waiting for the node to process it.
     fn send_input(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort>;
@@ -15,7 +16,7 @@ pub trait Nodes {
     fn next_output(&mut self, until: Time) -> Result<Option<(Time, usize, Output)>, Abort>;
 
     /// Receives a notification about the run while it is in progress.
-    fn notify(&mut self, _notice: Notice) -> Result<(), Abort> {
+    fn notify(&mut self, _notice: RunNotification) -> Result<(), Abort> {
         Ok(())
     }
 }
@@ -23,7 +24,7 @@ pub trait Nodes {
 /// A notable event during a run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-/*>>RunNotification*/ pub enum Notice<'s> {
+pub enum RunNotification<'s> {
     /// All nodes are initialised, and the operations begin.
     Operating,
     /// The node with this index keeps sending the same message, as the text describes. Only the
@@ -81,6 +82,6 @@ impl Abort {
     /// Attaches the offending line, truncated if it is long.
     #[must_use]
     pub fn with_line(self, line: &str) -> Self {
-        Self { line: Some(switchyard_base::hint::cut(line, 300)), ..self }
+        Self { line: Some(switchyard_base::hint::truncate_chars(line, 300)), ..self }
     }
 }

@@ -1,21 +1,21 @@
 //! A run as a recording for the space-time diagram. Servers have lanes; an operation is a mark on
 //! the lane of its node.
 
-use super::answers::RESERVED;
 use super::journal::{Address, Delivery, SentMessage};
 use super::lost_value::LostValue;
-use super::nemesis::Effect;
+use super::nemesis::FaultEffect;
+use super::replies::RESERVED_FIELDS;
 use super::services::SERVICES;
 use super::{FailureReason, Run, format_seconds};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard_base::clock::Time;
-use switchyard_base::hint::{cut, short};
+use switchyard_base::hint::{truncate_chars, truncate_for_message};
 use switchyard_diagram::{
-    Language, Mark, Message, Recording, Scale, Severity, Span, Text, ViolatedProperty, text,
+    Language, Mark, Message, Recording, Severity, Span, Text, TimeScale, ViolatedProperty, text,
 };
 use switchyard_history::Holds;
-use switchyard_history::workload::{Entry, operations};
+use switchyard_history::workload::{Entry, operation_entry_indices};
 
 /// The maximum number of messages, and of operations, in a recording. A longer run keeps those
 /// around its violation, or else the first ones.
@@ -30,11 +30,11 @@ impl Run {
         });
         let ids: Vec<_> = (0..messages.len()).filter(|id| !messages[*id].to.is_client()).collect();
         let ids: Vec<_> = ids.into_iter().filter(|id| !messages[*id].from.is_client()).collect();
-        let operations = operations(&self.history);
+        let operations = operation_entry_indices(&self.history);
         let kept_ids = window_around(&ids, |id| messages[*id].at <= focus);
         let kept_operations =
             window_around(&operations, |(call, _)| self.history[*call].time / 1_000 <= focus.0);
-        let mut recording = self.recording_of(kept_ids, kept_operations, reason);
+        let mut recording = self.build_recording(kept_ids, kept_operations, reason);
         if kept_ids.len() < ids.len() || kept_operations.len() < operations.len() {
             recording.facts.push(text!(
                 "The recording is cut to {EVENTS_MAX} messages and {EVENTS_MAX} operations.",
@@ -46,16 +46,16 @@ impl Run {
 
     /// Returns a recording of only a lost value's broadcast, the messages that spread it and the
     /// final reads. If no value was lost, returns the full recording.
-    /*>>lost_value_recording*/ pub fn excerpt(&self, reason: Option<&FailureReason>) -> Recording {
-        let Some(LostValue { missing, carriers, .. }) =
+    pub fn lost_value_recording(&self, reason: Option<&FailureReason>) -> Recording {
+        let Some(LostValue { missing, carrier_message_ids: carriers, .. }) =
             reason.and_then(|reason| reason.lost_value.as_ref())
         else {
             return self.recording(reason);
         };
-        let mut operations = operations(&self.history);
+        let mut operations = operation_entry_indices(&self.history);
         operations.retain(|(call, _)| *call == missing.invoked || self.history[*call].is_final);
         let mut recording =
-            self.recording_of(window_around(carriers, |_| false), &operations, reason);
+            self.build_recording(window_around(carriers, |_| false), &operations, reason);
         let value = &missing.value;
         recording.facts.push(text!(
             "Only messages that carried {value} to a node without it are shown.",
@@ -64,25 +64,27 @@ impl Run {
         recording
     }
 
-    /*>>build_recording*/ fn recording_of(
+    fn build_recording(
         &self,
         ids: &[usize],
         operations: &[(usize, Option<usize>)],
         reason: Option<&FailureReason>,
     ) -> Recording {
-        let mut recording = Recording { scale: Scale::Microseconds, ..Recording::default() };
+        let mut recording = Recording { scale: TimeScale::Microseconds, ..Recording::default() };
         recording.lanes.clone_from(&self.test.nodes);
         let duplicate_arrivals: BTreeMap<_, _> = self.journal.duplicates.iter().copied().collect();
         for id in ids {
             let sent = &self.journal.messages[*id];
-            let message = message(sent, &mut recording.lanes);
+            let message = diagram_message(sent, &mut recording.lanes);
             let copy = duplicate_arrivals
                 .get(id)
                 .map(|at| Message { arrived: Some(at.0 as i64), ..message.clone() });
             recording.messages.extend([message].into_iter().chain(copy));
         }
-        recording.marks.extend(operations.iter().map(|operation| self.mark(*operation, reason)));
-        for (fault, time) in &self.outages {
+        recording
+            .marks
+            .extend(operations.iter().map(|operation| self.operation_mark(*operation, reason)));
+        for (fault, time) in &self.fault_periods {
             self.draw_fault(&self.script.faults[*fault].effect, time, &mut recording);
         }
         recording.marks.sort_by_key(|mark| mark.at);
@@ -95,7 +97,7 @@ impl Run {
         recording
     }
 
-    /*>>operation_mark*/ fn mark(
+    fn operation_mark(
         &self,
         (call, outcome): (usize, Option<usize>),
         reason: Option<&FailureReason>,
@@ -124,32 +126,37 @@ impl Run {
         Mark { lane, at: (call.time / 1_000) as i64, text, tone: severity }
     }
 
-    fn draw_fault(&self, effect: &Effect, time: &Range<Time>, recording: &mut Recording) {
+    fn draw_fault(&self, effect: &FaultEffect, time: &Range<Time>, recording: &mut Recording) {
         let names = &self.test.nodes;
         let from = time.start.0 as i64;
         let to = time.end.min(self.ended_at).0 as i64;
         let mut span =
             |lane, text| recording.spans.push(Span { lane, from, to, text, tone: Severity::Fault });
         match effect {
-            Effect::Kill(node) => span(*node, text!("down", "宕机")),
-            Effect::Pause(node) => span(*node, text!("paused", "暂停")),
-            Effect::Loss => span(0, text!("all links lose messages", "所有链路都会丢消息")),
-            Effect::Duplicate => {
+            FaultEffect::Kill(node) => span(*node, text!("down", "宕机")),
+            FaultEffect::Pause(node) => span(*node, text!("paused", "暂停")),
+            FaultEffect::Loss => span(0, text!("all links lose messages", "所有链路都会丢消息")),
+            FaultEffect::Duplicate => {
                 span(0, text!("all links duplicate messages", "所有链路都会重复消息"))
             }
-            Effect::Cut(links) => {
+            FaultEffect::Cut(links) => {
                 // Mark only the nodes with the most cut links: an isolated node, or the smaller
                 // side of a partition.
-                let cut_count =
-                    |node| links.iter().filter(|&&(sender, receiver)| sender == node || receiver == node).count();
+                let cut_count = |node| {
+                    links
+                        .iter()
+                        .filter(|&&(sender, receiver)| sender == node || receiver == node)
+                        .count()
+                };
                 let max_cut_count = (0..names.len()).map(cut_count).fold(1, usize::max);
                 for node in (0..names.len()).filter(|node| cut_count(*node) == max_cut_count) {
                     let unreached: Vec<_> = links
                         .iter()
-                        .filter(|&&(sender, _)| sender == node).map(|&(_, receiver)| names[receiver].clone())
+                        .filter(|&&(sender, _)| sender == node)
+                        .map(|&(_, receiver)| names[receiver].clone())
                         .collect();
                     let [en, zh] = [Language::En, Language::Zh]
-                        .map(|language| cut(&language.list(&unreached), 60));
+                        .map(|language| truncate_chars(&language.join_with_and(&unreached), 60));
                     if unreached.is_empty() {
                         span(node, text!("hears no other node", "收不到其他节点的消息"))
                     } else {
@@ -161,14 +168,15 @@ impl Run {
     }
 }
 
-/// Returns at most [`EVENTS_MAX`] consecutive items. Where possible, four fifths of them precede the point at which `is_before` turns false.
+/// Returns at most [`EVENTS_MAX`] consecutive items. Where possible, four fifths of them precede
+/// the point at which `is_before` turns false.
 fn window_around<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> &[T] {
     let end = (items.partition_point(is_before) + EVENTS_MAX / 5).max(EVENTS_MAX).min(items.len());
     &items[end.saturating_sub(EVENTS_MAX)..end]
 }
 
 /// Converts a message for the diagram, adding a lane for a service at its first message.
-/*>>diagram_message*/ fn message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
+fn diagram_message(sent: &SentMessage, lanes: &mut Vec<String>) -> Message {
     let [from, to] = [sent.from, sent.to].map(|address| match address {
         Address::Service(service) => {
             lanes.iter().position(|name| name == SERVICES[service]).unwrap_or_else(|| {
@@ -184,13 +192,15 @@ fn window_around<T>(items: &[T], is_before: impl Fn(&T) -> bool) -> &[T] {
         .as_object()
         .into_iter()
         .flatten()
-        .filter(|(name, _)| !RESERVED.contains(&name.as_str()));
-    let fields: String =
-        fields.map(|(name, value)| format!(" {name}={}", short(&value.to_string()))).collect();
-    let kind = short(body["type"].as_str().unwrap_or_default());
+        .filter(|(name, _)| !RESERVED_FIELDS.contains(&name.as_str()));
+    let fields: String = fields
+        .map(|(name, value)| format!(" {name}={}", truncate_for_message(&value.to_string())))
+        .collect();
+    let kind = truncate_for_message(body["type"].as_str().unwrap_or_default());
     // A message that does not arrive is drawn as a stub, which does not show whom it was for.
     let receiver = if arrived.is_some() { String::new() } else { format!(" → {}", lanes[to]) };
-    let label = cut(&format!("{kind}{receiver}{fields}"), 200).replace(char::is_control, " ");
+    let label =
+        truncate_chars(&format!("{kind}{receiver}{fields}"), 200).replace(char::is_control, " ");
     Message { from, to, sent: sent.at.0 as i64, arrived, label }
 }
 
@@ -199,12 +209,12 @@ fn operation_label(call: &Entry, outcome: Option<&Entry>) -> Text {
     let argument = if call.value.is_null() {
         String::new()
     } else {
-        format!(" {}", short(&call.value.to_string()))
+        format!(" {}", truncate_for_message(&call.value.to_string()))
     };
     let answer = match outcome {
         Some(Entry { error: Some(failure), .. }) => format!(" → {}", failure.name()),
         Some(Entry { value, .. }) if *value != call.value => {
-            format!(" → {}", short(&value.to_string()))
+            format!(" → {}", truncate_for_message(&value.to_string()))
         }
         _ => String::new(),
     };

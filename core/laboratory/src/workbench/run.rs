@@ -1,7 +1,7 @@
 //! A finished run, and the diagnostics that need only its recorded messages.
 
 use super::journal::{Address, Journal};
-use super::{Abort, Script, Test, format_seconds};
+use super::{Abort, Script, TestSettings, format_seconds};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard_base::clock::{Duration, Time};
@@ -12,7 +12,7 @@ use switchyard_history::workload::Entry;
 #[non_exhaustive]
 pub struct Run {
     /// The run's settings.
-    pub test: Test,
+    pub test: TestSettings,
     /// The calls that were made, each with its worker, and the faults.
     pub script: Script,
     /// The history of client operations and injected faults.
@@ -24,22 +24,22 @@ pub struct Run {
     /// The time at which the run ended.
     pub ended_at: Time,
     /// The delays caused by the machine, or `None` in virtual time.
-    pub lag: Option<Lag>,
+    pub lag: Option<MachineLag>,
     /// The number of calls in the original script, some of which may have found no free worker.
-    /*>>planned_call_count*/ pub(super) planned_count: usize,
+    pub(super) planned_call_count: usize,
     /// A description of the first occurrence of each symptom.
     pub(super) symptoms: BTreeMap<Symptom, String>,
     pub(super) journal: Journal,
     /// The history index of the invocation of each call in `script`.
     pub(super) invocations: Vec<usize>,
     /// The faults that took effect, each as its index in the script and its time range.
-    /*>>fault_periods*/ pub(super) outages: Vec<(usize, Range<Time>)>,
+    pub(super) fault_periods: Vec<(usize, Range<Time>)>,
 }
 
 /// Delays in a real-time run that are caused by the machine rather than by the nodes.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
-/*>>MachineLag*/ pub struct Lag {
+pub struct MachineLag {
     /// The longest time by which the host was late for an event.
     pub host_delay_max: Duration,
     /// The mean time that a node waited for a processor whenever it had work.
@@ -59,7 +59,7 @@ pub(super) enum Symptom {
 }
 
 impl Run {
-    /*>>record_symptom*/ pub(super) fn note_symptom(
+    pub(super) fn record_symptom(
         &mut self,
         symptom: Symptom,
         sentence: impl FnOnce(&Self) -> String,
@@ -69,7 +69,8 @@ impl Run {
         }
     }
 
-    /// Describes where this run diverges from another run of the same script, or returns `None` if both sent the same messages at the same times.
+    /// Describes where this run diverges from another run of the same script, or returns `None` if
+    /// both sent the same messages at the same times.
     pub fn divergence_from(&self, other: &Self) -> Option<String> {
         let runs = [self, other].map(|run| &run.journal.messages);
         let sent = |id: usize| {

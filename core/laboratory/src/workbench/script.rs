@@ -2,9 +2,9 @@
 //! gives the same run.
 
 use super::generator::{self, Call};
-use super::nemesis::{self, Effect, Fault};
+use super::nemesis::{self, Fault, FaultEffect};
 use super::settings::OPERATIONS_MAX;
-use super::{Test, count};
+use super::{TestSettings, count_with_noun};
 use serde::{Deserialize, Serialize};
 
 const VERSION: u32 = 1;
@@ -23,30 +23,30 @@ pub struct Script {
     /// Whether the calls' keys are still placeholder slots for `KeySlots` to resolve. A finished
     /// run's script, which is the one that is stored, has real keys.
     #[serde(skip)]
-    /*>>has_unresolved_keys*/ pub(super) has_slots: bool,
+    pub(super) has_unresolved_keys: bool,
 }
 
 impl Script {
-    /// Generates the script for `seed`. The test must have passed [`Test::check`].
-    /*>>generate*/ pub fn draw(test: &Test, seed: u64) -> Self {
-        let faults = nemesis::faults(test, seed);
-        let calls = generator::draw_calls(test, seed);
-        Self { version: VERSION, seed, faults, calls, has_slots: true }
+    /// Generates the script for `seed`. The test must have passed [`TestSettings::check`].
+    pub fn generate(test: &TestSettings, seed: u64) -> Self {
+        let faults = nemesis::generate_faults(test, seed);
+        let calls = generator::generate_calls(test, seed);
+        Self { version: VERSION, seed, faults, calls, has_unresolved_keys: true }
     }
 
     /// Parses the output of [`Script::to_json`].
     ///
     /// # Errors
     /// Returns an error if the text is invalid or the script does not fit `test`.
-    pub fn parse(text: &str, test: &Test) -> Result<Self, String> {
+    pub fn parse(text: &str, test: &TestSettings) -> Result<Self, String> {
         let script: Self = serde_json::from_str(text)
-            .map_err(|error| switchyard_base::hint::cut(&error.to_string(), 300))?;
+            .map_err(|error| switchyard_base::hint::truncate_chars(&error.to_string(), 300))?;
         let nodes = test.nodes.len();
         let end = test.time_limit.0;
         let has_nodes = |fault: &Fault| match &fault.effect {
-            Effect::Cut(links) => links.iter().all(|&(from, to)| from.max(to) < nodes),
-            Effect::Kill(node) | Effect::Pause(node) => *node < nodes,
-            Effect::Loss | Effect::Duplicate => true,
+            FaultEffect::Cut(links) => links.iter().all(|&(from, to)| from.max(to) < nodes),
+            FaultEffect::Kill(node) | FaultEffect::Pause(node) => *node < nodes,
+            FaultEffect::Loss | FaultEffect::Duplicate => true,
         };
         let faults = || script.faults.iter();
         let calls = || script.calls.iter();
@@ -96,8 +96,8 @@ impl Script {
     pub fn size_text(&self) -> String {
         format!(
             "{} and {}",
-            count(self.faults.len(), "fault"),
-            count(self.calls.len(), "operation")
+            count_with_noun(self.faults.len(), "fault"),
+            count_with_noun(self.calls.len(), "operation")
         )
     }
 }

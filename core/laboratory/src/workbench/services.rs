@@ -67,7 +67,7 @@ impl Services {
 
     /// Handles a request and returns the reply's body, without `in_reply_to`. Returns `None` for a
     /// request type that the service does not support.
-    /*>>handle_request*/ pub fn answer(
+    pub fn handle_request(
         &mut self,
         now: Time,
         service: usize,
@@ -82,8 +82,8 @@ impl Services {
                 self.linearizable.extend(written.map(|value| (key, value.clone())));
                 Some(answer)
             }
-            "seq-kv" => self.sequential.answer(&mut self.rng, sender, key, request),
-            "lww-kv" => self.replicated.answer(now, self.rng.below(REPLICAS), key, request),
+            "seq-kv" => self.sequential.handle_request(&mut self.rng, sender, key, request),
+            "lww-kv" => self.replicated.handle_request(now, self.rng.below(REPLICAS), key, request),
             _ => (request["type"] == "ts").then(|| {
                 self.timestamps += 1;
                 json!({"type": "ts_ok", "ts": self.timestamps - 1})
@@ -100,7 +100,7 @@ impl Services {
 impl Sequential {
     /// Handles a request. One that changes nothing is answered from a random state that is no older
     /// than the last one its sender saw.
-    /*>>handle_request*/ fn answer(
+    fn handle_request(
         &mut self,
         rng: &mut Rng,
         sender: &str,
@@ -134,10 +134,18 @@ impl Sequential {
 }
 
 impl Replicated {
-    /*>>handle_request*/ fn answer(&mut self, now: Time, replica: u64, key: String, request: &Value) -> Option<Value> {
+    fn handle_request(
+        &mut self,
+        now: Time,
+        replica: u64,
+        key: String,
+        request: &Value,
+    ) -> Option<Value> {
         if now >= self.next_merge {
             let fresh = std::mem::take(&mut self.unmerged).into_iter();
-            self.merged.extend(fresh.filter_map(|(key, mut writes)| writes.pop().map(|(_, value)| (key, value))));
+            self.merged.extend(
+                fresh.filter_map(|(key, mut writes)| writes.pop().map(|(_, value)| (key, value))),
+            );
             self.next_merge = now + MERGE_INTERVAL;
         }
         let local_write = self
@@ -189,7 +197,7 @@ mod tests {
 
     fn write(services: &mut Services, service: usize, sender: &str, key: &str, value: u64) {
         services
-            .answer(
+            .handle_request(
                 Time::ZERO,
                 service,
                 sender,
@@ -199,7 +207,9 @@ mod tests {
     }
 
     fn read(services: &mut Services, now: Time, service: usize, sender: &str) -> Option<u64> {
-        services.answer(now, service, sender, &json!({"type": "read", "key": "x"})).unwrap()["value"].as_u64()
+        services.handle_request(now, service, sender, &json!({"type": "read", "key": "x"})).unwrap()
+            ["value"]
+            .as_u64()
     }
 
     #[test]
@@ -226,13 +236,13 @@ mod tests {
             (3, json!({"type": "ts"}), "ts", json!(1)),
         ] {
             assert_eq!(
-                services.answer(Time::ZERO, service, "n0", &request).unwrap()[field],
+                services.handle_request(Time::ZERO, service, "n0", &request).unwrap()[field],
                 expected,
                 "{request}"
             );
         }
         assert!((0..4).all(|service| {
-            services.answer(Time::ZERO, service, "n0", &json!({"type": "x"})).is_none()
+            services.handle_request(Time::ZERO, service, "n0", &json!({"type": "x"})).is_none()
         }));
     }
 

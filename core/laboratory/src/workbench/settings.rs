@@ -4,7 +4,7 @@ use super::services::SERVICES;
 use super::{Nemesis, Topology};
 use switchyard_base::clock::Duration;
 use switchyard_base::dist::Distribution;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 use switchyard_history::workload::{Options, Workload};
 
 /// The maximum number of nodes in a test.
@@ -19,7 +19,7 @@ const FAULTS_MAX: u64 = 10_000;
 /// The settings that determine a run, together with the seed and the nodes' program.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-/*>>TestSettings*/ pub struct Test {
+pub struct TestSettings {
     /// The workload that the clients run.
     pub workload: Workload,
     /// The names of the nodes.
@@ -34,7 +34,7 @@ const FAULTS_MAX: u64 = 10_000;
     /// The mean latency between servers.
     pub latency: Duration,
     /// The distribution of latencies around their mean.
-    pub latency_distribution: Latency,
+    pub latency_distribution: LatencyDistribution,
     /// The kinds of faults.
     pub nemeses: Vec<Nemesis>,
     /// The mean duration of a fault, and of the gap between two faults of one kind.
@@ -62,7 +62,7 @@ const FAULTS_MAX: u64 = 10_000;
 /// The distribution of latencies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-/*>>LatencyDistribution*/ pub enum Latency {
+pub enum LatencyDistribution {
     /// Always the mean.
     Constant,
     /// A uniform distribution from 0 to just below twice the mean.
@@ -84,7 +84,7 @@ pub struct Thresholds {
     pub maximum_ms: u64,
 }
 
-impl Latency {
+impl LatencyDistribution {
     /// Every distribution by its name.
     pub const ALL: [(&str, Self); 3] = [
         ("constant", Self::Constant),
@@ -103,7 +103,7 @@ impl Latency {
     }
 }
 
-impl Test {
+impl TestSettings {
     /// Creates a test with Maelstrom's default options.
     pub fn new(workload: Workload) -> Self {
         Self {
@@ -113,7 +113,7 @@ impl Test {
             time_limit: Duration::from_secs(60),
             rate: 5.0,
             latency: Duration::ZERO,
-            latency_distribution: Latency::Constant,
+            latency_distribution: LatencyDistribution::Constant,
             nemeses: Vec::new(),
             nemesis_interval: Duration::from_secs(10),
             nemesis_probability: 0.2,
@@ -158,7 +158,11 @@ impl Test {
         )?;
         for (index, name) in self.nodes.iter().enumerate() {
             let expected = "up to 32 letters, digits, - and _, without a c in front, and not the name of a service";
-            expect(is_name(name), "nodes", &format!("{expected}, but found {:?}", short(name)))?;
+            expect(
+                is_valid_node_name(name),
+                "nodes",
+                &format!("{expected}, but found {:?}", truncate_for_message(name)),
+            )?;
             expect(!self.nodes[..index].contains(name), "nodes", &format!("{name} only once"))?;
         }
         expect(
@@ -201,7 +205,7 @@ impl Test {
 
 /// Returns whether `name` is a valid node name. It is also used as a file name, and appears
 /// unescaped in messages. Names that begin with `c` are reserved for clients.
-/*>>is_valid_node_name*/ fn is_name(name: &str) -> bool {
+fn is_valid_node_name(name: &str) -> bool {
     (1..=32).contains(&name.len())
         && name.chars().all(|ch| ch.is_ascii_alphanumeric() || "-_".contains(ch))
         && !name.starts_with('c')

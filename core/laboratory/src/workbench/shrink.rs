@@ -7,7 +7,7 @@
 use super::{FailureReason, Run, Script, Verdict};
 use crate::shrink::shrink as delta_debug;
 use switchyard_history::Holds;
-use switchyard_history::workload::{Rules, operations};
+use switchyard_history::workload::{Rules, operation_entry_indices};
 
 /// The limits on the number of trials and on their total messages. Once either is reached, the
 /// smallest run so far is the result.
@@ -15,12 +15,12 @@ const TRIALS_MAX: usize = 60;
 const MESSAGES_MAX: usize = 500_000;
 
 /// Runs a script on fresh nodes.
-/*>>ScriptRunner*/ pub type Trial<'t> = &'t mut dyn FnMut(&Script) -> Run;
+pub type ScriptRunner<'t> = &'t mut dyn FnMut(&Script) -> Run;
 
 /// Returns the smallest run found that is invalid under `rules` for the same kind of reason as
 /// `run`. A valid `run` is returned unchanged.
-pub fn shrink(run: Run, verdict: Verdict, rules: Rules, trial: Trial) -> (Run, Verdict) {
-    let Some(reason) = verdict.reason(rules).cloned() else { return (run, verdict) };
+pub fn shrink(run: Run, verdict: Verdict, rules: Rules, trial: ScriptRunner) -> (Run, Verdict) {
+    let Some(reason) = verdict.failure_reason(rules).cloned() else { return (run, verdict) };
     let mut shrinker = Shrinker { run, verdict, reason, rules, trial, trials: 0, messages: 0 };
     shrinker.guess_calls();
     shrinker.remove(|script| &mut script.faults);
@@ -34,7 +34,7 @@ struct Shrinker<'t> {
     verdict: Verdict,
     reason: FailureReason,
     rules: Rules,
-    trial: Trial<'t>,
+    trial: ScriptRunner<'t>,
     trials: usize,
     messages: usize,
 }
@@ -45,7 +45,7 @@ impl Shrinker<'_> {
         let is_cited = |(call, outcome): &(usize, Option<usize>)| {
             cited.contains(call) || outcome.is_some_and(|outcome| cited.contains(&outcome))
         };
-        let cited: Vec<_> = operations(&self.run.history)
+        let cited: Vec<_> = operation_entry_indices(&self.run.history)
             .into_iter()
             .filter(is_cited)
             .map(|(call, _)| call)
@@ -61,7 +61,7 @@ impl Shrinker<'_> {
             script_with(&|call| Some(call) <= cited.last()),
         ];
         let count = self.run.script.calls.len();
-        let _ = guesses.iter().any(|guess| guess.calls.len() < count && self.attempt(guess));
+        let _ = guesses.iter().any(|guess| guess.calls.len() < count && self.try_candidate(guess));
     }
 
     fn remove<T: Clone>(&mut self, list: fn(&mut Script) -> &mut Vec<T>) {
@@ -74,7 +74,7 @@ impl Shrinker<'_> {
             }
             tried.push(indices.to_vec());
             *list(&mut candidate) = indices.iter().map(|index| original[*index].clone()).collect();
-            self.attempt(&candidate)
+            self.try_candidate(&candidate)
         });
     }
 
@@ -83,7 +83,7 @@ impl Shrinker<'_> {
     }
 
     /// Adopts `candidate` if it fails for the same kind of reason. Returns whether it was adopted.
-    /*>>try_candidate*/ fn attempt(&mut self, candidate: &Script) -> bool {
+    fn try_candidate(&mut self, candidate: &Script) -> bool {
         let run = (self.trial)(candidate);
         self.trials += 1;
         self.messages += run.journal.messages.len();
@@ -92,7 +92,7 @@ impl Shrinker<'_> {
         }
         let verdict = run.judge();
         let is_same = verdict
-            .reason(self.rules)
+            .failure_reason(self.rules)
             .is_some_and(|reason| reason.holds == Holds::No && reason.name == self.reason.name);
         if is_same {
             self.run = run;

@@ -2,7 +2,8 @@
 
 use super::journal::Delivery;
 use super::{
-    Abort, Challenge, Input, Lag, Nemesis, Nodes, Output, Run, Script, Test, Topology, shrink,
+    Abort, Challenge, Input, MachineLag, Nemesis, Nodes, Output, Run, Script, TestSettings,
+    Topology, shrink,
 };
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
@@ -11,13 +12,13 @@ use switchyard_history::Holds;
 use switchyard_history::workload::{Process, Rules};
 
 #[derive(Default)]
-/*>>FloodingNodes*/ struct Flood {
+struct FloodingNodes {
     /// Each node's neighbours and the values that it has seen.
     nodes: BTreeMap<usize, (Vec<Value>, BTreeSet<u64>)>,
     outputs: VecDeque<(Time, usize, Output)>,
 }
 
-impl Nodes for Flood {
+impl Nodes for FloodingNodes {
     fn send_input(&mut self, now: Time, node: usize, input: Input) -> Result<(), Abort> {
         if input == Input::Kill {
             self.nodes.remove(&node);
@@ -59,12 +60,12 @@ impl Nodes for Flood {
     }
 }
 
-fn challenge(name: &str) -> Test {
-    Challenge::named(name).unwrap().tests().remove(0)
+fn challenge(name: &str) -> TestSettings {
+    Challenge::from_name(name).unwrap().tests().remove(0)
 }
 
-fn run(test: &Test) -> Run {
-    test.run(&Script::draw(test, 0), &mut Flood::default())
+fn run(test: &TestSettings) -> Run {
+    test.run(&Script::generate(test, 0), &mut FloodingNodes::default())
 }
 
 /// A value crosses each link in both directions, except the 24 links over which a node first
@@ -74,14 +75,15 @@ fn the_messages_and_the_latency_of_flooding_follow_from_the_topology() {
     for (topology, links, diameter) in
         [(Topology::Line, 24, 24), (Topology::Grid, 40, 8), (Topology::Tree(4), 24, 5)]
     {
-        let run = run(&Test { topology, time_limit: Duration::from_secs(4), ..challenge("3d") });
+        let run =
+            run(&TestSettings { topology, time_limit: Duration::from_secs(4), ..challenge("3d") });
         // Each broadcast has 2 history entries: its invocation and its completion.
         let values = run.history.iter().filter(|entry| entry.f == "broadcast").count() / 2;
         assert_eq!(run.journal.server_message_count(), values * (2 * links - 24));
         let report =
             switchyard_history::workload::check(run.test.workload, &run.history, &run.test.checks);
         assert_eq!(report.stable_latencies.unwrap().max.div_ceil(100), diameter, "{topology:?}");
-        let missed = run.judge().sentence(Rules::Maelstrom).contains("is not below 600 ms");
+        let missed = run.judge().describe(Rules::Maelstrom).contains("is not below 600 ms");
         assert_eq!(missed, diameter > 6);
     }
 }
@@ -94,16 +96,16 @@ fn a_fault_that_loses_a_value_is_named_and_shrinks_to_1_fault_and_1_value() {
         (Nemesis::Loss, "lost at"),
         (Nemesis::Kill, "was killed at"),
     ] {
-        let test = Test {
+        let test = TestSettings {
             nemeses: vec![nemesis],
             nemesis_interval: Duration::from_secs(2),
             ..challenge("3b")
         };
         let large = run(&test);
-        let mut trial = |script: &Script| test.run(script, &mut Flood::default());
+        let mut trial = |script: &Script| test.run(script, &mut FloodingNodes::default());
         let (small, verdict) = shrink(large.clone(), large.judge(), Rules::Strict, &mut trial);
         assert!(
-            verdict.sentence(Rules::Strict).contains(expected),
+            verdict.describe(Rules::Strict).contains(expected),
             "{nemesis:?}: {:?}",
             verdict.strict_failure
         );
@@ -118,7 +120,8 @@ fn a_fault_that_loses_a_value_is_named_and_shrinks_to_1_fault_and_1_value() {
 #[test]
 fn pauses_delay_messages_and_duplicates_repeat_them_but_neither_loses_any() {
     let nemeses = vec![Nemesis::Pause, Nemesis::Duplicate];
-    let run = run(&Test { nemeses, nemesis_interval: Duration::from_secs(2), ..challenge("3b") });
+    let run =
+        run(&TestSettings { nemeses, nemesis_interval: Duration::from_secs(2), ..challenge("3b") });
     assert_eq!(run.judge().strict_failure, None);
     assert!(!run.journal.duplicates.is_empty());
     assert!(
@@ -131,7 +134,8 @@ fn pauses_delay_messages_and_duplicates_repeat_them_but_neither_loses_any() {
 
 #[test]
 fn a_cut_that_reaches_the_time_limit_heals_10_s_before_the_final_reads() {
-    let run = run(&Test { nemesis_interval: Duration::from_secs(10_000), ..challenge("3c") });
+    let run =
+        run(&TestSettings { nemesis_interval: Duration::from_secs(10_000), ..challenge("3c") });
     let events =
         run.history.iter().filter(|entry| entry.process == Process::Nemesis || entry.is_final);
     let events: Vec<_> =
@@ -141,9 +145,10 @@ fn a_cut_that_reaches_the_time_limit_heals_10_s_before_the_final_reads() {
 
 #[test]
 fn every_node_has_the_last_final_read_with_some_seed() {
-    let test = Test { rate: 0.0, ..challenge("3b") };
+    let test = TestSettings { rate: 0.0, ..challenge("3b") };
     let last = |seed| {
-        let history = test.run(&Script::draw(&test, seed), &mut Flood::default()).history;
+        let history =
+            test.run(&Script::generate(&test, seed), &mut FloodingNodes::default()).history;
         history.into_iter().rfind(|entry| entry.value.is_null()).unwrap().node
     };
     assert_eq!((0..30).map(last).collect::<BTreeSet<_>>().len(), 5);
@@ -152,8 +157,8 @@ fn every_node_has_the_last_final_read_with_some_seed() {
 #[test]
 fn on_a_machine_that_fell_behind_a_late_value_is_unknown() {
     let verdict_with_lag = |name, host_delay_ms, mean_wait_us, wait_share_max| {
-        let mut run = run(&Test { time_limit: Duration::from_secs(2), ..challenge(name) });
-        run.lag = Some(Lag {
+        let mut run = run(&TestSettings { time_limit: Duration::from_secs(2), ..challenge(name) });
+        run.lag = Some(MachineLag {
             host_delay_max: Duration::from_millis(host_delay_ms),
             mean_wait: Duration(mean_wait_us),
             wait_share_max,

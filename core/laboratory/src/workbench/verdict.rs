@@ -1,14 +1,14 @@
 //! The verdict on a run, from the checkers' findings, a challenge's thresholds and the recorded
 //! messages.
 
-use super::clients::is_exception;
+use super::clients::is_unhandled_failure;
 use super::lost_value::LostValue;
-use super::{Run, Thresholds, count};
+use super::{Run, Thresholds, count_with_noun};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_history::Holds;
 use switchyard_history::workload::{
-    Edn, Entry, Failure, Finding, Kind, Latencies, Report, Rules, check, operations,
+    Edn, Entry, Failure, Finding, Kind, Latencies, Report, Rules, check, operation_entry_indices,
 };
 
 /// The lenient and strict verdicts on a run, and its statistics.
@@ -50,7 +50,7 @@ pub struct FailureReason {
 
 impl Verdict {
     /// Returns the reason that the run is not valid under `rules`, or `None` if it is valid.
-    /*>>failure_reason*/ pub fn reason(&self, rules: Rules) -> Option<&FailureReason> {
+    pub fn failure_reason(&self, rules: Rules) -> Option<&FailureReason> {
         if rules == Rules::Strict {
             self.strict_failure.as_ref()
         } else {
@@ -59,8 +59,8 @@ impl Verdict {
     }
 
     /// Formats the verdict under `rules`, with its reason.
-    /*>>describe*/ pub fn sentence(&self, rules: Rules) -> String {
-        match self.reason(rules) {
+    pub fn describe(&self, rules: Rules) -> String {
+        match self.failure_reason(rules) {
             None => format!("Valid: {}.", self.summary),
             Some(FailureReason { holds: Holds::Unknown, sentence, .. }) => {
                 format!("Unknown: {sentence}.")
@@ -97,7 +97,7 @@ impl Run {
         };
         let missed = missed.map(|sentence| run_failure("threshold", sentence));
         let isolated = (self.test.needs_replication && self.test.nodes.len() > 1)
-            .then(|| self.isolated_node())
+            .then(|| self.node_without_remote_reads())
             .flatten();
         let isolated = isolated.map(|node| {
             run_failure(
@@ -113,7 +113,7 @@ impl Run {
                     .chain(missed.clone())
                     .chain(isolated);
                 let mut undecided = None;
-                for reason in reasons.map(|reason| self.unless_host_was_slow(reason)) {
+                for reason in reasons.map(|reason| self.downgrade_if_host_was_slow(reason)) {
                     if reason.holds == Holds::No {
                         return Some(reason);
                     }
@@ -123,7 +123,7 @@ impl Run {
             });
         report.verdict = lenient_failure.as_ref().map_or(Holds::Yes, |reason| reason.holds);
         report.strict = strict_failure.as_ref().map_or(Holds::Yes, |reason| reason.holds);
-        let facts = self.facts(&report, operations, messages_per_operation);
+        let facts = self.statistics_lines(&report, operations, messages_per_operation);
         let results = report.results(parts);
         Verdict {
             hints: self.hints(strict_failure.is_some()),
@@ -135,7 +135,7 @@ impl Run {
         }
     }
 
-    /*>>downgrade_if_host_was_slow*/ fn unless_host_was_slow(&self, reason: FailureReason) -> FailureReason {
+    fn downgrade_if_host_was_slow(&self, reason: FailureReason) -> FailureReason {
         let Some(caveat) = self.timing_caveat(&reason).filter(|_| reason.holds == Holds::No) else {
             return reason;
         };
@@ -164,61 +164,67 @@ impl Run {
         }
     }
 
-    /*>>statistics_lines*/ fn facts(&self, report: &Report, operations: usize, messages_per_operation: f64) -> Vec<String> {
+    fn statistics_lines(
+        &self,
+        report: &Report,
+        operations: usize,
+        messages_per_operation: f64,
+    ) -> Vec<String> {
         let [ok, failed, unknown] = [Kind::Ok, Kind::Fail, Kind::Info]
             .map(|kind| self.outcomes().filter(|entry| entry.kind == kind).count());
-        let operations = count(operations, "operation");
-        let messages = count(self.journal.server_message_count(), "message");
+        let operations = count_with_noun(operations, "operation");
+        let messages = count_with_noun(self.journal.server_message_count(), "message");
         let mut facts = vec![
             format!("{operations}: {ok} ok, {failed} failed, {unknown} unknown."),
             format!("{messages} between servers, {messages_per_operation:.2} per operation."),
         ];
         let issued = self.script.calls.len();
-        let planned = self.planned_count;
+        let planned = self.planned_call_count;
         // Dropped calls are mentioned if fewer than 90 % were issued.
-facts.extend((10 * issued < 9 * planned).then(|| {
+        facts.extend((10 * issued < 9 * planned).then(|| {
             format!("Only {issued} of {planned} planned operations were made: the others found no free client.")
         }));
         facts.extend(
             self.overload_text().map(|overload| format!("The machine fell behind: {overload}.")),
         );
-        facts.push(self.faults());
-        facts.extend(self.latencies());
+        facts.push(self.faults_text());
+        facts.extend(self.latencies_text());
         facts.extend(report.stable_latencies.map(|Latencies { median, p95, max, .. }| {
             format!(
                 "Stable latency: median {median} ms, 95th percentile {p95} ms, maximum {max} ms."
             )
         }));
-        facts.extend(self.malformed().next().map(|(entry, reason)| {
+        facts.extend(self.malformed_replies().next().map(|(entry, reason)| {
             format!(
                 "{}, the first from {}: {reason}.",
-                count(self.malformed().count(), "malformed answer"),
+                count_with_noun(self.malformed_replies().count(), "malformed answer"),
                 entry.node
             )
         }));
         facts
     }
 
-    /*>>faults_text*/ fn faults(&self) -> String {
+    fn faults_text(&self) -> String {
         let mut counts = BTreeMap::<_, usize>::new();
-        self.outages.iter().for_each(|(fault, _)| {
-            *counts.entry(self.script.faults[*fault].effect.noun()).or_default() += 1
+        self.fault_periods.iter().for_each(|(fault, _)| {
+            *counts.entry(self.script.faults[*fault].effect.label()).or_default() += 1
         });
-        let counts: Vec<_> = counts.into_iter().map(|(noun, number)| count(number, noun)).collect();
+        let counts: Vec<_> =
+            counts.into_iter().map(|(noun, number)| count_with_noun(number, noun)).collect();
         format!(
             "Faults: {}.",
             if counts.is_empty() { "none".to_owned() } else { counts.join(", ") }
         )
     }
 
-    /*>>latencies_text*/ fn latencies(&self) -> Option<String> {
+    fn latencies_text(&self) -> Option<String> {
         let latency = |(call, outcome): (usize, Option<usize>)| {
             let outcome =
                 Some(&self.history[outcome?]).filter(|outcome| outcome.kind == Kind::Ok)?;
             Some(outcome.time - self.history[call].time)
         };
         let mut latencies: Vec<_> =
-            operations(&self.history).into_iter().filter_map(latency).collect();
+            operation_entry_indices(&self.history).into_iter().filter_map(latency).collect();
         latencies.sort_unstable();
         let last = latencies.len().checked_sub(1)?;
         let [median, p99] =
@@ -232,7 +238,7 @@ facts.extend((10 * issued < 9 * planned).then(|| {
         self.history.iter().filter(|entry| entry.kind != Kind::Invoke && !entry.node.is_empty())
     }
 
-    /*>>malformed_replies*/ fn malformed(&self) -> impl Iterator<Item = (&Entry, &str)> {
+    fn malformed_replies(&self) -> impl Iterator<Item = (&Entry, &str)> {
         self.outcomes().filter_map(|entry| match &entry.error {
             Some(Failure::Malformed(reason)) => Some((entry, reason.as_str())),
             _ => None,
@@ -242,11 +248,14 @@ facts.extend((10 * issued < 9 * planned).then(|| {
     fn exceptions(&self) -> Edn {
         let mut classes = BTreeMap::new();
         for entry in self.outcomes() {
-            if let Some(failure) =
-                entry.error.as_ref().filter(|failure| is_exception(failure, self.test.workload))
+            if let Some(failure) = entry
+                .error
+                .as_ref()
+                .filter(|failure| is_unhandled_failure(failure, self.test.workload))
             {
-                let (occurrences, ..) = classes.entry(failure.name()).or_insert((0, entry, failure));
-*occurrences += 1;
+                let (occurrences, ..) =
+                    classes.entry(failure.name()).or_insert((0, entry, failure));
+                *occurrences += 1;
             }
         }
         let classes = classes.into_iter().map(|(class, (count, entry, failure))| {

@@ -2,7 +2,7 @@
 
 mod checker;
 
-use checker::first_refused;
+use checker::first_invalid_event;
 use serde_json::Value;
 use switchyard_base::rng::Rng;
 use switchyard_laboratory::LabInput;
@@ -23,7 +23,7 @@ fn events(trace: &str) -> Vec<Value> {
 
 fn accepted_events(params: &str, steps: &str) -> Vec<Value> {
     let events = events(&export(params, 0, steps).unwrap());
-    assert_eq!(first_refused(&events), None);
+    assert_eq!(first_invalid_event(&events), None);
     events
 }
 
@@ -67,7 +67,7 @@ fn the_export_does_not_hide_mistakes() {
         ("raft-no-consistency-check", "SendAppendEntriesResponse"),
     ] {
         let events = events(&LabInput::open(name).unwrap().etcd_trace().unwrap());
-        assert_eq!(first_refused(&events).unwrap()["name"], action, "{name}");
+        assert_eq!(first_invalid_event(&events).unwrap()["name"], action, "{name}");
     }
 }
 
@@ -92,7 +92,7 @@ fn random_schedules_follow_etcds_rules() {
         );
         let steps = (0..150).map(|_| random_step(&mut rng)).collect::<Vec<_>>().join(", ");
         let Ok(trace) = export(&params, rng.below(2), &steps) else { continue };
-        assert_eq!(first_refused(&events(&trace)), None, "seed {seed}: {params}: {steps}");
+        assert_eq!(first_invalid_event(&events(&trace)), None, "seed {seed}: {params}: {steps}");
         exported += 1;
     }
     assert!(exported > SEEDS / 2, "only {exported} schedules were exported");

@@ -4,8 +4,8 @@
 use serde_json::Value;
 use switchyard_base::policy::Family as _;
 use switchyard_consensus::Consensus;
-use switchyard_diagram::{Judged, Language, Recording};
-use switchyard_laboratory::{Counterexample, Exploration, LabInput, Limits, builtins};
+use switchyard_diagram::{JudgedRecording, Language, Recording};
+use switchyard_laboratory::{Counterexample, Exploration, LabInput, SearchLimits, builtins};
 
 fn open(text: &str) -> LabInput {
     LabInput::open(text).unwrap()
@@ -19,7 +19,7 @@ fn recording(text: &str) -> Recording {
 fn violated_property(text: &str) -> Option<&'static str> {
     let recording = recording(text);
     let violation = recording.broken.as_ref().map(|violation| violation.promise);
-    let holds = Judged::new(recording, None).unwrap().caption(Language::En).holds;
+    let holds = JudgedRecording::new(recording, None).unwrap().caption(Language::En).holds;
     violation.or((holds == Some(false)).then_some("linearizability"))
 }
 
@@ -28,7 +28,7 @@ fn hunt(input: &LabInput, condition: &str, seeds: u64) -> Option<Counterexample>
 }
 
 fn explore(input: &LabInput) -> Exploration {
-    input.explore(&Limits::default(), &mut |_| true).unwrap()
+    input.explore(&SearchLimits::default(), &mut |_| true).unwrap()
 }
 
 /// The built-ins with an injected bug, each with the length of its published schedule, the violated
@@ -70,7 +70,8 @@ fn hunt_finds_each_injected_bug_and_shrinks_it_to_at_most_the_published_length()
             &counterexample.text,
             &[(&format!("schedule.control.{protocol}.mistake"), "none")],
         );
-        let fixed = Judged::new(fixed.unwrap().recording().unwrap().unwrap(), None).unwrap();
+        let fixed =
+            JudgedRecording::new(fixed.unwrap().recording().unwrap().unwrap(), None).unwrap();
         assert_ne!(fixed.caption(Language::En).holds, Some(false), "{name}");
     }
 }
@@ -203,7 +204,7 @@ fn eventual_consistency_is_judged_on_replicas_that_have_settled() {
     let caption = |overrides| {
         let recording =
             LabInput::open_with("eventual", overrides).unwrap().recording().unwrap().unwrap();
-        Judged::new(recording, None).unwrap().caption(Language::En)
+        JudgedRecording::new(recording, None).unwrap().caption(Language::En)
     };
     assert_eq!(caption(&[]).holds, Some(true));
     assert_eq!(&*caption(&[]).headline, "Eventually consistent.");
@@ -332,24 +333,30 @@ fn a_split_vote_refutes_that_a_leader_is_eventually_elected() {
 fn estimated_probability_is_low_before_the_fault_and_high_after_it() {
     let text =
         "{version: 1, until: 5s, control: raft, nodes: [], script: [{at: 2s, crash: leader}]}";
-    let (curve, _) = open(text).futures("time > 2s and on leader change", 10).unwrap();
+    let (curve, _) =
+        open(text).estimate_probabilities("time > 2s and on leader change", 10).unwrap();
     let (before, after): (Vec<_>, Vec<_>) =
         curve.iter().partition(|estimate| estimate.at < 2_000_000);
     assert!(before.iter().all(|estimate| estimate.hits == 0), "{curve:?}");
     assert!(before.len() > 10, "{curve:?}");
     assert!(after[0].hits >= 8, "{curve:?}");
     assert!(after[0].causes[0].en == "2s: leader crashes.", "{curve:?}");
-    let (curve, _) = open("zab-commit-ld-zxid").futures("", 200).unwrap();
+    let (curve, _) = open("zab-commit-ld-zxid").estimate_probabilities("", 200).unwrap();
     assert!(curve[0].hits < 10, "{curve:?}");
     assert!(curve[3].hits > curve[0].hits, "{curve:?}");
     assert!(curve[4].hits == 200, "{curve:?}");
-    assert!(open("raft-two-campaigns").futures("", 10).unwrap_err().contains("does not happen"));
+    assert!(
+        open("raft-two-campaigns")
+            .estimate_probabilities("", 10)
+            .unwrap_err()
+            .contains("does not happen")
+    );
 }
 
 #[test]
 fn continuations_of_one_state_have_different_outcomes() {
     let tasks = "{version: 1, nodes: [{}], workload: [{arrivals: {poisson: {rate: 1}}, service: {exponential: {mean: 1s}}, limit: 200}]}";
-    let (curve, _) = open(tasks).futures("queue of w1 > 5", 40).unwrap();
+    let (curve, _) = open(tasks).estimate_probabilities("queue of w1 > 5", 40).unwrap();
     assert!(curve.iter().any(|estimate| (1..40).contains(&estimate.hits)), "{curve:?}");
 }
 

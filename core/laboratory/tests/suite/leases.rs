@@ -1,7 +1,7 @@
 //! The model of time for leases, and the searches that use it.
 
-use switchyard_diagram::{Judged, Language};
-use switchyard_laboratory::{Exploration, LabInput, Limits};
+use switchyard_diagram::{JudgedRecording, Language};
+use switchyard_laboratory::{Exploration, LabInput, SearchLimits};
 
 /// Raft with lease reads. The default lease of 120 ms and timeout of 150 ms allow a drift of one
 /// ninth.
@@ -17,7 +17,7 @@ fn schedule(control: &str, steps: &str, at_most: &str) -> LabInput {
 
 fn is_violated(text: &str) -> bool {
     let recording = LabInput::open(text).unwrap().recording().unwrap().unwrap();
-    Judged::new(recording, None).unwrap().caption(Language::En).holds == Some(false)
+    JudgedRecording::new(recording, None).unwrap().caption(Language::En).holds == Some(false)
 }
 
 /// Returns whether n1 answers a read by itself after its election and `steps`.
@@ -30,7 +30,7 @@ fn holds_lease(steps: &str, at_most: &str) -> bool {
 }
 
 fn explore(input: LabInput) -> Exploration {
-    input.after_steps().explore(&Limits::default(), &mut |_| true).unwrap()
+    input.after_steps().explore(&SearchLimits::default(), &mut |_| true).unwrap()
 }
 
 fn counterexample(exploration: Exploration) -> Option<String> {

@@ -15,14 +15,14 @@ fn parse(text: &str) -> Scenario {
         .unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/*>>run_with_sink*/ fn run_into(text: &str, sink: &mut impl Sink) -> World {
+fn run_with_sink(text: &str, sink: &mut impl Sink) -> World {
     let mut world = World::new(&parse(text)).unwrap();
     world.run(Time::NEVER, sink);
     world
 }
 
 fn run(text: &str) -> World {
-    run_into(text, &mut ())
+    run_with_sink(text, &mut ())
 }
 
 fn summary_text(text: &str) -> String {
@@ -30,5 +30,5 @@ fn summary_text(text: &str) -> String {
     let world = run(text);
     let view = world.view();
     let report = Report::new(&scenario, &view, &world, Fingerprint::default());
-    summary::with_progress(&scenario, &view, &report, &world.progress())
+    summary::text_with_progress(&scenario, &view, &report, &world.progress())
 }

@@ -2,7 +2,7 @@
 
 /// The kind of data in a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>ColumnKind*/ pub enum Field {
+pub enum ColumnKind {
     Id,
     /// An id or a mail address.
     Account,
@@ -20,27 +20,27 @@
 
 /// The `|`-separated headings of each field. If two columns match one field, the heading listed
 /// earlier wins.
-const HEADINGS: [(Field, &str); 10] = [
+const HEADINGS: [(ColumnKind, &str); 10] = [
     (
-        Field::Id,
+        ColumnKind::Id,
         "id number|student id|student number|student no|学号|matriculation number|sis id|sis user id|user id|id|identifier",
     ),
-    (Field::Account, "username|user name|login|login id|sis login id|用户名"),
-    (Field::Name, "full name|student name|name|姓名|学生姓名|student|学生|名称|name1|name2"),
-    (Field::FirstName, "first name|firstname|given name|名|名字"),
-    (Field::LastName, "last name|lastname|surname|family name|姓|姓氏"),
+    (ColumnKind::Account, "username|user name|login|login id|sis login id|用户名"),
+    (ColumnKind::Name, "full name|student name|name|姓名|学生姓名|student|学生|名称|name1|name2"),
+    (ColumnKind::FirstName, "first name|firstname|given name|名|名字"),
+    (ColumnKind::LastName, "last name|lastname|surname|family name|姓|姓氏"),
     (
-        Field::Mail,
+        ColumnKind::Mail,
         "email address|email|e mail|mail|email1|email2|电子邮件地址|电子邮件|电子邮箱|邮箱|email地址",
     ),
-    (Field::MoodleParticipant, "moodle participant|moodle 参与者编号"),
-    (Field::ReadFailure, "not read"),
+    (ColumnKind::MoodleParticipant, "moodle participant|moodle 参与者编号"),
+    (ColumnKind::ReadFailure, "not read"),
     (
-        Field::Skipped,
+        ColumnKind::Skipped,
         "timestamp|start time|completion time|started on|completed|time taken|submitted|state|status|section|attempt|\
          时间戳记|开始时间|完成时间|提交时间|状态|班级",
     ),
-    (Field::Answer, "code|codes|completion code|answer|response|script|完成码"),
+    (ColumnKind::Answer, "code|codes|completion code|answer|response|script|完成码"),
 ];
 
 fn normalise(heading: &str) -> String {
@@ -53,7 +53,7 @@ fn normalise(heading: &str) -> String {
 }
 
 /// Returns the field of a heading listed in `HEADINGS`, and its rank among that field's headings.
-/*>>look_up_heading*/ pub fn exact_field(heading: &str) -> Option<(Field, usize)> {
+pub fn look_up_heading(heading: &str) -> Option<(ColumnKind, usize)> {
     // A cell of 200 bytes or more is too long for a heading.
     let heading = normalise(Some(heading).filter(|heading| heading.len() < 200)?);
     HEADINGS.iter().find_map(|(field, headings)| {
@@ -63,7 +63,7 @@ fn normalise(heading: &str) -> String {
 
 /// Returns the field and rank of any heading. Falls back to keywords, because a form's heading is a
 /// question such as "What is your student ID?".
-/*>>classify_heading*/ pub fn field(heading: &str) -> (Field, usize) {
+pub fn classify_heading(heading: &str) -> (ColumnKind, usize) {
     let text = normalise(heading);
     let has = |word: &str| text.split(' ').any(|token| token == word);
     // Moodle repeats each question and its model answer in every row.
@@ -72,22 +72,22 @@ fn normalise(heading: &str) -> String {
     };
     let guessed = if ["question", "right answer", "题目", "正确答案"].into_iter().any(is_numbered)
     {
-        Field::Skipped
+        ColumnKind::Skipped
     } else if has("code") || has("script") || text.contains("完成码") {
-        Field::Answer
+        ColumnKind::Answer
     } else if text.contains("学号") || has("student") && (has("id") || has("number")) {
-        Field::Id
+        ColumnKind::Id
     } else if text.contains("邮箱") || has("email") || has("mail") {
-        Field::Mail
+        ColumnKind::Mail
     } else if has("name") && has("first") && !has("last") {
-        Field::FirstName
+        ColumnKind::FirstName
     } else if has("name") && has("last") && !has("first") {
-        Field::LastName
+        ColumnKind::LastName
     } else if text.contains("姓名") || has("name") && (has("your") || has("full") || has("first"))
     {
-        Field::Name
+        ColumnKind::Name
     } else {
-        Field::Answer
+        ColumnKind::Answer
     };
-    exact_field(heading).unwrap_or((guessed, usize::MAX))
+    look_up_heading(heading).unwrap_or((guessed, usize::MAX))
 }

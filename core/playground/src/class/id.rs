@@ -3,7 +3,7 @@
 
 use super::pasted::INVISIBLE_CHARS;
 use std::collections::BTreeSet;
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_text::to_half_width;
 
 /// Placeholders for a missing value, in lower case and without punctuation.
@@ -21,16 +21,17 @@ const EXCEL_PRECISIONS: [Precision; 2] =
     [Precision { min_length: 12, kept_digits: 6 }, Precision { min_length: 16, kept_digits: 15 }];
 
 /// The meaning of a cell that should hold an id.
-/*>>ParsedId*/ pub enum Id {
+pub enum ParsedId {
     /// The cell is empty or holds a placeholder.
     Missing,
-    /// The id has lost its last digits. The text is one of the [`roundings`] of the original id.
+    /// The id has lost its last digits. The text is one of the [`rounded_forms`] of the original
+    /// id.
     Rounded(String),
     /// The whole id, without the formatting of a number.
     Exact(String),
 }
 
-impl Id {
+impl ParsedId {
     pub fn parse(cell: &str) -> Self {
         let text = unwrap_cell(cell);
         if is_placeholder(&text) {
@@ -43,7 +44,7 @@ impl Id {
     pub fn parse_all(cells: &[&str]) -> Vec<Self> {
         let mut ids: Vec<_> = cells.iter().map(|cell| Self::parse(cell)).collect();
         let numbers: BTreeSet<_> =
-            ids.iter().filter_map(|id| id.digits(1)).map(comparison_key).gather();
+            ids.iter().filter_map(|id| id.digits(1)).map(comparison_key).collect_ordered();
         // A class may be numbered from 0, or from another round number.
         let starts_sequence = |digits: &str| {
             numbers.contains(&comparison_key(&format!("{}1", &digits[..digits.len() - 1])))
@@ -84,12 +85,13 @@ impl Id {
 /// Returns the form in which ids are compared. Course systems change an id's case, and Excel drops
 /// its leading zeros.
 pub fn comparison_key(text: &str) -> String {
-    let id = if let Id::Exact(id) = Id::parse(text) { id } else { text.trim().to_owned() };
+    let id =
+        if let ParsedId::Exact(id) = ParsedId::parse(text) { id } else { text.trim().to_owned() };
     if is_zero(&id) { "0".to_owned() } else { id.trim_start_matches('0').to_lowercase() }
 }
 
-/// Returns the text of every [`Id::Rounded`] that rounding or truncation can make of `id`.
-/*>>rounded_forms*/ pub fn roundings(id: &str) -> Vec<String> {
+/// Returns the text of every [`ParsedId::Rounded`] that rounding or truncation can make of `id`.
+pub fn rounded_forms(id: &str) -> Vec<String> {
     let Ok(mut leading) = id.parse::<u128>() else { return Vec::new() };
     let mut keys = Vec::new();
     let mut lost_digits = 0;
@@ -131,34 +133,37 @@ fn rounded_key(leading: &str, lost_digits: usize) -> String {
 /// Converts full-width characters, and removes the `'` or `="…"` that keeps a cell from becoming a
 /// number.
 fn unwrap_cell(cell: &str) -> String {
-    let text: String = cell.chars().filter(|c| !INVISIBLE_CHARS.contains(c)).map(to_half_width).collect();
+    let text: String =
+        cell.chars().filter(|c| !INVISIBLE_CHARS.contains(c)).map(to_half_width).collect();
     let text = text.trim().trim_start_matches('\'');
     text.strip_prefix("=\"").and_then(|rest| rest.strip_suffix('"')).unwrap_or(text).to_owned()
 }
 
 /// Parses `2.02701E+11`. An id such as `21E004`, with neither a fraction nor a sign, is not a
 /// number.
-fn parse_scientific(text: &str) -> Option<Id> {
+fn parse_scientific(text: &str) -> Option<ParsedId> {
     let (mantissa, exponent) = text.split_once(['e', 'E'])?;
     let (integer_part, fraction) =
         mantissa.split_once(['.', ',']).or(exponent.starts_with('+').then_some((mantissa, "")))?;
     let length = integer_part.len() + usize::from(exponent.parse::<u8>().ok()?);
     let digits = Some(format!("{integer_part}{fraction}")).filter(|digits| is_digits(digits))?;
     match digits.split_at_checked(length) {
-        Some((id, rest)) => (rest.is_empty() || is_zero(rest)).then(|| Id::Exact(id.to_owned())),
-        None => Some(Id::Rounded(rounded_key(&digits, length - digits.len()))),
+        Some((id, rest)) => {
+            (rest.is_empty() || is_zero(rest)).then(|| ParsedId::Exact(id.to_owned()))
+        }
+        None => Some(ParsedId::Rounded(rounded_key(&digits, length - digits.len()))),
     }
 }
 
 /// Returns the digits of `2,027,001`, `2027001.0` or `2.027.001,00`.
 fn whole_number(text: &str) -> Option<String> {
-    ungroup(text).or_else(|| {
+    strip_digit_separators(text).or_else(|| {
         let (integer_part, fraction) = text.rsplit_once(['.', ','])?;
-        ungroup(integer_part).filter(|_| is_zero(fraction))
+        strip_digit_separators(integer_part).filter(|_| is_zero(fraction))
     })
 }
 
-/*>>strip_digit_separators*/ fn ungroup(text: &str) -> Option<String> {
+fn strip_digit_separators(text: &str) -> Option<String> {
     let separator = text.chars().find(|c| GROUP_SEPARATORS.contains(c)).unwrap_or(',');
     let groups: Vec<_> = text.split(separator).collect();
     // India writes 20,27,001.

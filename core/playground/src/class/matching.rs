@@ -7,9 +7,9 @@
 //! has no better identifier.
 
 use super::id::comparison_key;
-use super::student::{Origin, RosterRow, Student};
+use super::student::{IdentitySource, RosterRow, Student};
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 
 const PART_COUNT: usize = 4;
 /// The bit set that contains only the name. Bit `n` represents part `n` of an [`Identity`].
@@ -20,7 +20,7 @@ const ALL_PARTS: u8 = (1 << PART_COUNT) - 1;
 pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
     let identities: Vec<_> =
         rows.iter().map(|row| Identity::new(&row.student, row.origin)).collect();
-    let mut linked = Partition::new(rows.len());
+    let mut linked = DisjointSets::new(rows.len());
     for parts in NAME_ONLY + 1..=ALL_PARTS {
         for group in group_by_key(identities.iter().map(|identity| identity.key(parts))) {
             if !has_conflict(&identities, &group) {
@@ -30,7 +30,7 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
     }
     // Transitive links can still connect two different students. In such a group, only rows with
     // equal identities are joined.
-    let mut students = Partition::new(rows.len());
+    let mut students = DisjointSets::new(rows.len());
     for group in group_by_key(linked.into_roots().iter().map(|first| Some(first.to_string()))) {
         if !has_conflict(&identities, &group) {
             students.join(&group);
@@ -39,7 +39,7 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
     let full_key = |(row, identity): (&RosterRow, &Identity)| match identity.present_parts() {
         0 => None,
         NAME_ONLY => {
-            (row.origin != Origin::TableWithIds).then(|| comparison_key(&row.student.name))
+            (row.origin != IdentitySource::TableWithIds).then(|| comparison_key(&row.student.name))
         }
         _ => Some(identity.0.join("\n")),
     };
@@ -50,13 +50,13 @@ pub fn match_rows(rows: &[RosterRow]) -> Vec<usize> {
 }
 
 /// Returns for each student the index of the first student who may be the same person.
-pub fn find_possible_duplicates(students: &[Student], origins: &[Origin]) -> Vec<usize> {
+pub fn find_possible_duplicates(students: &[Student], origins: &[IdentitySource]) -> Vec<usize> {
     let identities: Vec<_> = students
         .iter()
         .zip(origins)
         .map(|(student, origin)| Identity::new(student, *origin))
         .collect();
-    let mut duplicates = Partition::new(students.len());
+    let mut duplicates = DisjointSets::new(students.len());
     for parts in NAME_ONLY..=ALL_PARTS {
         let key = |(student, identity): (&Student, &Identity)| {
             let key = identity.key(parts)?;
@@ -91,14 +91,15 @@ pub fn group_by_key(keys: impl Iterator<Item = Option<String>>) -> Vec<Vec<usize
 struct Identity([String; PART_COUNT]);
 
 impl Identity {
-    fn new(student: &Student, origin: Origin) -> Self {
+    fn new(student: &Student, origin: IdentitySource) -> Self {
         let identity = Self([
             name_key(&student.name),
             comparison_key(&student.id),
             student.mail.to_lowercase(),
             student.moodle_participant.clone(),
         ]);
-        let is_file_name = origin == Origin::Submission && identity.present_parts() == NAME_ONLY;
+        let is_file_name =
+            origin == IdentitySource::Submission && identity.present_parts() == NAME_ONLY;
         if is_file_name { Self(Default::default()) } else { identity }
     }
 
@@ -121,7 +122,7 @@ fn name_key(name: &str) -> String {
     let name = name.to_lowercase();
     if name.contains(|c: char| c.is_lowercase()) {
         let words: BTreeSet<_> =
-            name.split([' ', '-', '.', '_']).filter(|word| !word.is_empty()).gather();
+            name.split([' ', '-', '.', '_']).filter(|word| !word.is_empty()).collect_ordered();
         words.into_iter().collect::<Vec<_>>().join(" ")
     } else {
         name.replace(' ', "")
@@ -137,12 +138,12 @@ fn has_conflict(identities: &[Identity], group: &[usize]) -> bool {
 }
 
 /// Disjoint sets of indices (union-find).
-/*>>DisjointSets*/ struct Partition {
+struct DisjointSets {
     /// Invariant: `parents[index] <= index`, so the root of a set is its first index.
     parents: Vec<usize>,
 }
 
-impl Partition {
+impl DisjointSets {
     fn new(length: usize) -> Self {
         Self { parents: (0..length).collect() }
     }

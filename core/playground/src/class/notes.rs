@@ -1,7 +1,7 @@
 //! The guesses that were made while a class was read, as sentences for the teacher.
 
 use crate::markup::Lang;
-use switchyard_base::hint::cut;
+use switchyard_base::hint::truncate_chars;
 
 /// The largest number of subjects that one note lists.
 const SUBJECTS_MAX: usize = 20;
@@ -11,7 +11,7 @@ const SUBJECT_LENGTH_MAX: usize = 120;
 /// A kind of guess.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[doc(hidden)]
-/*>>NoteKind*/ pub enum Note {
+pub enum NoteKind {
     ReadSheet,
     SkippedSheet,
     SummaryRow,
@@ -31,13 +31,13 @@ const SUBJECT_LENGTH_MAX: usize = 120;
 /// One note for each kind of guess, with the rows, sheets or values that it concerns.
 #[derive(Clone, Debug, Default)]
 pub struct Notes {
-    subjects: Vec<(Note, Vec<String>)>,
+    subjects: Vec<(NoteKind, Vec<String>)>,
 }
 
 impl Notes {
     /// Records a guess about `subject`.
-    pub fn add(&mut self, note: Note, subject: &str) {
-        let subject = cut(&subject.replace(char::is_control, " "), SUBJECT_LENGTH_MAX);
+    pub fn add(&mut self, note: NoteKind, subject: &str) {
+        let subject = truncate_chars(&subject.replace(char::is_control, " "), SUBJECT_LENGTH_MAX);
         match self.subjects.iter_mut().find(|(existing, _)| *existing == note) {
             None => self.subjects.push((note, vec![subject])),
             Some((_, subjects)) if subjects.len() > SUBJECTS_MAX || subjects.contains(&subject) => {
@@ -57,7 +57,7 @@ impl Notes {
     }
 }
 
-impl Note {
+impl NoteKind {
     fn template(self, lang: Lang) -> &'static str {
         match self {
             Self::ReadSheet => lang.pick("these sheets were read as students: {}", "已从这些工作表读取学生：{}"),

@@ -6,7 +6,7 @@
 //! its checksum then matches. Outside emails, any other line counts as a student without a code, so
 //! that no student is silently dropped.
 
-use switchyard_session::exercise::{is_intact, name_in};
+use switchyard_session::exercise::{exercise_name_in_code, is_intact};
 
 /// The prefix of every completion code.
 const CODE_PREFIX: &str = "SY1.";
@@ -19,7 +19,7 @@ const CODE_MAX: usize = 4_100;
 /// Invisible characters that email clients and word processors insert into long words.
 pub const INVISIBLE_CHARS: [char; 5] = ['\u{ad}', '\u{200b}', '\u{200c}', '\u{2060}', '\u{feff}'];
 /// The names of the sender header, which marks the start of an email.
-/*>>SENDER_HEADERS*/ const SENDER: [&str; 3] = ["from:", "发件人:", "发件人："];
+const SENDER_HEADERS: [&str; 3] = ["from:", "发件人:", "发件人："];
 /// Words that identify a header row.
 const HEADINGS: [&str; 6] = ["name", "code", "codes", "姓名", "学号", "完成码"];
 
@@ -31,7 +31,7 @@ pub struct PastedCode {
 }
 
 /// Returns all codes and students in `text`, in order.
-/*>>parse_pasted_codes*/ pub fn read(text: &str) -> Vec<PastedCode> {
+pub fn parse_pasted_codes(text: &str) -> Vec<PastedCode> {
     let text = text.replace(INVISIBLE_CHARS, "").replace("\r\n", "\n");
     let lines: Vec<_> =
         text.split(['\n', '\r']).map(|line| line.trim_start_matches(['>', ' '])).collect();
@@ -44,7 +44,7 @@ pub struct PastedCode {
     while let Some(line) = lines.get(next).filter(|_| found.len() <= super::ENTRIES_MAX) {
         next += 1;
         let number = next;
-        let (mut codes, rest) = split(line);
+        let (mut codes, rest) = split_off_codes(line);
         let sender = sender(line);
         let is_row =
             line.contains('\t') || line.trim_start_matches('"').starts_with([',', ';', '|']);
@@ -65,7 +65,8 @@ pub struct PastedCode {
             next += join_wrapped(last, &lines[next..]);
         }
         let is_label = |inline_name: &String| {
-            name_in(&codes[0]).is_some_and(|exercise| exercise.eq_ignore_ascii_case(inline_name))
+            exercise_name_in_code(&codes[0])
+                .is_some_and(|exercise| exercise.eq_ignore_ascii_case(inline_name))
         };
         let inline_name = Some(clean_name(&rest))
             .filter(|inline_name| !in_mail && !is_label(inline_name))
@@ -103,7 +104,7 @@ pub fn extract_codes(text: &str) -> Vec<String> {
         .filter(|word| !word.is_empty())
         .collect();
     let codes_in_word = |(index, word): (usize, &&str)| {
-        let (mut codes, _) = split(word);
+        let (mut codes, _) = split_off_codes(word);
         if let Some(last) = codes.last_mut() {
             join_wrapped(last, &words[index + 1..]);
         }
@@ -130,13 +131,17 @@ pub fn has_code(text: &str) -> bool {
 /// code.
 pub fn codes_in_answer(answer: &str) -> Vec<String> {
     let codes = extract_codes(answer);
-    if codes.is_empty() && split(answer).0 == [answer] { vec![answer.to_owned()] } else { codes }
+    if codes.is_empty() && split_off_codes(answer).0 == [answer] {
+        vec![answer.to_owned()]
+    } else {
+        codes
+    }
 }
 
 /// Returns the text of a cell before its codes, or else after them.
 pub fn without_codes(text: &str) -> String {
-    let (_, other_text) = split(text);
-other_text
+    let (_, other_text) = split_off_codes(text);
+    other_text
 }
 
 /// Returns whether a sender header precedes the first code.
@@ -145,7 +150,7 @@ pub fn is_mail(text: &str) -> bool {
 }
 
 /// Returns the codes in `line`, and the text before the first one or else after the last.
-/*>>split_off_codes*/ fn split(line: &str) -> (Vec<String>, String) {
+fn split_off_codes(line: &str) -> (Vec<String>, String) {
     let mut codes = Vec::new();
     let mut before = None;
     let mut rest = line;
@@ -190,7 +195,7 @@ fn join_wrapped(code: &mut String, below: &[&str]) -> usize {
 }
 
 fn sender(line: &str) -> Option<&str> {
-    SENDER
+    SENDER_HEADERS
         .iter()
         .find_map(|header| {
             line.split_at_checked(header.len())

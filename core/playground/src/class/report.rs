@@ -1,10 +1,10 @@
 //! Formats the results of a class as tables and CSV: one row per completion code, or a gradebook
 //! with one row per student.
 
-use super::{Class, ClassEntry, CodeVerdict};
-use crate::markup::{Markup, element, row, table, text};
+use super::{ClassEntry, CodeVerdict, GradedClass};
+use crate::markup::{Markup, element, table, table_row, text_element};
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_session::export::text_cell;
 
 /// The maximum number of exercises in a gradebook, whose size is exercises times students.
@@ -21,10 +21,11 @@ const PARTICIPANT: Column =
 const MAIL: Column = ("Email", "邮箱", |entry| &entry.mail);
 const CODE_OWNER: Column = ("Code given to", "完成码所属", |entry| &entry.given_to);
 
-impl Class {
+impl GradedClass {
     /// Returns a short summary with the numbers of students and codes.
     pub fn summary(&self) -> String {
-        let students = self.entries.iter().map(|entry| entry.student).gather::<BTreeSet<_>>().len();
+        let students =
+            self.entries.iter().map(|entry| entry.student).collect_ordered::<BTreeSet<_>>().len();
         let count = |predicate: fn(&ClassEntry) -> bool| {
             self.entries.iter().filter(|entry| predicate(entry)).count()
         };
@@ -49,7 +50,7 @@ impl Class {
     /// Returns the number of entries that could not be checked: unread files, damaged codes, and
     /// codes of unknown exercises.
     pub fn unchecked_count(&self) -> usize {
-        self.entries.iter().filter(|entry| entry.is_unreadable()).count()
+        self.entries.iter().filter(|entry| entry.is_unchecked()).count()
     }
 
     /// Returns the headings of the `columns` that are not empty, and a function that yields an
@@ -127,9 +128,9 @@ impl Class {
         let rows = self.rows();
         let styled_row = |(entry, cells): (&ClassEntry, &Vec<String>)| {
             if entry.verdict.is_solved() {
-                row("tr.solved", cells)
+                table_row("tr.solved", cells)
             } else {
-                row("tr.refused", cells)
+                table_row("tr.refused", cells)
             }
         };
         let head: Vec<_> = rows[0].iter().map(String::as_str).collect();
@@ -138,13 +139,16 @@ impl Class {
             &head,
             self.entries.iter().zip(&rows[1..]).map(styled_row).collect(),
         );
-        let notes: Vec<_> = self.notes.iter().map(|note| text("li", note)).collect();
+        let notes: Vec<_> = self.notes.iter().map(|note| text_element("li", note)).collect();
         let notes = (!notes.is_empty()).then(|| element("ul.guesses", notes));
-        element("div", notes.into_iter().chain(self.identical()).chain([codes]).collect())
+        element(
+            "div",
+            notes.into_iter().chain(self.identical_groups_markup()).chain([codes]).collect(),
+        )
     }
 
     /// Lists the students in each group of identical codes.
-    /*>>identical_groups_markup*/ fn identical(&self) -> Option<Markup> {
+    fn identical_groups_markup(&self) -> Option<Markup> {
         let mut groups: BTreeMap<usize, Vec<&ClassEntry>> = BTreeMap::new();
         for (group, entry) in
             self.entries.iter().filter_map(|entry| Some((entry.identical?, entry)))
@@ -159,7 +163,7 @@ impl Class {
                 format!("Group {group}, the same code for {exercise}: {names}"),
                 format!("第 {group} 组，{exercise} 的完成码相同：{names}"),
             );
-            text("li", &line)
+            text_element("li", &line)
         };
         (!groups.is_empty()).then(|| element("ul.identical", groups.iter().map(line).collect()))
     }
@@ -203,7 +207,7 @@ impl Class {
                 let mut attempts = entries
                     .iter()
                     .filter(|entry| entry.exercise == column.exercise || entry.exercise.is_empty());
-                let is_undecided = attempts.clone().any(|entry| entry.is_unreadable())
+                let is_undecided = attempts.clone().any(|entry| entry.is_unchecked())
                     || solved_by_group[self.duplicate_groups[entries[0].student]]
                         .contains(&*column.exercise);
                 let otherwise = if is_undecided { "" } else { "0" };
@@ -225,7 +229,7 @@ impl Class {
 }
 
 impl ClassEntry {
-    /*>>is_unchecked*/ fn is_unreadable(&self) -> bool {
+    fn is_unchecked(&self) -> bool {
         matches!(
             self.verdict,
             CodeVerdict::NotRead | CodeVerdict::Damaged | CodeVerdict::UnknownExercise

@@ -1,10 +1,10 @@
 //! Identifies the students of a class, and the owner of the student ID embedded in a completion
 //! code.
 
-use super::id::{self, Id, comparison_key};
+use super::id::{self, ParsedId, comparison_key};
 use super::matching::{find_possible_duplicates, group_by_key, match_rows};
-use super::notes::{Note, Notes};
-use super::student::{Origin, RosterRow, Student};
+use super::notes::{NoteKind, Notes};
+use super::student::{IdentitySource, RosterRow, Student};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The relation between a student and the id in a code that the student handed in.
@@ -38,9 +38,9 @@ pub struct Roster {
 impl Roster {
     /// Finds the students in `rows`, and adds every guess to `notes`.
     pub fn new(mut rows: Vec<RosterRow>, notes: &mut Notes) -> Self {
-        let ids = Id::parse_all(&rows.iter().map(|row| &*row.student.id).collect::<Vec<_>>());
+        let ids = ParsedId::parse_all(&rows.iter().map(|row| &*row.student.id).collect::<Vec<_>>());
         let rounded_ids: Vec<_> =
-            rows.iter_mut().zip(ids).map(|(row, id)| row.clean(id, notes)).collect();
+            rows.iter_mut().zip(ids).map(|(row, id)| row.normalise_identity(id, notes)).collect();
         let mut roster = Self::default();
         let mut origins = Vec::new();
         for (row, first_row) in rows.iter().zip(match_rows(&rows)) {
@@ -75,7 +75,8 @@ impl Roster {
         self.student_of_row[row]
     }
 
-    /// Returns for each student the number of the first student who may be the same person. That is usually the student's own number.
+    /// Returns for each student the number of the first student who may be the same person. That is
+    /// usually the student's own number.
     pub fn duplicate_groups(&self) -> &[usize] {
         &self.duplicate_groups
     }
@@ -110,13 +111,14 @@ impl Roster {
         let has_classmate =
             |rounded: &String| self.rounded_ids.get(rounded).iter().any(|other| *other != student);
         let resembles_listed_id = comparison_key(&self.students[student].id).len() == key.len();
-        id::roundings(key).iter().any(has_classmate) || self.has_missing_ids && resembles_listed_id
+        id::rounded_forms(key).iter().any(has_classmate)
+            || self.has_missing_ids && resembles_listed_id
     }
 
     fn add_row(&mut self, row: &RosterRow, student: usize) {
         self.student_of_row.push(student);
         self.students[student].complete_from(&row.student);
-        for key in row.student.keys() {
+        for key in row.student.possible_id_keys() {
             self.owners.insert(key, student);
         }
         for code_id in &row.code_ids {
@@ -128,24 +130,24 @@ impl Roster {
         let mut merged_counts = vec![0; self.students.len()];
         for (row, &number) in rows.iter().zip(&self.student_of_row) {
             let student = &self.students[number];
-            let is_path = matches!(row.origin, Origin::File | Origin::Submission);
+            let is_path = matches!(row.origin, IdentitySource::File | IdentitySource::Submission);
             if !student.moodle_participant.is_empty() {
-                notes.add(Note::MoodleParticipant, "");
-            } else if is_path || row.origin == Origin::NameList {
+                notes.add(NoteKind::MoodleParticipant, "");
+            } else if is_path || row.origin == IdentitySource::NameList {
                 merged_counts[number] += if is_path { row.answer_count } else { 1 };
                 if merged_counts[number] > 1 {
                     notes.add(
-                        if is_path { Note::MergedByPath } else { Note::MergedByName },
+                        if is_path { NoteKind::MergedByPath } else { NoteKind::MergedByName },
                         student.label(),
                     );
                 }
             }
             if self.duplicate_groups[number] != number {
                 notes.add(
-                    Note::PossibleDuplicate,
+                    NoteKind::PossibleDuplicate,
                     self.students[self.duplicate_groups[number]].label(),
                 );
-                notes.add(Note::PossibleDuplicate, student.label());
+                notes.add(NoteKind::PossibleDuplicate, student.label());
             }
         }
     }
@@ -166,7 +168,7 @@ impl Roster {
             let student = &mut self.students[number];
             student.name = student.label().to_owned();
             let value = std::mem::take(part(student));
-            notes.add(Note::SharedIdentifier, &format!("{} ({value})", student.name));
+            notes.add(NoteKind::SharedIdentifier, &format!("{} ({value})", student.name));
             self.shared_identifiers.insert(comparison_key(&value), number);
         }
     }

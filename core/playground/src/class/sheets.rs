@@ -1,15 +1,15 @@
 //! Reads the attempts in a text: chooses among the sheets of a workbook, and reads each as a table
 //! or as a list.
 
-use super::export::{Attempt, IsAnswer, Table};
-use super::headings::exact_field;
-use super::notes::{Note, Notes};
-use super::student::{Origin, Student};
+use super::exported_table::{AnswerPredicate, Attempt, Table};
+use super::headings::look_up_heading;
+use super::notes::{NoteKind, Notes};
+use super::student::{IdentitySource, Student};
 use super::{pasted, totals};
 use switchyard_import::table::SHEET_MARKER;
 
 /// Returns the attempts in any text.
-pub fn read_attempts(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Attempt> {
+pub fn read_attempts(text: &str, is_answer: AnswerPredicate, notes: &mut Notes) -> Vec<Attempt> {
     let mut attempts = if text.starts_with(SHEET_MARKER) {
         read_workbook(text, is_answer, notes)
     } else {
@@ -21,7 +21,7 @@ pub fn read_attempts(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<
         let label = totals::summary_label(attempt, follows_summary)
             .filter(|_| !attempt.has_answer(is_answer));
         if let Some(label) = label {
-            notes.add(Note::SummaryRow, label);
+            notes.add(NoteKind::SummaryRow, label);
         }
         follows_summary = label.is_some();
         label.is_none()
@@ -30,19 +30,21 @@ pub fn read_attempts(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<
 }
 
 /// Returns whether a text is a workbook or a table, and not a list or a single answer.
-pub fn is_table(text: &str, is_answer: IsAnswer) -> bool {
+pub fn is_table(text: &str, is_answer: AnswerPredicate) -> bool {
     text.starts_with(SHEET_MARKER) || Table::parse(text, is_answer).is_some()
 }
 
 /// Returns whether a text has a header for students, answers, and several students. It cannot be
 /// one student's submission.
-pub fn is_class_table(text: &str, is_answer: IsAnswer) -> bool {
+pub fn is_class_table(text: &str, is_answer: AnswerPredicate) -> bool {
     let tables =
         split_sheets(text).into_iter().filter_map(|sheet| Table::parse(&sheet.csv, is_answer));
-    let attempts: Vec<_> =
-        tables.filter(Table::names_students).flat_map(|table| table.attempts(is_answer)).collect();
+    let attempts: Vec<_> = tables
+        .filter(Table::has_student_column)
+        .flat_map(|table| table.attempts(is_answer))
+        .collect();
     // One student may write "Name, …" and "Code, …" on lines of their own.
-    let is_form = attempts.iter().any(|attempt| exact_field(attempt.student.label()).is_some());
+    let is_form = attempts.iter().any(|attempt| look_up_heading(attempt.student.label()).is_some());
     !is_form
         && attempts.iter().any(|attempt| attempt.has_answer(is_answer))
         && attempts.iter().any(|attempt| attempt.student != attempts[0].student)
@@ -74,18 +76,19 @@ fn split_sheets(text: &str) -> Vec<Sheet<'_>> {
     sheets
 }
 
-fn read_workbook(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Attempt> {
+fn read_workbook(text: &str, is_answer: AnswerPredicate, notes: &mut Notes) -> Vec<Attempt> {
     let mut all_attempts = Vec::new();
     let mut lines_above = 0;
     let mut previous: Option<Table> = None;
     for Sheet { name, csv } in split_sheets(text) {
-        let continued = previous.as_ref().and_then(|table| table.continue_with(&csv, is_answer));
+        let continued =
+            previous.as_ref().and_then(|table| table.parse_continuation(&csv, is_answer));
         let table = continued.or_else(|| Table::parse(&csv, is_answer));
         let attempts =
             table.as_ref().map_or_else(|| read_list(&csv), |table| table.attempts(is_answer));
         let has_answers = attempts.iter().any(|attempt| attempt.has_answer(is_answer));
         if has_answers || table.as_ref().is_some_and(|table| table.is_roster(previous.as_ref())) {
-            notes.add(Note::ReadSheet, name);
+            notes.add(NoteKind::ReadSheet, name);
             all_attempts.extend(
                 attempts
                     .into_iter()
@@ -93,7 +96,7 @@ fn read_workbook(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Atte
             );
             previous = table;
         } else {
-            notes.add(Note::SkippedSheet, name);
+            notes.add(NoteKind::SkippedSheet, name);
         }
         lines_above += csv.lines().count();
     }
@@ -101,7 +104,8 @@ fn read_workbook(text: &str, is_answer: IsAnswer, notes: &mut Notes) -> Vec<Atte
 }
 
 fn read_list(text: &str) -> Vec<Attempt> {
-    let origin = if pasted::is_mail(text) { Origin::Mail } else { Origin::NameList };
+    let origin =
+        if pasted::is_mail(text) { IdentitySource::Mail } else { IdentitySource::NameList };
     let to_attempt = |codes: &[pasted::PastedCode]| Attempt {
         line: codes[0].line,
         student: Student { name: codes[0].name.clone(), ..Student::default() },
@@ -109,5 +113,8 @@ fn read_list(text: &str) -> Vec<Attempt> {
         answers: codes.iter().map(|found| found.code.clone()).collect(),
         read_error: None,
     };
-    pasted::read(text).chunk_by(|left, right| left.line == right.line).map(to_attempt).collect()
+    pasted::parse_pasted_codes(text)
+        .chunk_by(|left, right| left.line == right.line)
+        .map(to_attempt)
+        .collect()
 }

@@ -1,7 +1,7 @@
 //! A student as one row, mail or folder describes them.
 
-use super::id::{self, Id};
-use super::notes::{Note, Notes};
+use super::id::{self, ParsedId};
+use super::notes::{NoteKind, Notes};
 use super::pasted::clean_name;
 
 /// A student's identifying details from a course system. Any field may be empty.
@@ -22,7 +22,7 @@ pub struct Student {
 
 /// The source of a student's description, which decides what an equal name means.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>IdentitySource*/ pub enum Origin {
+pub enum IdentitySource {
     /// A table with ids or mail addresses. A name alone does not identify a student in it.
     TableWithIds,
     /// A table or list that has only names. Equal names are one student.
@@ -41,7 +41,7 @@ pub struct RosterRow {
     /// The student, with the id as it was written.
     pub student: Student,
     /// The source of the row.
-    pub origin: Origin,
+    pub origin: IdentitySource,
     /// The student ids in the codes that were handed in.
     pub code_ids: Vec<String>,
     /// The number of files with an answer, where the origin is a path.
@@ -49,7 +49,8 @@ pub struct RosterRow {
 }
 
 impl Student {
-    /// Returns the first non-empty value among the name, mail address, id and Moodle participant number.
+    /// Returns the first non-empty value among the name, mail address, id and Moodle participant
+    /// number.
     pub fn label(&self) -> &str {
         [&self.name, &self.mail, &self.id]
             .into_iter()
@@ -58,7 +59,7 @@ impl Student {
     }
 
     /// Returns everything that the student may have entered in an exercise as an id.
-    /*>>possible_id_keys*/ pub(super) fn keys(&self) -> Vec<String> {
+    pub(super) fn possible_id_keys(&self) -> Vec<String> {
         let name_parts = self.name_parts();
         let parts =
             [&self.name, &self.id, &self.mail].into_iter().chain(&self.aliases).chain(&name_parts);
@@ -97,12 +98,13 @@ impl Student {
 
 impl RosterRow {
     /// Replaces the written id by `id`, and empties the parts that identify nobody. Returns the
-    /// text of the row's [`Id::Rounded`], if it has one.
-    /*>>normalise_identity*/ pub(super) fn clean(&mut self, id: Id, notes: &mut Notes) -> Option<String> {
-        let is_typed = matches!(self.origin, Origin::TableWithIds | Origin::NameList);
+    /// text of the row's [`ParsedId::Rounded`], if it has one.
+    pub(super) fn normalise_identity(&mut self, id: ParsedId, notes: &mut Notes) -> Option<String> {
+        let is_typed =
+            matches!(self.origin, IdentitySource::TableWithIds | IdentitySource::NameList);
         let mut discard = |part: &mut String| {
             if !part.is_empty() {
-                notes.add(Note::Placeholder, &std::mem::take(part));
+                notes.add(NoteKind::Placeholder, &std::mem::take(part));
             }
         };
         if id::is_placeholder(&self.student.mail) {
@@ -112,17 +114,17 @@ impl RosterRow {
             discard(&mut self.student.name);
         }
         match id {
-            Id::Missing => {
+            ParsedId::Missing => {
                 discard(&mut self.student.id);
                 if is_typed { self.find_rounded_id_in_name(notes) } else { None }
             }
-            Id::Rounded(key) => {
-                notes.add(Note::RoundedId, &std::mem::take(&mut self.student.id));
+            ParsedId::Rounded(key) => {
+                notes.add(NoteKind::RoundedId, &std::mem::take(&mut self.student.id));
                 Some(key)
             }
-            Id::Exact(exact) => {
+            ParsedId::Exact(exact) => {
                 if exact != self.student.id {
-                    notes.add(Note::FormattedId, &format!("{} → {exact}", self.student.id));
+                    notes.add(NoteKind::FormattedId, &format!("{} → {exact}", self.student.id));
                 }
                 self.student.id = clean_name(&exact);
                 None
@@ -132,9 +134,9 @@ impl RosterRow {
 
     fn find_rounded_id_in_name(&mut self, notes: &mut Notes) -> Option<String> {
         self.student.name_parts().iter().find_map(|part| {
-            let Id::Rounded(key) = Id::parse(part) else { return None };
-            notes.add(Note::RoundedId, part);
-            self.origin = Origin::TableWithIds;
+            let ParsedId::Rounded(key) = ParsedId::parse(part) else { return None };
+            notes.add(NoteKind::RoundedId, part);
+            self.origin = IdentitySource::TableWithIds;
             Some(key)
         })
     }

@@ -1,7 +1,7 @@
 //! Recognises the rows that a teacher or a course system adds below the students, such as "Total".
 
-use super::export::Attempt;
-use super::student::Origin;
+use super::exported_table::Attempt;
+use super::student::IdentitySource;
 
 const LABELS: &str = "total|totals|subtotal|average|averages|avg|median|maximum|minimum|summary|\
                       合计|总计|小计|共计|汇总|总数|总分|总人数|平均|平均分|平均值|最高分|最低分";
@@ -20,7 +20,7 @@ pub fn summary_label(
     Attempt { student, origin, .. }: &Attempt,
     follows_summary: bool,
 ) -> Option<&str> {
-    if student.mail.contains('@') || matches!(origin, Origin::Mail | Origin::File) {
+    if student.mail.contains('@') || matches!(origin, IdentitySource::Mail | IdentitySource::File) {
         return None;
     }
     // The label may be in the column of ids, with a count in that of names.

@@ -11,7 +11,7 @@
 //! The allowed ranges of the numbers are defined in `variant_search.rs`.
 
 use super::BARS_MAX;
-use crate::jobs::{Bar, Discipline, JobSet, Method, Solution};
+use crate::jobs::{Discipline, GanttBar, JobSet, SchedulingMethod, Solution};
 
 /// The difficulty of a table under some policies.
 pub struct Difficulty {
@@ -20,7 +20,7 @@ pub struct Difficulty {
 
 /// The solution and difficulty of a table under one policy.
 struct PolicyDifficulty {
-    method: Method,
+    method: SchedulingMethod,
     shape: Shape,
     ties: usize,
     solution: Solution,
@@ -32,12 +32,13 @@ struct Shape {
     bars: usize,
     gaps: usize,
     overtakes: bool,
-    /*>>missed_deadlines*/ late: usize,
+    missed_deadlines: usize,
 }
 
 impl Difficulty {
-    /// Measures the difficulty of `set`. Returns `None` if the jobs cannot be simulated, or if a Gantt chart is too long to draw by hand.
-    pub fn new(set: &JobSet, methods: &[Method]) -> Option<Self> {
+    /// Measures the difficulty of `set`. Returns `None` if the jobs cannot be simulated, or if a
+    /// Gantt chart is too long to draw by hand.
+    pub fn new(set: &JobSet, methods: &[SchedulingMethod]) -> Option<Self> {
         let parts = methods
             .iter()
             .map(|method| PolicyDifficulty::new(*method, set))
@@ -51,7 +52,7 @@ impl Difficulty {
     }
 
     /// Returns the solutions of `set`, if it is as difficult as the original table.
-    /*>>solve_if_equally_difficult*/ pub fn matched_by(&self, set: &JobSet) -> Option<Vec<Solution>> {
+    pub fn solve_if_equally_difficult(&self, set: &JobSet) -> Option<Vec<Solution>> {
         let mut solutions: Vec<Solution> = Vec::new();
         for original in &self.parts {
             let part = PolicyDifficulty::new(original.method, set)?;
@@ -69,14 +70,15 @@ impl Difficulty {
 }
 
 impl PolicyDifficulty {
-    fn new(method: Method, set: &JobSet) -> Option<Self> {
+    fn new(method: SchedulingMethod, set: &JobSet) -> Option<Self> {
         let jobs = &set.jobs;
         let rules = set.settings.rules;
         let solution =
             set.solve(method).ok()?.filter(|solution| solution.schedule.bars.len() <= BARS_MAX)?;
         let schedule = &solution.schedule;
-        let is_idle =
-            |pair: &&[Bar]| solution.idle_until(jobs, pair[0].end).min(pair[1].start) > pair[0].end;
+        let is_idle = |pair: &&[GanttBar]| {
+            solution.idle_until(jobs, pair[0].end).min(pair[1].start) > pair[0].end
+        };
         let end = |job: usize| schedule.times[job].end;
         let overtakes =
             |a: usize, b: usize| (jobs[a].arrival, a) > (jobs[b].arrival, b) && end(a) < end(b);
@@ -86,7 +88,7 @@ impl PolicyDifficulty {
             bars: schedule.bars.len(),
             gaps: schedule.bars.windows(2).filter(is_idle).count(),
             overtakes: (0..jobs.len()).any(|a| (0..jobs.len()).any(|b| overtakes(a, b))),
-            late: if method == Method::Basic(Discipline::Edf) {
+            missed_deadlines: if method == SchedulingMethod::Basic(Discipline::Edf) {
                 (0..jobs.len()).filter(is_late).count()
             } else {
                 0

@@ -12,7 +12,7 @@
 //! reproducible. A test pins them.
 
 use super::difficulty::Difficulty;
-use crate::jobs::{Job, JobSet, Method, Solution};
+use crate::jobs::{Job, JobSet, SchedulingMethod, Solution};
 use std::ops::RangeInclusive;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::rng::Rng;
@@ -33,7 +33,7 @@ pub struct VariantSearch {
     jobs: Vec<Job>,
     solutions: Vec<Solution>,
     /// The schedules of the table and of each sheet so far.
-    /*>>used_solutions*/ taken: Vec<Vec<Solution>>,
+    used_solutions: Vec<Vec<Solution>>,
 }
 
 /// The allowed ranges of a variant's numbers, in multiples of `step`.
@@ -41,15 +41,16 @@ struct Ranges {
     /// The granularity of all times, in microseconds.
     step: u64,
     burst: RangeInclusive<u64>,
-    /*>>total_burst*/ work: RangeInclusive<u64>,
+    total_burst: RangeInclusive<u64>,
     arrival: RangeInclusive<u64>,
     /// The range of the time from a job's arrival to its deadline.
-    /*>>relative_deadline*/ due: RangeInclusive<u64>,
+    relative_deadline: RangeInclusive<u64>,
 }
 
 impl VariantSearch {
-    /// Starts a search at `table`. Returns `None` if [`Difficulty::new`] cannot measure it, as when a Gantt chart is too long.
-    pub fn new(table: JobSet, methods: &[Method], seed: u32) -> Option<Self> {
+    /// Starts a search at `table`. Returns `None` if [`Difficulty::new`] cannot measure it, as when
+    /// a Gantt chart is too long.
+    pub fn new(table: JobSet, methods: &[SchedulingMethod], seed: u32) -> Option<Self> {
         let difficulty = Difficulty::new(&table, methods)?;
         let jobs = table.jobs.clone();
         let rng = Rng::stream(seed.into(), "homework");
@@ -60,7 +61,7 @@ impl VariantSearch {
             ranges: Ranges::from_table(&table),
             table,
             jobs,
-            taken: vec![solutions.clone()],
+            used_solutions: vec![solutions.clone()],
             solutions,
         })
     }
@@ -70,7 +71,7 @@ impl VariantSearch {
         for tries in 1..=TRIES_MAX * self.jobs.len() {
             self.try_a_change();
             if tries >= TRIES_MIN * self.jobs.len() && self.is_new() {
-                self.taken.push(self.solutions.clone());
+                self.used_solutions.push(self.solutions.clone());
                 return Some((self.with_io(&self.jobs)?, self.solutions.clone()));
             }
         }
@@ -83,16 +84,16 @@ impl VariantSearch {
         let ends_alike = |(a, b): (&Solution, &Solution)| {
             a.schedule.times.iter().zip(&b.schedule.times).all(|(a, b)| a.end == b.end)
         };
-        !self.taken.iter().any(|taken| taken.iter().zip(&self.solutions).any(ends_alike))
+        !self.used_solutions.iter().any(|taken| taken.iter().zip(&self.solutions).any(ends_alike))
     }
 
     fn try_a_change(&mut self) {
         let jobs = self.mutate_jobs();
         let work = jobs.iter().map(|job| job.burst.0).sum::<u64>() / self.ranges.step;
         if jobs != self.jobs
-            && self.ranges.work.contains(&work)
+            && self.ranges.total_burst.contains(&work)
             && let Some(solutions) =
-                self.with_io(&jobs).and_then(|set| self.difficulty.matched_by(&set))
+                self.with_io(&jobs).and_then(|set| self.difficulty.solve_if_equally_difficult(&set))
         {
             self.jobs = jobs;
             self.solutions = solutions;
@@ -122,7 +123,9 @@ impl VariantSearch {
     fn mutate_jobs(&mut self) -> Vec<Job> {
         let Self { rng, ranges, jobs: before, .. } = self;
         let mut jobs = before.clone();
-        // Pick two jobs and a kind of mutation: 0 swaps their bursts, 1 redraws both bursts, 2 swaps their priorities, 3 redraws a deadline, and 4 moves an arrival. Kind 5, and any kind that does not apply, redraws the burst of job `a`.
+        // Pick two jobs and a kind of mutation: 0 swaps their bursts, 1 redraws both bursts, 2
+        // swaps their priorities, 3 redraws a deadline, and 4 moves an arrival. Kind 5, and any
+        // kind that does not apply, redraws the burst of job `a`.
         let [a, b, kind] =
             [jobs.len(), jobs.len(), 6].map(|count| rng.below(count as u64) as usize);
         let mut draw = |range: &RangeInclusive<u64>| {
@@ -142,7 +145,8 @@ impl VariantSearch {
                 jobs[b].priority = before[a].priority;
             }
             3 if before[a].deadline.is_some() => {
-                jobs[a].deadline = Some(before[a].arrival + Duration(draw(&ranges.due)))
+                jobs[a].deadline =
+                    Some(before[a].arrival + Duration(draw(&ranges.relative_deadline)))
             }
             4 if before[a].arrival.0 / ranges.step > *ranges.arrival.start() => {
                 let from = before[a].arrival;
@@ -172,9 +176,9 @@ impl Ranges {
         Self {
             step,
             burst: widened(bounds(|job| Some(job.burst.0))),
-            work: work - work.div_ceil(5)..=work + work.div_ceil(5),
+            total_burst: work - work.div_ceil(5)..=work + work.div_ceil(5),
             arrival: first..=last + (last - first).div_ceil(4),
-            due: widened(bounds(|job| Some(job.deadline?.since(job.arrival).0))),
+            relative_deadline: widened(bounds(|job| Some(job.deadline?.since(job.arrival).0))),
         }
     }
 

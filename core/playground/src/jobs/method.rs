@@ -1,7 +1,7 @@
 //! The disciplines that exams ask for, and the settings on which their questions differ.
 
-use super::table::{self, micros, number};
-use super::{Discipline, Rules};
+use super::table::{self, format_micros, parse_micros};
+use super::{Discipline, SchedulingRules};
 use crate::markup::Lang;
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Family, Policy, Value};
@@ -10,12 +10,12 @@ use switchyard_policies::queue::{LevelDiscipline, Queue, QueuePolicy};
 /// The maximum number of levels in a feedback queue, so that it can be solved by hand.
 const LEVELS_MAX: usize = 8;
 /// The maximum length of one value in the view state of a share link.
-/*>>LINK_VALUE_BYTES_MAX*/ const WORD_MAX: usize = 64;
+const LINK_VALUE_BYTES_MAX: usize = 64;
 
 /// A scheduling method: a [`Discipline`], or one that was added after that enum was released.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-/*>>SchedulingMethod*/ pub enum Method {
+pub enum SchedulingMethod {
     /// One of the basic textbook disciplines.
     Basic(Discipline),
     /// Highest response ratio next.
@@ -26,7 +26,7 @@ const LEVELS_MAX: usize = 8;
 
 /// A level of a feedback queue.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>FeedbackLevel*/ pub enum Level {
+pub enum FeedbackLevel {
     /// Round robin; a job that uses up this quantum moves down.
     Quantum(Duration),
     /// First come, first served.
@@ -35,11 +35,11 @@ const LEVELS_MAX: usize = 8;
     Sjf,
 }
 
-/// The scheduling settings: [`Rules`], plus those added after that struct was released.
+/// The scheduling settings: [`SchedulingRules`], plus those added after that struct was released.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Settings {
     /// The quantum and the ordering conventions.
-    pub rules: Rules,
+    pub rules: SchedulingRules,
     /// The time needed to switch from one job to another.
     pub context_switch: Duration,
     /// Whether SJF and SRTF compare the next CPU burst instead of the whole job.
@@ -48,12 +48,13 @@ pub struct Settings {
     /// feedback queue.
     pub preempted_to_back: bool,
     /// The levels of the feedback queue, highest first. Invariant: not empty.
-    pub levels: Vec<Level>,
+    pub levels: Vec<FeedbackLevel>,
 }
 
-impl From<Rules> for Settings {
-    fn from(rules: Rules) -> Self {
-        let levels = [1, 2, 4].map(|quantum| Level::Quantum(Duration::from_secs(quantum))).into();
+impl From<SchedulingRules> for Settings {
+    fn from(rules: SchedulingRules) -> Self {
+        let levels =
+            [1, 2, 4].map(|quantum| FeedbackLevel::Quantum(Duration::from_secs(quantum))).into();
         Self {
             rules,
             context_switch: Duration::ZERO,
@@ -64,13 +65,13 @@ impl From<Rules> for Settings {
     }
 }
 
-impl Level {
+impl FeedbackLevel {
     /// Reads levels such as `1 2 4` or `10 sjf`.
     pub fn parse_all(text: &str) -> Option<Vec<Self>> {
         let level = |word: &str| match word.to_ascii_lowercase().as_str() {
             "fcfs" => Some(Self::Fcfs),
             "sjf" => Some(Self::Sjf),
-            _ => micros(word)
+            _ => parse_micros(word)
                 .filter(|quantum| *quantum > 0)
                 .map(|quantum| Self::Quantum(Duration(quantum))),
         };
@@ -84,7 +85,7 @@ impl Level {
     /// Formats `levels` in the syntax of [`Self::parse_all`].
     pub fn format_all(levels: &[Self]) -> String {
         let word = |level: &Self| match level {
-            Self::Quantum(quantum) => number(quantum.0),
+            Self::Quantum(quantum) => format_micros(quantum.0),
             Self::Fcfs => "FCFS".to_owned(),
             Self::Sjf => "SJF".to_owned(),
         };
@@ -93,30 +94,33 @@ impl Level {
 }
 
 impl Settings {
-    /// Encodes the settings for a share link, such as `3;after;back;levels=1 2`. The context switch time, and levels that would make the value too long, are stored only in the scenario.
-    /*>>to_link_value*/ pub fn to_link_word(&self) -> String {
+    /// Encodes the settings for a share link, such as `3;after;back;levels=1 2`. The context switch
+    /// time, and levels that would make the value too long, are stored only in the scenario.
+    pub fn to_link_value(&self) -> String {
         let flags = [(self.next_burst, ";burst"), (self.preempted_to_back, ";back")];
-        let word = table::rules_text(&self.rules)
+        let word = table::encode_rules(&self.rules)
             + &flags
                 .iter()
                 .filter(|(is_set, _)| *is_set)
                 .map(|(_, suffix)| *suffix)
                 .collect::<String>();
-        let with_levels = format!("{word};levels={}", Level::format_all(&self.levels));
-        if with_levels.len() > WORD_MAX || self.levels == Self::from(self.rules).levels {
+        let with_levels = format!("{word};levels={}", FeedbackLevel::format_all(&self.levels));
+        if with_levels.len() > LINK_VALUE_BYTES_MAX || self.levels == Self::from(self.rules).levels
+        {
             word
         } else {
             with_levels
         }
     }
 
-    /// Decodes the output of [`Self::to_link_word`]. Unrecognised parts leave the defaults
+    /// Decodes the output of [`Self::to_link_value`]. Unrecognised parts leave the defaults
     /// unchanged.
-    /*>>from_link_value*/ pub fn from_link_word(word: &str) -> Self {
-        let defaults = Self::from(table::rules_of(word));
+    pub fn from_link_value(word: &str) -> Self {
+        let defaults = Self::from(table::decode_rules(word));
         let has = |flag| word.split(';').any(|part| part == flag);
-        let levels =
-            word.split(';').find_map(|part| Level::parse_all(part.strip_prefix("levels=")?));
+        let levels = word
+            .split(';')
+            .find_map(|part| FeedbackLevel::parse_all(part.strip_prefix("levels=")?));
         Self {
             next_burst: has("burst"),
             preempted_to_back: has("back"),
@@ -142,9 +146,9 @@ impl Settings {
                     level,
                     values.as_slice(),
                 ) {
-                    LevelDiscipline::RoundRobin => Level::Quantum(*quantum),
-                    LevelDiscipline::Fcfs => Level::Fcfs,
-                    LevelDiscipline::Sjf => Level::Sjf,
+                    LevelDiscipline::RoundRobin => FeedbackLevel::Quantum(*quantum),
+                    LevelDiscipline::Fcfs => FeedbackLevel::Fcfs,
+                    LevelDiscipline::Sjf => FeedbackLevel::Sjf,
                 };
                 let levels: Vec<_> =
                     values.durations("quantum").iter().zip(0..LEVELS_MAX).map(level).collect();
@@ -158,8 +162,8 @@ impl Settings {
     }
 
     fn feedback_params(&self) -> Vec<(&'static str, Value)> {
-        let quantum = |level: &Level| {
-            if let Level::Quantum(quantum) = level { *quantum } else { Duration::SECOND }
+        let quantum = |level: &FeedbackLevel| {
+            if let FeedbackLevel::Quantum(quantum) = level { *quantum } else { Duration::SECOND }
         };
         let numbers = |kind| {
             Value::Integers(
@@ -174,13 +178,13 @@ impl Settings {
             ("num_queues", Value::Integer(self.levels.len() as i64)),
             ("quantum", Value::Durations(self.levels.iter().map(quantum).collect())),
             ("preempted_to_back", Value::Flag(self.preempted_to_back)),
-            ("fcfs_levels", numbers(Level::Fcfs)),
-            ("sjf_levels", numbers(Level::Sjf)),
+            ("fcfs_levels", numbers(FeedbackLevel::Fcfs)),
+            ("sjf_levels", numbers(FeedbackLevel::Sjf)),
         ]
     }
 }
 
-impl Method {
+impl SchedulingMethod {
     /// All methods. The order must not change, because the homework generated from a seed depends
     /// on it.
     pub const ALL: [Self; 9] = [
@@ -204,7 +208,8 @@ impl Method {
         }
     }
 
-    /// Returns the method whose [`Self::key`] is `key`. A scenario's name for the policy, such as `round_robin`, is accepted too.
+    /// Returns the method whose [`Self::key`] is `key`. A scenario's name for the policy, such as
+    /// `round_robin`, is accepted too.
     pub fn from_key(key: &str) -> Option<Self> {
         let key = Queue::ABBREVIATIONS
             .iter()
@@ -242,7 +247,7 @@ impl Method {
     }
 
     /// Returns the closest discipline: one that needs the same columns and preempts similarly.
-    /*>>closest_discipline*/ pub fn discipline(self) -> Discipline {
+    pub fn closest_discipline(self) -> Discipline {
         match self {
             Self::Basic(discipline) => discipline,
             Self::Hrrn => Discipline::Sjf,
@@ -261,7 +266,7 @@ impl Method {
 
     /// Returns whether the method compares priorities.
     pub fn has_priorities(self) -> bool {
-        matches!(self.discipline(), Discipline::Priority | Discipline::PreemptivePriority)
+        matches!(self.closest_discipline(), Discipline::Priority | Discipline::PreemptivePriority)
     }
 
     pub(crate) fn policy(self, settings: &Settings) -> QueuePolicy {

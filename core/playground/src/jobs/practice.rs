@@ -2,22 +2,23 @@
 //! slot by slot, and shows the queue at a wrong slot.
 
 use super::table::Row;
-use super::{Discipline, JobSet, Method, Solution};
-use switchyard_base::clock::{Duration, SECOND, Time};
+use super::{Discipline, JobSet, SchedulingMethod, Solution};
+use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::order::Sort as _;
 use switchyard_base::rng::Rng;
-use switchyard_policies::queue::level_of;
+use switchyard_policies::queue::level_of_key;
 use switchyard_session::session::Session;
-use switchyard_trace::trace::{Candidate, EventKind};
+use switchyard_trace::trace::{DecisionCandidate, EventKind};
 
 /// The number of jobs in a practice table.
 pub const JOB_COUNT: usize = 4;
 /// The maximum number of slots that a student fills in.
 const SLOTS_MAX: u64 = 80;
 
-/// Generates the table for `seed`, with the columns that `method` needs. Priorities are distinct, and each job arrives before the earlier ones can all have finished.
-/*>>generate_table*/ pub fn table(seed: u32, has_io: bool, method: Method) -> Vec<Row> {
+/// Generates the table for `seed`, with the columns that `method` needs. Priorities are distinct,
+/// and each job arrives before the earlier ones can all have finished.
+pub fn generate_table(seed: u32, has_io: bool, method: SchedulingMethod) -> Vec<Row> {
     let mut rng = Rng::stream(seed.into(), "practice");
     let mut priorities = (1..=JOB_COUNT).collect::<Vec<_>>();
     let mut arrival = 0;
@@ -36,7 +37,7 @@ const SLOTS_MAX: u64 = 80;
         let deadline = arrival + burst + 1 + rng.below(10);
         let [priority, deadline] = [
             (method.has_priorities(), priority as u64),
-            (method == Method::Basic(Discipline::Edf), deadline),
+            (method == SchedulingMethod::Basic(Discipline::Edf), deadline),
         ]
         .map(|(is_read, number)| if is_read { number.to_string() } else { String::new() });
         let row = [format!("P{}", job + 1), arrival.to_string(), bursts, priority, deadline];
@@ -49,14 +50,14 @@ const SLOTS_MAX: u64 = 80;
 
 /// A Gantt chart in slots of equal length, up to the end of its last bar.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>GanttSlots*/ pub struct Slots {
+pub struct GanttSlots {
     /// The length of each slot: 1 time unit, or a fraction of it that divides all bars.
     pub length: Duration,
     /// The index of the job that runs in each slot, if any.
     pub jobs: Vec<Option<usize>>,
 }
 
-impl Slots {
+impl GanttSlots {
     /// Divides the Gantt chart of `solution` into slots. Returns `None` if that needs too many or
     /// too short slots.
     pub fn from_solution(solution: &Solution) -> Option<Self> {
@@ -64,7 +65,8 @@ impl Slots {
         let divides = |length: &u64| {
             bars.iter().all(|bar| [bar.start, bar.end].iter().all(|at| at.0 % length == 0))
         };
-        let length = [1, 2, 4, 5].map(|parts| SECOND / parts).into_iter().find(divides)?;
+        let length =
+            [1, 2, 4, 5].map(|parts| MICROS_PER_SECOND / parts).into_iter().find(divides)?;
         let count = Some(bars.last()?.end.0 / length).filter(|count| *count <= SLOTS_MAX)?;
         let job = |slot| {
             bars.iter()
@@ -75,13 +77,13 @@ impl Slots {
     }
 
     /// Returns the start time of `slot`.
-    /*>>start_time*/ pub fn start(&self, slot: usize) -> Time {
+    pub fn start_time(&self, slot: usize) -> Time {
         Time(slot as u64 * self.length.0)
     }
 
     /// Returns the first slot that `answer` fills in incorrectly. Unanswered slots are `None` and
     /// are skipped.
-    /*>>first_wrong_slot*/ pub fn first_wrong(&self, answer: &[Option<Option<usize>>]) -> Option<usize> {
+    pub fn first_wrong_slot(&self, answer: &[Option<Option<usize>>]) -> Option<usize> {
         self.jobs
             .iter()
             .zip(answer)
@@ -106,20 +108,20 @@ pub struct QueueSnapshot {
 
 impl QueueSnapshot {
     /// Simulates `set` up to the time `at`. Returns `None` if the jobs cannot run.
-    pub fn new(set: &JobSet, method: Method, at: Time) -> Option<Self> {
+    pub fn new(set: &JobSet, method: SchedulingMethod, at: Time) -> Option<Self> {
         let mut session = Session::from_config(set.config(method)).ok()?;
         session.seek(at);
         let view = session.view();
-        let order = set.by_task();
+        let order = set.job_indices_by_task();
         let worker = view.workers.first()?;
         let key = |task| session.world().queue_keys(NodeId(0), &[task]).pop().flatten();
         let ranked = |task: TaskId, key: Option<i64>| {
             let job = order[task.index()];
-            (job, key.and_then(|key| value(set, method, job, key)))
+            (job, key.and_then(|key| displayed_value(set, method, job, key)))
         };
         let mut ready: Vec<_> =
             worker.queue.tasks.iter().map(|task| (key(task.id), task.id)).collect();
-        if !matches!(method, Method::Basic(Discipline::Fcfs | Discipline::RoundRobin)) {
+        if !matches!(method, SchedulingMethod::Basic(Discipline::Fcfs | Discipline::RoundRobin)) {
             ready.order_by_key(|entry| *entry);
         }
         // Without preemption, the running job's value matters only at the time when it is chosen.
@@ -149,21 +151,21 @@ fn chosen_key(session: &Session, at: Time) -> Option<i64> {
     let started = trace
         .iter()
         .rfind(|event| event.at == at && matches!(event.kind, EventKind::TaskStarted { .. }))?;
-    Candidate::chosen_score(trace.candidates(started.seq))
+    DecisionCandidate::chosen_score(trace.candidates(started.seq))
 }
 
 /// Converts a queue's internal sort key to the value shown to the student.
-/*>>displayed_value*/ fn value(set: &JobSet, method: Method, job: usize, key: i64) -> Option<f64> {
+fn displayed_value(set: &JobSet, method: SchedulingMethod, job: usize, key: i64) -> Option<f64> {
     match method {
-        Method::Basic(Discipline::Fcfs | Discipline::RoundRobin) => None,
-        Method::Basic(Discipline::Sjf | Discipline::Srtf | Discipline::Edf) => {
-            Some(key as f64 / SECOND as f64)
+        SchedulingMethod::Basic(Discipline::Fcfs | Discipline::RoundRobin) => None,
+        SchedulingMethod::Basic(Discipline::Sjf | Discipline::Srtf | Discipline::Edf) => {
+            Some(key as f64 / MICROS_PER_SECOND as f64)
         }
-        Method::Basic(Discipline::Priority | Discipline::PreemptivePriority) => {
+        SchedulingMethod::Basic(Discipline::Priority | Discipline::PreemptivePriority) => {
             set.jobs[job].priority.map(f64::from)
         }
         // The key is the negated response ratio, in thousandths.
-Method::Hrrn => Some(-key as f64 / 1_000.0),
-        Method::Feedback => Some((level_of(key) + 1) as f64),
+        SchedulingMethod::Hrrn => Some(-key as f64 / 1_000.0),
+        SchedulingMethod::Feedback => Some((level_of_key(key) + 1) as f64),
     }
 }

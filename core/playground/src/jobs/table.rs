@@ -5,7 +5,7 @@
 
 mod paste;
 
-use super::{Job, JobSet, NAME_MAX, Plan, Rules};
+use super::{Job, JobSet, NAME_MAX, SchedulingProblem, SchedulingRules};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_import::table::parse_burst_list;
 use switchyard_scenario::{Bursts, IoBurst};
@@ -30,7 +30,7 @@ pub enum Column {
 
 /// The reason why a cell is invalid.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>CellError*/ pub enum Fault {
+pub enum CellError {
     /// The cell is not a number, or the number is too large.
     NoNumber,
     /// The burst is not greater than 0.
@@ -40,6 +40,9 @@ pub enum Column {
     /// The deadline is not after the arrival.
     TooEarly,
 }
+
+/// The older name of [`CellError`].
+pub use self::CellError as Fault;
 
 /// A row of texts, in the order of [`Column::ALL`].
 pub type Row = [String; 5];
@@ -62,43 +65,49 @@ impl Column {
 
 /// The result of parsing a job table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-/*>>ParsedJobs*/ pub struct Reading {
+pub struct ParsedJobs {
     /// The jobs that can run, each with its row index.
     pub jobs: Vec<(usize, Job)>,
     /// The invalid cells, each as its row index, column and reason.
-    pub faults: Vec<(usize, Column, Fault)>,
+    pub faults: Vec<(usize, Column, CellError)>,
 }
 
+/// The older name of [`ParsedJobs`].
+pub use self::ParsedJobs as Reading;
+
 /// Parses a job table. Empty rows are ignored.
-/*>>parse_jobs*/ pub fn read(rows: &[Row]) -> Reading {
+pub fn parse_jobs(rows: &[Row]) -> ParsedJobs {
     let (parsed, _) = read_rows(rows, |_| None);
-parsed
+    parsed
 }
+
+/// The older name of [`parse_jobs`].
+pub use self::parse_jobs as read;
 
 /// Parses a job table in which a burst may be a list such as `3 (2) 2`. Also returns the I/O bursts
 /// of each job that can run.
 #[doc(hidden)]
-/*>>parse_jobs_with_io*/ pub fn read_with_io(rows: &[Row]) -> (Reading, Vec<Vec<IoBurst>>) {
+pub fn parse_jobs_with_io(rows: &[Row]) -> (ParsedJobs, Vec<Vec<IoBurst>>) {
     read_rows(rows, |text| {
-        parse_burst_list(text, |time| micros(time).map(Duration)).filter(|_| !text.is_empty())
+        parse_burst_list(text, |time| parse_micros(time).map(Duration)).filter(|_| !text.is_empty())
     })
 }
 
 fn read_rows(
     rows: &[Row],
     parse_bursts: fn(&str) -> Option<Bursts>,
-) -> (Reading, Vec<Vec<IoBurst>>) {
+) -> (ParsedJobs, Vec<Vec<IoBurst>>) {
     let mut jobs = Vec::new();
     let mut faults = Vec::new();
     let mut io = Vec::new();
     for (index, row) in rows.iter().enumerate() {
         let text = |column: Column| row[column.index()].trim();
         let mut fault = |column, fault| faults.push((index, column, fault));
-        let mut time = |column| match micros(text(column)) {
+        let mut time = |column| match parse_micros(text(column)) {
             Some(micros) => Some(micros),
             None if text(column).is_empty() => None,
             None => {
-                fault(column, Fault::NoNumber);
+                fault(column, CellError::NoNumber);
                 None
             }
         };
@@ -110,17 +119,17 @@ fn read_rows(
         let arrival = Time(arrival.unwrap_or(0));
         let priority = match parse_priority(text(Column::Priority)) {
             None if !text(Column::Priority).is_empty() => {
-                fault(Column::Priority, Fault::NotWhole);
+                fault(Column::Priority, CellError::NotWhole);
                 None
             }
             priority => priority,
         };
         if burst == Some(0) {
-            fault(Column::Burst, Fault::NoBurst);
+            fault(Column::Burst, CellError::NoBurst);
         }
         let deadline = deadline.map(Time);
         if deadline.is_some_and(|deadline| deadline <= arrival) {
-            fault(Column::Deadline, Fault::TooEarly);
+            fault(Column::Deadline, CellError::TooEarly);
         }
         let Some(burst) = burst.filter(|burst| *burst > 0) else { continue };
         let name = match text(Column::Name) {
@@ -131,30 +140,31 @@ fn read_rows(
         jobs.push((index, Job { name, arrival, burst: Duration(burst), priority, deadline }));
         io.push(bursts.unwrap_or_default().io);
     }
-    (Reading { jobs, faults }, io)
+    (ParsedJobs { jobs, faults }, io)
 }
 
 /// Formats the jobs of `plan` as table rows.
-pub fn rows(plan: &Plan) -> Vec<Row> {
-    rows_of(&plan.job_set())
+pub fn rows(plan: &SchedulingProblem) -> Vec<Row> {
+    job_set_rows(&plan.job_set())
 }
 
 /// Formats the jobs of `set` as table rows, including their I/O bursts.
 #[doc(hidden)]
-/*>>job_set_rows*/ pub fn rows_of(set: &JobSet) -> Vec<Row> {
-    set.jobs.iter().enumerate().map(|(index, job)| row(job, set.io_of(index))).collect()
+pub fn job_set_rows(set: &JobSet) -> Vec<Row> {
+    set.jobs.iter().enumerate().map(|(index, job)| job_row(job, set.io_of(index))).collect()
 }
 
-/*>>job_row*/ fn row(job: &Job, io: &[IoBurst]) -> Row {
-    let bursts = Bursts { work: job.burst, io: io.to_vec() }.text(|length| number(length.0));
-    let bursts = if bursts.is_empty() { number(0) } else { bursts };
-    let deadline = job.deadline.map(|deadline| number(deadline.0)).unwrap_or_default();
+fn job_row(job: &Job, io: &[IoBurst]) -> Row {
+    let bursts =
+        Bursts { work: job.burst, io: io.to_vec() }.to_text(|length| format_micros(length.0));
+    let bursts = if bursts.is_empty() { format_micros(0) } else { bursts };
+    let deadline = job.deadline.map(|deadline| format_micros(deadline.0)).unwrap_or_default();
     let priority = job.priority.map(|priority| priority.to_string()).unwrap_or_default();
-    [job.name.clone(), number(job.arrival.0), bursts, priority, deadline]
+    [job.name.clone(), format_micros(job.arrival.0), bursts, priority, deadline]
 }
 
 /// Formats a time for the table, without a unit or trailing zeros.
-/*>>format_micros*/ pub fn number(micros: u64) -> String {
+pub fn format_micros(micros: u64) -> String {
     let integer_part = micros / 1_000_000;
     let fraction = micros % 1_000_000;
     match fraction {
@@ -163,8 +173,11 @@ pub fn rows(plan: &Plan) -> Vec<Row> {
     }
 }
 
+/// The older name of [`format_micros`].
+pub use self::format_micros as number;
+
 /// Parses a typed time, with a decimal point or comma, into microseconds.
-/*>>parse_micros*/ pub fn micros(text: &str) -> Option<u64> {
+pub fn parse_micros(text: &str) -> Option<u64> {
     /// The largest number allowed in a table. Simulating this many seconds takes no longer than
     /// simulating ten.
     const NUMBER_MAX: f64 = 1e9;
@@ -174,6 +187,9 @@ pub fn rows(plan: &Plan) -> Vec<Row> {
     let value: f64 = text.parse().ok().filter(|_| is_decimal)?;
     (value <= NUMBER_MAX).then_some((value * 1e6 + 0.5) as u64)
 }
+
+/// The older name of [`parse_micros`].
+pub use self::parse_micros as micros;
 
 /// Parses an integer priority, which spreadsheets may write as `2.0`.
 fn parse_priority(text: &str) -> Option<i32> {
@@ -190,24 +206,33 @@ fn parse_priority(text: &str) -> Option<i32> {
 /// each line is a row, and a single line such as `P1 0 8, P2 1 4` or `P1 0 8; P2 1 4` is split into
 /// rows. The cells are then in the order of [`Column::ALL`], and rows of only one or two numbers
 /// have no names.
-/*>>split_pasted_rows*/ pub fn pasted(text: &str) -> Vec<Row> {
+pub fn split_pasted_rows(text: &str) -> Vec<Row> {
     PastedTable::read(text, TimeUnit::Seconds).rows
 }
 
+/// The older name of [`split_pasted_rows`].
+pub use self::split_pasted_rows as pasted;
+
 /// Encodes `rules` compactly for a share link, such as `3;after;larger`.
-/*>>encode_rules*/ pub fn rules_text(rules: &Rules) -> String {
+pub fn encode_rules(rules: &SchedulingRules) -> String {
     let after = if rules.arrival_first { "" } else { ";after" };
     let larger = if rules.larger_first { ";larger" } else { "" };
-    format!("{}{after}{larger}", number(rules.quantum.0))
+    format!("{}{after}{larger}", format_micros(rules.quantum.0))
 }
 
-/// Decodes the output of [`rules_text`]. Unrecognised parts leave the defaults unchanged.
-/*>>decode_rules*/ pub fn rules_of(text: &str) -> Rules {
+/// The older name of [`encode_rules`].
+pub use self::encode_rules as rules_text;
+
+/// Decodes the output of [`encode_rules`]. Unrecognised parts leave the defaults unchanged.
+pub fn decode_rules(text: &str) -> SchedulingRules {
     let parts: Vec<_> = text.split(';').collect();
-    let quantum = parts.first().and_then(|word| micros(word)).filter(|quantum| *quantum > 0);
-    Rules {
-        quantum: quantum.map_or(Rules::default().quantum, Duration),
+    let quantum = parts.first().and_then(|word| parse_micros(word)).filter(|quantum| *quantum > 0);
+    SchedulingRules {
+        quantum: quantum.map_or(SchedulingRules::default().quantum, Duration),
         arrival_first: !parts.contains(&"after"),
         larger_first: parts.contains(&"larger"),
     }
 }
+
+/// The older name of [`decode_rules`].
+pub use self::decode_rules as rules_of;

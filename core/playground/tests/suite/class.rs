@@ -1,23 +1,24 @@
 //! Grading a class: pasted names and completion codes, their verdicts, and the CSV output.
 
-use switchyard_playground::class::{Class, CodeVerdict};
+use switchyard_playground::class::{CodeVerdict, GradedClass};
 use switchyard_playground::markup::Lang;
 use switchyard_scenario::{Step, from_text};
 use switchyard_session::exercise::{Assignment, puzzle};
 
-/*>>LOG_CODE*/ const LOG: &str =
+const LOG_CODE: &str =
     "SY1.log.dI16pi3JIQoAIAwF0Lv8vCKCwauIYYhgMmxr4t11sPh47YANFUlBGMK6PnbGpYjiIVONxaL6A7WnBnk";
-/*>>ELECTION_CODE*/ const ELECTION: &str =
+const ELECTION_CODE: &str =
     "SY1.election.THGV5nXJKxIAEBRA0b3crPgkWzGCIAgISObt3VjAi2dOupRNxC4Mu_U6z-dwiFHK6xWQ_AC8ehjH";
 
-/// Grades `text` after replacing `@L` with the code of the exercise `log`, `@E` with that of `election`, and `@1` and `@2` with the two parts of the former.
-/*>>grade_class*/ fn class(text: &str, custom: &[Assignment]) -> Class {
+/// Grades `text` after replacing `@L` with the code of the exercise `log`, `@E` with that of
+/// `election`, and `@1` and `@2` with the two parts of the former.
+fn grade_class(text: &str, custom: &[Assignment]) -> GradedClass {
     let text = text
-        .replace("@L", LOG)
-        .replace("@E", ELECTION)
-        .replace("@1", &LOG[..60])
-        .replace("@2", &LOG[60..]);
-    Class::new(&text, custom, Lang::En).unwrap()
+        .replace("@L", LOG_CODE)
+        .replace("@E", ELECTION_CODE)
+        .replace("@1", &LOG_CODE[..60])
+        .replace("@2", &LOG_CODE[60..]);
+    GradedClass::new(&text, custom, Lang::En).unwrap()
 }
 
 #[test]
@@ -52,7 +53,7 @@ fn names_and_codes_are_found_as_they_are_pasted() {
         ("发件人：学生乙\n> @1=\n> @2", "学生乙/log/Solved"),
         ("A @1\u{200b}@2\nB @1\nC @E", "A/log/Solved B/log/Damaged C/election/Solved"),
     ] {
-        let class = class(text, &[]);
+        let class = grade_class(text, &[]);
         let entries = class.entries().iter().map(|entry| {
             format!("{}/{}/{:?}", entry.name, entry.exercise, entry.verdict).replace("Earlier", "")
         });
@@ -94,7 +95,7 @@ fn each_export_format_gives_one_row_per_student_with_id_and_email() {
         let rows = attempts.map(|((student, code), time)| {
             row.replace('#', student).replace('%', &time.to_string()).replace('$', code)
         });
-        let class = class(&format!("{head}\n{}", rows.collect::<Vec<_>>().join("\n")), &[]);
+        let class = grade_class(&format!("{head}\n{}", rows.collect::<Vec<_>>().join("\n")), &[]);
         let found = class
             .entries()
             .iter()
@@ -112,7 +113,7 @@ fn each_export_format_gives_one_row_per_student_with_id_and_email() {
 
 #[test]
 fn namesakes_stay_separate_and_unread_submissions_have_no_score() {
-    let class = class("Name,ID,Code,Not read\nA,1,@L,\nA,2,,\nB,3,@1,\nC,4,,a PDF", &[]);
+    let class = grade_class("Name,ID,Code,Not read\nA,1,@L,\nA,2,,\nB,3,@1,\nC,4,,a PDF", &[]);
     assert_eq!(class.gradebook(), "Student,log,Solved,ID\nA,1,1,1\nA,0,0,2\nB,,,3\nC,,,4\n");
     assert!(class.summary().ends_with(" Not read: 2."));
 }
@@ -121,9 +122,10 @@ fn namesakes_stay_separate_and_unread_submissions_have_no_score() {
 fn a_code_with_the_id_of_a_classmate_does_not_count() {
     let inputs =
         from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
-    let [valid, typo] = ["007", "70"]
-        .map(|id| Assignment::builtin("queues").unwrap().for_student(id).code(&inputs).unwrap());
-    let class = class(&format!("ID,Code\n8,{valid}\n7,{valid}\n9,{typo}"), &[]);
+    let [valid, typo] = ["007", "70"].map(|id| {
+        Assignment::builtin("queues").unwrap().for_student(id).completion_code(&inputs).unwrap()
+    });
+    let class = grade_class(&format!("ID,Code\n8,{valid}\n7,{valid}\n9,{typo}"), &[]);
     let found: Vec<_> =
         class.entries().iter().map(|entry| (entry.verdict, &*entry.given_to)).collect();
     assert_eq!(
@@ -138,11 +140,11 @@ fn a_code_with_the_id_of_a_classmate_does_not_count() {
 
 #[test]
 fn identical_codes_are_grouped_and_no_cell_is_a_formula() {
-    let class = class("=1+1\t@L\t@E\nB\t@L\nB\t@L\nC\n", &[]);
+    let class = grade_class("=1+1\t@L\t@E\nB\t@L\nB\t@L\nC\n", &[]);
     assert_eq!(class.summary(), "Students: 3. Valid codes: 3 of 3. Identical to another's: 2.");
     assert_eq!(class.gradebook(), "Student,log,election,Solved\n'=1+1,1,1,2\nB,1,0,1\nC,0,0,0\n");
     let rows = format!(
-        "'=1+1,log,solved,group 1,1,{LOG}\n'=1+1,election,solved,,1,{ELECTION}\nB,log,solved,group 1,2,{LOG}\nC,,no code,,4,\n"
+        "'=1+1,log,solved,group 1,1,{LOG_CODE}\n'=1+1,election,solved,,1,{ELECTION_CODE}\nB,log,solved,group 1,2,{LOG_CODE}\nC,,no code,,4,\n"
     );
     assert_eq!(
         class.csv().replace(" (earlier version)", ""),
@@ -156,10 +158,11 @@ fn a_custom_exercise_counts_once_it_is_supplied() {
     let file = "title: Mine\ntask: Fill the queue.\nscenario: single-queue\nset: [until=60s, 'expect={}']\n\
                 may: [pause]\ninputs_max: 1\nreach: [{when: queue of server >= 10, say: Full}]";
     let custom = [Assignment::parse(file).unwrap()];
-    let code =
-        custom[0].code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]").unwrap()).unwrap();
+    let code = custom[0]
+        .completion_code(&from_text::<Vec<Step>>("[{at: 1s, pause: server}]").unwrap())
+        .unwrap();
     let verdict = |custom: &[Assignment]| {
-        let entry = class(&format!("A {code}"), custom).entries()[0].clone();
+        let entry = grade_class(&format!("A {code}"), custom).entries()[0].clone();
         (entry.verdict, entry.title)
     };
     assert_eq!(verdict(&[]), (CodeVerdict::UnknownExercise, String::new()));
@@ -169,26 +172,26 @@ fn a_custom_exercise_counts_once_it_is_supplied() {
 #[test]
 fn codes_of_puzzles_count_and_are_not_grouped() {
     let code = puzzle::code("clocks", puzzle::solutions("clocks").unwrap()[0]).unwrap();
-    let class = class(&format!("A {code}\nB {code}"), &[]);
+    let class = grade_class(&format!("A {code}\nB {code}"), &[]);
     assert_eq!(class.summary(), "Students: 2. Valid codes: 2 of 2. Identical to another's: 0.");
 }
 
 #[test]
 fn a_text_without_a_code_or_with_too_many_is_refused() {
-    let error = |text: &str| Class::new(text, &[], Lang::En).unwrap_err();
+    let error = |text: &str| GradedClass::new(text, &[], Lang::En).unwrap_err();
     assert!(error("A\nB").starts_with("the text holds no completion code"));
     assert!(error(&"A SY1.x.y\n".repeat(10_001)).starts_with("expected at most 10000 entries"));
 }
 
 /// Returns the rows of the gradebook below its header, with a blank between them.
-fn gradebook_rows(class: &Class) -> String {
+fn gradebook_rows(class: &GradedClass) -> String {
     class.gradebook().lines().skip(1).collect::<Vec<_>>().join(" ")
 }
 
 fn code_for(id: &str) -> String {
     let inputs =
         from_text::<Vec<Step>>("[{at: 5s, pause: server}, {at: 16s, resume: server}]").unwrap();
-    Assignment::builtin("queues").unwrap().for_student(id).code(&inputs).unwrap()
+    Assignment::builtin("queues").unwrap().for_student(id).completion_code(&inputs).unwrap()
 }
 
 #[test]
@@ -197,10 +200,10 @@ fn rounded_and_placeholder_ids_do_not_merge_students() {
         .map(|id| (id, "rounded"));
     let placeholders = ["n/a", "None", "#N/A", "?", "0", "无"].map(|id| (id, "placeholders"));
     for (id, note) in rounded.into_iter().chain(placeholders) {
-        let named = class(&format!("Name;ID;Code\nA;{id};@L\nB;{id};@E\nC;{id};"), &[]);
+        let named = grade_class(&format!("Name;ID;Code\nA;{id};@L\nB;{id};@E\nC;{id};"), &[]);
         assert_eq!(gradebook_rows(&named), "A,1,0,1 B,0,1,1 C,0,0,0", "{id}");
         assert!(named.table().to_string().contains(note), "{id}");
-        let unnamed = class(&format!("ID;Code\n{id};@L\n{id};"), &[]);
+        let unnamed = grade_class(&format!("ID;Code\n{id};@L\n{id};"), &[]);
         assert_eq!(gradebook_rows(&unnamed), "line 2,1,1 line 3,0,0", "{id}");
     }
 }
@@ -226,7 +229,7 @@ fn each_guess_about_a_row_has_a_note() {
             "skipped: Total, Min, 合计",
         ),
     ] {
-        let class = class(&format!("Name,ID,Email,Code\n{rows}"), &[]);
+        let class = grade_class(&format!("Name,ID,Email,Code\n{rows}"), &[]);
         assert_eq!(gradebook_rows(&class), expected, "{rows}");
         assert!(class.notes().concat().contains(note), "{rows}: {:?}", class.notes());
     }
@@ -235,7 +238,7 @@ fn each_guess_about_a_row_has_a_note() {
 #[test]
 fn a_sound_table_keeps_its_students_and_ids_and_has_no_note() {
     let rows = "Na,21E004,Student,Submitted,@L\nSum,007,Student,Submitted,\nTotal,2027.001,Student,Submitted,@L";
-    let class = class(&format!("Name,ID,Role,Status,Code\n{rows}"), &[]);
+    let class = grade_class(&format!("Name,ID,Role,Status,Code\n{rows}"), &[]);
     assert_eq!(gradebook_rows(&class), "Na,1,1,21E004 Sum,0,0,007 Total,1,1,2027.001");
     assert_eq!(class.notes().concat(), "");
 }
@@ -260,7 +263,7 @@ fn a_copied_code_does_not_count_however_the_ids_are_formatted() {
                 id.replace('#', "2")
             );
             let verdicts: Vec<_> =
-                class(&text, &[]).entries().iter().map(|entry| entry.verdict).collect();
+                grade_class(&text, &[]).entries().iter().map(|entry| entry.verdict).collect();
             assert_eq!(verdicts, [CodeVerdict::Solved, CodeVerdict::OtherStudent], "{text}");
         }
     }
@@ -277,7 +280,7 @@ fn a_code_has_no_score_if_its_id_may_be_a_classmates() {
         ("A,,$\nB,,$", "A,, B,,"),
         ("A,,$\nB,,", "A,1,1 B,0,0"),
     ] {
-        let class = class(&format!("Name,ID,Code\n{}", rows.replace('$', &code)), &[]);
+        let class = grade_class(&format!("Name,ID,Code\n{}", rows.replace('$', &code)), &[]);
         assert_eq!(gradebook_rows(&class), expected, "{rows}");
     }
 }

@@ -2,27 +2,27 @@
 //! graduate entrance exam in computer science, and OSTEP is the textbook "Operating Systems: Three
 //! Easy Pieces".
 
-use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_playground::homework::{Homework, HomeworkOptions};
-use switchyard_playground::jobs::practice::{self, QueueSnapshot, Slots};
+use switchyard_playground::jobs::practice::{self, GanttSlots, QueueSnapshot};
 use switchyard_playground::jobs::table::{self, Row};
-use switchyard_playground::jobs::{Discipline, JobSet, Method, Schedule, Settings};
+use switchyard_playground::jobs::{Discipline, JobSet, Schedule, SchedulingMethod, Settings};
 
-const FCFS: Method = Method::Basic(Discipline::Fcfs);
-const SRTF: Method = Method::Basic(Discipline::Srtf);
+const FCFS: SchedulingMethod = SchedulingMethod::Basic(Discipline::Fcfs);
+const SRTF: SchedulingMethod = SchedulingMethod::Basic(Discipline::Srtf);
 
 fn job_set(rows: &[Row], settings: &str) -> JobSet {
-    let (reading, io) = table::read_with_io(rows);
+    let (reading, io) = table::parse_jobs_with_io(rows);
     assert_eq!(reading.faults, []);
     JobSet {
         jobs: reading.jobs.into_iter().map(|(_, job)| job).collect(),
         io,
-        settings: Settings::from_link_word(settings),
+        settings: Settings::from_link_value(settings),
     }
 }
 
-fn schedule(text: &str, settings: &str, method: Method) -> Schedule {
-    let set = job_set(&table::pasted(text), settings);
+fn schedule(text: &str, settings: &str, method: SchedulingMethod) -> Schedule {
+    let set = job_set(&table::split_pasted_rows(text), settings);
     assert_eq!(
         JobSet::from_config(&set.config(method), set.settings.clone()),
         Some((set.clone(), method)),
@@ -31,21 +31,28 @@ fn schedule(text: &str, settings: &str, method: Method) -> Schedule {
     set.solve(method).unwrap().unwrap().schedule
 }
 
-fn completion_times(text: &str, settings: &str, method: Method) -> Vec<u64> {
-    schedule(text, settings, method).times.iter().map(|times| times.end.0 / SECOND).collect()
+fn completion_times(text: &str, settings: &str, method: SchedulingMethod) -> Vec<u64> {
+    schedule(text, settings, method)
+        .times
+        .iter()
+        .map(|times| times.end.0 / MICROS_PER_SECOND)
+        .collect()
 }
 
 #[test]
 fn the_feedback_queue_of_the_408_exam() {
-    assert_eq!(completion_times("A 0 8, B 1 4, C 5 1", "1;back", Method::Feedback), [13, 8, 6]);
     assert_eq!(
-        completion_times("A 0 8, B 1 4, C 5 1", "1", Method::Feedback),
+        completion_times("A 0 8, B 1 4, C 5 1", "1;back", SchedulingMethod::Feedback),
+        [13, 8, 6]
+    );
+    assert_eq!(
+        completion_times("A 0 8, B 1 4, C 5 1", "1", SchedulingMethod::Feedback),
         [13, 12, 6],
         "OSTEP's rule"
     );
     // 2019, question 27.
     assert_eq!(
-        schedule("P1 0 30, P2 0 20", "1;levels=10 sjf", Method::Feedback)
+        schedule("P1 0 30, P2 0 20", "1;levels=10 sjf", SchedulingMethod::Feedback)
             .mean(|times| times.waiting),
         15.0
     );
@@ -66,7 +73,7 @@ fn ostep_overlaps_io_by_taking_each_burst_for_a_job() {
 fn jobs_queue_for_devices_and_may_begin_and_end_with_io() {
     // 408 exam, 2016, question 24.
     let table = "作业,到达时间,输入时间,计算时间,输出时间\nJ1,0,2,3,4\nJ2,0,2,3,4\nJ3,0,2,3,4\n";
-    assert_eq!(table::pasted(table)[0][2], "(输入 2) 3 (输出 4)");
+    assert_eq!(table::split_pasted_rows(table)[0][2], "(输入 2) 3 (输出 4)");
     assert_eq!(completion_times(table, "1", FCFS), [9, 13, 17]);
     let overlapping = "Process,Arrival,CPU 1,I/O 1,CPU 2\nP1,0,3,2,2\nP2,1,2,4,1\n";
     assert_eq!(completion_times(overlapping, "1", FCFS), [7, 10]);
@@ -86,14 +93,19 @@ fn homework_varies_jobs_with_io_and_states_its_rules() {
         let line = |job: &serde_json::Value| {
             format!("{}\t{}\t{}\n", job["name"], job["arrival"], job["bursts"])
         };
-        let rows =
-            table::pasted(&sheet["jobs"].as_array().unwrap().iter().map(line).collect::<String>());
+        let rows = table::split_pasted_rows(
+            &sheet["jobs"].as_array().unwrap().iter().map(line).collect::<String>(),
+        );
         assert!(rows[3][2].ends_with("(disk 1)"), "{rows:?}");
         assert!(!rows[0][2].ends_with(')'), "{rows:?}");
         let mut set = job_set(&rows, "1;back");
         set.settings.context_switch = Duration::SECOND;
-        let wait =
-            set.solve(Method::Feedback).unwrap().unwrap().schedule.mean(|times| times.waiting);
+        let wait = set
+            .solve(SchedulingMethod::Feedback)
+            .unwrap()
+            .unwrap()
+            .schedule
+            .mean(|times| times.waiting);
         assert_eq!(sheet["answers"][1]["mean"]["wait"], wait);
     }
     let page = homework.html(&homework.sheets());
@@ -106,51 +118,52 @@ fn homework_varies_jobs_with_io_and_states_its_rules() {
 
 #[test]
 fn practice_finds_each_wrong_slot_and_its_running_job() {
-    for (seed, method) in (1..=27).zip(Method::ALL.into_iter().cycle()) {
-        let mut set = job_set(&practice::table(seed, seed % 2 == 0, method), "2");
+    for (seed, method) in (1..=27).zip(SchedulingMethod::ALL.into_iter().cycle()) {
+        let mut set = job_set(&practice::generate_table(seed, seed % 2 == 0, method), "2");
         set.settings.context_switch = Duration::from_secs((seed > 18).into());
-        let slots = Slots::from_solution(&set.solve(method).unwrap().unwrap()).unwrap();
+        let slots = GanttSlots::from_solution(&set.solve(method).unwrap().unwrap()).unwrap();
         let correct: Vec<_> = slots.jobs.iter().copied().map(Some).collect();
-        assert_eq!(slots.first_wrong(&correct), None);
+        assert_eq!(slots.first_wrong_slot(&correct), None);
         for (slot, job) in slots.jobs.iter().enumerate() {
             let mut answer = correct.clone();
             answer[slot] = Some(Some(job.map_or(0, |job| (job + 1) % practice::JOB_COUNT)));
-            assert_eq!(slots.first_wrong(&answer), Some(slot));
-            let running = QueueSnapshot::new(&set, method, slots.start(slot))
+            assert_eq!(slots.first_wrong_slot(&answer), Some(slot));
+            let running = QueueSnapshot::new(&set, method, slots.start_time(slot))
                 .unwrap()
                 .running
                 .map(|(job, _)| job);
             assert!(running == *job || job.is_none() && seed > 18, "seed {seed}, slot {slot}");
         }
     }
-    assert_ne!(practice::table(1, false, FCFS), practice::table(2, false, FCFS));
+    assert_ne!(practice::generate_table(1, false, FCFS), practice::generate_table(2, false, FCFS));
 }
 
 #[test]
 fn queue_snapshot_lists_ready_jobs_in_order_with_their_values() {
-    let set = job_set(&table::pasted("P1 0 8, P2 1 4, P3 2 9, P4 3 5"), "2");
+    let set = job_set(&table::split_pasted_rows("P1 0 8, P2 1 4, P3 2 9, P4 3 5"), "2");
     let snapshot = |method, at: u64| {
-        QueueSnapshot::new(&set, method, Time(at * SECOND))
+        QueueSnapshot::new(&set, method, Time(at * MICROS_PER_SECOND))
             .map(|state| (state.running.unwrap(), state.ready))
     };
     assert_eq!(snapshot(SRTF, 5), Some(((3, Some(5.0)), vec![(0, Some(7.0)), (2, Some(9.0))])));
     assert_eq!(
-        snapshot(Method::Hrrn, 8),
+        snapshot(SchedulingMethod::Hrrn, 8),
         Some(((1, Some(2.75)), vec![(3, Some(2.0)), (2, Some(1.666))]))
     );
     assert_eq!(
-        snapshot(Method::Basic(Discipline::RoundRobin), 4),
+        snapshot(SchedulingMethod::Basic(Discipline::RoundRobin), 4),
         Some(((2, None), vec![(0, None), (3, None), (1, None)]))
     );
 }
 
 #[test]
 fn a_gap_in_the_chart_is_idle_only_while_no_job_is_ready() {
-    let mut set = job_set(&table::pasted("A\t0\t2 (4) 1\nB\t0\t1\nC\t20\t1"), "");
+    let mut set = job_set(&table::split_pasted_rows("A\t0\t2 (4) 1\nB\t0\t1\nC\t20\t1"), "");
     set.settings.context_switch = Duration::SECOND;
-    let solution = set.solve(Method::Basic(Discipline::Fcfs)).unwrap().unwrap();
-    let idle_until =
-        |bar: &switchyard_playground::jobs::Bar| solution.idle_until(&set.jobs, bar.end).0 / SECOND;
+    let solution = set.solve(SchedulingMethod::Basic(Discipline::Fcfs)).unwrap().unwrap();
+    let idle_until = |bar: &switchyard_playground::jobs::GanttBar| {
+        solution.idle_until(&set.jobs, bar.end).0 / MICROS_PER_SECOND
+    };
     // B is ready when A leaves at 2, A is back at 6, and C arrives at 20.
     assert_eq!(solution.schedule.bars[..3].iter().map(idle_until).collect::<Vec<_>>(), [2, 6, 20]);
 }

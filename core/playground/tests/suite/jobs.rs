@@ -1,8 +1,8 @@
 //! Single-processor job tables: textbook results, pasting, and round trips through share links.
 
 use switchyard_base::clock::{Duration, Time};
-use switchyard_playground::jobs::table::{self, Column, Fault};
-use switchyard_playground::jobs::{Discipline, Job, Plan, Rules};
+use switchyard_playground::jobs::table::{self, CellError, Column};
+use switchyard_playground::jobs::{Discipline, Job, SchedulingProblem, SchedulingRules};
 
 /// Builds jobs from (name, arrival, burst, priority) tuples.
 fn jobs(rows: &[(&str, u64, u64, Option<i32>)]) -> Vec<Job> {
@@ -27,7 +27,7 @@ fn five_jobs() -> Vec<Job> {
 }
 
 /// Returns the mean waiting, turnaround and response times.
-fn means(plan: &Plan) -> [f64; 3] {
+fn means(plan: &SchedulingProblem) -> [f64; 3] {
     let schedule = plan.schedule().ok().flatten().expect("these jobs end soon");
     [
         schedule.mean(|job| job.waiting),
@@ -38,24 +38,32 @@ fn means(plan: &Plan) -> [f64; 3] {
 
 #[test]
 fn mean_times_match_a_manual_calculation() {
-    let rules = Rules { quantum: Duration::from_secs(3), ..Rules::default() };
-    let means_under = |discipline, rules| means(&Plan { jobs: five_jobs(), discipline, rules });
+    let rules = SchedulingRules { quantum: Duration::from_secs(3), ..SchedulingRules::default() };
+    let means_under =
+        |discipline, rules| means(&SchedulingProblem { jobs: five_jobs(), discipline, rules });
     assert_eq!(means_under(Discipline::Fcfs, rules), [11.4, 17.0, 11.4]);
     assert_eq!(means_under(Discipline::Sjf, rules), [8.2, 13.8, 8.2]);
     assert_eq!(means_under(Discipline::Srtf, rules), [6.6, 12.2, 4.4]);
     assert_eq!(means_under(Discipline::RoundRobin, rules), [14.6, 20.2, 4.6]);
     assert_eq!(
-        means_under(Discipline::RoundRobin, Rules { arrival_first: false, ..rules })[2],
+        means_under(Discipline::RoundRobin, SchedulingRules { arrival_first: false, ..rules })[2],
         5.2
     );
     assert_eq!(means_under(Discipline::Priority, rules), [10.6, 16.2, 10.6]);
     // The largest number first: after P1 come P5, P3, P4 and P2, which have waited 4, 8, 16 and 23.
-    assert_eq!(means_under(Discipline::Priority, Rules { larger_first: true, ..rules })[0], 10.2);
+    assert_eq!(
+        means_under(Discipline::Priority, SchedulingRules { larger_first: true, ..rules })[0],
+        10.2
+    );
 }
 
 #[test]
 fn the_bars_are_the_gantt_chart_of_the_book() {
-    let plan = Plan { jobs: five_jobs(), discipline: Discipline::Srtf, rules: Rules::default() };
+    let plan = SchedulingProblem {
+        jobs: five_jobs(),
+        discipline: Discipline::Srtf,
+        rules: SchedulingRules::default(),
+    };
     let schedule = plan.schedule().unwrap().unwrap();
     let bars: Vec<_> = schedule
         .bars
@@ -67,9 +75,9 @@ fn the_bars_are_the_gantt_chart_of_the_book() {
 
 #[test]
 fn results_are_in_table_order_regardless_of_arrival() {
-    let plan = Plan {
+    let plan = SchedulingProblem {
         jobs: jobs(&[("late", 5, 1, None), ("early", 0, 3, None), ("twin", 0, 2, None)]),
-        ..Plan::default()
+        ..SchedulingProblem::default()
     };
     let schedule = plan.schedule().unwrap().unwrap();
     let ends: Vec<_> = schedule.times.iter().map(|times| times.end.0 / 1_000_000).collect();
@@ -80,28 +88,31 @@ fn results_are_in_table_order_regardless_of_arrival() {
 fn plan_round_trips_through_a_scenario() {
     for discipline in Discipline::ALL {
         for larger_first in [false, true] {
-            let rules =
-                Rules { quantum: Duration::from_secs(3), arrival_first: false, larger_first };
+            let rules = SchedulingRules {
+                quantum: Duration::from_secs(3),
+                arrival_first: false,
+                larger_first,
+            };
             let mut jobs = five_jobs();
             jobs[1].priority = None;
             jobs[2].deadline = Some(Time(20_000_000));
-            let plan = Plan { jobs, discipline, rules };
+            let plan = SchedulingProblem { jobs, discipline, rules };
             let scenario = plan.scenario();
             assert_eq!(scenario.check(), Ok(()), "{discipline:?}");
             assert_eq!(
-                Plan::from_scenario(&scenario, rules).as_ref(),
+                SchedulingProblem::from_scenario(&scenario, rules).as_ref(),
                 Some(&plan),
                 "{discipline:?}"
             );
         }
     }
     let other = switchyard_session::builtin::scenario("convoy-fcfs").unwrap();
-    assert_eq!(Plan::from_scenario(&other, Rules::default()), None);
+    assert_eq!(SchedulingProblem::from_scenario(&other, SchedulingRules::default()), None);
 }
 
 /// Returns each pasted row with its cells joined by spaces.
 fn pasted(text: &str) -> Vec<String> {
-    table::pasted(text).iter().map(|row| row.join(" ").trim_end().to_owned()).collect()
+    table::split_pasted_rows(text).iter().map(|row| row.join(" ").trim_end().to_owned()).collect()
 }
 
 #[test]
@@ -133,17 +144,17 @@ fn invalid_cells_are_reported_and_the_other_jobs_run() {
         row(["c", "1", "0", "", ""]),
         row(["", "", "", "", ""]),
     ];
-    let table::Reading { jobs, faults } = table::read(&rows);
+    let table::ParsedJobs { jobs, faults } = table::parse_jobs(&rows);
     let names: Vec<_> = jobs
         .iter()
         .map(|(index, job)| (*index, job.name.as_str(), job.burst.0, job.priority))
         .collect();
     assert_eq!(names, [(0, "P1", 2_500_000, Some(2)), (1, "b", 1_000_000, None)]);
     let expected = [
-        (1, Column::Arrival, Fault::NoNumber),
-        (1, Column::Priority, Fault::NotWhole),
-        (1, Column::Deadline, Fault::TooEarly),
-        (2, Column::Burst, Fault::NoBurst),
+        (1, Column::Arrival, CellError::NoNumber),
+        (1, Column::Priority, CellError::NotWhole),
+        (1, Column::Deadline, CellError::TooEarly),
+        (2, Column::Burst, CellError::NoBurst),
     ];
     assert_eq!(faults, expected);
 }
@@ -151,21 +162,22 @@ fn invalid_cells_are_reported_and_the_other_jobs_run() {
 #[test]
 fn rules_round_trip_through_a_short_link_value() {
     for rules in [
-        Rules::default(),
-        Rules { quantum: Duration(2_500_000), arrival_first: false, larger_first: true },
+        SchedulingRules::default(),
+        SchedulingRules { quantum: Duration(2_500_000), arrival_first: false, larger_first: true },
     ] {
-        let text = table::rules_text(&rules);
+        let text = table::encode_rules(&rules);
         assert!(text.len() < 64);
-        assert_eq!(table::rules_of(&text), rules);
+        assert_eq!(table::decode_rules(&text), rules);
     }
-    assert_eq!(table::rules_of("-1;?"), Rules::default());
+    assert_eq!(table::decode_rules("-1;?"), SchedulingRules::default());
 }
 
 #[test]
 fn a_tiny_quantum_exceeds_the_step_limit() {
-    let rules = Rules { quantum: Duration(1), ..Rules::default() };
+    let rules = SchedulingRules { quantum: Duration(1), ..SchedulingRules::default() };
     assert_eq!(
-        Plan { jobs: five_jobs(), discipline: Discipline::RoundRobin, rules }.schedule(),
+        SchedulingProblem { jobs: five_jobs(), discipline: Discipline::RoundRobin, rules }
+            .schedule(),
         Ok(None)
     );
 }

@@ -7,7 +7,7 @@ mod homework;
 mod jobs;
 mod pasted;
 mod exam;
-mod ticks;
+mod reference_model;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]

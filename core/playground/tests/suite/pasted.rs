@@ -21,16 +21,16 @@ fn different_units_are_never_dropped() {
         PastedTable::read("Process Arrival Burst\nP0 1 s 9 ms", TimeUnit::AsWritten).rows[0][2],
         "0.009"
     );
-    assert_eq!(table::read(&table::pasted("P0 1 s 9 ms")).faults.len(), 2);
+    assert_eq!(table::parse_jobs(&table::split_pasted_rows("P0 1 s 9 ms")).faults.len(), 2);
 }
 
 #[test]
 fn the_released_reader_still_gives_seconds() {
-    assert_eq!(table::pasted("Process,Burst (ms)\nP0,9")[0][2], "0.009");
+    assert_eq!(table::split_pasted_rows("Process,Burst (ms)\nP0,9")[0][2], "0.009");
 }
 
 #[test]
 fn typed_io_is_no_device() {
-    let (_, io) = table::read_with_io(&table::pasted("P1 0 1 (I/O 10) 1"));
+    let (_, io) = table::parse_jobs_with_io(&table::split_pasted_rows("P1 0 1 (I/O 10) 1"));
     assert_eq!(io[0][0].device, "");
 }

@@ -5,16 +5,16 @@
 //! than 16 intervals ago. An attempt with at most one other behind it is never dropped. The rule is
 //! made for senders that slow down, which an open loop does not.
 
-use super::{Admitter, Head};
+use super::{Admitter, QueueHead};
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "codel",
     name: "Controlled delay (CoDel)",
     summary: "Drops from the head of the queue at a rising rate while the wait exceeds a target: removes standing queues, tolerates bursts.",
     source: "RFC 8289: Controlled Delay Active Queue Management",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         Param::millis("target", 0, 5, "Acceptable waiting time."),
         Param::millis("interval", 1, 100, "How long the wait may stay above the target."),
@@ -38,7 +38,8 @@ struct Codel {
 
 #[derive(Clone, Default)]
 struct State {
-    /// The RFC's `first_above_time`: one interval after the delay reached the target, or `None` while the delay is below it or the queue is nearly empty.
+    /// The RFC's `first_above_time`: one interval after the delay reached the target, or `None`
+    /// while the delay is below it or the queue is nearly empty.
     first_above: Option<Time>,
     phase: Phase,
     /// The time of the next drop, in microseconds.
@@ -60,7 +61,7 @@ enum Phase {
 }
 
 impl Admitter for Codel {
-    fn drops(&mut self, head: &Head) -> bool {
+    fn drops(&mut self, head: &QueueHead) -> bool {
         self.queues.resize(self.queues.len().max(head.queue + 1), State::default());
         let state = &mut self.queues[head.queue];
         let above = head.sojourn >= self.target && head.behind > 1;
@@ -98,7 +99,7 @@ mod tests {
     #[test]
     fn drop_gaps_shrink_with_the_square_root_and_the_count_resumes() {
         let mut codel = Codel { target: Duration(5), interval: Duration(100), queues: Vec::new() };
-        let head = |now| Head {
+        let head = |now| QueueHead {
             now: Time(now),
             queue: 0,
             sojourn: Duration(if now == 400 { 0 } else { 9 }),

@@ -7,14 +7,14 @@
 use super::{Admitter, Arrival, reject_if};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Param, ScoreUnit, Values};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "gcra",
     name: "Generic cell rate algorithm",
     summary: "Rejects attempts too far ahead of an even schedule: equivalent to a token bucket, but stores only one timestamp.",
     source: "ITU-T I.371",
-    measure: Measure::Time,
+    measure: ScoreUnit::Time,
     params: &[
         Param::millis("interval", 0, 10, "The gap between attempts in the long run."),
         Param::millis("tolerance", 0, 0, "How far ahead of the schedule an attempt may be."),

@@ -4,18 +4,18 @@
 //! rejected if `queue` others are already waiting. An attempt that leaves at the current instant
 //! does not count as waiting.
 
-use super::{Admitter, Arrival, RATE};
+use super::{Admitter, Arrival, RATE_PARAM};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "leaky_bucket",
     name: "Leaky bucket",
     summary: "Holds attempts back and lets them through evenly: the workers see no burst, and the clients see a delay.",
     source: "Turner: New Directions in Communications (1986)",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
-        RATE,
+        RATE_PARAM,
         Param::integer("queue", 0, 1_000_000, 10, "Maximum number of delayed attempts."),
     ],
     build: |values| {
@@ -42,7 +42,7 @@ impl Admitter for Bucket {
         let now = arrival.now.0 as f64;
         let delay = (self.next_departure - now).max(0.0);
         // The small margin allows for floating-point rounding.
-if delay / self.gap > self.queue_limit + 1e-9 {
+        if delay / self.gap > self.queue_limit + 1e-9 {
             return Err(Failure::RateLimited);
         }
         self.next_departure = now + delay + self.gap;

@@ -7,14 +7,14 @@
 
 use super::{Admitter, Arrival, reject_if};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "priority_shedding",
     name: "Shedding by priority",
     summary: "Rejects the least important work first as the queue grows, and keeps a small reserve for it.",
     source: "Beyer et al.: Site Reliability Engineering, ch. 21",
-    measure: Measure::Priority,
+    measure: ScoreUnit::Priority,
     params: &[
         Param::integer(
             "limit",

@@ -5,14 +5,14 @@
 
 use super::{Admitter, Arrival, reject_if};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "queue_length",
     name: "Short queue",
     summary: "Rejects arrivals when the queue is full: admitted requests are answered soon, and bursts are cut off.",
     source: "Beyer et al.: Site Reliability Engineering, ch. 22",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[Param::integer("limit", 1, 1_000_000, 20, "Maximum queue length.")],
     build: |values| Box::new(TailDrop(values.by_key(ENTRY.params).count("limit"))),
 };

@@ -6,14 +6,14 @@
 
 use super::{Admitter, Arrival, reject_if};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Param, ScoreUnit, Values};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "red",
     name: "Random early detection",
     summary: "Rejects a growing share of arrivals as the average queue grows: short bursts pass, lasting overload does not.",
     source: "Floyd, Jacobson: Random Early Detection Gateways for Congestion Avoidance (1993)",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[
         Param::real("weight", 0.0, 1.0, 0.002, "Weight of the current length in the average."),
         Param::real("min", 0.0, 1e9, 5.0, "Average queue length below which none are rejected."),
@@ -27,10 +27,11 @@ pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
 pub struct Red {
     weight: f64,
     max_p: f64,
-    /// Number of arrivals since the last drop, or −1 while the average is below `min`, as in the paper.
+    /// Number of arrivals since the last drop, or −1 while the average is below `min`, as in the
+    /// paper.
     count: f64,
     /// Range of average queue lengths in which drops are random.
-    /*>>random_drop_range*/ pub band: std::ops::Range<f64>,
+    pub random_drop_range: std::ops::Range<f64>,
     pub average: f64,
 }
 
@@ -41,20 +42,21 @@ impl Red {
         let min = values.real("min");
         let max = values.real("max");
         let max_p = values.real("max_p");
-        Self { weight, max_p, count: -1.0, band: min..max, average: 0.0 }
+        Self { weight, max_p, count: -1.0, random_drop_range: min..max, average: 0.0 }
     }
 }
 
 impl Admitter for Red {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         self.average += self.weight * (f64::from(arrival.queue) - self.average);
-        if self.average < self.band.start {
+        if self.average < self.random_drop_range.start {
             self.count = -1.0;
             return Ok(0.0);
         }
         self.count += 1.0;
-        let p = self.max_p * (self.average - self.band.start) / (self.band.end - self.band.start);
-        let drops = self.average >= self.band.end
+        let p = self.max_p * (self.average - self.random_drop_range.start)
+            / (self.random_drop_range.end - self.random_drop_range.start);
+        let drops = self.average >= self.random_drop_range.end
             || self.count * p >= 1.0
             || arrival.draw < p / (1.0 - self.count * p);
         if drops {
@@ -64,7 +66,7 @@ impl Admitter for Red {
     }
 
     fn level(&self, _arrival: &Arrival) -> Option<[f64; 2]> {
-        Some([self.average, self.band.end])
+        Some([self.average, self.random_drop_range.end])
     }
 }
 

@@ -3,30 +3,30 @@
 //! Tanenbaum and Wetherall, *Computer Networks*, section 5.4. The bucket starts full. A refused
 //! attempt takes nothing, and a token that is complete at this very moment counts.
 
-use super::{Admitter, Arrival, RATE, reject_if};
+use super::{Admitter, Arrival, RATE_PARAM, reject_if};
 use switchyard_base::clock::Time;
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Param, ScoreUnit, Values};
 
 pub(super) const ENTRY: Entry<dyn Admitter> = Entry {
     key: "token_bucket",
     name: "Token bucket",
     summary: "Admits a steady rate plus a burst, and rejects the rest: unused tokens accumulate up to the bucket size.",
     source: "Tanenbaum, Wetherall: Computer Networks, section 5.4",
-    measure: Measure::Count,
-    params: &[RATE, Param::real("burst", 0.0, 1e9, 10.0, "Tokens that the bucket holds.")],
-    build: |values| Box::new(Bucket::new(values)),
+    measure: ScoreUnit::Count,
+    params: &[RATE_PARAM, Param::real("burst", 0.0, 1e9, 10.0, "Tokens that the bucket holds.")],
+    build: |values| Box::new(TokenBucket::new(values)),
 };
 
 #[derive(Clone)]
-/*>>TokenBucket*/ pub struct Bucket {
+pub struct TokenBucket {
     rate: f64,
     burst: f64,
     refilled_at: Time,
     pub tokens: f64,
 }
 
-impl Bucket {
+impl TokenBucket {
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         Self {
@@ -56,7 +56,7 @@ impl Bucket {
     }
 }
 
-impl Admitter for Bucket {
+impl Admitter for TokenBucket {
     fn admit(&mut self, arrival: &Arrival) -> Result<f64, Failure> {
         reject_if(self.take(arrival.now, 1.0).is_err(), Failure::RateLimited)
     }

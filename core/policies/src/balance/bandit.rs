@@ -22,10 +22,11 @@ use super::{BalancePolicy, Balancer, Context, NodeState, Request};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 use switchyard_base::rng::Rng;
 
-/// The options of an arm parameter: `none` for an unused arm, followed by the keys of the balancers that can be arms.
+/// The options of an arm parameter: `none` for an unused arm, followed by the keys of the balancers
+/// that can be arms.
 const ARMS: &[&str] = &[
     "none",
     "round_robin",
@@ -55,7 +56,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Bandit",
     summary: "Tries several balancers during the run and favours those whose tasks finish fastest: finds the best, at the cost of exploring the others.",
     source: "Auer, Cesa-Bianchi, Fischer: Finite-time Analysis of the Multiarmed Bandit Problem (2002)",
-    measure: Measure::Arm,
+    measure: ScoreUnit::Arm,
     params: &[
         Param {
             key: "algorithm",
@@ -87,7 +88,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
         let policies = chosen.filter_map(BalancePolicy::new).map(|policy| policy.build());
         let mut balancers: Vec<_> = policies.collect();
         if balancers.is_empty() {
-// Fall back to round robin.
+            // Fall back to round robin.
             balancers.extend(BalancePolicy::new(ARMS[1]).map(|policy| policy.build()));
         }
         Box::new(Bandit {
@@ -95,7 +96,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
             epsilon: values.real("epsilon"),
             discount: values.real("discount"),
             decision_counts: vec![0; balancers.len()],
-            arms: Arms::new(balancers.len()),
+            arms: ArmStatistics::new(balancers.len()),
             unfinished: BTreeMap::new(),
             balancers,
         })
@@ -109,27 +110,27 @@ struct Bandit {
     balancers: Vec<Box<dyn Balancer>>,
     /// Number of decisions made by each arm.
     decision_counts: Vec<u64>,
-    arms: Arms,
+    arms: ArmStatistics,
     /// The deciding arm and the work of each unfinished task.
     unfinished: BTreeMap<TaskId, (usize, Duration)>,
 }
 
 /// Reward statistics of a set of arms.
 #[derive(Clone)]
-/*>>ArmStatistics*/ pub struct Arms {
+pub struct ArmStatistics {
     /// Number of rewards per arm, which is fractional after discounting.
     plays: Vec<f64>,
     /// Sum of the rewards per arm.
     sums: Vec<f64>,
 }
 
-impl Arms {
+impl ArmStatistics {
     pub fn new(count: usize) -> Self {
         Self { plays: vec![0.0; count], sums: vec![0.0; count] }
     }
 
     /// Adds `reward` to `arm`, after multiplying all earlier statistics by `discount`.
-    /*>>record_reward*/ pub fn reward(&mut self, arm: usize, reward: f64, discount: f64) {
+    pub fn record_reward(&mut self, arm: usize, reward: f64, discount: f64) {
         if discount < 1.0 {
             self.plays.iter_mut().chain(&mut self.sums).for_each(|count| *count *= discount);
         }
@@ -144,12 +145,12 @@ impl Arms {
     /// Returns the arm with the largest `score`; ties go to the first.
     fn argmax(&self, mut score: impl FnMut(usize) -> f64) -> usize {
         let mut best_arm = 0;
-let mut best_score = score(0);
+        let mut best_score = score(0);
         for arm in 1..self.plays.len() {
             let score = score(arm);
             if score > best_score {
-best_arm = arm;
-best_score = score;
+                best_arm = arm;
+                best_score = score;
             }
         }
         best_arm
@@ -170,13 +171,13 @@ best_score = score;
         self.argmax(|arm| {
             let won = self.sums[arm];
             let missed = self.plays[arm] - self.sums[arm];
-            let [a, b] = [won, missed].map(|count| gamma(1.0 + count.max(0.0), rng));
+            let [a, b] = [won, missed].map(|count| sample_gamma(1.0 + count.max(0.0), rng));
             a / (a + b)
         })
     }
 
     fn epsilon_greedy(&self, epsilon: f64, rng: &mut Rng) -> usize {
-        if rng.unit() < epsilon {
+        if rng.next_f64() < epsilon {
             rng.below(self.plays.len() as u64) as usize
         } else {
             self.argmax(|arm| self.mean(arm))
@@ -186,25 +187,25 @@ best_score = score;
 
 /// Draws from the gamma distribution with this `shape`, which must be at least 1 (Marsaglia and
 /// Tsang 2000).
-/*>>sample_gamma*/ fn gamma(shape: f64, rng: &mut Rng) -> f64 {
+fn sample_gamma(shape: f64, rng: &mut Rng) -> f64 {
     let d = shape - 1.0 / 3.0;
     let c = 1.0 / (9.0 * d).sqrt();
     loop {
-        let x = normal(rng);
+        let x = sample_normal(rng);
         let v = 1.0 + c * x;
         let v = v * v * v;
         // 1 − u is above 0, so that it has a logarithm.
-        if v > 0.0 && libm::log(1.0 - rng.unit()) < 0.5 * x * x + d - d * v + d * libm::log(v) {
+        if v > 0.0 && libm::log(1.0 - rng.next_f64()) < 0.5 * x * x + d - d * v + d * libm::log(v) {
             return d * v;
         }
     }
 }
 
 /// Draws from the standard normal distribution by Marsaglia's polar method.
-/*>>sample_normal*/ fn normal(rng: &mut Rng) -> f64 {
+fn sample_normal(rng: &mut Rng) -> f64 {
     loop {
-        let x = 2.0 * rng.unit() - 1.0;
-        let y = 2.0 * rng.unit() - 1.0;
+        let x = 2.0 * rng.next_f64() - 1.0;
+        let y = 2.0 * rng.next_f64() - 1.0;
         let s = x * x + y * y;
         if s > 0.0 && s < 1.0 {
             return x * (-2.0 * libm::log(s) / s).sqrt();
@@ -213,7 +214,7 @@ best_score = score;
 }
 
 impl Bandit {
-    /*>>select_arm*/ fn next(&self, rng: &mut Rng) -> usize {
+    fn select_arm(&self, rng: &mut Rng) -> usize {
         let unrewarded = (0..self.decision_counts.len()).filter(|arm| self.arms.plays[*arm] == 0.0);
         if let Some(least_used) = unrewarded.min_by_key(|arm| self.decision_counts[*arm]) {
             return least_used;
@@ -228,7 +229,7 @@ impl Bandit {
 
 impl Balancer for Bandit {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        let arm = self.next(cx.rng);
+        let arm = self.select_arm(cx.rng);
         let mut arm_cx = Context {
             now: cx.now,
             rng: &mut *cx.rng,
@@ -237,7 +238,7 @@ impl Balancer for Bandit {
             why: None,
         };
         let node = self.balancers[arm].pick(&mut arm_cx, request, nodes)?;
-        cx.note(node, arm as i64 + 1);
+        cx.record_candidate(node, arm as i64 + 1);
         self.decision_counts[arm] += 1;
         self.unfinished.insert(request.task, (arm, request.work));
         Some(node)
@@ -247,7 +248,7 @@ impl Balancer for Bandit {
         self.balancers.iter_mut().for_each(|balancer| balancer.finished(now, node, task, response));
         if let (Some((arm, work)), Some(response)) = (self.unfinished.remove(&task), response) {
             let reward = work.0.max(1) as f64 / response.0.max(1) as f64;
-            self.arms.reward(arm, reward.min(1.0), self.discount);
+            self.arms.record_reward(arm, reward.min(1.0), self.discount);
         }
     }
 
@@ -265,7 +266,7 @@ impl Balancer for Bandit {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::test_driver::{Driver, nodes, request};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights, request_with_work};
 
     #[test]
     fn every_arm_is_a_balancer() {
@@ -280,11 +281,11 @@ mod tests {
             [0, 1, 0, 0, 1, 0, 0, 1, 0, 0, 0, 1, 0, 0, 1, 0, 0, 1, 0, 0],
             [1, 1, 0, 1, 0, 0, 1, 0, 1, 0, 1, 1, 0, 1, 0, 0, 1, 0, 1, 0],
         ];
-        let mut arms = Arms::new(3);
+        let mut arms = ArmStatistics::new(3);
         let mut picks = Vec::new();
         for _ in 0..20 {
             let arm = arms.ucb1();
-            arms.reward(arm, f64::from(rewards[arm][arms.plays[arm] as usize]), 1.0);
+            arms.record_reward(arm, f64::from(rewards[arm][arms.plays[arm] as usize]), 1.0);
             picks.push(arm);
         }
         assert_eq!(picks, [0, 1, 2, 0, 2, 2, 1, 0, 1, 0, 2, 0, 2, 1, 0, 2, 0, 0, 0, 2]);
@@ -295,7 +296,7 @@ mod tests {
     fn better_arm_dominates_late_rounds() {
         for algorithm in 0..3 {
             let mut rng = Rng::stream(3, "bandit");
-            let mut arms = Arms::new(2);
+            let mut arms = ArmStatistics::new(2);
             let mut late_plays = 0;
             for round in 0..2_000 {
                 let arm = match algorithm {
@@ -304,8 +305,8 @@ mod tests {
                     _ => arms.epsilon_greedy(0.1, &mut rng),
                 };
                 late_plays += usize::from(round >= 1_000 && arm == 0);
-                let won = rng.unit() < [0.8, 0.2][arm];
-                arms.reward(arm, f64::from(u8::from(won)), 1.0);
+                let won = rng.next_f64() < [0.8, 0.2][arm];
+                arms.record_reward(arm, f64::from(u8::from(won)), 1.0);
             }
             assert!(late_plays > 900, "{algorithm}: {late_plays} of 1000");
         }
@@ -314,14 +315,14 @@ mod tests {
     #[test]
     fn discount_detects_an_improved_arm_sooner() {
         let plays_after_change = |discount| {
-            let mut arms = Arms::new(2);
+            let mut arms = ArmStatistics::new(2);
             let mut rng = Rng::stream(4, "bandit");
             let mut late_plays = 0;
             for round in 0..4_500 {
                 let arm = arms.epsilon_greedy(0.1, &mut rng);
                 late_plays += usize::from(round >= 4_000 && arm == 1);
                 let second = if round < 4_000 { 0.3 } else { 0.9 };
-                arms.reward(arm, [0.6, second][arm], discount);
+                arms.record_reward(arm, [0.6, second][arm], discount);
             }
             late_plays
         };
@@ -343,7 +344,7 @@ mod tests {
     fn draws_have_the_mean_and_spread_of_their_distribution() {
         let mut rng = Rng::stream(5, "gamma");
         for shape in [1.0, 2.5, 40.0] {
-            let draws: Vec<f64> = (0..40_000).map(|_| gamma(shape, &mut rng)).collect();
+            let draws: Vec<f64> = (0..40_000).map(|_| sample_gamma(shape, &mut rng)).collect();
             let mean = draws.iter().sum::<f64>() / 40_000.0;
             let variance =
                 draws.iter().map(|draw| (draw - mean) * (draw - mean)).sum::<f64>() / 40_000.0;
@@ -354,12 +355,14 @@ mod tests {
 
     #[test]
     fn arms_without_a_reward_are_played_in_turn() {
-        let mut driver =
-            Driver::new("bandit: {first: round_robin, second: least_connections, third: none}");
-        let mut nodes = nodes(&[1, 1]);
+        let mut driver = BalancerDriver::new(
+            "bandit: {first: round_robin, second: least_connections, third: none}",
+        );
+        let mut nodes = nodes_with_weights(&[1, 1]);
         nodes[0].active = 3;
         // The first arm alternates between the nodes, and the second always picks the idle node 1.
-        let picks: Vec<_> = (0..4).map(|_| driver.pick(&request(1), &nodes).unwrap().0).collect();
+        let picks: Vec<_> =
+            (0..4).map(|_| driver.pick(&request_with_work(1), &nodes).unwrap().0).collect();
         assert_eq!(picks, [0, 1, 1, 1]);
     }
 }

@@ -13,14 +13,14 @@ use super::hash::RingHash;
 use super::ring_hash::{HASH, MINIMUM_RING_SIZE, RingHashing};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, KeyedValues, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, KeyedValues, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "bounded_load",
     name: "Bounded-load consistent hashing",
     summary: "Hashes on a ring, but skips nodes above their load bound: a popular key spills to its neighbours.",
     source: "Mirrokni, Thorup and Zadimoghaddam: Consistent Hashing with Bounded Loads (2018)",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[
         Param {
             key: "load_factor",
@@ -36,7 +36,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
             RingHash::from_index(values.choice("hash")),
             values.integer("minimum_ring_size") as u64,
         );
-        Box::new(BoundedLoad { factor: factor(values), ring })
+        Box::new(BoundedLoad { factor: load_factor_thousandths(values), ring })
     },
 };
 
@@ -48,7 +48,7 @@ struct BoundedLoad {
 }
 
 /// Returns the load factor, in thousandths.
-/*>>load_factor_thousandths*/ pub(super) fn factor(values: KeyedValues<'_>) -> u64 {
+pub(super) fn load_factor_thousandths(values: KeyedValues<'_>) -> u64 {
     (values.real("load_factor") * 1_000.0 + 0.5) as u64
 }
 
@@ -72,14 +72,17 @@ impl Balancer for BoundedLoad {
             if !node.eligible || std::mem::replace(&mut seen[id.index()], true) {
                 continue;
             }
-            cx.note(id, (u64::from(node.active) * 1_000 / bound(node).max(1)) as i64);
+            cx.record_candidate(id, (u64::from(node.active) * 1_000 / bound(node).max(1)) as i64);
             if is_below_bound(node) {
                 return Some(id);
             }
         }
         // Nodes of very little weight may have no point on the ring.
         let fallback = eligible().find(|node| is_below_bound(node))?;
-        cx.note(fallback.id, (u64::from(fallback.active) * 1_000 / bound(fallback).max(1)) as i64);
+        cx.record_candidate(
+            fallback.id,
+            (u64::from(fallback.active) * 1_000 / bound(fallback).max(1)) as i64,
+        );
         Some(fallback.id)
     }
 
@@ -91,7 +94,7 @@ impl Balancer for BoundedLoad {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::test_driver::{Driver, keyed_request, nodes};
+    use crate::balance::test_driver::{BalancerDriver, keyed_request, nodes_with_weights};
 
     #[test]
     fn bounds_match_the_paper() {
@@ -116,8 +119,9 @@ mod tests {
     #[test]
     fn no_node_ever_has_more_than_its_bound() {
         for factor in [1.0, 1.25, 2.0] {
-            let mut driver = Driver::new(&format!("bounded_load: {{load_factor: {factor}}}"));
-            let mut nodes = nodes(&[1; 8]);
+            let mut driver =
+                BalancerDriver::new(&format!("bounded_load: {{load_factor: {factor}}}"));
+            let mut nodes = nodes_with_weights(&[1; 8]);
             for tasks in 1..=400_u64 {
                 let chosen = driver
                     .pick(&keyed_request(if tasks % 4 == 0 { "cold" } else { "hot" }), &nodes)
@@ -132,9 +136,9 @@ mod tests {
 
     #[test]
     fn picks_match_ring_hash_while_no_node_is_full() {
-        let mut bounded = Driver::new("bounded_load: {load_factor: 1000}");
-        let mut plain = Driver::new("ring_hash");
-        let mut nodes = nodes(&[1, 2, 3]);
+        let mut bounded = BalancerDriver::new("bounded_load: {load_factor: 1000}");
+        let mut plain = BalancerDriver::new("ring_hash");
+        let mut nodes = nodes_with_weights(&[1, 2, 3]);
         for key in (0..300).map(|key| format!("key-{key}")) {
             let chosen = bounded.pick(&keyed_request(&key), &nodes);
             assert_eq!(chosen, plain.pick(&keyed_request(&key), &nodes));

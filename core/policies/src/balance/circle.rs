@@ -2,7 +2,7 @@
 //! the width of the hash.
 
 use super::hash::{CRC32, RingHash};
-use super::hash_fallback::in_service;
+use super::hash_fallback::nodes_in_service;
 use super::ring::{POINTS_MAX, Ring};
 use super::{BalancePolicy, Key, NodeState, bounded_load, ketama, ring_hash};
 use switchyard_base::ids::NodeId;
@@ -10,18 +10,18 @@ use switchyard_base::ids::NodeId;
 /// The hash ring that a balancer builds for a set of nodes.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
-/*>>RingLayout*/ pub struct Circle {
+pub struct RingLayout {
     ring: Ring,
     /// The ring's hash function; `None` for ketama, whose positions have 32 bits.
     hash: Option<RingHash>,
 }
 
-impl Circle {
+impl RingLayout {
     /// Builds the ring of `policy` for `nodes`. Returns `None` if the balancer has no ring.
     pub fn from_policy(policy: &BalancePolicy, nodes: &[NodeState]) -> Option<Self> {
-        let members = in_service(nodes);
+        let members = nodes_in_service(nodes);
         if policy.key() == ketama::ENTRY.key {
-            return Some(Self { ring: ketama::ring(&members), hash: None });
+            return Some(Self { ring: ketama::build_ring(&members), hash: None });
         }
         let values = policy.keyed_values();
         if !values.contains(ring_hash::HASH.key) {
@@ -32,7 +32,7 @@ impl Circle {
         let hosts: Vec<_> =
             members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
         Some(Self {
-            ring: ring_hash::ring(hash, &hosts, minimum as u64, POINTS_MAX),
+            ring: ring_hash::build_ring(hash, &hosts, minimum as u64, POINTS_MAX),
             hash: Some(hash),
         })
     }
@@ -40,13 +40,13 @@ impl Circle {
     /// Returns the position and node of each point, clockwise.
     pub fn points(&self) -> impl Iterator<Item = (f64, NodeId)> {
         let shift = if self.hash.is_some() { 0 } else { 32 };
-        self.ring.points().iter().map(move |point| (turn_fraction(point.at << shift), point.node))
+        self.ring.points().iter().map(move |point| (ring_fraction(point.at << shift), point.node))
     }
 
     /// Returns the position of `key`, as a fraction of the circle.
     pub fn key_position(&self, key: Key) -> f64 {
         let key = key.to_string();
-        turn_fraction(self.hash.map_or_else(
+        ring_fraction(self.hash.map_or_else(
             || u64::from(CRC32.checksum(key.as_bytes())) << 32,
             |hash| hash.hash(key.as_bytes()),
         ))
@@ -54,7 +54,7 @@ impl Circle {
 }
 
 /// Converts a 64-bit hash to a fraction of the circle.
-/*>>ring_fraction*/ pub fn turn_fraction(hash: u64) -> f64 {
+pub fn ring_fraction(hash: u64) -> f64 {
     hash as f64 / u64::MAX as f64
 }
 
@@ -62,6 +62,11 @@ impl Circle {
 /// tasks. Returns `None` unless `policy` is `bounded_load` and `total` is positive.
 pub fn task_limit(policy: &BalancePolicy, tasks: u64, weight: u32, total: u64) -> Option<u64> {
     (policy.key() == bounded_load::ENTRY.key && total > 0).then(|| {
-        bounded_load::load_bound(bounded_load::factor(policy.keyed_values()), tasks, weight, total)
+        bounded_load::load_bound(
+            bounded_load::load_factor_thousandths(policy.keyed_values()),
+            tasks,
+            weight,
+            total,
+        )
     })
 }

@@ -1,18 +1,21 @@
 //! Geo: the node nearest to the client, in latency.
 //!
-//! Latency-based routing, as in DNS services and Envoy's zone-aware routing. Ties in distance, mainly within a region, go to the node with the fewest unfinished tasks, then to the lowest index. There is no gradual spillover: a task goes to a farther region only if no nearer node is eligible.
+//! Latency-based routing, as in DNS services and Envoy's zone-aware routing. Ties in distance,
+//! mainly within a region, go to the node with the fewest unfinished tasks, then to the lowest
+//! index. There is no gradual spillover: a task goes to a farther region only if no nearer node is
+//! eligible.
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "geo",
     name: "Nearest region",
     summary: "Gives each task to the nearest node by latency, among equals to the least loaded: answers fast, but a busy region gets no help.",
     source: "Envoy documentation: zone aware routing",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[],
     build: |_| Box::new(Geo),
 };
@@ -25,7 +28,7 @@ impl Balancer for Geo {
         let mut best: Option<((Duration, u32), NodeId)> = None;
         for node in nodes.iter().filter(|node| node.eligible) {
             let distance = (cx.distance)(request.region, node.region);
-            cx.note(node.id, distance.0 as i64);
+            cx.record_candidate(node.id, distance.0 as i64);
             if best.is_none_or(|(best, _)| (distance, node.active) < best) {
                 best = Some(((distance, node.active), node.id));
             }
@@ -41,19 +44,19 @@ impl Balancer for Geo {
 #[cfg(test)]
 mod tests {
     use crate::balance::Request;
-    use crate::balance::test_driver::{Driver, nodes, request};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights, request_with_work};
     use switchyard_base::ids::RegionId;
 
     /// The driver's regions lie on a line, one unit apart.
     #[test]
     fn picks_the_least_loaded_node_of_the_nearest_region() {
-        let mut driver = Driver::new("geo");
-        let mut nodes = nodes(&[1, 1, 1, 1]);
+        let mut driver = BalancerDriver::new("geo");
+        let mut nodes = nodes_with_weights(&[1, 1, 1, 1]);
         for (node, region) in nodes.iter_mut().zip([0, 4, 4, 9]) {
             node.region = RegionId(region);
         }
         let mut pick_from = |region, nodes: &[_]| {
-            driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes)
+            driver.pick(&Request { region: RegionId(region), ..request_with_work(1) }, nodes)
         };
         assert_eq!([1, 2, 3, 7].map(|region| pick_from(region, &nodes).unwrap().0), [0, 0, 1, 3]);
         nodes[1].active = 1;

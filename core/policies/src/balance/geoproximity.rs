@@ -8,10 +8,10 @@
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 /// The earth's mean radius.
-/*>>EARTH_RADIUS_KM*/ pub const EARTH_KM: f64 = 6_371.008_8;
+pub const EARTH_RADIUS_KM: f64 = 6_371.008_8;
 
 /// Distance assumed for a region without coordinates, which exceeds every real distance.
 const UNKNOWN_KM: f64 = 100_000.0;
@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Geoproximity (haversine)",
     summary: "Gives each task to the geographically nearest node, among equals to the least loaded: ignores network latency.",
     source: "Sinnott: Virtues of the Haversine (1984); geoproximity routing of DNS services",
-    measure: Measure::Distance,
+    measure: ScoreUnit::Distance,
     params: &[],
     build: |_| Box::new(Geoproximity),
 };
@@ -39,7 +39,7 @@ impl Balancer for Geoproximity {
                 (cx.kilometres)(request.region, node.region)
             };
             let km = km.unwrap_or(UNKNOWN_KM);
-            cx.note(node.id, (km + 0.5) as i64);
+            cx.record_candidate(node.id, (km + 0.5) as i64);
             if best.is_none_or(|(best, _)| (km, node.active) < best) {
                 best = Some(((km, node.active), node.id));
             }
@@ -69,7 +69,7 @@ pub fn central_angle(a: [f64; 2], b: [f64; 2]) -> f64 {
 mod tests {
     use super::central_angle;
     use crate::balance::Request;
-    use crate::balance::test_driver::{Driver, nodes, request};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights, request_with_work};
     use switchyard_base::ids::RegionId;
 
     /// Nashville to Los Angeles; poles; the date line.
@@ -89,13 +89,13 @@ mod tests {
     /// The driver's regions lie 100 km apart on a line, and have no coordinates from region 5 on.
     #[test]
     fn picks_the_nearest_and_treats_missing_coordinates_as_farthest() {
-        let mut driver = Driver::new("geoproximity");
-        let mut nodes = nodes(&[1, 1, 1, 1]);
+        let mut driver = BalancerDriver::new("geoproximity");
+        let mut nodes = nodes_with_weights(&[1, 1, 1, 1]);
         for (node, region) in nodes.iter_mut().zip([0, 2, 2, 5]) {
             node.region = RegionId(region);
         }
         let mut pick_from = |region, nodes: &[_]| {
-            driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes)
+            driver.pick(&Request { region: RegionId(region), ..request_with_work(1) }, nodes)
         };
         assert_eq!(
             [0, 1, 2, 5, 7].map(|region| pick_from(region, &nodes).unwrap().0),

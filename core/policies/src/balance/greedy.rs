@@ -9,14 +9,14 @@
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "greedy",
     name: "Least expected completion",
     summary: "Gives each task to the node expected to finish it first, by its backlog and speed: needs to know how much work tasks are.",
     source: "Maheswaran et al.: Dynamic Mapping of a Class of Independent Tasks onto Heterogeneous Computing Systems (1999)",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[],
     build: |_| Box::new(Greedy),
 };
@@ -28,7 +28,7 @@ impl Balancer for Greedy {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let mut best: Option<&NodeState> = None;
         for node in nodes.iter().filter(|node| node.eligible) {
-            cx.note(node.id, expected_micros(request, node));
+            cx.record_candidate(node.id, expected_micros(request, node));
             if best.is_none_or(|best| finishes_before(request, node, best)) {
                 best = Some(node);
             }
@@ -54,16 +54,16 @@ fn expected_micros(request: &Request, node: &NodeState) -> i64 {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::test_driver::{Driver, nodes, request};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights, request_with_work};
     use switchyard_base::clock::Duration;
 
     #[test]
     fn picks_match_grahams_list_scheduling() {
-        let mut driver = Driver::new("greedy");
-        let mut nodes = nodes(&[1, 1, 1]);
+        let mut driver = BalancerDriver::new("greedy");
+        let mut nodes = nodes_with_weights(&[1, 1, 1]);
         let mut picks = String::new();
         for work in [5, 5, 4, 4, 3, 3, 3] {
-            let chosen = driver.pick(&request(work), &nodes).unwrap();
+            let chosen = driver.pick(&request_with_work(work), &nodes).unwrap();
             nodes[chosen.index()].backlog += Duration(work);
             picks.push((b'a' + chosen.0 as u8) as char);
         }
@@ -73,10 +73,13 @@ mod tests {
 
     #[test]
     fn a_fast_node_may_have_the_longer_queue() {
-        let mut driver = Driver::new("greedy");
-        let mut nodes = nodes(&[1, 1]);
+        let mut driver = BalancerDriver::new("greedy");
+        let mut nodes = nodes_with_weights(&[1, 1]);
         nodes[1].speed = 3_000;
         nodes[1].backlog = Duration(15);
-        assert_eq!([4, 5, 8].map(|work| driver.pick(&request(work), &nodes).unwrap().0), [0, 0, 1]);
+        assert_eq!(
+            [4, 5, 8].map(|work| driver.pick(&request_with_work(work), &nodes).unwrap().0),
+            [0, 0, 1]
+        );
     }
 }

@@ -1,14 +1,14 @@
 //! Tests of how the cost of a balancer's decision grows with the number of unfinished tasks; see
 //! [`switchyard_support::growth`].
 
-use super::test_driver::{nodes, request};
+use super::test_driver::{nodes_with_weights, request_with_work};
 use super::{Balance, BalancePolicy, Balancer, Context, Key, NodeState, Request};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
-use switchyard_support::growth::{Row, assert_cost_scales, counted, sizes};
+use switchyard_support::growth::{MeasuredPolicy, assert_cost_scales, counted, queue_lengths};
 
 const STEPS: u64 = 200;
 
@@ -36,7 +36,7 @@ impl LoadedBalancer {
             kilometres: &|_, _| None,
             why: None,
         };
-        let request = Request { task, key: Key::Task(task), ..request(1_000) };
+        let request = Request { task, key: Key::Task(task), ..request_with_work(1_000) };
         let node =
             self.balancer.pick(&mut cx, &request, &self.nodes).expect("all nodes are eligible");
         self.nodes[node.index()].active += 1;
@@ -58,11 +58,11 @@ impl LoadedBalancer {
 fn decides() {
     for entry in Balance::TABLE {
         let balancer = BalancePolicy::new(entry.key).expect("it is in the table").build();
-        let nodes = nodes(&[1, 2, 3]);
+        let nodes = nodes_with_weights(&[1, 2, 3]);
         let rng = Rng::stream(1, "growth");
         let mut busy =
             LoadedBalancer { balancer, nodes, assigned: VecDeque::new(), rng, next_task: 0 };
-        for &size in sizes() {
+        for &size in queue_lengths() {
             (busy.assigned.len()..size as usize).for_each(|_| busy.arrive());
             counted(STEPS, &mut || busy.step());
             assert_eq!(
@@ -81,7 +81,7 @@ fn decides() {
 fn no_cost_bends_upwards() {
     let rows: Vec<_> = Balance::TABLE
         .iter()
-        .map(|entry| Row { policy: entry.key.to_owned(), window: 1 })
+        .map(|entry| MeasuredPolicy { policy: entry.key.to_owned(), window: 1 })
         .collect();
     assert_cost_scales("balance", &rows, STEPS);
 }

@@ -22,7 +22,7 @@ pub(super) fn murmur3(mut bytes: &[u8]) -> u32 {
     murmur3::murmur3_32(&mut bytes, 0).expect("memory can always be read")
 }
 
-/// The hash function of a ring. The variants are in the order of [`HASHES`].
+/// The hash function of a ring. The variants are in the order of [`RING_HASH_NAMES`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RingHash {
     XxHash64,
@@ -30,10 +30,10 @@ pub enum RingHash {
 }
 
 /// The names of the ring hash functions in scenario files.
-/*>>RING_HASH_NAMES*/ pub const HASHES: &[&str] = &["xxhash64", "murmur2"];
+pub const RING_HASH_NAMES: &[&str] = &["xxhash64", "murmur2"];
 
 impl RingHash {
-    /// Returns the hash function at `index` in [`HASHES`].
+    /// Returns the hash function at `index` in [`RING_HASH_NAMES`].
     pub fn from_index(index: usize) -> Self {
         if index == 0 { Self::XxHash64 } else { Self::Murmur2 }
     }

@@ -5,7 +5,7 @@ use super::{Context, NodeState};
 use switchyard_base::ids::NodeId;
 
 /// Maximum number of runners-up that are recorded as candidates.
-/*>>RUNNERS_UP_MAX*/ const NOTED_MAX: usize = 3;
+const RUNNERS_UP_MAX: usize = 3;
 /// Maximum number of positions that are searched for runners-up.
 const VISITED_MAX: usize = 64;
 
@@ -27,7 +27,7 @@ impl MemberSnapshot {
 }
 
 /// Returns the nodes that have not been removed, including those believed to be down.
-/*>>nodes_in_service*/ pub(super) fn in_service(nodes: &[NodeState]) -> Vec<&NodeState> {
+pub(super) fn nodes_in_service(nodes: &[NodeState]) -> Vec<&NodeState> {
     nodes.iter().filter(|node| !node.removed).collect()
 }
 
@@ -42,15 +42,15 @@ pub(super) fn first_eligible(
     let found = order.find(|(_, node)| nodes[node.index()].eligible);
     let (position, chosen) =
         found.or_else(|| nodes.iter().find(|node| node.eligible).map(|node| (0, node.id)))?;
-    cx.note(chosen, position as i64);
+    cx.record_candidate(chosen, position as i64);
     if cx.why.is_some() {
         let mut seen = vec![chosen];
         for (position, next) in order.take(VISITED_MAX) {
             if nodes[next.index()].eligible && !seen.contains(&next) {
-                cx.note(next, position as i64);
+                cx.record_candidate(next, position as i64);
                 seen.push(next);
             }
-            if seen.len() > NOTED_MAX {
+            if seen.len() > RUNNERS_UP_MAX {
                 break;
             }
         }

@@ -1,24 +1,30 @@
 //! Ketama: consistent hashing as memcached clients and nginx do it, 160 points on the ring for each
 //! unit of weight.
 //!
-//! The model is nginx's `hash $key consistent`, which agrees with Cache::Memcached::Fast. Each point of a node is the crc32 of its host, a zero byte, its port, and the four little-endian bytes of the previous point (0 for the first). If points collide, only the first is kept. A key belongs to the first point at or after its crc32. A node's points do not depend on other nodes, so when one joins or leaves, no key moves between the rest: removing one of n moves about 1 / n of the keys. An ineligible node is skipped. If the ring would have more than 2²⁰ points, every node's count is scaled down.
+//! The model is nginx's `hash $key consistent`, which agrees with Cache::Memcached::Fast. Each
+//! point of a node is the crc32 of its host, a zero byte, its port, and the four little-endian
+//! bytes of the previous point (0 for the first). If points collide, only the first is kept. A key
+//! belongs to the first point at or after its crc32. A node's points do not depend on other nodes,
+//! so when one joins or leaves, no key moves between the rest: removing one of n moves about 1 / n
+//! of the keys. An ineligible node is skipped. If the ring would have more than 2²⁰ points, every
+//! node's count is scaled down.
 
 use super::hash::CRC32;
-use super::hash_fallback::{MemberSnapshot, first_eligible, in_service};
+use super::hash_fallback::{MemberSnapshot, first_eligible, nodes_in_service};
 use super::ring::{POINTS_MAX, Point, Ring};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 /// Points on the ring for each unit of weight.
-/*>>POINTS_PER_WEIGHT*/ pub const POINTS: u64 = 160;
+pub const POINTS_PER_WEIGHT: u64 = 160;
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "ketama",
     name: "Ketama",
     summary: "Gives each node 160 points on a ring and each key to the next point: when a node leaves, only its own keys move.",
     source: "nginx 1.22: ngx_http_upstream_hash_module, hash ... consistent",
-    measure: Measure::Turn,
+    measure: ScoreUnit::Turn,
     params: &[],
     build: |_| Box::<Ketama>::default(),
 };
@@ -31,9 +37,9 @@ struct Ketama {
 
 impl Balancer for Ketama {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        let members = in_service(nodes);
+        let members = nodes_in_service(nodes);
         if self.members.update_if_changed(&members) {
-            self.ring = ring(&members);
+            self.ring = build_ring(&members);
         }
         first_eligible(
             cx,
@@ -47,8 +53,8 @@ impl Balancer for Ketama {
     }
 }
 
-/*>>build_ring*/ pub(super) fn ring(members: &[&NodeState]) -> Ring {
-    let points = |node: &NodeState| u64::from(node.weight) * POINTS;
+pub(super) fn build_ring(members: &[&NodeState]) -> Ring {
+    let points = |node: &NodeState| u64::from(node.weight) * POINTS_PER_WEIGHT;
     let total_points: u64 = members.iter().map(|node| points(node)).sum();
     let mut ring = Vec::new();
     for node in members {
@@ -64,7 +70,7 @@ impl Balancer for Ketama {
 
 /// Returns the ring positions of the first `count` points of `server`.
 fn point_hashes(server: &str, count: u64) -> impl Iterator<Item = u64> {
-    let (host, port) = address(server);
+    let (host, port) = split_address(server);
     let mut base = CRC32.digest();
     base.update(host.as_bytes());
     base.update(&[0]);
@@ -80,7 +86,7 @@ fn point_hashes(server: &str, count: u64) -> impl Iterator<Item = u64> {
 
 /// Splits `server` into host and port. A name that does not end in a colon and digits is all host,
 /// as is the path of a Unix socket.
-/*>>split_address*/ fn address(server: &str) -> (&str, &str) {
+fn split_address(server: &str) -> (&str, &str) {
     if let (Some(scheme), Some(path)) = (server.get(..5), server.get(5..))
         && scheme.eq_ignore_ascii_case("unix:")
     {
@@ -93,10 +99,10 @@ fn point_hashes(server: &str, count: u64) -> impl Iterator<Item = u64> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::test_driver::{Driver, keyed_request, nodes};
+    use crate::balance::test_driver::{BalancerDriver, keyed_request, nodes_with_weights};
 
     fn servers(count: usize) -> Vec<NodeState> {
-        let mut nodes = nodes(&vec![1; count]);
+        let mut nodes = nodes_with_weights(&vec![1; count]);
         for (port, node) in (18_000..).zip(&mut nodes) {
             node.name = format!("127.0.0.1:{port}").into();
         }
@@ -104,7 +110,7 @@ mod tests {
     }
 
     fn picks(nodes: &[NodeState]) -> Vec<u16> {
-        let mut driver = Driver::new("ketama");
+        let mut driver = BalancerDriver::new("ketama");
         (0..200)
             .map(|key| driver.pick(&keyed_request(&format!("key-{key:03}")), nodes).unwrap().0)
             .collect()
@@ -148,13 +154,14 @@ mod tests {
             ("数:1", ("数", "1")),
             ("", ("", "")),
         ] {
-            assert_eq!(address(server), parts, "{server}");
+            assert_eq!(split_address(server), parts, "{server}");
         }
     }
 
     #[test]
     fn enormous_weights_share_a_ring_of_bounded_size() {
-        let ring = ring(&nodes(&[1_000_000, 1_000_000, 1]).iter().collect::<Vec<_>>());
+        let ring =
+            build_ring(&nodes_with_weights(&[1_000_000, 1_000_000, 1]).iter().collect::<Vec<_>>());
         let point_count =
             |node| ring.points().iter().filter(|point| point.node.0 == node).count() as u64;
         assert!(ring.points().len() as u64 <= POINTS_MAX + 1);

@@ -10,23 +10,23 @@ use super::smooth_weighted_round_robin::RoundRobinState;
 use super::tiers::{self, LoadTiers};
 use super::{Balancer, Context, NodeState, Request};
 use std::cmp::Ordering;
-use switchyard_base::candidate::CANDIDATES;
+use switchyard_base::candidate::RECORDED_CANDIDATES_MAX;
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "least_connections",
     name: "Least connections",
     summary: "Gives each task to the node with the fewest unfinished tasks per unit of weight: evens out tasks of different lengths.",
     source: "nginx 1.22: ngx_http_upstream_least_conn",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[],
     build: |_| Box::<LeastConnections>::default(),
 };
 
 /// Number of consecutive `pick_after` calls that scan all nodes before an index is built. Building
 /// it costs about as many scans.
-/*>>SCANS_BEFORE_INDEXING*/ const INDEX_AFTER: u32 = 32;
+const SCANS_BEFORE_INDEXING: u32 = 32;
 
 #[derive(Clone, Default)]
 struct LeastConnections {
@@ -42,8 +42,8 @@ impl LeastConnections {
         let mut best: Option<&NodeState> = None;
         let mut tied = false;
         for node in nodes.iter().filter(|node| node.eligible) {
-            note_load(cx, node);
-            match best.map_or(Ordering::Less, |best| compare(node, best)) {
+            record_load(cx, node);
+            match best.map_or(Ordering::Less, |best| compare_load(node, best)) {
                 Ordering::Less => {
                     best = Some(node);
                     tied = false;
@@ -56,7 +56,11 @@ impl LeastConnections {
         if !tied {
             return Some(best.id);
         }
-        self.round_robin.pick(nodes, |node| node.eligible && compare(node, best).is_eq(), |_, _| {})
+        self.round_robin.pick(
+            nodes,
+            |node| node.eligible && compare_load(node, best).is_eq(),
+            |_, _| {},
+        )
     }
 }
 
@@ -81,7 +85,7 @@ impl Balancer for LeastConnections {
         nodes: &[NodeState],
         changed: &[NodeId],
     ) -> Option<NodeId> {
-        if self.scan_count < INDEX_AFTER {
+        if self.scan_count < SCANS_BEFORE_INDEXING {
             self.scan_count += 1;
             return self.pick_by_scan(cx, nodes);
         }
@@ -91,12 +95,12 @@ impl Balancer for LeastConnections {
         let chosen = &nodes[index.pick()?.index()];
         // A trace event keeps only the first few candidates and the chosen one, so record just
         // those.
-        let first = nodes.iter().filter(|node| node.eligible).take(CANDIDATES);
+        let first = nodes.iter().filter(|node| node.eligible).take(RECORDED_CANDIDATES_MAX);
         let is_chosen_noted =
-            first.inspect(|node| note_load(cx, node)).filter(|node| node.id == chosen.id).count()
+            first.inspect(|node| record_load(cx, node)).filter(|node| node.id == chosen.id).count()
                 > 0;
         if !is_chosen_noted {
-            note_load(cx, chosen);
+            record_load(cx, chosen);
         }
         Some(chosen.id)
     }
@@ -106,40 +110,44 @@ impl Balancer for LeastConnections {
     }
 }
 
-/// Records `node` as a candidate, scored by its unfinished tasks per unit of weight, in thousandths.
-/*>>record_load*/ fn note_load(cx: &mut Context, node: &NodeState) {
-    cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
+/// Records `node` as a candidate, scored by its unfinished tasks per unit of weight, in
+/// thousandths.
+fn record_load(cx: &mut Context, node: &NodeState) {
+    cx.record_candidate(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
 }
 
 /// Compares two nodes by `active / weight`.
-/*>>compare_load*/ pub(super) fn compare(a: &NodeState, b: &NodeState) -> Ordering {
-    tiers::compare((a.active, a.weight), (b.active, b.weight))
+pub(super) fn compare_load(a: &NodeState, b: &NodeState) -> Ordering {
+    tiers::compare_loads((a.active, a.weight), (b.active, b.weight))
 }
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::test_driver::{Driver, nodes};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights};
 
     #[test]
     fn held_requests_go_where_nginx_sends_them() {
         // `r` starts a request, and `- k` finishes request number k.
         let script = "r - 0 r r - 2 r r r r - 5 - 3 - 4 r r r - 7 - 9 r - 10 r r r - 13 r - 12 r";
         assert_eq!(
-            Driver::new("least_connections").run_script(&[1, 1, 1], script),
+            BalancerDriver::new("least_connections").run_script(&[1, 1, 1], script),
             "abccaacabcaaacca"
         );
     }
 
     #[test]
     fn weights_are_shares_of_the_load() {
-        assert_eq!(Driver::new("least_connections").run_script(&[2, 1], "r r r r r r"), "ababaa");
+        assert_eq!(
+            BalancerDriver::new("least_connections").run_script(&[2, 1], "r r r r r r"),
+            "ababaa"
+        );
     }
 
     #[test]
     fn unique_least_loaded_node_is_always_chosen() {
-        let mut driver = Driver::new("least_connections");
-        let mut nodes = nodes(&[1, 1]);
+        let mut driver = BalancerDriver::new("least_connections");
+        let mut nodes = nodes_with_weights(&[1, 1]);
         nodes[0].active = 1;
-        assert_eq!(driver.picks(&nodes, 3), "bbb");
+        assert_eq!(driver.pick_names(&nodes, 3), "bbb");
     }
 }

@@ -1,7 +1,7 @@
 //! Shared code of the region-aware balancers: counts each region's nodes and healthy nodes, and
 //! computes its health as Envoy does.
 
-use super::least_connections::compare;
+use super::least_connections::compare_load;
 use super::{Context, NodeState};
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, RegionId};
@@ -55,18 +55,18 @@ pub(super) fn localities(nodes: &[NodeState]) -> Vec<Locality> {
 }
 
 /// Converts a factor to the nearest whole percentage.
-/*>>factor_to_percent*/ pub(super) fn percent(factor: f64) -> u64 {
+pub(super) fn factor_to_percent(factor: f64) -> u64 {
     (factor * 100.0 + 0.5) as u64
 }
 
 /// Returns the percentage of its share that a region can take when `up` of its `nodes` are up,
 /// rounded down and at most 100. `factor` is in percent.
-/*>>health_percent*/ pub fn health(up: u64, nodes: u64, factor: u64) -> u64 {
+pub fn health_percent(up: u64, nodes: u64, factor: u64) -> u64 {
     (factor * up / nodes.max(1)).min(100)
 }
 
 /// Converts `shares` to whole percentages that sum to 100, by the largest remainder method.
-/*>>apportion_percentages*/ pub fn percents(shares: &[u64]) -> Vec<u64> {
+pub fn apportion_percentages(shares: &[u64]) -> Vec<u64> {
     let total = shares.iter().map(|share| u128::from(*share)).sum::<u128>().max(1);
     let exact = |index: usize| 100 * u128::from(shares[index]);
     let mut rounded: Vec<u64> =
@@ -91,8 +91,11 @@ pub(super) fn least_loaded(
 ) -> Option<NodeId> {
     let mut best: Option<&NodeState> = None;
     for node in nodes.iter().filter(|node| node.eligible && include(node)) {
-        cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
-        if best.is_none_or(|best| compare(node, best).is_lt()) {
+        cx.record_candidate(
+            node.id,
+            i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)),
+        );
+        if best.is_none_or(|best| compare_load(node, best).is_lt()) {
             best = Some(node);
         }
     }
@@ -100,13 +103,16 @@ pub(super) fn least_loaded(
 }
 
 /// Sorts `localities` by their distance from the client, nearest first.
-/*>>sort_nearest_first*/ pub(super) fn nearest_first(localities: &mut [Locality], distance: impl Fn(RegionId) -> Duration) {
+pub(super) fn sort_nearest_first(
+    localities: &mut [Locality],
+    distance: impl Fn(RegionId) -> Duration,
+) {
     sort_by_key(localities, |locality| (distance(locality.region).0, locality.region.0.into()));
 }
 
 #[cfg(test)]
 mod tests {
-    use super::{health, percents};
+    use super::{apportion_percentages, health_percent};
 
     #[test]
     fn percents_sum_to_100() {
@@ -118,13 +124,13 @@ mod tests {
             (&[0, 0], &[50, 50]),
             (&[], &[]),
         ] {
-            assert_eq!(percents(shares), expected, "{shares:?}");
+            assert_eq!(apportion_percentages(shares), expected, "{shares:?}");
         }
     }
 
     #[test]
     fn five_of_seven_nodes_are_as_good_as_all() {
-        assert_eq!([7, 5, 4, 0].map(|up| health(up, 7, 140)), [100, 100, 80, 0]);
-        assert_eq!(health(0, 0, 140), 0);
+        assert_eq!([7, 5, 4, 0].map(|up| health_percent(up, 7, 140)), [100, 100, 80, 0]);
+        assert_eq!(health_percent(0, 0, 140), 0);
     }
 }

@@ -13,24 +13,24 @@
 //! nodes in service.
 
 use super::locality::{
-    HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities,
-    percent,
+    HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, factor_to_percent, health_percent,
+    least_loaded, localities,
 };
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::{NodeId, RegionId};
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "locality_weighted",
     name: "Locality weighted",
     summary: "Gives each region a share by weight, reduced when many of its nodes are down: the excess goes to other regions.",
     source: "Envoy documentation: locality weighted load balancing",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[OVERPROVISIONING_FACTOR, HEALTHY_PANIC_THRESHOLD],
     build: |values| {
         let values = values.by_key(ENTRY.params);
         Box::new(LocalityWeighted {
-            factor: percent(values.real("overprovisioning_factor")),
+            factor: factor_to_percent(values.real("overprovisioning_factor")),
             threshold: values.integer("healthy_panic_threshold") as u64,
         })
     },
@@ -49,14 +49,14 @@ impl LocalityWeighted {
         let sum = |count: fn(&Locality) -> u64| localities.iter().map(count).sum::<u64>();
         let up = sum(|locality| locality.up_count);
         let nodes = sum(|locality| locality.node_count);
-        health(up, nodes, self.factor) < 100 && 100 * up < self.threshold * nodes
+        health_percent(up, nodes, self.factor) < 100 && 100 * up < self.threshold * nodes
     }
 
     /// Draws a region among those with free capacity, in proportion to their shares.
-    /*>>draw_region*/ fn draw(&self, cx: &mut Context, localities: &[Locality]) -> Option<RegionId> {
+    fn draw_region(&self, cx: &mut Context, localities: &[Locality]) -> Option<RegionId> {
         let with_capacity = || localities.iter().filter(|locality| locality.has_capacity);
         let share = |region: &Locality| {
-            region.weight * health(region.up_count, region.node_count, self.factor)
+            region.weight * health_percent(region.up_count, region.node_count, self.factor)
         };
         let total: u64 = with_capacity().map(share).sum();
         let mut remaining = if total > 0 { cx.rng.below(total) } else { 0 };
@@ -82,7 +82,7 @@ impl Balancer for LocalityWeighted {
         if self.is_in_panic_mode(&localities) {
             return least_loaded(cx, nodes, |_| true);
         }
-        let region = self.draw(cx, &localities)?;
+        let region = self.draw_region(cx, &localities)?;
         least_loaded(cx, nodes, |node| node.region == region)
     }
 
@@ -94,13 +94,13 @@ impl Balancer for LocalityWeighted {
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::balance::test_driver::{nodes, shares};
+    use crate::balance::test_driver::{nodes_with_weights, pick_shares};
     use switchyard_base::ids::RegionId;
 
     /// Returns 100 nodes of weight 1 in region X, of which `up` are up, and 100 nodes of weight 2
     /// in region Y.
     fn two_regions(up: usize) -> Vec<NodeState> {
-        let mut nodes = nodes(&[[1; 100], [2; 100]].concat());
+        let mut nodes = nodes_with_weights(&[[1; 100], [2; 100]].concat());
         nodes[100..].iter_mut().for_each(|node| node.region = RegionId(1));
         for node in &mut nodes[up..100] {
             node.up = false;
@@ -110,7 +110,7 @@ mod tests {
     }
 
     fn share_of_x(policy: &str, nodes: &[NodeState]) -> f64 {
-        shares(policy, nodes, 4_000)[..100].iter().sum()
+        pick_shares(policy, nodes, 4_000)[..100].iter().sum()
     }
 
     /// The expected shares come from Envoy's table for weights 1 and 2.

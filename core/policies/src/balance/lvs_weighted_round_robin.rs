@@ -1,4 +1,5 @@
-//! LVS weighted round robin: cycles over the nodes with a weight threshold that falls from the largest weight to the weights' greatest common divisor.
+//! LVS weighted round robin: cycles over the nodes with a weight threshold that falls from the
+//! largest weight to the weights' greatest common divisor.
 //!
 //! Linux Virtual Server, `ip_vs_wrr`. A round visits all nodes in ID order and chooses those whose
 //! weight is at least the threshold. After each round the threshold falls by the greatest common
@@ -9,14 +10,14 @@
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "lvs_weighted_round_robin",
     name: "LVS weighted round robin",
     summary: "Gives nodes turns in proportion to their weights, the heavy ones several in a row: fair over a cycle, in bursts within it.",
     source: "Linux Virtual Server: weighted round-robin scheduling (ip_vs_wrr)",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[],
     build: |_| Box::<LvsWeightedRoundRobin>::default(),
 };
@@ -54,7 +55,7 @@ impl Balancer for LvsWeightedRoundRobin {
                 nodes
                     .iter()
                     .filter(|node| node.eligible)
-                    .for_each(|node| cx.note(node.id, node.weight.into()));
+                    .for_each(|node| cx.record_candidate(node.id, node.weight.into()));
                 return Some(node.id);
             }
         }
@@ -71,7 +72,7 @@ fn greatest_common_divisor(a: u32, b: u32) -> u32 {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::test_driver::{Driver, nodes};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights};
 
     #[test]
     fn rounds_go_as_in_linux_virtual_server() {
@@ -82,20 +83,20 @@ mod tests {
             (&[4, 2], "aab"),
             (&[0, 7], "b"),
         ] {
-            let mut driver = Driver::new("lvs_weighted_round_robin");
-            let nodes = nodes(weights);
-            assert_eq!(driver.picks(&nodes, 2 * cycle.len()), cycle.repeat(2));
+            let mut driver = BalancerDriver::new("lvs_weighted_round_robin");
+            let nodes = nodes_with_weights(weights);
+            assert_eq!(driver.pick_names(&nodes, 2 * cycle.len()), cycle.repeat(2));
         }
     }
 
     #[test]
     fn threshold_drops_at_once_when_the_heaviest_node_is_ineligible() {
-        let mut driver = Driver::new("lvs_weighted_round_robin");
-        let mut nodes = nodes(&[1_000_000, 2, 1]);
-        assert_eq!(driver.picks(&nodes, 3), "aaa");
+        let mut driver = BalancerDriver::new("lvs_weighted_round_robin");
+        let mut nodes = nodes_with_weights(&[1_000_000, 2, 1]);
+        assert_eq!(driver.pick_names(&nodes, 3), "aaa");
         nodes[0].eligible = false;
-        assert_eq!(driver.picks(&nodes, 6), "bbcbbc");
+        assert_eq!(driver.pick_names(&nodes, 6), "bbcbbc");
         nodes[0].eligible = true;
-        assert_eq!(driver.picks(&nodes, 3), "aaa");
+        assert_eq!(driver.pick_names(&nodes, 3), "aaa");
     }
 }

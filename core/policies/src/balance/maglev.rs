@@ -19,14 +19,14 @@ use std::collections::BinaryHeap;
 use std::sync::Arc;
 use switchyard_base::ids::NodeId;
 use switchyard_base::order::Sort as _;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "maglev",
     name: "Maglev",
     summary: "Looks each key up in a table that the nodes fill in turns: the most even hashing balancer, but a few more keys move.",
     source: "Eisenbud et al.: Maglev: A Fast and Reliable Software Network Load Balancer (2016), section 3.4",
-    measure: Measure::Turn,
+    measure: ScoreUnit::Turn,
     params: &[Param {
         key: "table_size",
         help: "Number of table slots, rounded up to a prime: keep it well above the node count; more move fewer keys.",
@@ -52,7 +52,7 @@ impl Balancer for Maglev {
         let members: Vec<_> = nodes.iter().filter(|node| node.up).collect();
         if self.members.update_if_changed(&members) {
             let hosts: Vec<_> = members.iter().map(|node| (&*node.name, node.weight)).collect();
-            self.table = table(&table_members(&hosts, self.slots), self.slots)
+            self.table = build_table(&table_members(&hosts, self.slots), self.slots)
                 .iter()
                 .map(|host| members[*host].id)
                 .collect();
@@ -101,7 +101,7 @@ pub fn table_members(hosts: &[(&str, u32)], slots: u64) -> Vec<TableMember> {
 
 /// Returns the host index for each slot, or an empty table if there are no members. `slots` must be
 /// prime, offsets below it and skips at least 1, so that every host's permutation covers all slots.
-/*>>build_table*/ pub fn table(members: &[TableMember], slots: u64) -> Vec<usize> {
+pub fn build_table(members: &[TableMember], slots: u64) -> Vec<usize> {
     let Some(heaviest) = members.iter().map(|member| u64::from(member.weight)).max() else {
         return Vec::new();
     };
@@ -132,10 +132,10 @@ pub fn table_members(hosts: &[(&str, u32)], slots: u64) -> Vec<TableMember> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::test_driver::{Driver, keyed_request, nodes};
+    use crate::balance::test_driver::{BalancerDriver, keyed_request, nodes_with_weights};
 
-    /*>>table_for_hosts*/ fn filled(hosts: &[(&str, u32)], slots: u64) -> Vec<usize> {
-        table(&table_members(hosts, slots), slots)
+    fn table_for_hosts(hosts: &[(&str, u32)], slots: u64) -> Vec<usize> {
+        build_table(&table_members(hosts, slots), slots)
     }
 
     #[test]
@@ -147,7 +147,7 @@ mod tests {
             skip: *skip,
         };
         let fill = |rows: &[(u64, u64)]| {
-            table(&rows.iter().enumerate().map(member).collect::<Vec<_>>(), 7)
+            build_table(&rows.iter().enumerate().map(member).collect::<Vec<_>>(), 7)
         };
         assert_eq!(fill(&[(3, 4), (0, 2), (3, 1)]), [1, 0, 1, 0, 2, 2, 0]);
         assert_eq!(fill(&[(3, 4), (3, 1)]), [0, 0, 0, 0, 1, 1, 1]);
@@ -159,11 +159,17 @@ mod tests {
     fn tables_match_envoy() {
         let ports: Vec<_> = (90..96).map(|port| format!("127.0.0.1:{port}")).collect();
         let equal: Vec<_> = ports.iter().map(|name| (name.as_str(), 1)).collect();
-        assert_eq!(filled(&equal, 7), [2, 4, 0, 1, 5, 0, 3]);
+        assert_eq!(table_for_hosts(&equal, 7), [2, 4, 0, 1, 5, 0, 3]);
         let weighted = [("127.0.0.1:90", 1), ("127.0.0.1:91", 2)];
-        assert_eq!(filled(&weighted, 17), [1, 0, 0, 1, 0, 1, 1, 0, 1, 1, 1, 1, 1, 0, 1, 0, 1]);
+        assert_eq!(
+            table_for_hosts(&weighted, 17),
+            [1, 0, 0, 1, 0, 1, 1, 0, 1, 1, 1, 1, 1, 0, 1, 0, 1]
+        );
         let different = [("127.0.0.1:90", 8), ("127.0.0.1:91", 2), ("127.0.0.1:92", 0)];
-        assert_eq!(filled(&different, 17), [1, 0, 0, 0, 0, 0, 1, 0, 0, 1, 0, 1, 0, 0, 0, 0, 0]);
+        assert_eq!(
+            table_for_hosts(&different, 17),
+            [1, 0, 0, 0, 0, 0, 1, 0, 0, 1, 0, 1, 0, 0, 0, 0, 0]
+        );
         let ports: Vec<_> = (0..1_024).map(|port| format!("127.0.0.1:{port}")).collect();
         let lopsided = |index| if index == 0 { 127 * 1_023 } else { 1 };
         let lopsided: Vec<_> = ports
@@ -171,7 +177,7 @@ mod tests {
             .enumerate()
             .map(|(index, name)| (name.as_str(), lopsided(index)))
             .collect();
-        let table = filled(&lopsided, 65_537);
+        let table = table_for_hosts(&lopsided, 65_537);
         let count = |host| table.iter().filter(|slot| **slot == host).count();
         assert_eq!(count(0), 65_537 - 1_023);
         assert_eq!(count(1), 1);
@@ -180,9 +186,9 @@ mod tests {
 
     #[test]
     fn a_table_without_hosts_is_empty_and_one_host_has_all_of_it() {
-        assert!(filled(&[], 7).is_empty());
-        assert!(filled(&[("a", 0)], 7).is_empty());
-        assert_eq!(filled(&[("a", 9)], 2), [0, 0]);
+        assert!(table_for_hosts(&[], 7).is_empty());
+        assert!(table_for_hosts(&[("a", 0)], 7).is_empty());
+        assert_eq!(table_for_hosts(&[("a", 9)], 2), [0, 0]);
     }
 
     #[test]
@@ -196,8 +202,8 @@ mod tests {
 
     #[test]
     fn down_node_leaves_the_table_and_full_node_is_skipped() {
-        let mut driver = Driver::new("maglev: {table_size: 1009}");
-        let mut nodes = nodes(&[1; 5]);
+        let mut driver = BalancerDriver::new("maglev: {table_size: 1009}");
+        let mut nodes = nodes_with_weights(&[1; 5]);
         let keys: Vec<_> = (0..500).map(|key| format!("key-{key}")).collect();
         let mut picks = |nodes: &[NodeState]| {
             keys.iter()

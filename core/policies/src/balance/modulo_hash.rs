@@ -8,11 +8,11 @@
 //! after that the choice falls back to `smooth_weighted_round_robin`.
 
 use super::hash::CRC32;
-use super::hash_fallback::in_service;
+use super::hash_fallback::nodes_in_service;
 use super::smooth_weighted_round_robin::RoundRobinState;
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 const TRIES: u32 = 20;
 
@@ -21,7 +21,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Modulo hash",
     summary: "Takes the key's hash modulo the number of nodes: a key stays with its node until one joins or leaves, then nearly all move.",
     source: "nginx 1.22: ngx_http_upstream_hash_module",
-    measure: Measure::Turn,
+    measure: ScoreUnit::Turn,
     params: &[],
     build: |_| Box::<ModuloHash>::default(),
 };
@@ -33,7 +33,7 @@ struct ModuloHash {
 
 impl Balancer for ModuloHash {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
-        let members = in_service(nodes);
+        let members = nodes_in_service(nodes);
         let total: u64 = members.iter().map(|node| u64::from(node.weight)).sum();
         if total == 0 {
             return None;
@@ -44,14 +44,14 @@ impl Balancer for ModuloHash {
             sum += u64::from(hash(attempt, &key));
             let chosen = node_at_weight(&members, sum % total)?;
             if chosen.eligible {
-                cx.note(chosen.id, attempt.into());
+                cx.record_candidate(chosen.id, attempt.into());
                 return Some(chosen.id);
             }
         }
         self.round_robin.pick(
             nodes,
             |node| node.eligible,
-            |node, _| cx.note(node, (TRIES + 1).into()),
+            |node, _| cx.record_candidate(node, (TRIES + 1).into()),
         )
     }
 
@@ -84,10 +84,10 @@ fn node_at_weight<'a>(members: &[&'a NodeState], mut offset: u64) -> Option<&'a 
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::balance::test_driver::{Driver, keyed_request, nodes};
+    use crate::balance::test_driver::{BalancerDriver, keyed_request, nodes_with_weights};
 
     fn picks(nodes: &[NodeState]) -> String {
-        let mut driver = Driver::new("modulo_hash");
+        let mut driver = BalancerDriver::new("modulo_hash");
         let pick =
             |key| driver.pick(&keyed_request(&format!("key-{key:03}")), nodes).unwrap().0 as u8;
         (0..200).map(pick).map(|node| char::from(b'a' + node)).collect()
@@ -97,15 +97,15 @@ mod tests {
     /// keys that move between four servers and three.
     #[test]
     fn picks_match_nginx_and_resizing_moves_many_keys() {
-        let three = picks(&nodes(&[1, 1, 1]));
+        let three = picks(&nodes_with_weights(&[1, 1, 1]));
         assert!(three.starts_with("bbcaabaaacccbacabcbcbbacbbbaab"));
-        let four = picks(&nodes(&[1, 1, 1, 1]));
+        let four = picks(&nodes_with_weights(&[1, 1, 1, 1]));
         assert_eq!(three.chars().zip(four.chars()).filter(|(a, b)| a != b).count(), 150);
     }
 
     #[test]
     fn the_keys_of_a_node_that_is_down_are_hashed_again_and_the_others_stay() {
-        let mut four = nodes(&[1, 2, 3, 1]);
+        let mut four = nodes_with_weights(&[1, 2, 3, 1]);
         let before = picks(&four);
         four[2].eligible = false;
         let after = picks(&four);
@@ -119,7 +119,7 @@ mod tests {
 
     #[test]
     fn exhausted_retries_fall_back_to_round_robin() {
-        let mut lopsided = nodes(&[1_000_000, 1, 1]);
+        let mut lopsided = nodes_with_weights(&[1_000_000, 1, 1]);
         lopsided[0].eligible = false;
         let observed = picks(&lopsided);
         assert!(observed.matches('b').count().abs_diff(100) < 20, "{observed}");

@@ -19,17 +19,17 @@ use super::power_of_d_choices::{CHOICES_MAX, sample_distinct};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 /// Cost of a busy node that has not responded yet, which exceeds any response time.
-/*>>NO_RESPONSE_COST*/ const PENALTY: f64 = 1e18;
+const NO_RESPONSE_COST: f64 = 1e18;
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "peak_ewma",
     name: "Peak EWMA (least response time)",
     summary: "Gives each task to the node with the lowest recent response time, weighted by its load: detects slow nodes from responses alone.",
     source: "Finagle: PeakEwma load balancer",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         Param {
             key: "decay",
@@ -109,7 +109,7 @@ impl PeakEwma {
         }
         if average.micros == 0.0 && node.active > 0 {
             // The factor keeps the task count from being rounded away in so large a sum.
-PENALTY + f64::from(node.active) * 1e6
+            NO_RESPONSE_COST + f64::from(node.active) * 1e6
         } else {
             average.micros * (f64::from(node.active) + 1.0)
         }
@@ -131,7 +131,7 @@ impl Balancer for PeakEwma {
         for index in indices {
             let node = &nodes[index];
             let cost = self.cost(cx.now, node);
-            cx.note(node.id, cost as i64);
+            cx.record_candidate(node.id, cost as i64);
             if best.is_none_or(|(min_cost, _)| cost < min_cost) {
                 best = Some((cost, node.id));
             }
@@ -155,8 +155,8 @@ impl Balancer for PeakEwma {
 #[cfg(test)]
 mod tests {
     use super::Average;
-    use crate::balance::test_driver::{Driver, nodes};
-    use switchyard_base::clock::{Duration, SECOND, Time};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights};
+    use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
     use switchyard_base::ids::NodeId;
 
     const DECAY: Duration = Duration::from_secs(10);
@@ -164,7 +164,7 @@ mod tests {
     fn average_after(observations: &[(u64, f64)], peak: bool) -> f64 {
         let mut average = Average::default();
         for (second, micros) in observations {
-            average.observe(Time(second * SECOND), *micros, DECAY, peak);
+            average.observe(Time(second * MICROS_PER_SECOND), *micros, DECAY, peak);
         }
         average.micros
     }
@@ -194,35 +194,35 @@ mod tests {
             "peak_ewma: {choices: 0, peak: false}",
             "peak_ewma: {choices: 3}",
         ] {
-            let mut driver = Driver::new(policy);
-            let mut nodes = nodes(&[1, 1, 1]);
+            let mut driver = BalancerDriver::new(policy);
+            let mut nodes = nodes_with_weights(&[1, 1, 1]);
             for (node, millis) in [(0, 300), (1, 100), (2, 50)] {
                 driver.finished(NodeId(node), Some(Duration::from_millis(millis)));
             }
-            assert_eq!(driver.picks(&nodes, 1), "c");
+            assert_eq!(driver.pick_names(&nodes, 1), "c");
             nodes[2].active = 2; // 3 × 50 above 100
-            assert_eq!(driver.picks(&nodes, 1), "b");
+            assert_eq!(driver.pick_names(&nodes, 1), "b");
             nodes[1].active = 3; // 4 × 100 above 300 and 150
-            assert_eq!(driver.picks(&nodes, 1), "c");
+            assert_eq!(driver.pick_names(&nodes, 1), "c");
             nodes[2].active = 6; // 7 × 50 above 300
-            assert_eq!(driver.picks(&nodes, 1), "a");
+            assert_eq!(driver.pick_names(&nodes, 1), "a");
         }
     }
 
     #[test]
     fn a_node_with_work_and_no_answer_yet_is_the_last_to_be_chosen() {
-        let mut driver = Driver::new("peak_ewma: {choices: 0}");
-        let mut nodes = nodes(&[1, 1, 1]);
+        let mut driver = BalancerDriver::new("peak_ewma: {choices: 0}");
+        let mut nodes = nodes_with_weights(&[1, 1, 1]);
         nodes[0].active = 1;
         nodes[1].active = 2;
         nodes[2].active = 1;
         driver.finished(NodeId(2), Some(Duration::from_secs(3_600)));
-        assert_eq!(driver.picks(&nodes, 1), "c");
+        assert_eq!(driver.pick_names(&nodes, 1), "c");
         nodes[2].eligible = false;
-        assert_eq!(driver.picks(&nodes, 1), "a");
+        assert_eq!(driver.pick_names(&nodes, 1), "a");
         driver.finished(NodeId(0), None); // taken away: still no answer
-        assert_eq!(driver.picks(&nodes, 1), "a");
+        assert_eq!(driver.pick_names(&nodes, 1), "a");
         nodes[0].active = 0; // never tried
-        assert_eq!(driver.picks(&nodes, 1), "a");
+        assert_eq!(driver.pick_names(&nodes, 1), "a");
     }
 }

@@ -8,10 +8,10 @@
 //! all are drawn if there are no more than `choices`. With it, as in the paper and in Envoy, a node
 //! may be drawn twice. Envoy's rule for unequal weights is `weighted_least_request`.
 
-use super::least_connections::compare;
+use super::least_connections::compare_load;
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 use switchyard_base::rng::Rng;
 
 /// Maximum value of the `choices` parameter.
@@ -22,7 +22,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Power of d choices",
     summary: "Samples 2 random nodes and gives the task to the less loaded: nearly as good as comparing all of them.",
     source: "Mitzenmacher: The Power of Two Choices in Randomized Load Balancing (1996)",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[
         Param {
             key: "choices",
@@ -67,9 +67,12 @@ impl Balancer for PowerOfDChoices {
             let node = &nodes[*index];
             if !drawn[..draw].contains(index) {
                 // Ratios are recorded in thousandths.
-cx.note(node.id, i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)));
+                cx.record_candidate(
+                    node.id,
+                    i64::from(node.active) * 1_000 / i64::from(node.weight.max(1)),
+                );
             }
-            if best.is_none_or(|best| compare(node, best).is_lt()) {
+            if best.is_none_or(|best| compare_load(node, best).is_lt()) {
                 best = Some(node);
             }
         }
@@ -126,16 +129,18 @@ pub(super) fn sample_distinct(rng: &mut Rng, nodes: &[NodeState], choices: usize
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::test_driver::{Driver, nodes, request, shares};
+    use crate::balance::test_driver::{
+        BalancerDriver, nodes_with_weights, pick_shares, request_with_work,
+    };
 
     #[test]
     fn the_less_loaded_of_two_is_chosen_and_the_most_loaded_never() {
-        let mut nodes = nodes(&[1, 1, 1, 1]);
+        let mut nodes = nodes_with_weights(&[1, 1, 1, 1]);
         for (node, active) in nodes.iter_mut().zip([3, 1, 2, 0]) {
             node.active = active;
         }
         // The idlest node wins three of the six pairs, the second idlest two, and the third one.
-        let observed = shares("power_of_d_choices", &nodes, 30_000);
+        let observed = pick_shares("power_of_d_choices", &nodes, 30_000);
         for (share, expected) in observed.iter().zip([0.0, 2.0 / 6.0, 1.0 / 6.0, 3.0 / 6.0]) {
             assert!((share - expected).abs() < 0.012, "{observed:?}");
         }
@@ -143,17 +148,17 @@ mod tests {
 
     #[test]
     fn sampling_with_replacement_can_pick_the_busiest_node() {
-        let mut nodes = nodes(&[1, 1]);
+        let mut nodes = nodes_with_weights(&[1, 1]);
         nodes[0].active = 9;
-        let observed = shares("power_of_d_choices: {replacement: true}", &nodes, 30_000);
+        let observed = pick_shares("power_of_d_choices: {replacement: true}", &nodes, 30_000);
         assert!((observed[0] - 0.25).abs() < 0.01, "{observed:?}");
-        assert_eq!(shares("power_of_d_choices", &nodes, 1_000)[0], 0.0);
+        assert_eq!(pick_shares("power_of_d_choices", &nodes, 1_000)[0], 0.0);
     }
 
     #[test]
     fn all_are_drawn_once_when_there_are_no_more_than_choices_and_ties_go_to_the_first_drawn() {
         let mut rng = Rng::stream(3, "test");
-        let mut nodes = nodes(&[1; 9]);
+        let mut nodes = nodes_with_weights(&[1; 9]);
         nodes[4].eligible = false;
         let mut first_draw_counts = [0; 9];
         for _ in 0..8_000 {
@@ -168,9 +173,9 @@ mod tests {
         } else {
             (850..1_150).contains(n)
         }));
-        let mut driver = Driver::new("power_of_d_choices: {choices: 100}");
+        let mut driver = BalancerDriver::new("power_of_d_choices: {choices: 100}");
         let chosen: Vec<_> =
-            (0..200).map(|_| driver.pick(&request(1), &nodes).unwrap().0).collect();
+            (0..200).map(|_| driver.pick(&request_with_work(1), &nodes).unwrap().0).collect();
         assert!((0..9).all(|node| chosen.contains(&node) == (node != 4)), "{chosen:?}");
     }
 
@@ -184,10 +189,10 @@ mod tests {
             ("power_of_d_choices: {choices: 3, replacement: true}", 2, 3),
             ("power_of_d_choices", 3, 3),
         ] {
-            let mut driver = Driver::new(policy);
-            let mut bins = nodes(&[1; 1_000]);
+            let mut driver = BalancerDriver::new(policy);
+            let mut bins = nodes_with_weights(&[1; 1_000]);
             for _ in 0..1_000 {
-                let chosen = driver.pick(&request(1), &bins).unwrap();
+                let chosen = driver.pick(&request_with_work(1), &bins).unwrap();
                 bins[chosen.index()].active += 1;
             }
             let fullest = bins.iter().map(|bin| bin.active).max().unwrap();

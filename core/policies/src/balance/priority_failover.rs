@@ -14,24 +14,24 @@
 //! because the scheduler's ledger would reject it.
 
 use super::locality::{
-    HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, health, least_loaded, localities,
-    nearest_first, percent, percents,
+    HEALTHY_PANIC_THRESHOLD, Locality, OVERPROVISIONING_FACTOR, apportion_percentages,
+    factor_to_percent, health_percent, least_loaded, localities, sort_nearest_first,
 };
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "priority_failover",
     name: "Priority failover",
     summary: "Keeps tasks in the region nearest to their client while enough of its nodes are up, then spills the rest to the next.",
     source: "Envoy documentation: priority levels, overprovisioning, panic threshold",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[OVERPROVISIONING_FACTOR, HEALTHY_PANIC_THRESHOLD],
     build: |values| {
         let values = values.by_key(ENTRY.params);
         Box::new(PriorityFailover {
-            factor: percent(values.real("overprovisioning_factor")),
+            factor: factor_to_percent(values.real("overprovisioning_factor")),
             threshold: values.integer("healthy_panic_threshold") as u64,
         })
     },
@@ -50,25 +50,25 @@ impl PriorityFailover {
     fn loads(&self, levels: &[Locality]) -> Vec<u64> {
         let healths: Vec<_> = levels
             .iter()
-            .map(|level| health(level.up_count, level.node_count, self.factor))
+            .map(|level| health_percent(level.up_count, level.node_count, self.factor))
             .collect();
         let is_in_panic_mode =
             |level: &Locality| 100 * level.up_count < self.threshold * level.node_count;
         if healths.iter().sum::<u64>() < 100 && levels.iter().all(is_in_panic_mode) {
-            percents(&levels.iter().map(|level| level.node_count).collect::<Vec<_>>())
+            apportion_percentages(&levels.iter().map(|level| level.node_count).collect::<Vec<_>>())
         } else {
-            loads(&healths)
+            loads_from_healths(&healths)
         }
     }
 }
 
 /// Returns the percentage of tasks that each level gets, given the levels' healths in percent.
-/*>>loads_from_healths*/ pub fn loads(healths: &[u64]) -> Vec<u64> {
+pub fn loads_from_healths(healths: &[u64]) -> Vec<u64> {
     match healths.iter().sum() {
         0 => {
             healths.iter().enumerate().map(|(level, _)| if level == 0 { 100 } else { 0 }).collect()
         }
-        1..100 => percents(healths),
+        1..100 => apportion_percentages(healths),
         100.. => {
             let mut remaining = 100;
             let mut take = |health: &u64| {
@@ -84,7 +84,7 @@ impl PriorityFailover {
 impl Balancer for PriorityFailover {
     fn pick(&mut self, cx: &mut Context, request: &Request, nodes: &[NodeState]) -> Option<NodeId> {
         let mut levels = localities(nodes);
-        nearest_first(&mut levels, |region| (cx.distance)(request.region, region));
+        sort_nearest_first(&mut levels, |region| (cx.distance)(request.region, region));
         let loads = self.loads(&levels);
         let mut remaining = if loads.contains(&100) { 0 } else { cx.rng.below(100) };
         let drawn = loads.iter().position(|load| match remaining.checked_sub(*load) {
@@ -106,10 +106,10 @@ impl Balancer for PriorityFailover {
 
 #[cfg(test)]
 mod tests {
-    use super::loads;
+    use super::loads_from_healths;
     use crate::balance::NodeState;
     use crate::balance::Request;
-    use crate::balance::test_driver::{Driver, nodes, request};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights, request_with_work};
     use switchyard_base::ids::RegionId;
 
     /// The expected loads come from Envoy's tables.
@@ -127,13 +127,13 @@ mod tests {
             (&[0, 0], &[100, 0]),
             (&[], &[]),
         ] {
-            assert_eq!(loads(healths), expected, "{healths:?}");
+            assert_eq!(loads_from_healths(healths), expected, "{healths:?}");
         }
     }
 
     /// Returns ten nodes for each of three regions on a line, with `up[region]` of them up.
-    /*>>nodes_in_three_regions*/ fn regions(up: [usize; 3]) -> Vec<NodeState> {
-        let mut nodes = nodes(&[1; 30]);
+    fn nodes_in_three_regions(up: [usize; 3]) -> Vec<NodeState> {
+        let mut nodes = nodes_with_weights(&[1; 30]);
         for (index, node) in nodes.iter_mut().enumerate() {
             node.region = RegionId(index as u16 / 10);
             node.up = index % 10 < up[index / 10];
@@ -142,12 +142,13 @@ mod tests {
         nodes
     }
 
-    /*>>region_shares*/ fn shares(policy: &str, region: u16, nodes: &[NodeState]) -> [f64; 3] {
-        let mut driver = Driver::new(policy);
+    fn region_shares(policy: &str, region: u16, nodes: &[NodeState]) -> [f64; 3] {
+        let mut driver = BalancerDriver::new(policy);
         let mut observed = [0.0; 3];
         for _ in 0..4_000 {
-            let chosen =
-                driver.pick(&Request { region: RegionId(region), ..request(1) }, nodes).unwrap();
+            let chosen = driver
+                .pick(&Request { region: RegionId(region), ..request_with_work(1) }, nodes)
+                .unwrap();
             observed[nodes[chosen.index()].region.index()] += 1.0 / 4_000.0;
         }
         observed
@@ -163,7 +164,7 @@ mod tests {
             (2, [10, 0, 5], [0.3, 0.0, 0.7]),
             (0, [2, 3, 10], [0.28, 0.42, 0.3]),
         ] {
-            let observed = shares("priority_failover", region, &regions(up));
+            let observed = region_shares("priority_failover", region, &nodes_in_three_regions(up));
             assert!(
                 observed.iter().zip(expected).all(|(a, b)| (a - b).abs() < 0.03),
                 "{up:?}: {observed:?}"
@@ -175,24 +176,24 @@ mod tests {
     fn when_every_level_panics_tasks_go_by_the_number_of_nodes() {
         // Healths of 14, 28 and 14 are shares of 25, 50 and 25 percent; in panic each level is a
         // third.
-        let mostly_down = regions([1, 2, 1]);
+        let mostly_down = nodes_in_three_regions([1, 2, 1]);
         let assert_near = |observed: [f64; 3], expected: [f64; 3]| {
             assert!(
                 observed.iter().zip(expected).all(|(a, b)| (a - b).abs() < 0.03),
                 "{observed:?}"
             );
         };
-        assert_near(shares("priority_failover", 0, &mostly_down), [0.34, 0.33, 0.33]);
+        assert_near(region_shares("priority_failover", 0, &mostly_down), [0.34, 0.33, 0.33]);
         assert_near(
-            shares("priority_failover: {healthy_panic_threshold: 0}", 0, &mostly_down),
+            region_shares("priority_failover: {healthy_panic_threshold: 0}", 0, &mostly_down),
             [0.25, 0.5, 0.25],
         );
     }
 
     #[test]
     fn level_without_capacity_passes_its_tasks_on() {
-        let mut nodes = regions([10, 10, 10]);
+        let mut nodes = nodes_in_three_regions([10, 10, 10]);
         nodes[..10].iter_mut().for_each(|node| node.eligible = false);
-        assert!(shares("priority_failover", 0, &nodes)[1] > 0.999);
+        assert!(region_shares("priority_failover", 0, &nodes)[1] > 0.999);
     }
 }

@@ -6,14 +6,14 @@
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "random",
     name: "Random",
     summary: "Sends each task to a uniformly random node: needs no state, but some nodes get long queues by bad luck.",
     source: "Mitzenmacher: The Power of Two Choices in Randomized Load Balancing (2001), section 1",
-    measure: Measure::Turn,
+    measure: ScoreUnit::Turn,
     params: &[],
     build: |_| Box::new(Random),
 };
@@ -36,7 +36,7 @@ impl Balancer for Random {
         };
         let mut chosen = None;
         for (index, node) in nodes.iter().filter(|node| node.eligible).enumerate() {
-            cx.note(node.id, index as i64);
+            cx.record_candidate(node.id, index as i64);
             if index == drawn {
                 chosen = Some(node.id);
             }
@@ -51,13 +51,13 @@ impl Balancer for Random {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::test_driver::{nodes, shares};
+    use crate::balance::test_driver::{nodes_with_weights, pick_shares};
 
     #[test]
     fn eligible_nodes_are_equally_likely() {
-        let mut nodes = nodes(&[1, 9, 1, 1]);
+        let mut nodes = nodes_with_weights(&[1, 9, 1, 1]);
         nodes[3].eligible = false;
-        let [a, b, c, d] = shares("random", &nodes, 30_000)[..] else { panic!("four shares") };
+        let [a, b, c, d] = pick_shares("random", &nodes, 30_000)[..] else { panic!("four shares") };
         assert!([a, b, c].iter().all(|share| (share - 1.0 / 3.0).abs() < 0.011), "{a} {b} {c}");
         assert_eq!(d, 0.0);
     }

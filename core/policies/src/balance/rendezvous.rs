@@ -11,14 +11,14 @@
 use super::hash::murmur3;
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "rendezvous",
     name: "Rendezvous (highest random weight)",
     summary: "Hashes each key with each node and takes the highest: when a node leaves, its keys spread over all others, no others move.",
     source: "Thaler and Ravishankar: A Name-Based Mapping Scheme for Rendezvous (1996)",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[],
     build: |_| Box::new(Rendezvous),
 };
@@ -33,7 +33,7 @@ impl Balancer for Rendezvous {
         for node in nodes.iter().filter(|node| node.eligible) {
             let score = score(&node.name, node.weight, &key);
             // Ratios are recorded in thousandths.
-cx.note(node.id, (score * 1_000.0) as i64);
+            cx.record_candidate(node.id, (score * 1_000.0) as i64);
             if best.is_none_or(|(best, _)| (score, &*node.name) > best) {
                 best = Some(((score, &node.name), node.id));
             }
@@ -58,33 +58,33 @@ fn score(name: &str, weight: u32, key: &str) -> f64 {
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::balance::test_driver::{Driver, keyed_request, nodes};
+    use crate::balance::test_driver::{BalancerDriver, keyed_request, nodes_with_weights};
 
-    /*>>numbered_nodes*/ fn numbered(count: usize) -> Vec<NodeState> {
-        let mut nodes = nodes(&vec![1; count]);
+    fn numbered_nodes(count: usize) -> Vec<NodeState> {
+        let mut nodes = nodes_with_weights(&vec![1; count]);
         nodes.iter_mut().enumerate().for_each(|(index, node)| node.name = index.to_string().into());
         nodes
     }
 
     fn picks(nodes: &[NodeState], keys: &[&str]) -> Vec<u16> {
-        let mut driver = Driver::new("rendezvous");
+        let mut driver = BalancerDriver::new("rendezvous");
         keys.iter().map(|key| driver.pick(&keyed_request(key), nodes).unwrap().0).collect()
     }
 
     #[test]
     fn picks_match_the_clandestined_library() {
         let keys = ["ok", "mykey", "wat", "lol"];
-        assert_eq!(picks(&numbered(3), &keys), [0, 1, 2, 2]);
-        assert_eq!(picks(&numbered(4), &keys), [0, 1, 2, 3]);
-        let mut two_eligible = numbered(3);
+        assert_eq!(picks(&numbered_nodes(3), &keys), [0, 1, 2, 2]);
+        assert_eq!(picks(&numbered_nodes(4), &keys), [0, 1, 2, 3]);
+        let mut two_eligible = numbered_nodes(3);
         two_eligible[1].eligible = false;
         assert_eq!(picks(&two_eligible, &keys[..3]), [0, 0, 2]);
         let keys: Vec<_> = (0..1_000).map(|key: u32| key.to_string()).collect();
         let keys: Vec<_> = keys.iter().map(String::as_str).collect();
         let moved = |a: usize, b: usize| {
-            picks(&numbered(a), &keys)
+            picks(&numbered_nodes(a), &keys)
                 .iter()
-                .zip(picks(&numbered(b), &keys))
+                .zip(picks(&numbered_nodes(b), &keys))
                 .filter(|(a, b)| *a != b)
                 .count()
         };
@@ -96,7 +96,7 @@ mod tests {
     fn shares_follow_the_weights_and_a_changed_weight_moves_keys_to_that_node_only() {
         let keys: Vec<_> = (0..4_000).map(|key: u32| format!("key-{key}")).collect();
         let keys: Vec<_> = keys.iter().map(String::as_str).collect();
-        let before = picks(&nodes(&[1, 2, 5]), &keys);
+        let before = picks(&nodes_with_weights(&[1, 2, 5]), &keys);
         for (node, share) in [(0, 1.0 / 8.0), (1, 2.0 / 8.0), (2, 5.0 / 8.0)] {
             let observed = before.iter().filter(|chosen| **chosen == node).count() as f64 / 4_000.0;
             assert!(
@@ -104,7 +104,7 @@ mod tests {
                 "{node}: {observed}"
             );
         }
-        let after = picks(&nodes(&[1, 4, 5]), &keys);
+        let after = picks(&nodes_with_weights(&[1, 4, 5]), &keys);
         assert!(before.iter().zip(&after).all(|(a, b)| a == b || *b == 1));
         assert!(before != after);
     }

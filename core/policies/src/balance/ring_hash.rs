@@ -8,18 +8,18 @@
 //! gain points when one is removed, so a few of their keys move too (unlike with `ketama`). An
 //! ineligible node is skipped but keeps its points. No ring has more than 2²⁰ points.
 
-use super::hash::{HASHES, RingHash};
-use super::hash_fallback::{MemberSnapshot, first_eligible, in_service};
+use super::hash::{RING_HASH_NAMES, RingHash};
+use super::hash_fallback::{MemberSnapshot, first_eligible, nodes_in_service};
 use super::ring::{POINTS_MAX, Point, Ring};
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 /// The parameter that selects the ring's hash function.
 pub(super) const HASH: Param = Param {
     key: "hash",
     help: "Hash function for nodes and keys: all balance equally well, but map keys differently.",
-    kind: ParamKind::Choice { options: HASHES, default: 0 },
+    kind: ParamKind::Choice { options: RING_HASH_NAMES, default: 0 },
 };
 
 /// The parameter for the minimum number of points on the ring.
@@ -34,7 +34,7 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     name: "Ring hash",
     summary: "Puts nodes and keys on a ring and gives each key to the next node: a key stays with its node while others come and go.",
     source: "Envoy: ring hash load balancer; Karger et al.: Consistent Hashing and Random Trees (1997)",
-    measure: Measure::Turn,
+    measure: ScoreUnit::Turn,
     params: &[HASH, MINIMUM_RING_SIZE],
     build: |values| {
         let values = values.by_key(ENTRY.params);
@@ -48,14 +48,19 @@ pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
 #[derive(Clone)]
 pub(super) struct RingHashing {
     hash: RingHash,
-    /*>>minimum_ring_size*/ minimum: u64,
+    minimum_ring_size: u64,
     members: MemberSnapshot,
     ring: Ring,
 }
 
 impl RingHashing {
     pub(super) fn new(hash: RingHash, minimum: u64) -> Self {
-        Self { hash, minimum, members: MemberSnapshot::default(), ring: Ring::default() }
+        Self {
+            hash,
+            minimum_ring_size: minimum,
+            members: MemberSnapshot::default(),
+            ring: Ring::default(),
+        }
     }
 
     /// Returns the nodes in ring order, starting at the request's key.
@@ -64,11 +69,11 @@ impl RingHashing {
         request: &Request,
         nodes: &[NodeState],
     ) -> impl Iterator<Item = NodeId> {
-        let members = in_service(nodes);
+        let members = nodes_in_service(nodes);
         if self.members.update_if_changed(&members) {
             let hosts: Vec<_> =
                 members.iter().map(|node| (node.id, &*node.name, node.weight)).collect();
-            self.ring = ring(self.hash, &hosts, self.minimum, POINTS_MAX);
+            self.ring = build_ring(self.hash, &hosts, self.minimum_ring_size, POINTS_MAX);
         }
         self.ring.walk(self.hash.hash(request.key.to_string().as_bytes()))
     }
@@ -93,7 +98,12 @@ pub fn ring_scale(weights: impl Iterator<Item = u32> + Clone, minimum: u64, maxi
 }
 
 /// Builds the ring for `hosts`, given as (ID, name, weight). Hosts of weight 0 get no points.
-/*>>build_ring*/ pub fn ring(hash: RingHash, hosts: &[(NodeId, &str, u32)], minimum: u64, maximum: u64) -> Ring {
+pub fn build_ring(
+    hash: RingHash,
+    hosts: &[(NodeId, &str, u32)],
+    minimum: u64,
+    maximum: u64,
+) -> Ring {
     let weights = hosts.iter().map(|(_, _, weight)| *weight);
     let total: f64 = weights.clone().map(f64::from).sum();
     let scale = ring_scale(weights, minimum, maximum);
@@ -114,12 +124,12 @@ pub fn ring_scale(weights: impl Iterator<Item = u32> + Clone, minimum: u64, maxi
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::balance::test_driver::{Driver, keyed_request, nodes};
+    use crate::balance::test_driver::{BalancerDriver, keyed_request, nodes_with_weights};
 
     fn ring_points(hash: RingHash, hosts: &[(&str, u32)], minimum: u64) -> Vec<(u64, u16)> {
         let hosts: Vec<_> =
             (0..).map(NodeId).zip(hosts).map(|(id, (name, weight))| (id, *name, *weight)).collect();
-        ring(hash, &hosts, minimum, POINTS_MAX)
+        build_ring(hash, &hosts, minimum, POINTS_MAX)
             .points()
             .iter()
             .map(|point| (point.at, point.node.0))
@@ -169,8 +179,8 @@ mod tests {
 
     #[test]
     fn key_moves_only_while_its_node_is_ineligible() {
-        let mut driver = Driver::new("ring_hash");
-        let mut nodes = nodes(&[1; 5]);
+        let mut driver = BalancerDriver::new("ring_hash");
+        let mut nodes = nodes_with_weights(&[1; 5]);
         let keys: Vec<_> = (0..500).map(|key| format!("key-{key}")).collect();
         let mut picks = |nodes: &[NodeState]| {
             keys.iter()

@@ -6,14 +6,14 @@
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "round_robin",
     name: "Round robin",
     summary: "Gives each node a task in turn: needs no knowledge of the nodes, so it ignores how loaded or how fast they are.",
     source: "RFC 1794 (1995), section 3",
-    measure: Measure::Turn,
+    measure: ScoreUnit::Turn,
     params: &[],
     build: |_| Box::<RoundRobin>::default(),
 };
@@ -34,7 +34,7 @@ impl Balancer for RoundRobin {
         let (before, after) = nodes.split_at(self.next.min(nodes.len()));
         let (skipped, chosen) =
             after.iter().chain(before).enumerate().find(|(_, node)| node.eligible)?;
-        cx.note(chosen.id, skipped as i64);
+        cx.record_candidate(chosen.id, skipped as i64);
         self.next = chosen.id.index() + 1;
         Some(chosen.id)
     }
@@ -46,14 +46,14 @@ impl Balancer for RoundRobin {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::test_driver::{Driver, nodes};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights};
 
     #[test]
     fn nodes_take_turns_and_ineligible_ones_are_skipped() {
-        let mut driver = Driver::new("round_robin");
-        let mut nodes = nodes(&[1, 1, 1]);
-        assert_eq!(driver.picks(&nodes, 4), "abca");
+        let mut driver = BalancerDriver::new("round_robin");
+        let mut nodes = nodes_with_weights(&[1, 1, 1]);
+        assert_eq!(driver.pick_names(&nodes, 4), "abca");
         nodes[1].eligible = false;
-        assert_eq!(driver.picks(&nodes, 3), "cac");
+        assert_eq!(driver.pick_names(&nodes, 3), "cac");
     }
 }

@@ -9,14 +9,14 @@
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "smooth_weighted_round_robin",
     name: "Smooth weighted round robin",
     summary: "Gives nodes turns in proportion to their weights, evenly interleaved: considers their size, not their load.",
     source: "nginx 1.22: ngx_http_upstream_round_robin",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[],
     build: |_| Box::<SmoothWeightedRoundRobin>::default(),
 };
@@ -35,7 +35,8 @@ pub(super) struct RoundRobinState {
 }
 
 impl RoundRobinState {
-    /// Picks one of the nodes for which `takes_part` holds, and passes each compared credit to `record_credit`.
+    /// Picks one of the nodes for which `takes_part` holds, and passes each compared credit to
+    /// `record_credit`.
     pub(super) fn pick(
         &mut self,
         nodes: &[NodeState],
@@ -69,7 +70,11 @@ impl Balancer for SmoothWeightedRoundRobin {
         _request: &Request,
         nodes: &[NodeState],
     ) -> Option<NodeId> {
-        self.round_robin.pick(nodes, |node| node.eligible, |node, credit| cx.note(node, credit))
+        self.round_robin.pick(
+            nodes,
+            |node| node.eligible,
+            |node, credit| cx.record_candidate(node, credit),
+        )
     }
 
     fn boxed_clone(&self) -> Box<dyn Balancer> {
@@ -79,28 +84,28 @@ impl Balancer for SmoothWeightedRoundRobin {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::test_driver::{Driver, nodes};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights};
 
     #[test]
     fn turns_are_spread_as_nginx_spreads_them() {
         for (weights, cycle) in
             [(&[5, 1, 1][..], "aabacaa"), (&[1, 1, 1], "abc"), (&[4, 2, 1], "abacaba")]
         {
-            let mut driver = Driver::new("smooth_weighted_round_robin");
-            let nodes = nodes(weights);
-            assert_eq!(driver.picks(&nodes, 2 * cycle.len()), cycle.repeat(2));
+            let mut driver = BalancerDriver::new("smooth_weighted_round_robin");
+            let nodes = nodes_with_weights(weights);
+            assert_eq!(driver.pick_names(&nodes, 2 * cycle.len()), cycle.repeat(2));
         }
     }
 
     #[test]
     fn ineligible_node_is_skipped_and_new_node_starts_with_zero_credit() {
-        let mut driver = Driver::new("smooth_weighted_round_robin");
-        let mut nodes = nodes(&[1, 1, 1]);
-        assert_eq!(driver.picks(&nodes, 1), "a");
+        let mut driver = BalancerDriver::new("smooth_weighted_round_robin");
+        let mut nodes = nodes_with_weights(&[1, 1, 1]);
+        assert_eq!(driver.pick_names(&nodes, 1), "a");
         nodes[1].eligible = false;
-        assert_eq!(driver.picks(&nodes, 4), "ccac");
+        assert_eq!(driver.pick_names(&nodes, 4), "ccac");
         nodes[1].eligible = true;
-        nodes.extend(crate::balance::test_driver::nodes(&[1, 1, 1, 3]).split_off(3));
-        assert_eq!(driver.picks(&nodes, 6), "dbadcd");
+        nodes.extend(nodes_with_weights(&[1, 1, 1, 3]).split_off(3));
+        assert_eq!(driver.pick_names(&nodes, 6), "dbadcd");
     }
 }

@@ -8,12 +8,12 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, RegionId, Resources, TaskId};
 use switchyard_base::rng::Rng;
 
-/*>>BalancerDriver*/ pub(crate) struct Driver {
+pub(crate) struct BalancerDriver {
     balancer: Box<dyn Balancer>,
     rng: Rng,
 }
 
-impl Driver {
+impl BalancerDriver {
     /// Builds `policy`, given in scenario syntax such as `ring_hash: {hash: murmur2}`.
     pub(crate) fn new(policy: &str) -> Self {
         Self { balancer: build_policy::<Balance>(policy), rng: Rng::stream(1, "balance") }
@@ -58,19 +58,19 @@ impl Driver {
     }
 
     /// Makes `count` picks with unchanged node states, and returns the chosen nodes' names.
-    /*>>pick_names*/ pub(crate) fn picks(&mut self, nodes: &[NodeState], count: usize) -> String {
-        (0..count).map(|_| node_char(self.pick(&request(1), nodes).unwrap())).collect()
+    pub(crate) fn pick_names(&mut self, nodes: &[NodeState], count: usize) -> String {
+        (0..count).map(|_| node_char(self.pick(&request_with_work(1), nodes).unwrap())).collect()
     }
 
     /// Runs `script` and returns the chosen nodes' names. `r` starts a request, and `- k` finishes
     /// request number k.
     pub(crate) fn run_script(&mut self, weights: &[u32], script: &str) -> String {
-        let mut nodes = nodes(weights);
+        let mut nodes = nodes_with_weights(weights);
         let mut picks: Vec<NodeId> = Vec::new();
         let mut tokens = script.split(' ');
         while let Some(token) = tokens.next() {
             if token == "r" {
-                let chosen = self.pick(&request(1), &nodes).unwrap();
+                let chosen = self.pick(&request_with_work(1), &nodes).unwrap();
                 nodes[chosen.index()].active += 1;
                 picks.push(chosen);
             } else {
@@ -88,14 +88,15 @@ fn node_char(node: NodeId) -> char {
 }
 
 /// Makes `picks` picks and returns each node's share of them.
-/*>>pick_shares*/ pub(crate) fn shares(policy: &str, nodes: &[NodeState], picks: usize) -> Vec<f64> {
-    let mut driver = Driver::new(policy);
+pub(crate) fn pick_shares(policy: &str, nodes: &[NodeState], picks: usize) -> Vec<f64> {
+    let mut driver = BalancerDriver::new(policy);
     let mut counts = vec![0; nodes.len()];
-    (0..picks).for_each(|_| counts[driver.pick(&request(1), nodes).unwrap().index()] += 1);
+    (0..picks)
+        .for_each(|_| counts[driver.pick(&request_with_work(1), nodes).unwrap().index()] += 1);
     counts.into_iter().map(|count| f64::from(count) / picks as f64).collect()
 }
 
-/*>>request_with_work*/ pub(crate) fn request(work: u64) -> Request<'static> {
+pub(crate) fn request_with_work(work: u64) -> Request<'static> {
     let task = TaskId(0);
     let demand = Resources::default();
     Request {
@@ -111,11 +112,11 @@ fn node_char(node: NodeId) -> char {
 
 /// Returns a request with the routing key `key`.
 pub(crate) fn keyed_request(key: &str) -> Request<'_> {
-    Request { key: Key::Named(key), ..request(1) }
+    Request { key: Key::Named(key), ..request_with_work(1) }
 }
 
 /// Returns idle nodes of speed 1 with these weights.
-/*>>nodes_with_weights*/ pub(crate) fn nodes(weights: &[u32]) -> Vec<NodeState> {
+pub(crate) fn nodes_with_weights(weights: &[u32]) -> Vec<NodeState> {
     let node = |(id, &weight): (usize, &u32)| {
         let id = NodeId(id as u16);
         let name = if id.0 < 26 { node_char(id).to_string() } else { id.to_string() };
@@ -132,13 +133,18 @@ mod tests {
     #[test]
     fn balancers_return_none_when_no_node_is_eligible() {
         for entry in Balance::TABLE {
-            let mut driver = Driver::new(entry.key);
-            let mut nodes = nodes(&[1, 2, 3]);
-            assert_eq!(driver.pick(&request(1), &[]), None, "{}", entry.key);
+            let mut driver = BalancerDriver::new(entry.key);
+            let mut nodes = nodes_with_weights(&[1, 2, 3]);
+            assert_eq!(driver.pick(&request_with_work(1), &[]), None, "{}", entry.key);
             nodes.iter_mut().for_each(|node| node.eligible = false);
-            assert_eq!(driver.pick(&request(1), &nodes), None, "{}", entry.key);
+            assert_eq!(driver.pick(&request_with_work(1), &nodes), None, "{}", entry.key);
             nodes[1].eligible = true;
-            assert_eq!(driver.pick(&request(1), &nodes), Some(NodeId(1)), "{}", entry.key);
+            assert_eq!(
+                driver.pick(&request_with_work(1), &nodes),
+                Some(NodeId(1)),
+                "{}",
+                entry.key
+            );
         }
     }
 }

@@ -42,19 +42,20 @@ impl LoadTiers {
 
     /// Returns the credits, by node index.
     pub fn into_credits(mut self) -> Vec<i64> {
-        (0..self.node_states.len() as u16).map(|node| self.take_out(NodeId(node))).collect()
+        (0..self.node_states.len() as u16).map(|node| self.remove(NodeId(node))).collect()
     }
 
     /// Moves a node to the tier that it belongs to now.
     pub fn update(&mut self, node: &NodeState) {
-        let credit = self.take_out(node.id);
-        self.put(node.id, node.eligible.then_some((node.active, node.weight)), credit);
+        let credit = self.remove(node.id);
+        self.insert(node.id, node.eligible.then_some((node.active, node.weight)), credit);
     }
 
     pub fn pick(&mut self) -> Option<NodeId> {
-        let min_load = self.tiers.iter().map(|tier| tier.load).min_by(|a, b| compare(*a, *b))?;
+        let min_load =
+            self.tiers.iter().map(|tier| tier.load).min_by(|a, b| compare_loads(*a, *b))?;
         let mut total = 0;
-        let tied = self.tiers.iter_mut().filter(|tier| compare(tier.load, min_load).is_eq());
+        let tied = self.tiers.iter_mut().filter(|tier| compare_loads(tier.load, min_load).is_eq());
         let best = tied.filter_map(|tier| {
             let (_, weight) = tier.load;
             tier.gained += i64::from(weight);
@@ -64,13 +65,13 @@ impl LoadTiers {
         // If there is no tie, the node gains its weight and pays it back, so its credit is
         // unchanged.
         let (_, node, load) = best.min()?;
-        let credit = self.take_out(node);
-        self.put(node, Some(load), credit - total);
+        let credit = self.remove(node);
+        self.insert(node, Some(load), credit - total);
         Some(node)
     }
 
     /// Removes `node` from its tier and returns its credit.
-    /*>>remove*/ fn take_out(&mut self, node: NodeId) -> i64 {
+    fn remove(&mut self, node: NodeId) -> i64 {
         let (load, amount) = self.node_states[node.index()];
         let Some(index) = self.tiers.iter().position(|tier| Some(tier.load) == load) else {
             return amount;
@@ -84,7 +85,7 @@ impl LoadTiers {
         credit
     }
 
-    /*>>insert*/ fn put(&mut self, node: NodeId, load: Option<Load>, credit: i64) {
+    fn insert(&mut self, node: NodeId, load: Option<Load>, credit: i64) {
         self.node_states[node.index()] = (load, credit);
         let Some(load) = load else { return };
         let index = self.tiers.iter().position(|tier| tier.load == load).unwrap_or_else(|| {
@@ -98,6 +99,6 @@ impl LoadTiers {
 }
 
 /// Compares two loads by unfinished tasks per unit of weight, without rounding.
-/*>>compare_loads*/ pub(super) fn compare((a_active, a_weight): Load, (b_active, b_weight): Load) -> Ordering {
+pub(super) fn compare_loads((a_active, a_weight): Load, (b_active, b_weight): Load) -> Ordering {
     (u64::from(a_active) * u64::from(b_weight)).cmp(&(u64::from(b_active) * u64::from(a_weight)))
 }

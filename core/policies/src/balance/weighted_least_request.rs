@@ -10,14 +10,14 @@
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "weighted_least_request",
     name: "Weighted least request",
     summary: "Gives nodes turns in proportion to their weights, fewer to those with active requests: considers both size and load.",
     source: "Envoy documentation: weighted least request",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[Param {
         key: "active_request_bias",
         help: "Influence of active requests: 0 ignores them, 1 divides the weight by them, more avoids busy nodes harder.",
@@ -39,7 +39,7 @@ struct WeightedLeastRequest {
     /// Number of turns scheduled so far.
     turns: u64,
     /// Each node's next turn; `None` for nodes that were ineligible at the last pick.
-    /*>>next_turns*/ waiting: Vec<Option<Turn>>,
+    next_turns: Vec<Option<Turn>>,
 }
 
 #[derive(Clone, Copy)]
@@ -67,17 +67,17 @@ impl Balancer for WeightedLeastRequest {
         _request: &Request,
         nodes: &[NodeState],
     ) -> Option<NodeId> {
-        self.waiting.resize(nodes.len().max(self.waiting.len()), None);
+        self.next_turns.resize(nodes.len().max(self.next_turns.len()), None);
         let mut best: Option<(Turn, &NodeState)> = None;
         for (index, node) in nodes.iter().enumerate() {
             if !node.eligible {
-                self.waiting[index] = None;
+                self.next_turns[index] = None;
                 continue;
             }
-            let turn = self.waiting[index].unwrap_or_else(|| self.next_turn(node));
-            self.waiting[index] = Some(turn);
+            let turn = self.next_turns[index].unwrap_or_else(|| self.next_turn(node));
+            self.next_turns[index] = Some(turn);
             // Ratios are recorded in thousandths.
-cx.note(node.id, ((turn.deadline - self.clock) * 1_000.0) as i64);
+            cx.record_candidate(node.id, ((turn.deadline - self.clock) * 1_000.0) as i64);
             let earlier = |best: Turn| (turn.deadline, turn.number) < (best.deadline, best.number);
             if best.is_none_or(|(best, _)| earlier(best)) {
                 best = Some((turn, node));
@@ -86,7 +86,7 @@ cx.note(node.id, ((turn.deadline - self.clock) * 1_000.0) as i64);
         let (turn, node) = best?;
         self.clock = turn.deadline;
         let next = self.next_turn(node);
-        self.waiting[node.id.index()] = Some(next);
+        self.next_turns[node.id.index()] = Some(next);
         Some(node.id)
     }
 
@@ -97,24 +97,25 @@ cx.note(node.id, ((turn.deadline - self.clock) * 1_000.0) as i64);
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::test_driver::{Driver, nodes};
+    use crate::balance::test_driver::{BalancerDriver, nodes_with_weights};
 
     /// Node a has deadlines at 1/2, 1, 3/2, ... and node b at 1, 2, ... When they tie, b goes
     /// first.
     #[test]
     fn without_bias_or_work_turns_follow_the_weights() {
-        let nodes = nodes(&[2, 1]);
+        let nodes = nodes_with_weights(&[2, 1]);
         for policy in ["weighted_least_request: {active_request_bias: 0}", "weighted_least_request"]
         {
-            assert_eq!(Driver::new(policy).picks(&nodes, 9), "abaabaaba", "{policy}");
+            assert_eq!(BalancerDriver::new(policy).pick_names(&nodes, 9), "abaabaaba", "{policy}");
         }
     }
 
     #[test]
     fn active_tasks_lower_the_effective_weight() {
-        let mut nodes = nodes(&[4, 1]);
+        let mut nodes = nodes_with_weights(&[4, 1]);
         nodes[0].active = 7; // as if of weight 4 / 8
-        let count = |policy: &str| Driver::new(policy).picks(&nodes, 300).matches('a').count();
+        let count =
+            |policy: &str| BalancerDriver::new(policy).pick_names(&nodes, 300).matches('a').count();
         assert_eq!(count("weighted_least_request"), 100);
         assert_eq!(count("weighted_least_request: {active_request_bias: 0}"), 240);
         assert_eq!(count("weighted_least_request: {active_request_bias: 3}"), 2);
@@ -122,11 +123,11 @@ mod tests {
 
     #[test]
     fn returning_node_does_not_catch_up_on_missed_turns() {
-        let mut driver = Driver::new("weighted_least_request");
-        let mut nodes = nodes(&[1, 1]);
+        let mut driver = BalancerDriver::new("weighted_least_request");
+        let mut nodes = nodes_with_weights(&[1, 1]);
         nodes[1].eligible = false;
-        assert_eq!(driver.picks(&nodes, 50), "a".repeat(50));
+        assert_eq!(driver.pick_names(&nodes, 50), "a".repeat(50));
         nodes[1].eligible = true;
-        assert_eq!(driver.picks(&nodes, 4), "abab");
+        assert_eq!(driver.pick_names(&nodes, 4), "abab");
     }
 }

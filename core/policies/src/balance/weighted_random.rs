@@ -8,14 +8,14 @@
 
 use super::{Balancer, Context, NodeState, Request};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Balancer> = Entry {
     key: "weighted_random",
     name: "Weighted random",
     summary: "Picks a node with probability proportional to its weight: stateless, even in the long run, uneven in the short.",
     source: "Knuth: The Art of Computer Programming, vol. 2, section 3.4.1",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[],
     build: |_| Box::new(WeightedRandom),
 };
@@ -38,7 +38,7 @@ impl Balancer for WeightedRandom {
         let mut remaining = cx.rng.below(total);
         let mut chosen = None;
         for node in nodes.iter().filter(|node| node.eligible) {
-            cx.note(node.id, node.weight.into());
+            cx.record_candidate(node.id, node.weight.into());
             if chosen.is_none() {
                 match remaining.checked_sub(node.weight.into()) {
                     Some(rest) => remaining = rest,
@@ -56,13 +56,13 @@ impl Balancer for WeightedRandom {
 
 #[cfg(test)]
 mod tests {
-    use crate::balance::test_driver::{nodes, shares};
+    use crate::balance::test_driver::{nodes_with_weights, pick_shares};
 
     #[test]
     fn probabilities_follow_the_weights_of_eligible_nodes() {
-        let mut nodes = nodes(&[5, 1, 2, 8]);
+        let mut nodes = nodes_with_weights(&[5, 1, 2, 8]);
         nodes[3].eligible = false;
-        let observed = shares("weighted_random", &nodes, 40_000);
+        let observed = pick_shares("weighted_random", &nodes, 40_000);
         for (share, expected) in observed.iter().zip([0.625, 0.125, 0.25, 0.0]) {
             assert!((share - expected).abs() < 0.0097, "{observed:?}");
         }

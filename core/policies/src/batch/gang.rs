@@ -33,7 +33,7 @@ pub enum Admission<'a> {
 }
 
 /// Returns each gang's start time, or `None` for a gang that never starts.
-/*>>start_times*/ pub fn starts(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Option<Time>> {
+pub fn start_times(slots: u32, gangs: &[Gang], mut admission: Admission) -> Vec<Option<Time>> {
     let mut starts = vec![None; gangs.len()];
     let mut held = vec![0; gangs.len()];
     let mut now = Time::ZERO;
@@ -77,6 +77,9 @@ pub enum Admission<'a> {
     }
 }
 
+/// The older name of [`start_times`].
+pub use self::start_times as starts;
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -94,7 +97,7 @@ mod tests {
             });
             for admission in [Admission::Strict, Admission::Skip] {
                 let starts: Vec<_> =
-                    starts(6, &gangs, admission).into_iter().map(Option::unwrap).collect();
+                    start_times(6, &gangs, admission).into_iter().map(Option::unwrap).collect();
                 for &now in &starts {
                     let running = gangs
                         .iter()

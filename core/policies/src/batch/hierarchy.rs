@@ -55,18 +55,33 @@ impl Hierarchy {
     }
 
     /// Returns the share of the cluster that `queue` is guaranteed.
-    /*>>guaranteed_share*/ pub fn guaranteed(&self, queue: usize) -> f64 {
+    pub fn guaranteed_share(&self, queue: usize) -> f64 {
         self.guaranteed[queue].min(self.queues[queue].max)
     }
 
+    /// The older name of [`Self::guaranteed_share`].
+    pub fn guaranteed(&self, queue: usize) -> f64 {
+        self.guaranteed_share(queue)
+    }
+
     /// Returns `queue` and its ancestors, from the bottom up.
-    /*>>path_to_root*/ pub fn path(&self, queue: usize) -> impl Iterator<Item = usize> {
+    pub fn path_to_root(&self, queue: usize) -> impl Iterator<Item = usize> {
         std::iter::successors(Some(queue), |queue| self.queues[*queue].parent)
     }
 
+    /// The older name of [`Self::path_to_root`].
+    pub fn path(&self, queue: usize) -> impl Iterator<Item = usize> {
+        self.path_to_root(queue)
+    }
+
     /// Returns an empty usage record for a cluster with `total` resources.
-    /*>>empty_usage*/ pub fn usage(&self, total: Amounts) -> Usage<'_> {
+    pub fn empty_usage(&self, total: Amounts) -> Usage<'_> {
         Usage { tree: self, total, held: vec![[0; 3]; self.queues.len()] }
+    }
+
+    /// The older name of [`Self::empty_usage`].
+    pub fn usage(&self, total: Amounts) -> Usage<'_> {
+        self.empty_usage(total)
     }
 }
 
@@ -82,7 +97,7 @@ impl Usage<'_> {
     /// Adds `times` × `amounts` to `queue` and its ancestors. A negative `times` releases
     /// resources.
     pub fn add(&mut self, queue: usize, amounts: Amounts, times: i64) {
-        for queue in self.tree.path(queue) {
+        for queue in self.tree.path_to_root(queue) {
             (0..3).for_each(|resource| self.held[queue][resource] += amounts[resource] * times);
         }
     }
@@ -93,10 +108,12 @@ impl Usage<'_> {
     }
 
     fn share_with(&self, queue: usize, extra: Amounts) -> f64 {
-        self.dominant(std::array::from_fn(|resource| self.held[queue][resource] + extra[resource]))
+        self.dominant_share(std::array::from_fn(|resource| {
+            self.held[queue][resource] + extra[resource]
+        }))
     }
 
-    /*>>dominant_share*/ fn dominant(&self, amounts: Amounts) -> f64 {
+    fn dominant_share(&self, amounts: Amounts) -> f64 {
         amounts
             .iter()
             .zip(self.total)
@@ -108,7 +125,7 @@ impl Usage<'_> {
     /// cluster.
     fn limits(&self, queue: usize) -> impl Iterator<Item = (usize, f64)> {
         self.tree
-            .path(queue)
+            .path_to_root(queue)
             .map(|queue| (queue, self.tree.queues[queue].max))
             .filter(|(_, max)| *max < 1.0)
     }
@@ -121,32 +138,45 @@ impl Usage<'_> {
     /// Returns whether `amounts` would be within the `max` of `queue` and its ancestors if they
     /// held nothing else.
     pub fn could_admit(&self, queue: usize, amounts: Amounts) -> bool {
-        self.limits(queue).all(|(_, max)| self.dominant(amounts) <= max + EPSILON)
+        self.limits(queue).all(|(_, max)| self.dominant_share(amounts) <= max + EPSILON)
     }
 
     /// Returns whether `queue` stays within its guarantee after adding `extra`.
-    /*>>is_within_guarantee*/ pub fn is_owed(&self, queue: usize, extra: Amounts) -> bool {
+    pub fn is_within_guarantee(&self, queue: usize, extra: Amounts) -> bool {
         self.share_with(queue, extra) <= self.tree.guaranteed[queue] + EPSILON
     }
 
+    /// The older name of [`Self::is_within_guarantee`].
+    pub fn is_owed(&self, queue: usize, extra: Amounts) -> bool {
+        self.is_within_guarantee(queue, extra)
+    }
+
     /// Returns whether `claimant` may preempt tasks of `victim` to gain `extra` resources.
-    /*>>may_preempt*/ pub fn may_take(&self, claimant: usize, extra: Amounts, victim: usize) -> bool {
+    pub fn may_preempt(&self, claimant: usize, extra: Amounts, victim: usize) -> bool {
         let highest_unshared = |start, other| {
             self.tree
-                .path(start)
-                .take_while(|queue| self.tree.path(other).all(|ancestor| ancestor != *queue))
+                .path_to_root(start)
+                .take_while(|queue| {
+                    self.tree.path_to_root(other).all(|ancestor| ancestor != *queue)
+                })
                 .last()
         };
         match (highest_unshared(claimant, victim), highest_unshared(victim, claimant)) {
             (Some(claimant), Some(victim)) => {
-                self.is_owed(claimant, extra) && !self.is_owed(victim, [0; 3])
+                self.is_within_guarantee(claimant, extra)
+                    && !self.is_within_guarantee(victim, [0; 3])
             }
             _ => false,
         }
     }
 
+    /// The older name of [`Self::may_preempt`].
+    pub fn may_take(&self, claimant: usize, extra: Amounts, victim: usize) -> bool {
+        self.may_preempt(claimant, extra, victim)
+    }
+
     /// Returns the leaf queues in service order; ties go to the lower index.
-    /*>>service_order*/ pub fn order(&self) -> Vec<usize> {
+    pub fn service_order(&self) -> Vec<usize> {
         let root = self.held.len();
         let mut leaves = Vec::new();
         let mut stack = vec![root];
@@ -162,6 +192,11 @@ impl Usage<'_> {
             stack.extend(children.into_iter().rev());
         }
         leaves
+    }
+
+    /// The older name of [`Self::service_order`].
+    pub fn order(&self) -> Vec<usize> {
+        self.service_order()
     }
 }
 
@@ -183,8 +218,8 @@ mod tests {
         ])
     }
 
-    /*>>usage_with_cpu*/ fn holding(tree: &Hierarchy, held: [i64; 3]) -> Usage<'_> {
-        let mut usage = tree.usage([100, 100, 0]);
+    fn usage_with_cpu(tree: &Hierarchy, held: [i64; 3]) -> Usage<'_> {
+        let mut usage = tree.empty_usage([100, 100, 0]);
         (1..).zip(held).for_each(|(queue, cpu)| usage.add(queue, CPU, cpu));
         usage
     }
@@ -192,8 +227,8 @@ mod tests {
     #[test]
     fn a_guarantee_is_divided_by_weight_and_a_share_is_the_dominant_one() {
         let tree = tree();
-        assert_eq!([0, 1, 2, 3].map(|queue| tree.guaranteed(queue)), [0.5, 0.5, 0.3, 0.2]);
-        let mut usage = holding(&tree, [0, 10, 20]);
+        assert_eq!([0, 1, 2, 3].map(|queue| tree.guaranteed_share(queue)), [0.5, 0.5, 0.3, 0.2]);
+        let mut usage = usage_with_cpu(&tree, [0, 10, 20]);
         usage.add(2, [0, 40, 0], 1);
         assert_eq!([0, 2, 3].map(|queue| usage.share(queue)), [0.4, 0.4, 0.2]);
         assert!(usage.admits(3, [10, 0, 0]));
@@ -206,9 +241,9 @@ mod tests {
     #[test]
     fn the_side_with_less_of_its_guarantee_is_served_first() {
         let tree = tree();
-        assert_eq!(holding(&tree, [40, 15, 20]).order(), [2, 3, 1]);
+        assert_eq!(usage_with_cpu(&tree, [40, 15, 20]).service_order(), [2, 3, 1]);
         // Queue 3 has nothing, but its parent has more than queue 1.
-        assert_eq!(holding(&tree, [40, 45, 0]).order(), [1, 3, 2]);
+        assert_eq!(usage_with_cpu(&tree, [40, 45, 0]).service_order(), [1, 3, 2]);
     }
 
     #[test]
@@ -216,10 +251,10 @@ mod tests {
         let tree = tree();
         // Against the unrelated queue 1, queue 2 may claim its idle sibling's share, up to their
         // parent's half.
-        assert!(holding(&tree, [51, 49, 0]).may_take(2, CPU, 1));
-        assert!(!holding(&tree, [50, 50, 0]).may_take(2, CPU, 1));
+        assert!(usage_with_cpu(&tree, [51, 49, 0]).may_preempt(2, CPU, 1));
+        assert!(!usage_with_cpu(&tree, [50, 50, 0]).may_preempt(2, CPU, 1));
         // The sibling, queue 3, reclaims its share from queue 2 and not from queue 1.
-        let usage = holding(&tree, [50, 50, 0]);
-        assert_eq!([1, 2, 3].map(|victim| usage.may_take(3, CPU, victim)), [false, true, false]);
+        let usage = usage_with_cpu(&tree, [50, 50, 0]);
+        assert_eq!([1, 2, 3].map(|victim| usage.may_preempt(3, CPU, victim)), [false, true, false]);
     }
 }

@@ -27,11 +27,14 @@ pub struct Workload {
 /// The rule for which workloads may be preempted.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
-/*>>PreemptionRule*/ pub enum Preempts {
+pub enum PreemptionRule {
     Never,
     LowerPriority,
     Any,
 }
+
+/// The older name of [`PreemptionRule`].
+pub use self::PreemptionRule as Preempts;
 
 /// A group of queues that lend each other their unused quota.
 #[derive(Clone, Copy, Debug)]
@@ -41,9 +44,9 @@ pub struct Cohort<'a> {
     /// The admitted workloads.
     pub running: &'a [Workload],
     /// Preemption rule for workloads of other queues that are borrowing.
-    pub reclaim: Preempts,
+    pub reclaim: PreemptionRule,
     /// Preemption rule for workloads in the newcomer's own queue.
-    pub within: Preempts,
+    pub within: PreemptionRule,
 }
 
 impl Cohort<'_> {
@@ -89,9 +92,9 @@ impl Cohort<'_> {
         let is_same_queue = |index: &usize| self.running[*index].queue == newcomer.queue;
         let is_preemptible =
             |index: &usize| match if is_same_queue(index) { self.within } else { self.reclaim } {
-                Preempts::Never => false,
-                Preempts::LowerPriority => self.running[*index].priority < newcomer.priority,
-                Preempts::Any => true,
+                PreemptionRule::Never => false,
+                PreemptionRule::LowerPriority => self.running[*index].priority < newcomer.priority,
+                PreemptionRule::Any => true,
             };
         let mut indices: Vec<_> = (0..self.running.len()).filter(is_preemptible).collect();
         // The bitwise complement sorts later admissions first.

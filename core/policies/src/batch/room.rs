@@ -29,13 +29,23 @@ fn fit_count(free: Option<Resources>, need: &Resources) -> u64 {
 
 impl FreeCapacity {
     /// Returns how many tasks of size `need` fit on `node`.
-    /*>>fit_count_on*/ pub fn on(&self, node: NodeId, need: &Resources) -> u64 {
+    pub fn fit_count_on(&self, node: NodeId, need: &Resources) -> u64 {
         fit_count(self.0.get(node.index()).copied().flatten(), need)
     }
 
+    /// The older name of [`Self::fit_count_on`].
+    pub fn on(&self, node: NodeId, need: &Resources) -> u64 {
+        self.fit_count_on(node, need)
+    }
+
     /// Returns how many tasks of size `need` fit on all nodes together.
-    /*>>total_fit_count*/ pub fn count(&self, need: &Resources) -> u64 {
+    pub fn total_fit_count(&self, need: &Resources) -> u64 {
         self.0.iter().map(|free| fit_count(*free, need)).sum()
+    }
+
+    /// The older name of [`Self::total_fit_count`].
+    pub fn count(&self, need: &Resources) -> u64 {
+        self.total_fit_count(need)
     }
 
     /// Returns the IDs of all nodes.
@@ -45,7 +55,7 @@ impl FreeCapacity {
 
     /// Returns the node in `candidates` that fits `need` and has the most free CPU; ties go to the
     /// first.
-    /*>>node_with_most_free_cpu*/ pub fn widest(
+    pub fn node_with_most_free_cpu(
         &self,
         candidates: &mut dyn Iterator<Item = NodeId>,
         need: &Resources,
@@ -55,27 +65,46 @@ impl FreeCapacity {
         });
         fitting
             .reduce(|best, next| {
-let (_, best_free) = best;
-let (_, next_free) = next;
-if next_free.cpu > best_free.cpu { next } else { best }
-})
+                let (_, best_free) = best;
+                let (_, next_free) = next;
+                if next_free.cpu > best_free.cpu { next } else { best }
+            })
             .map(|(node, _)| node)
     }
 
+    /// The older name of [`Self::node_with_most_free_cpu`].
+    pub fn widest(
+        &self,
+        candidates: &mut dyn Iterator<Item = NodeId>,
+        need: &Resources,
+    ) -> Option<NodeId> {
+        self.node_with_most_free_cpu(candidates, need)
+    }
+
     /// Allocates `need` on `node` if it fits, and returns whether it did.
-    /*>>try_allocate*/ pub fn take(&mut self, node: NodeId, need: &Resources) -> bool {
+    pub fn try_allocate(&mut self, node: NodeId, need: &Resources) -> bool {
         let free =
             self.0.get_mut(node.index()).and_then(Option::as_mut).filter(|free| free.fits(need));
-        free.map(|free| free.take(need)).is_some()
+        free.map(|free| free.reserve(need)).is_some()
+    }
+
+    /// The older name of [`Self::try_allocate`].
+    pub fn take(&mut self, node: NodeId, need: &Resources) -> bool {
+        self.try_allocate(node, need)
     }
 
     /// Frees `released` on `node`, and returns how many more tasks of size `need` fit as a result.
-    /*>>release*/ pub fn give(&mut self, node: NodeId, released: &Resources, need: &Resources) -> u64 {
-        let before = self.on(node, need);
+    pub fn release(&mut self, node: NodeId, released: &Resources, need: &Resources) -> u64 {
+        let before = self.fit_count_on(node, need);
         if let Some(Some(free)) = self.0.get_mut(node.index()) {
-            free.give(released);
+            free.release(released);
         }
-        self.on(node, need) - before
+        self.fit_count_on(node, need) - before
+    }
+
+    /// The older name of [`Self::release`].
+    pub fn give(&mut self, node: NodeId, released: &Resources, need: &Resources) -> u64 {
+        self.release(node, released, need)
     }
 }
 
@@ -101,21 +130,23 @@ impl Reservation {
         count: u64,
     ) -> Option<Self> {
         sort_by_key(&mut ending, |(end, ..)| (end.0, 0));
-        let mut fit = capacity.count(&need);
+        let mut fit = capacity.total_fit_count(&need);
         for simultaneous in ending.chunk_by(|(a_end, ..), (b_end, ..)| a_end == b_end) {
             fit += simultaneous
                 .iter()
-                .map(|(_, node, held)| capacity.give(*node, held, &need))
+                .map(|(_, node, held)| capacity.release(*node, held, &need))
                 .sum::<u64>();
             if let Some(spare) = fit.checked_sub(count) {
                 let (at, ..) = simultaneous[0];
-return Some(Self { at, capacity, need, spare });
+                return Some(Self { at, capacity, need, spare });
             }
         }
         None
     }
 
-    /// Returns how many fewer reserved tasks fit on `node` if a task of size `need` runs there until `end`: 0 if it ends by the start of the reservation, and otherwise `u64::MAX` if it does not fit.
+    /// Returns how many fewer reserved tasks fit on `node` if a task of size `need` runs there
+    /// until `end`: 0 if it ends by the start of the reservation, and otherwise `u64::MAX` if it
+    /// does not fit.
     fn loss(&self, node: NodeId, need: &Resources, end: Time) -> u64 {
         let Some(Some(mut free)) =
             self.capacity.0.get(node.index()).copied().filter(|_| end > self.at)
@@ -125,8 +156,8 @@ return Some(Self { at, capacity, need, spare });
         if !free.fits(need) {
             return u64::MAX;
         }
-        free.take(need);
-        self.capacity.on(node, &self.need) - fit_count(Some(free), &self.need)
+        free.reserve(need);
+        self.capacity.fit_count_on(node, &self.need) - fit_count(Some(free), &self.need)
     }
 
     /// Returns whether a task of size `need` may run on `node` until `end` without delaying the
@@ -136,11 +167,16 @@ return Some(Self { at, capacity, need, spare });
     }
 
     /// Records the start of a task that [`Reservation::allows`] accepted.
-    /*>>record_backfill*/ pub fn pass(&mut self, node: NodeId, need: &Resources, end: Time) {
+    pub fn record_backfill(&mut self, node: NodeId, need: &Resources, end: Time) {
         if end > self.at {
             self.spare -= self.loss(node, need, end);
-            self.capacity.take(node, need);
+            self.capacity.try_allocate(node, need);
         }
+    }
+
+    /// The older name of [`Self::record_backfill`].
+    pub fn pass(&mut self, node: NodeId, need: &Resources, end: Time) {
+        self.record_backfill(node, need, end)
     }
 }
 
@@ -155,10 +191,16 @@ mod tests {
     #[test]
     fn capacity_is_counted_per_node() {
         let capacity = FreeCapacity(vec![Some(cpu(3)), None, Some(cpu(5)), Some(cpu(5))]);
-        assert_eq!(capacity.count(&cpu(2)), 5);
-        assert_eq!(capacity.widest(&mut capacity.nodes(), &cpu(2)), Some(NodeId(2)));
+        assert_eq!(capacity.total_fit_count(&cpu(2)), 5);
         assert_eq!(
-            capacity.widest(&mut [NodeId(0), NodeId(1), NodeId(9)].into_iter(), &cpu(4)),
+            capacity.node_with_most_free_cpu(&mut capacity.nodes(), &cpu(2)),
+            Some(NodeId(2))
+        );
+        assert_eq!(
+            capacity.node_with_most_free_cpu(
+                &mut [NodeId(0), NodeId(1), NodeId(9)].into_iter(),
+                &cpu(4)
+            ),
             None
         );
     }
@@ -175,7 +217,7 @@ mod tests {
         assert!(reservation.allows(NodeId(0), &cpu(2), Time(10)));
         assert!(!reservation.allows(NodeId(0), &cpu(1), Time(11)));
         assert!(reservation.allows(NodeId(1), &cpu(1), Time(99)));
-        reservation.pass(NodeId(1), &cpu(1), Time(99));
+        reservation.record_backfill(NodeId(1), &cpu(1), Time(99));
         assert!(!reservation.allows(NodeId(1), &cpu(1), Time(99)));
         assert!(Reservation::new(capacity, ending, cpu(2), 5).is_none());
     }

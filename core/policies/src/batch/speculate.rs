@@ -8,7 +8,7 @@
 
 /// A running task.
 #[derive(Clone, Copy, Debug, PartialEq)]
-/*>>TaskProgress*/ pub struct Running {
+pub struct TaskProgress {
     /// Seconds since the task started.
     pub age: f64,
     /// Fraction of the work that is done, from 0 to 1.
@@ -17,20 +17,28 @@
     pub copied: bool,
 }
 
-impl Running {
+/// The older name of [`TaskProgress`].
+pub use self::TaskProgress as Running;
+
+impl TaskProgress {
     /// Returns the estimated seconds until the task ends, or infinity if it has made no progress.
-    /*>>estimated_seconds_left*/ pub fn left(&self) -> f64 {
+    pub fn estimated_seconds_left(&self) -> f64 {
         if self.progress > 0.0 {
             (1.0 - self.progress) * self.age / self.progress
         } else {
             f64::INFINITY
         }
     }
+
+    /// The older name of [`Self::estimated_seconds_left`].
+    pub fn left(&self) -> f64 {
+        self.estimated_seconds_left()
+    }
 }
 
 /// The settings of the LATE scheduler.
 #[derive(Clone, Copy, Debug, PartialEq)]
-/*>>LateScheduler*/ pub struct Late {
+pub struct LateScheduler {
     /// Progress per second below which a task is slow.
     pub slow_rate: f64,
     /// Minimum age in seconds before a task can count as slow.
@@ -39,17 +47,30 @@ impl Running {
     pub copies_max: u32,
 }
 
-impl Late {
+/// The older name of [`LateScheduler`].
+pub use self::LateScheduler as Late;
+
+impl LateScheduler {
     /// Returns the index of the task to copy onto a node that is not slow, given that `copies`
     /// copies are running.
-    /*>>task_to_copy*/ pub fn copy(&self, tasks: &[Running], copies: u32) -> Option<usize> {
-        let is_slow = |task: &Running| {
+    pub fn task_to_copy(&self, tasks: &[TaskProgress], copies: u32) -> Option<usize> {
+        let is_slow = |task: &TaskProgress| {
             task.age >= self.minimum_age && task.progress / task.age < self.slow_rate
         };
         let slow =
             (0..tasks.len()).filter(|index| is_slow(&tasks[*index]) && !tasks[*index].copied);
-        let last = slow
-            .reduce(|last, next| if tasks[next].left() > tasks[last].left() { next } else { last });
+        let last = slow.reduce(|last, next| {
+            if tasks[next].estimated_seconds_left() > tasks[last].estimated_seconds_left() {
+                next
+            } else {
+                last
+            }
+        });
         last.filter(|_| copies < self.copies_max)
+    }
+
+    /// The older name of [`Self::task_to_copy`].
+    pub fn copy(&self, tasks: &[TaskProgress], copies: u32) -> Option<usize> {
+        self.task_to_copy(tasks, copies)
     }
 }

@@ -7,17 +7,18 @@
 
 use super::swim::Status;
 use super::{
-    Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog,
+    Context, DetectionMethod, Detector, MemberView, Membership, Message, OBSERVER, PERIOD,
+    PeerMessageKind, StatusLog,
 };
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "gossip",
     name: "Gossip heartbeats",
     summary: "Spreads heartbeat counters from worker to worker: 1 message per period and no critical link, but each message holds the whole table.",
     source: "van Renesse, Minsky, Hayden: A Gossip-Style Failure Detection Service (1998)",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         PERIOD,
         Param::millis(
@@ -36,19 +37,19 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
         };
         Box::new(Detector {
             period: values.duration("period"),
-            method: Method::Peers(Box::new(gossip)),
+            method: DetectionMethod::Peers(Box::new(gossip)),
         })
     },
 };
 
 /// A member's heartbeat counter, and the time of its last increase on the table owner's clock.
 #[derive(Clone, Copy)]
-/*>>HeartbeatEntry*/ pub struct Row {
+pub struct HeartbeatEntry {
     pub counter: u64,
     pub renewed_at: Time,
 }
 
-impl Row {
+impl HeartbeatEntry {
     pub fn merge(&mut self, counter: u64, now: Time, cleanup_timeout: Duration) {
         if counter > self.counter || now.since(self.renewed_at) >= cleanup_timeout {
             *self = Self { counter, renewed_at: now };
@@ -63,15 +64,15 @@ impl Row {
 #[derive(Clone)]
 struct Gossip {
     fail_timeout: Duration,
-    tables: Vec<Vec<Row>>,
+    tables: Vec<Vec<HeartbeatEntry>>,
     /// Each member's log of the failure verdicts that it later retracted.
     status_logs: Vec<StatusLog>,
 }
 
 impl Gossip {
-    fn table(&mut self, cx: &Context) -> &mut Vec<Row> {
+    fn table(&mut self, cx: &Context) -> &mut Vec<HeartbeatEntry> {
         self.tables.resize_with(cx.members, Vec::new);
-        self.tables[cx.me].resize(cx.members, Row { counter: 0, renewed_at: cx.now });
+        self.tables[cx.me].resize(cx.members, HeartbeatEntry { counter: 0, renewed_at: cx.now });
         &mut self.tables[cx.me]
     }
 }
@@ -81,11 +82,13 @@ impl Membership for Gossip {
         let fail_timeout = self.fail_timeout;
         let target = cx.random_peer();
         let table = self.table(cx);
-        table[cx.me] = Row { counter: table[cx.me].counter + 1, renewed_at: cx.now };
+        table[cx.me] = HeartbeatEntry { counter: table[cx.me].counter + 1, renewed_at: cx.now };
         let alive = table.iter().enumerate().filter(|(_, row)| row.is_alive(cx.now, fail_timeout));
         let updates = alive.map(|(member, row)| (member, row.counter)).collect();
-        cx.sends
-            .push((target, Message { kind: Kind::Gossip, origin: cx.me, target, news: updates }));
+        cx.sends.push((
+            target,
+            Message { kind: PeerMessageKind::Gossip, origin: cx.me, target, news: updates },
+        ));
     }
 
     fn on_message(&mut self, cx: &mut Context, _from: usize, message: &Message) {
@@ -99,9 +102,9 @@ impl Membership for Gossip {
             table[member].merge(counter, cx.now, cleanup_timeout);
             if !old.is_alive(cx.now, self.fail_timeout) && table[member].renewed_at > old.renewed_at
             {
-                status_log.note(member, old.renewed_at, Status::Suspect);
-                status_log.note(member, old.renewed_at + self.fail_timeout, Status::Confirm);
-                status_log.note(member, cx.now, Status::Alive);
+                status_log.record(member, old.renewed_at, Status::Suspect);
+                status_log.record(member, old.renewed_at + self.fail_timeout, Status::Confirm);
+                status_log.record(member, cx.now, Status::Alive);
             }
         }
     }
@@ -113,9 +116,9 @@ impl Membership for Gossip {
 
     /// Returns the view that `viewer` has of `member`. Gossip has no suspect state, so `Suspect`
     /// marks the time since the counter last rose.
-    fn opinion(&self, viewer: usize, member: usize, now: Time) -> Opinion {
+    fn opinion(&self, viewer: usize, member: usize, now: Time) -> MemberView {
         let Some(row) = self.tables.get(viewer).and_then(|table| table.get(member)) else {
-            return Opinion::default();
+            return MemberView::default();
         };
         let mut changes = self
             .status_logs
@@ -126,7 +129,7 @@ impl Membership for Gossip {
             (!row.is_alive(now, self.fail_timeout))
                 .then_some((row.renewed_at + self.fail_timeout, Status::Confirm)),
         );
-        Opinion {
+        MemberView {
             changes,
             timeout_fraction: now.since(row.renewed_at).0 as f64 / self.fail_timeout.0 as f64,
             counter: Some(row.counter),
@@ -140,7 +143,7 @@ mod tests {
 
     #[test]
     fn stale_counter_revives_only_a_forgotten_member() {
-        let mut row = Row { counter: 7, renewed_at: Time::ZERO };
+        let mut row = HeartbeatEntry { counter: 7, renewed_at: Time::ZERO };
         let alive = [19, 20].map(|now| {
             row.merge(7, Time(now), Duration(20));
             row.is_alive(Time(now), Duration(10))

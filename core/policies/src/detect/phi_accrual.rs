@@ -7,17 +7,17 @@
 //! the paper's records a gap that ended in suspicion; leaving those out narrows the window's
 //! deviation, so the other two err more often than a low threshold implies.
 
-use super::{Detector, HEARTBEAT, Method, Monitor, WINDOW, Window};
+use super::{DetectionMethod, Detector, HEARTBEAT, Monitor, WINDOW, Window};
 use std::f64::consts::{LN_10, SQRT_2, TAU};
 use switchyard_base::clock::Time;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Param, ScoreUnit, Values};
 
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "phi_accrual",
     name: "Phi accrual",
     summary: "Learns the distribution of heartbeat intervals and declares a worker dead when its silence is too unlikely: adapts to network jitter.",
     source: "Hayashibara, Défago, Yared, Katayama: The φ Accrual Failure Detector (2004)",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[
         HEARTBEAT,
         Param::choice("formula", FORMULAS, "Formula used for φ."),
@@ -40,7 +40,7 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
     build: |values| {
         Box::new(Detector {
             period: values.by_key(ENTRY.params).duration("heartbeat"),
-            method: Method::Heartbeats(Box::new(Accrual::new(values))),
+            method: DetectionMethod::Heartbeats(Box::new(PhiAccrual::new(values))),
         })
     },
 };
@@ -56,7 +56,7 @@ pub fn phi(formula: usize, silence: f64, mean: f64, deviation: f64) -> f64 {
     let y = (silence - mean) / deviation;
     match formula {
         // Akka's coefficients for the logistic approximation of the normal distribution.
-AKKA => libm::log10(1.0 + libm::exp(y * (1.5976 + 0.070_566 * y * y))),
+        AKKA => libm::log10(1.0 + libm::exp(y * (1.5976 + 0.070_566 * y * y))),
         CASSANDRA => silence / mean / LN_10,
         _ if y < 35.0 => -libm::log10(libm::erfc(y / SQRT_2) / 2.0),
         // The tail probability underflows here, so use the logarithm of its asymptotic series.
@@ -68,18 +68,18 @@ AKKA => libm::log10(1.0 + libm::exp(y * (1.5976 + 0.070_566 * y * y))),
 }
 
 #[derive(Clone)]
-/*>>PhiAccrual*/ pub struct Accrual {
+pub struct PhiAccrual {
     formula: usize,
     threshold: f64,
     /// Number of standard deviations above the mean at which φ reaches the threshold.
-    /*>>critical_deviations*/ critical: f64,
+    critical_deviations: f64,
     pause: f64,
     min_deviation: f64,
     gaps: Window,
-    /*>>last_heartbeat*/ last: Option<Time>,
+    last_heartbeat: Option<Time>,
 }
 
-impl Accrual {
+impl PhiAccrual {
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
         let heartbeat = values.duration("heartbeat").0 as i64;
@@ -88,7 +88,8 @@ impl Accrual {
         let mut gaps = Window::new(values.count("window"));
         gaps.add(heartbeat - heartbeat / 4);
         gaps.add(heartbeat + heartbeat / 4);
-        // φ grows with the silence, so bisection finds where it crosses the threshold. The search takes 64 steps between −1 and 1,000 standard deviations.
+        // φ grows with the silence, so bisection finds where it crosses the threshold. The search
+        // takes 64 steps between −1 and 1,000 standard deviations.
         let (_, critical) = (0..64).fold((-1.0, 1e3), |(low, high): (f64, f64), _| {
             let y = f64::midpoint(low, high);
             if phi(formula, 1.0 + y, 1.0, 1.0) < threshold { (y, high) } else { (low, y) }
@@ -96,22 +97,23 @@ impl Accrual {
         Self {
             formula,
             threshold,
-            critical,
+            critical_deviations: critical,
             pause: values.micros("pause"),
             min_deviation: values.micros("min_deviation"),
             gaps,
-            last: None,
+            last_heartbeat: None,
         }
     }
 
     pub fn phi(&self, now: Time) -> f64 {
-        let (mean, deviation) = self.expected();
-        self.last.map_or(0.0, |last| phi(self.formula, now.since(last).0 as f64, mean, deviation))
+        let (mean, deviation) = self.interval_mean_and_deviation();
+        self.last_heartbeat
+            .map_or(0.0, |last| phi(self.formula, now.since(last).0 as f64, mean, deviation))
     }
 
     /// Returns the mean and standard deviation of the next heartbeat interval. They are equal for
     /// an exponential distribution.
-    /*>>interval_mean_and_deviation*/ fn expected(&self) -> (f64, f64) {
+    fn interval_mean_and_deviation(&self) -> (f64, f64) {
         let mean = self.gaps.mean().max(1.0);
         match self.formula {
             CASSANDRA => (mean, mean),
@@ -120,21 +122,23 @@ impl Accrual {
     }
 }
 
-impl Monitor for Accrual {
+impl Monitor for PhiAccrual {
     fn on_heartbeat(&mut self, _sent: Time, now: Time) -> bool {
-        if let Some(last) =
-            self.last.filter(|_| self.formula == EXACT || (now.0 as f64) < self.deadline())
+        if let Some(last) = self
+            .last_heartbeat
+            .filter(|_| self.formula == EXACT || (now.0 as f64) < self.deadline())
         {
             self.gaps.add(now.since(last).0 as i64);
         }
-        self.last = Some(now);
+        self.last_heartbeat = Some(now);
         true
     }
 
     fn deadline(&self) -> f64 {
-        let (mean, deviation) = self.expected();
-        self.last
-            .map_or(f64::MAX, |last| last.0 as f64 + (mean + self.critical * deviation).max(1.0))
+        let (mean, deviation) = self.interval_mean_and_deviation();
+        self.last_heartbeat.map_or(f64::MAX, |last| {
+            last.0 as f64 + (mean + self.critical_deviations * deviation).max(1.0)
+        })
     }
 
     fn suspicion(&self, now: Time) -> f64 {
@@ -145,7 +149,7 @@ impl Monitor for Accrual {
 #[cfg(test)]
 mod tests {
     use crate::{
-        detect::{Detection, Method},
+        detect::{Detection, DetectionMethod},
         testing::build_policy,
     };
     use switchyard_base::clock::Time;
@@ -158,7 +162,7 @@ mod tests {
             let detector = build_policy::<Detection>(&format!(
                 "phi_accrual: {{formula: {formula}, pause: 0, window: 5}}"
             ));
-            let Method::Heartbeats(mut monitor) = detector.method else {
+            let DetectionMethod::Heartbeats(mut monitor) = detector.method else {
                 panic!("it reads heartbeats")
             };
             assert!(

@@ -12,18 +12,19 @@
 //! Round-robin probing and Lifeguard are not modelled.
 
 use super::{
-    Context, Detector, Kind, Membership, Message, Method, OBSERVER, Opinion, PERIOD, StatusLog,
+    Context, DetectionMethod, Detector, MemberView, Membership, Message, OBSERVER, PERIOD,
+    PeerMessageKind, StatusLog,
 };
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Detector> = Entry {
     key: "swim",
     name: "SWIM",
     summary: "Workers ping each other, directly and then indirectly, before suspecting: the load per node is constant, and one bad link causes no false positive.",
     source: "Das, Gupta, Motivala: SWIM (2002)",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         PERIOD,
         Param::integer("indirect", 0, 16, 3, "How many others are asked to ping a silent member."),
@@ -40,18 +41,18 @@ pub(super) const ENTRY: Entry<Detector> = Entry {
         let period = values.duration("period");
         let swim = Swim {
             period,
-            indirect: values.count("indirect"),
-            suspicion: values.count("suspicion"),
+            indirect_probes: values.count("indirect"),
+            suspicion_multiplier: values.count("suspicion"),
             members: Vec::new(),
         };
-        Box::new(Detector { period, method: Method::Peers(Box::new(swim)) })
+        Box::new(Detector { period, method: DetectionMethod::Peers(Box::new(swim)) })
     },
 };
 
 /// Maximum number of rumours piggybacked on one message.
-/*>>PIGGYBACKED_RUMOURS_MAX*/ const PIGGYBACK: usize = 6;
+const PIGGYBACKED_RUMOURS_MAX: usize = 6;
 /// Number of times a rumour is sent, per decimal digit of the member count.
-/*>>RETRANSMIT_MULTIPLIER*/ const RETRANSMIT: u32 = 4;
+const RETRANSMIT_MULTIPLIER: u32 = 4;
 /// On average, one in this many pings is blind: it may go to any member, even one confirmed dead.
 const PINGS_PER_BLIND: u64 = 10;
 
@@ -96,7 +97,8 @@ impl Belief {
         .filter(|_| rumour.overrides(self))
     }
 
-    /// Packs the status into bits 0 and 1, the incarnation into bits 2 to 33, and the generation above them.
+    /// Packs the status into bits 0 and 1, the incarnation into bits 2 to 33, and the generation
+    /// above them.
     fn encode(self) -> u64 {
         u64::from(self.generation) << 34 | u64::from(self.incarnation) << 2 | self.status as u64
     }
@@ -111,7 +113,8 @@ impl Belief {
 struct Member {
     /// The beliefs that differ from the initial one, each with the time when it was adopted.
     table: BTreeMap<usize, (Belief, Time)>,
-    /// The members to spread rumours about, each with its remaining transmissions. New rumours enter at the front, and sent ones move to the back.
+    /// The members to spread rumours about, each with its remaining transmissions. New rumours
+    /// enter at the front, and sent ones move to the back.
     rumours: VecDeque<(usize, u32)>,
     /// The target that has not answered in this period.
     probe: Option<usize>,
@@ -127,9 +130,9 @@ impl Member {
     fn adopt(&mut self, cx: &Context, member: usize, belief: Belief) {
         if belief.overrides(self.belief_of(member)) {
             self.table.insert(member, (belief, cx.now));
-            self.status_log.note(member, cx.now, belief.status);
+            self.status_log.record(member, cx.now, belief.status);
             self.rumours.retain(|&(subject, _)| subject != member);
-            self.rumours.push_front((member, RETRANSMIT * (cx.members.ilog10() + 1)));
+            self.rumours.push_front((member, RETRANSMIT_MULTIPLIER * (cx.members.ilog10() + 1)));
         }
     }
 
@@ -154,14 +157,21 @@ impl Member {
             self.table.iter_mut().filter(|(_, (belief, _))| belief.status == Status::Suspect)
         {
             belief.status = Status::Alive;
-            self.status_log.note(*member, now, Status::Alive);
+            self.status_log.record(*member, now, Status::Alive);
         }
     }
 
     /// Sends a message with the beliefs about the sender and the receiver, followed by piggybacked
     /// rumours.
-    fn send(&mut self, cx: &mut Context, to: usize, kind: Kind, [origin, target]: [usize; 2]) {
-        let piggybacked: Vec<_> = self.rumours.drain(..self.rumours.len().min(PIGGYBACK)).collect();
+    fn send(
+        &mut self,
+        cx: &mut Context,
+        to: usize,
+        kind: PeerMessageKind,
+        [origin, target]: [usize; 2],
+    ) {
+        let piggybacked: Vec<_> =
+            self.rumours.drain(..self.rumours.len().min(PIGGYBACKED_RUMOURS_MAX)).collect();
         self.rumours.extend(
             piggybacked
                 .iter()
@@ -175,7 +185,7 @@ impl Member {
 
     /// Returns a random peer that is neither confirmed dead nor in `excluded`, if a few draws find
     /// one.
-    /*>>random_live_peer*/ fn pick(&self, cx: &mut Context, excluded: &[usize]) -> Option<usize> {
+    fn random_live_peer(&self, cx: &mut Context, excluded: &[usize]) -> Option<usize> {
         const DRAWS_MAX: usize = 32;
         (0..DRAWS_MAX).map(|_| cx.random_peer()).find(|other| {
             self.belief_of(*other).status != Status::Confirm && !excluded.contains(other)
@@ -186,8 +196,8 @@ impl Member {
 #[derive(Clone)]
 struct Swim {
     period: Duration,
-    /*>>indirect_probes*/ indirect: u32,
-    /*>>suspicion_multiplier*/ suspicion: u32,
+    indirect_probes: u32,
+    suspicion_multiplier: u32,
     members: Vec<Member>,
 }
 
@@ -200,7 +210,7 @@ impl Swim {
     /// Returns the microseconds from a suspicion to its confirmation.
     fn timeout(&self) -> f64 {
         self.period.0 as f64
-            * f64::from(self.suspicion)
+            * f64::from(self.suspicion_multiplier)
             * libm::log10(self.members.len() as f64).max(1.0)
     }
 }
@@ -231,22 +241,23 @@ impl Membership for Swim {
         for member in due {
             local.adopt(cx, member, Belief { status: Status::Confirm, ..local.belief_of(member) });
         }
-        let live_peer = if cx.rng.below(PINGS_PER_BLIND) == 0 { None } else { local.pick(cx, &[]) };
+        let live_peer =
+            if cx.rng.below(PINGS_PER_BLIND) == 0 { None } else { local.random_live_peer(cx, &[]) };
         let target = live_peer.unwrap_or_else(|| cx.random_peer());
         local.probe =
             Some(target).filter(|target| local.belief_of(*target).status != Status::Confirm);
-        local.send(cx, target, Kind::Ping, [cx.me, target]);
+        local.send(cx, target, PeerMessageKind::Ping, [cx.me, target]);
     }
 
     fn on_half_period(&mut self, cx: &mut Context) {
-        let indirect = self.indirect;
+        let indirect = self.indirect_probes;
         let local = self.member(cx);
         let Some(target) = local.probe else { return };
         let mut excluded = vec![target];
         for _ in 0..indirect {
-            let Some(helper) = local.pick(cx, &excluded) else { return };
+            let Some(helper) = local.random_live_peer(cx, &excluded) else { return };
             excluded.push(helper);
-            local.send(cx, helper, Kind::PingRequest, [cx.me, target]);
+            local.send(cx, helper, PeerMessageKind::PingRequest, [cx.me, target]);
         }
     }
 
@@ -261,10 +272,12 @@ impl Membership for Swim {
         }
         let probe @ [origin, target] = [message.origin, message.target];
         match message.kind {
-            Kind::Ping => local.send(cx, from, Kind::Ack, probe),
-            Kind::PingRequest => local.send(cx, target, Kind::Ping, probe),
-            Kind::Ack if origin != cx.me => local.send(cx, origin, Kind::Ack, probe),
-            Kind::Ack | Kind::Gossip => {
+            PeerMessageKind::Ping => local.send(cx, from, PeerMessageKind::Ack, probe),
+            PeerMessageKind::PingRequest => local.send(cx, target, PeerMessageKind::Ping, probe),
+            PeerMessageKind::Ack if origin != cx.me => {
+                local.send(cx, origin, PeerMessageKind::Ack, probe)
+            }
+            PeerMessageKind::Ack | PeerMessageKind::Gossip => {
                 local.probe = local.probe.filter(|silent| *silent != target)
             }
         }
@@ -275,7 +288,7 @@ impl Membership for Swim {
         entry.map_or(0.0, |(belief, since)| match belief.status {
             Status::Alive => 0.0,
             // The level starts at one half and stays below 1 until the confirmation.
-Status::Suspect => (0.5 + 0.5 * now.since(*since).0 as f64 / self.timeout()).min(0.99),
+            Status::Suspect => (0.5 + 0.5 * now.since(*since).0 as f64 / self.timeout()).min(0.99),
             Status::Confirm => 1.0,
         })
     }
@@ -286,10 +299,10 @@ Status::Suspect => (0.5 + 0.5 * now.since(*since).0 as f64 / self.timeout()).min
         PINGS_PER_BLIND * self.members.len().saturating_sub(1) as u64 / 2
     }
 
-    fn opinion(&self, viewer: usize, member: usize, now: Time) -> Opinion {
+    fn opinion(&self, viewer: usize, member: usize, now: Time) -> MemberView {
         let entry =
             self.members.get(viewer).and_then(|local| Some((local, *local.table.get(&member)?)));
-        let Some((local, (belief, since))) = entry else { return Opinion::default() };
+        let Some((local, (belief, since))) = entry else { return MemberView::default() };
         let mut changes = local.status_log.changes_of(member);
         if changes.is_empty() {
             changes.push((since, belief.status));
@@ -299,7 +312,7 @@ Status::Suspect => (0.5 + 0.5 * now.since(*since).0 as f64 / self.timeout()).min
             Status::Suspect => now.since(since).0 as f64 / self.timeout(),
             Status::Confirm => 1.0,
         };
-        Opinion { changes, timeout_fraction, counter: None }
+        MemberView { changes, timeout_fraction, counter: None }
     }
 }
 

@@ -4,17 +4,17 @@
 //! A failure, or an answer slower than `slow`, multiplies the limit by `backoff`. Any other answer
 //! adds one, if at least half of the limit is in use. The limit stays between `min` and `max`.
 
-use super::{Call, Ended, Gate, Permit, floor};
+use super::{Call, EndedAttempt, Gate, Permit, floor_with_tolerance};
 use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "aimd",
     name: "Adaptive concurrency (AIMD)",
     summary: "Raises the concurrency limit by 1 on success and cuts it on a failed or slow call: finds the capacity by overshooting it.",
     source: "Netflix: concurrency-limits, AIMDLimit",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param::integer("initial", 1, 1_000_000, 20, "Initial limit."),
         Param::integer("min", 1, 1_000_000, 20, "Minimum limit."),
@@ -51,11 +51,11 @@ impl Gate for Aimd {
         Permit::refuse_if(call.in_flight >= self.limit, Failure::ConcurrencyLimit)
     }
 
-    fn on_ended(&mut self, ended: &Ended) {
+    fn on_ended(&mut self, ended: &EndedAttempt) {
         let limit = if ended.ok && ended.now.since(ended.sent) <= self.slow_threshold {
             self.limit + u32::from(2 * ended.in_flight >= self.limit)
         } else {
-            floor(f64::from(self.limit) * self.backoff)
+            floor_with_tolerance(f64::from(self.limit) * self.backoff)
         };
         self.limit = limit.max(self.min).min(self.max);
     }
@@ -75,7 +75,7 @@ mod tests {
             Aimd { limit: 99, min: 85, max: 100, backoff: 0.9, slow_threshold: Duration::SECOND };
         let now = switchyard_base::clock::Time::ZERO;
         let limits = [true, true, false, false].map(|ok| {
-            aimd.on_ended(&Ended { sent: now, now, ok, in_flight: 60 });
+            aimd.on_ended(&EndedAttempt { sent: now, now, ok, in_flight: 60 });
             aimd.limit
         });
         assert_eq!(limits, [100, 100, 90, 85]);

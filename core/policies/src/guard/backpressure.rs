@@ -8,14 +8,14 @@
 use super::{Call, Gate, Permit};
 use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "backpressure",
     name: "Backpressure",
     summary: "Sends only as fast as answers come back: a slow layer slows all before it, and requests wait where no work was spent on them yet.",
     source: "Reactive Streams: demand",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param::integer("credits", 1, 1_000_000, 16, "Maximum number of unanswered attempts."),
         Param::integer("buffer", 0, 1_000_000, 256, "Maximum requests waiting for a credit."),
@@ -46,7 +46,7 @@ impl Gate for Credits {
         Some(self.credits)
     }
 
-    fn level(&self, call: &Call) -> [f64; 2] {
+    fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         [call.unanswered, self.credits].map(f64::from)
     }
 }

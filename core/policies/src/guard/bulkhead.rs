@@ -7,14 +7,14 @@
 use super::{Call, Gate, Permit};
 use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "bulkhead",
     name: "Bulkhead",
     summary: "Gives each client a fixed number of calls in flight: one greedy client cannot fill the queue that all of them share.",
     source: "resilience4j: Bulkhead",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param::integer("calls", 1, 1_000_000, 25, "Maximum attempts in flight."),
         Param::millis("wait", 0, 0, "Maximum wait for a free slot: a long wait makes it a queue."),

@@ -1,20 +1,24 @@
 //! The circuit breaker of resilience4j, which opens on the share of failed or slow calls in a
 //! sliding window.
 //!
-//! While closed, the breaker evaluates the window once it holds `minimum` calls, or once a count-based window is full. While open, it refuses calls, and the first call more than `wait` later is the first of `trials` trial calls. The trials are evaluated against the same thresholds. Each state starts with an empty window, and a time-based window holds the current whole second and those before it.
+//! While closed, the breaker evaluates the window once it holds `minimum` calls, or once a
+//! count-based window is full. While open, it refuses calls, and the first call more than `wait`
+//! later is the first of `trials` trial calls. The trials are evaluated against the same
+//! thresholds. Each state starts with an empty window, and a time-based window holds the current
+//! whole second and those before it.
 
-use super::{Call, Circuit, Ended, Gate, Permit};
+use super::{Call, Circuit, EndedAttempt, Gate, Permit};
 use std::collections::VecDeque;
-use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "circuit_breaker",
     name: "Circuit breaker",
     summary: "Stops calling for a while when too many recent calls failed or were slow: the server gets a rest, and every request in that time fails.",
     source: "resilience4j: CircuitBreaker",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param::choice("window", &["count", "time"], "Whether the window holds calls or seconds."),
         Param::integer("size", 1, 100_000, 100, "Window size, in calls or seconds."),
@@ -35,7 +39,7 @@ pub(super) const ENTRY: Entry<dyn Gate> = Entry {
         let values = values.by_key(ENTRY.params);
         Box::new(Breaker {
             // Option 1 is `time`.
-by_time: values.choice("window") == 1,
+            by_time: values.choice("window") == 1,
             size: values.count("size"),
             minimum: values.count("minimum"),
             failure_percent: values.real("failure_percent"),
@@ -102,7 +106,7 @@ impl Breaker {
     /// Adds a call to the window, and subtracts the expired slots from `totals`.
     fn slide(&mut self, now: Time, call: CallCounts) {
         let slot = if self.by_time {
-            now.0 / SECOND
+            now.0 / MICROS_PER_SECOND
         } else {
             self.window.back().map_or(0, |(last_slot, _)| last_slot + 1)
         };
@@ -133,7 +137,7 @@ impl Gate for Breaker {
         self.trials_sent += u32::from(self.state == Circuit::HalfOpen);
     }
 
-    fn on_ended(&mut self, ended: &Ended) {
+    fn on_ended(&mut self, ended: &EndedAttempt) {
         let is_slow = ended.now.since(ended.sent) > self.slow_threshold;
         let call = CallCounts { failed: u32::from(!ended.ok), slow: u32::from(is_slow), calls: 1 };
         let window_size = match self.state {
@@ -168,7 +172,7 @@ impl Gate for Breaker {
         Some(self.state)
     }
 
-    fn level(&self, call: &Call) -> [f64; 2] {
+    fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         match self.state {
             Circuit::Closed => [self.totals.failed, self.totals.calls].map(f64::from),
             Circuit::Open => [call.now.since(self.state_since).min(self.wait), self.wait]

@@ -5,17 +5,17 @@
 //! that were sent earlier. `ratio` selects the failure-ratio rule from gobreaker's documentation
 //! instead.
 
-use super::{Call, Circuit, Ended, Gate, Permit};
+use super::{Call, Circuit, EndedAttempt, Gate, Permit};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Param, ScoreUnit, Values};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "consecutive_breaker",
     name: "Breaker on consecutive failures",
     summary: "Stops calling after several failures in a row: quick when a service is gone, blind when it fails every other call.",
     source: "gobreaker (Sony)",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param::integer("failures", 0, 1_000_000, 5, "More failures in a row than this open it."),
         Param::millis("wait", 0, 60_000, "How long it stays open."),
@@ -53,7 +53,7 @@ pub struct Breaker {
     trials: u32,
     interval: Duration,
     ratio: f64,
-    /*>>state_since*/ since: Time,
+    state_since: Time,
     pub state: Circuit,
     pub counts: Counts,
 }
@@ -76,8 +76,12 @@ impl Breaker {
 
     pub fn advance(&mut self, now: Time) {
         match self.state {
-            Circuit::Open if now > self.since + self.wait => self.enter(Circuit::HalfOpen, now),
-            Circuit::Closed if !self.interval.is_zero() && now > self.since + self.interval => {
+            Circuit::Open if now > self.state_since + self.wait => {
+                self.enter(Circuit::HalfOpen, now)
+            }
+            Circuit::Closed
+                if !self.interval.is_zero() && now > self.state_since + self.interval =>
+            {
                 self.enter(Circuit::Closed, now)
             }
             _ => {}
@@ -86,11 +90,11 @@ impl Breaker {
 
     fn enter(&mut self, state: Circuit, now: Time) {
         self.state = state;
-        self.since = now;
+        self.state_since = now;
         self.counts = Counts::default();
     }
 
-    /*>>should_open*/ fn trips(&self) -> bool {
+    fn should_open(&self) -> bool {
         let Counts { requests, failures, failures_in_a_row, .. } = self.counts;
         if self.ratio > 0.0 {
             requests > self.failures && f64::from(failures) / f64::from(requests) >= self.ratio
@@ -112,9 +116,9 @@ impl Gate for Breaker {
         self.counts.requests += 1;
     }
 
-    fn on_ended(&mut self, ended: &Ended) {
+    fn on_ended(&mut self, ended: &EndedAttempt) {
         self.advance(ended.now);
-        if ended.sent < self.since || self.state == Circuit::Open {
+        if ended.sent < self.state_since || self.state == Circuit::Open {
             return;
         }
         let counts = &mut self.counts;
@@ -130,29 +134,29 @@ impl Gate for Breaker {
             counts.failures += 1;
             counts.successes_in_a_row = 0;
             counts.failures_in_a_row += 1;
-            if is_trial || self.trips() {
+            if is_trial || self.should_open() {
                 self.enter(Circuit::Open, ended.now);
             }
         }
     }
 
     fn on_withdrawn(&mut self, sent: Time) {
-        self.counts.requests = self.counts.requests.saturating_sub((sent >= self.since).into());
+        self.counts.requests =
+            self.counts.requests.saturating_sub((sent >= self.state_since).into());
     }
 
     fn circuit(&self) -> Option<Circuit> {
         Some(self.state)
     }
 
-    fn level(&self, call: &Call) -> [f64; 2] {
+    fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         match self.state {
             Circuit::Closed if self.ratio > 0.0 => {
                 [self.counts.failures, self.counts.requests].map(f64::from)
             }
             Circuit::Closed => [self.counts.failures_in_a_row, self.failures + 1].map(f64::from),
-            Circuit::Open => {
-                [call.now.since(self.since).min(self.wait), self.wait].map(Duration::as_secs_f64)
-            }
+            Circuit::Open => [call.now.since(self.state_since).min(self.wait), self.wait]
+                .map(Duration::as_secs_f64),
             Circuit::HalfOpen => [self.counts.requests, self.trials].map(f64::from),
         }
     }

@@ -3,16 +3,16 @@
 //! The limit is `percent` of the attempts in flight, rounded down, and `minimum` at least. It has
 //! no memory. Failures that come at once leave little in flight, so it does not slow their retries.
 
-use super::{Call, Gate, Permit, floor};
+use super::{Call, Gate, Permit, floor_with_tolerance};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Param, ScoreUnit, Values};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "envoy_budget",
     name: "Retry budget (Envoy)",
     summary: "Lets retries be a share of the calls in flight: needs no history, and holds slow failures back better than fast ones.",
     source: "Envoy: circuit breakers, retry_budget",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param::real(
             "percent",
@@ -39,7 +39,7 @@ impl Budget {
     }
 
     pub fn retry_limit(&self, in_flight: u32) -> u32 {
-        floor(self.percent * f64::from(in_flight) / 100.0).max(self.minimum)
+        floor_with_tolerance(self.percent * f64::from(in_flight) / 100.0).max(self.minimum)
     }
 }
 
@@ -51,7 +51,7 @@ impl Gate for Budget {
         )
     }
 
-    fn level(&self, call: &Call) -> [f64; 2] {
+    fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         let allowed = self.retry_limit(call.in_flight);
         [allowed.saturating_sub(call.retrying), allowed].map(f64::from)
     }

@@ -5,18 +5,18 @@
 //! `ttl`. Spent retries expire too, so the reserve returns. The original keeps ten slices of time;
 //! here a slice is a thousandth of `ttl`.
 
-use super::{Call, Gate, Permit, floor};
+use super::{Call, Gate, Permit, floor_with_tolerance};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "finagle_budget",
     name: "Retry budget (Finagle)",
     summary: "Allows retries for a share of the recent requests: a few failures are all retried, and an outage adds only that share to the load.",
     source: "Finagle: RetryBudget",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param::real("share", 0.0, 1_000.0, 0.2, "Retries allowed per request."),
         Param::real("reserve", 0.0, 1e6, 10.0, "Retries per second that are always allowed."),
@@ -72,7 +72,7 @@ impl Gate for Budget {
         }
         let balance =
             self.reserve + self.share * self.totals.requests as f64 - self.totals.retries as f64;
-        Permit::refuse_if(call.retry && floor(balance) == 0, Failure::BudgetSpent)
+        Permit::refuse_if(call.retry && floor_with_tolerance(balance) == 0, Failure::BudgetSpent)
     }
 
     fn on_sent(&mut self, call: &Call) {
@@ -88,12 +88,12 @@ impl Gate for Budget {
         }
     }
 
-    fn level(&self, call: &Call) -> [f64; 2] {
+    fn gauge_reading(&self, call: &Call) -> [f64; 2] {
         let expired = self.slices.iter().take_while(|(start, _)| *start + self.ttl <= call.now);
         let Counts { requests, retries } =
             expired.fold(self.totals, |totals, (_, counts)| totals.minus(*counts));
         let earned = self.reserve + self.share * requests as f64;
-        [floor(earned - retries as f64), floor(earned)].map(f64::from)
+        [floor_with_tolerance(earned - retries as f64), floor_with_tolerance(earned)].map(f64::from)
     }
 }
 

@@ -1,19 +1,22 @@
 //! Envoy's gradient controller: the limit on calls in flight follows the ratio of the ideal to the
 //! measured response time.
 //!
-//! After each `window`, g = `min_rtt` × (1 + `buffer_percent` / 100) / sample, kept between 0.5 and 2, and the limit becomes g × limit + √(g × limit). The sample here is the window's mean, where Envoy takes a percentile. `min_rtt` is given, where Envoy measures it from time to time with few calls in flight.
+//! After each `window`, g = `min_rtt` × (1 + `buffer_percent` / 100) / sample, kept between 0.5 and
+//! 2, and the limit becomes g × limit + √(g × limit). The sample here is the window's mean, where
+//! Envoy takes a percentile. `min_rtt` is given, where Envoy measures it from time to time with few
+//! calls in flight.
 
-use super::{Call, Ended, Gate, Permit, floor};
+use super::{Call, EndedAttempt, Gate, Permit, floor_with_tolerance};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Param, ScoreUnit, Values};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "gradient",
     name: "Adaptive concurrency (gradient)",
     summary: "Lowers the concurrency limit as responses get slower than those of an idle server: acts before anything fails.",
     source: "Envoy: adaptive concurrency filter",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param::integer("initial", 1, 1_000_000, 3, "Initial limit."),
         Param::integer("min", 1, 1_000_000, 3, "Minimum limit."),
@@ -39,7 +42,7 @@ pub struct Gradient {
     ideal_micros: f64,
     window: Duration,
     window_start: Time,
-    /*>>response_micros_sum*/ sum: f64,
+    response_micros_sum: f64,
     samples: f64,
 }
 
@@ -61,9 +64,9 @@ impl Gradient {
     }
 
     /// Updates and returns the limit after a window whose response time was `sample` microseconds.
-    /*>>update_limit*/ pub fn adapt(&mut self, sample: f64) -> u32 {
+    pub fn update_limit(&mut self, sample: f64) -> u32 {
         let scaled = (self.ideal_micros / sample.max(1.0)).clamp(0.5, 2.0) * f64::from(self.limit);
-        self.limit = floor(scaled + scaled.sqrt()).max(self.min).min(self.max);
+        self.limit = floor_with_tolerance(scaled + scaled.sqrt()).max(self.min).min(self.max);
         self.limit
     }
 }
@@ -73,13 +76,13 @@ impl Gate for Gradient {
         Permit::refuse_if(call.in_flight >= self.limit, Failure::ConcurrencyLimit)
     }
 
-    fn on_ended(&mut self, ended: &Ended) {
-        self.sum += ended.now.since(ended.sent).0 as f64;
+    fn on_ended(&mut self, ended: &EndedAttempt) {
+        self.response_micros_sum += ended.now.since(ended.sent).0 as f64;
         self.samples += 1.0;
         if ended.now >= self.window_start + self.window {
-            self.adapt(self.sum / self.samples);
+            self.update_limit(self.response_micros_sum / self.samples);
             self.window_start = ended.now;
-            self.sum = 0.0;
+            self.response_micros_sum = 0.0;
             self.samples = 0.0;
         }
     }
@@ -103,7 +106,12 @@ mod tests {
             ..Gradient::default()
         };
         let limits = [50, 100, 150, 200].map(|now| {
-            gradient.on_ended(&Ended { sent: Time::ZERO, now: Time(now), ok: true, in_flight: 1 });
+            gradient.on_ended(&EndedAttempt {
+                sent: Time::ZERO,
+                now: Time(now),
+                ok: true,
+                in_flight: 1,
+            });
             gradient.limit
         });
         assert_eq!(limits, [100, 57, 57, 33]);

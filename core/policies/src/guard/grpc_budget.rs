@@ -3,16 +3,16 @@
 //! The bucket starts full. A failure takes one token, a success adds `ratio`, and retries need more
 //! than half of the bucket. Tokens are counted in thousandths, as proposal A6 asks.
 
-use super::{Call, Ended, Gate, Permit, floor};
+use super::{Call, EndedAttempt, Gate, Permit, floor_with_tolerance};
 use switchyard_base::failure::Failure;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Param, ScoreUnit, Values};
 
 pub(super) const ENTRY: Entry<dyn Gate> = Entry {
     key: "grpc_budget",
     name: "Retry throttling (gRPC)",
     summary: "Stops retrying after a few failures, until many successes have made up for them: an outage adds almost no load.",
     source: "gRPC: proposal A6, client retries",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param::real(
             "tokens",
@@ -37,8 +37,8 @@ pub struct Throttle {
 impl Throttle {
     pub fn new(values: &Values) -> Self {
         let values = values.by_key(ENTRY.params);
-        let max = floor(values.real("tokens") * 1e3);
-        let ratio = floor(values.real("ratio") * 1e3);
+        let max = floor_with_tolerance(values.real("tokens") * 1e3);
+        let ratio = floor_with_tolerance(values.real("ratio") * 1e3);
         Self { tokens: max, max, ratio }
     }
 }
@@ -48,7 +48,7 @@ impl Gate for Throttle {
         Permit::refuse_if(call.retry && 2 * self.tokens <= self.max, Failure::BudgetSpent)
     }
 
-    fn on_ended(&mut self, ended: &Ended) {
+    fn on_ended(&mut self, ended: &EndedAttempt) {
         self.tokens = if ended.ok {
             self.max.min(self.tokens + self.ratio)
         } else {
@@ -56,7 +56,7 @@ impl Gate for Throttle {
         };
     }
 
-    fn level(&self, _call: &Call) -> [f64; 2] {
+    fn gauge_reading(&self, _call: &Call) -> [f64; 2] {
         [self.tokens, self.max].map(|thousandths| f64::from(thousandths) / 1e3)
     }
 }

@@ -8,14 +8,14 @@
 
 use super::{Context, Healer, Remedy, Signal};
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "canary",
     name: "Canary",
     summary: "Tries a new balancer on a share of the tasks and rolls back if they do worse: a bad change harms few tasks, briefly.",
     source: "Beyer et al.: The Site Reliability Workbook, ch. 16",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         Param::integer("percent", 1, 99, 10, "Percentage of tasks that the new balancer places."),
         Param::millis("length", 1, 30_000, "How long the trial lasts."),

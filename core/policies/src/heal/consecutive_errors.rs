@@ -6,24 +6,25 @@
 //! With fewer than ten workers the default limit allows none.
 
 use super::ejection::{
-    BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW,
+    BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, SLOW_THRESHOLD,
+    SWEEP_INTERVAL,
 };
 use super::{Context, Healer, Signal};
 use switchyard_base::clock::Time;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "consecutive_errors",
     name: "Outlier ejection by errors in a row",
     summary: "Ejects a worker after several consecutive errors or slow responses: finds workers that are unhealthy but not dead.",
     source: "Envoy: outlier detection",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
-        INTERVAL,
+        SWEEP_INTERVAL,
         BASE_EJECTION_TIME,
         EJECTION_TIME_MAX,
         EJECTED_PERCENT_MAX,
-        SLOW,
+        SLOW_THRESHOLD,
         Param::integer("errors", 1, 1_000_000, 5, "Errors in a row that eject a worker."),
     ],
     build: |values| {

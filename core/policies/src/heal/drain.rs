@@ -6,14 +6,14 @@
 
 use super::{Context, Healer, Remedy, Signal};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "drain",
     name: "Drain before failure",
     summary: "Empties a worker when its failure is predicted: the crash then takes no work with it.",
     source: "Kubernetes: safely drain a node",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[Param::integer("nodes", 1, 10_000, 1, "Maximum workers drained at once.")],
     build: |values| {
         Box::new(Drain {

@@ -8,7 +8,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::{KeyedValues, Param};
 
-/*>>SWEEP_INTERVAL*/ pub(super) const INTERVAL: Param =
+pub(super) const SWEEP_INTERVAL: Param =
     Param::millis("interval", 1, 10_000, "The time between two sweeps.");
 pub(super) const BASE_EJECTION_TIME: Param = Param::millis(
     "base",
@@ -20,12 +20,13 @@ pub(super) const EJECTION_TIME_MAX: Param =
     Param::millis("cap", 0, 300_000, "Maximum ejection time.");
 pub(super) const EJECTED_PERCENT_MAX: Param =
     Param::real("max_percent", 0.0, 100.0, 10.0, "Maximum percentage of workers ejected at once.");
-/*>>SLOW_THRESHOLD*/ pub(super) const SLOW: Param =
+pub(super) const SLOW_THRESHOLD: Param =
     Param::millis("slow", 0, 60_000, "An answer that takes longer counts as an error.");
 
 #[derive(Clone, Default)]
 pub(super) struct Host {
-    /// Earliest end of the host's ejection, if it is ejected. The host returns at the first sweep from then on.
+    /// Earliest end of the host's ejection, if it is ejected. The host returns at the first sweep
+    /// from then on.
     ejected_until: Option<Time>,
     multiplier: u64,
     pub answers: u32,

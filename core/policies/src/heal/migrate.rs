@@ -6,14 +6,14 @@
 
 use super::{Context, Healer, Remedy, Signal};
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "migrate",
     name: "Migrate tasks",
     summary: "Moves a few tasks at a time off the worker with the longest queue: corrects imbalance caused by a slow worker.",
     source: "Eager, Lazowska, Zahorjan: Adaptive Load Sharing in Homogeneous Distributed Systems (1986)",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param::millis("interval", 1, 1_000, "How often the workers are compared."),
         Param::integer(

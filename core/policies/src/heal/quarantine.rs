@@ -6,14 +6,14 @@
 //! too.
 
 use super::{Context, Healer, Remedy, Signal};
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "quarantine",
     name: "Quarantine",
     summary: "Stops requeueing a task that keeps crashing workers: one request fails instead of the whole cluster.",
     source: "Dean, Ghemawat: MapReduce (2004), section 4.6",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[Param::integer("strikes", 1, 1_000, 2, "Workers lost before a task is quarantined.")],
     build: |values| Box::new(Quarantine(values.by_key(ENTRY.params).count("strikes"))),
 };

@@ -8,14 +8,14 @@ use super::{Context, Healer, Remedy, Signal};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "replace",
     name: "Replace the node",
     summary: "Swaps a worker that stays down for a new one: slower than a restart, and works when the machine itself is at fault.",
     source: "Cluster API: MachineHealthCheck",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         Param::millis("after", 1, 60_000, "Downtime before the replacement joins."),
         Param::integer("machines", 0, 10_000, 3, "Maximum replacements per run."),

@@ -9,14 +9,14 @@ use super::{Context, Healer, Remedy, Signal};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "restart",
     name: "Restart with backoff",
     summary: "Restarts a worker that was declared dead, doubling the wait each time: fixes transient faults and slows crash loops.",
     source: "Kubernetes: CrashLoopBackOff; Erlang/OTP: restart intensity",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         Param::millis("base", 1, 10_000, "The wait before a worker's first restart."),
         Param::millis("cap", 1, 300_000, "Maximum wait."),

@@ -6,26 +6,27 @@
 //! the deviation so much that both stay.
 
 use super::ejection::{
-    BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, INTERVAL, SLOW,
+    BASE_EJECTION_TIME, EJECTED_PERCENT_MAX, EJECTION_TIME_MAX, Ejections, SLOW_THRESHOLD,
+    SWEEP_INTERVAL,
 };
 use super::{Context, Healer, Signal};
 use std::mem::take;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::NodeId;
-use switchyard_base::policy::{Entry, Measure, Param, Values};
+use switchyard_base::policy::{Entry, Param, ScoreUnit, Values};
 
 pub(super) const ENTRY: Entry<dyn Healer> = Entry {
     key: "success_rate",
     name: "Outlier ejection by success rate",
     summary: "Ejects a worker that fails far more often than its peers: finds scattered errors, but needs many responses.",
     source: "Envoy: outlier detection",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[
-        INTERVAL,
+        SWEEP_INTERVAL,
         BASE_EJECTION_TIME,
         EJECTION_TIME_MAX,
         EJECTED_PERCENT_MAX,
-        SLOW,
+        SLOW_THRESHOLD,
         Param::integer(
             "volume",
             0,
@@ -99,7 +100,7 @@ impl Healer for SuccessRate {
                     .map(|host| (take(&mut host.answers), take(&mut host.errors)))
                     .collect();
                 let (_, outliers) = self.outliers(&counts).unwrap_or_default();
-for host in outliers {
+                for host in outliers {
                     self.ejections.eject(cx, NodeId(host as u16));
                 }
             }

@@ -41,8 +41,11 @@ pub fn split_ranges(from: u32, to: u32) -> Option<f64> {
 
 /// Returns the share moved when `slots` slots (at least 1) are spread as evenly as possible with
 /// the fewest moves.
-/*>>fixed_slots*/ pub fn slots(from: u32, to: u32, slots: u32) -> f64 {
+pub fn fixed_slots(from: u32, to: u32, slots: u32) -> f64 {
     let held = |node: u32, nodes: u32| slots / nodes + u32::from(node < slots % nodes);
     let unmoved: u32 = (0..from.min(to)).map(|node| held(node, from).min(held(node, to))).sum();
     f64::from(slots - unmoved) / f64::from(slots)
 }
+
+/// The older name of [`fixed_slots`].
+pub use self::fixed_slots as slots;

@@ -8,14 +8,14 @@
 use super::mapping::run_time;
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::optimize::assignment::assign;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "assignment",
     name: "Optimal assignment",
     summary: "Assigns one task per node with room, minimising total running time: exact, by the Hungarian method.",
     source: "Kuhn 1955; Munkres 1957",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[Param {
         key: "window",
         help: "How many waiting tasks it matches with nodes: more find better pairs and take longer.",
@@ -27,7 +27,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 };
 
 /// Cost of an infeasible pair, which exceeds the total cost of any feasible matching.
-/*>>INFEASIBLE_COST*/ const FORBIDDEN: i64 = 1 << 51;
+const INFEASIBLE_COST: i64 = 1 << 51;
 
 #[derive(Clone, Copy, Debug)]
 struct Assignment {
@@ -50,10 +50,11 @@ impl Placer for Assignment {
         let tasks = &waiting[..waiting.len().min(available.len())];
         let cost = |task: &Request, node: &NodeState| {
             if node.can_take(task) {
-                // A window has fewer than 1,024 tasks, so together they cost less than one infeasible pair.
-(run_time(task, node) as i64).min(FORBIDDEN / 1_024)
+                // A window has fewer than 1,024 tasks, so together they cost less than one
+                // infeasible pair.
+                (run_time(task, node) as i64).min(INFEASIBLE_COST / 1_024)
             } else {
-                FORBIDDEN
+                INFEASIBLE_COST
             }
         };
         let costs: Vec<Vec<i64>> = tasks
@@ -61,11 +62,11 @@ impl Placer for Assignment {
             .map(|task| available.iter().map(|node| cost(task, node)).collect())
             .collect();
         let (columns, _) = assign(&costs);
-        let task = (0..tasks.len()).find(|task| costs[*task][columns[*task]] < FORBIDDEN)?;
+        let task = (0..tasks.len()).find(|task| costs[*task][columns[*task]] < INFEASIBLE_COST)?;
         for (node, cost) in
-            available.iter().zip(&costs[task]).filter(|(_, cost)| **cost < FORBIDDEN)
+            available.iter().zip(&costs[task]).filter(|(_, cost)| **cost < INFEASIBLE_COST)
         {
-            cx.note(node.id, *cost);
+            cx.record_candidate(node.id, *cost);
         }
         Some(Placement { task, node: available[columns[task]].id })
     }

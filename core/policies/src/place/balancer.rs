@@ -6,14 +6,14 @@
 //! places anything itself.
 
 use super::{Context, NodeState, Placement, Placer, Request};
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "balancer",
     name: "The balancer's choice",
     summary: "Leaves placement to the load balancer, which considers one task at a time.",
     source: "Late binding with a balancer, as a batch system's default",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[],
     build: |_| Box::new(Balancer),
 };
@@ -43,12 +43,13 @@ impl Placer for Balancer {
 #[cfg(test)]
 mod tests {
     use crate::place::PlacePolicy;
-    use crate::place::pack::{decide, node, request};
+    use crate::place::test_fixture::{node_with_cpus, request_for_cpus, run_placer};
 
     #[test]
     fn rule_defers_and_places_nothing() {
         assert!(PlacePolicy::new("balancer").unwrap().build().defers());
-        let (placed, _) = decide("balancer", &[request(0, 1)], &[node(0, 4)]);
+        let (placed, _) =
+            run_placer("balancer", &[request_for_cpus(0, 1)], &[node_with_cpus(0, 4)]);
         assert_eq!(placed, []);
     }
 }

@@ -89,7 +89,7 @@ impl Batch {
             self.is_optimal = plan.is_optimal;
             self.pop(waiting, nodes)
         })?;
-        cx.note_search(next.node, self.value, self.bound, self.is_optimal);
+        cx.record_search_result(next.node, self.value, self.bound, self.is_optimal);
         Some(next)
     }
 

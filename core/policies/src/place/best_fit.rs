@@ -7,14 +7,14 @@
 
 use super::size::{PARAMS, TaskOrder, free_share_after};
 use super::{Context, NodeState, Placement, Placer, Request};
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "best_fit",
     name: "Best fit",
     summary: "The node with the least capacity left afterwards: keeps large gaps for large tasks.",
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1; over several resources the sum of shares, Panigrahy et al. 2011",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: PARAMS,
     build: |values| Box::new(BestFit { order: TaskOrder::from_values(values) }),
 };
@@ -40,9 +40,9 @@ impl Placer for BestFit {
             let fitting = nodes.iter().filter(|node| node.can_take(request));
             let scored = fitting
                 .map(|node| (free_share_after(node, request), node.id))
-                .inspect(|(free_share, id)| cx.note(*id, *free_share));
+                .inspect(|(free_share, id)| cx.record_candidate(*id, *free_share));
             let (_, node) = scored.min()?;
-Some(Placement { task, node })
+            Some(Placement { task, node })
         })
     }
 
@@ -53,11 +53,11 @@ Some(Placement { task, node })
 
 #[cfg(test)]
 mod tests {
-    use crate::place::pack::pack;
+    use crate::place::test_fixture::pack_on_three_nodes;
 
     #[test]
     fn takes_the_tightest_gap() {
-        assert_eq!(pack("best_fit", 10, "6 5 5 4"), [1, 2, 2, 1]);
-        assert_eq!(pack("best_fit", 10, "5 7 3"), [1, 2, 2]);
+        assert_eq!(pack_on_three_nodes("best_fit", 10, "6 5 5 4"), [1, 2, 2, 1]);
+        assert_eq!(pack_on_three_nodes("best_fit", 10, "5 7 3"), [1, 2, 2]);
     }
 }

@@ -7,26 +7,27 @@
 //! finish first. The ready task with the highest priority is scheduled next.
 
 use super::Placer;
-use super::plan::GraphPlanner;
+use super::graph_planner::GraphPlanner;
 use switchyard_algorithms::optimize::heft::Dag;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "cpop",
     name: "CPOP",
     summary: "Plans the whole graph and keeps its critical path on the one node that runs that fastest.",
     source: "Topcuoglu, Hariri and Wu 2002, section 4.3",
-    measure: Measure::Time,
+    measure: ScoreUnit::Time,
     params: &[],
     build: |_| Box::new(GraphPlanner::new(Dag::cpop)),
 };
 
 #[cfg(test)]
 mod tests {
-    use crate::place::plan::placed_nodes;
+    use crate::place::graph_planner::placed_nodes;
     use switchyard_base::ids::NodeId;
 
-    /// Tasks 1 and 2 form the critical path, of length 6.25, and stay on the fast node. Task 0 would end there at 6.7 s, so it runs on the slow node and ends at 6.4 s.
+    /// Tasks 1 and 2 form the critical path, of length 6.25, and stay on the fast node. Task 0
+    /// would end there at 6.7 s, so it runs on the slow node and ends at 6.4 s.
     #[test]
     fn the_critical_path_stays_on_the_fast_node() {
         assert_eq!(placed_nodes("cpop"), [0, 1, 1].map(NodeId));

@@ -6,14 +6,14 @@
 
 use super::size::{PARAMS, TaskOrder};
 use super::{Context, NodeState, Placement, Placer, Request};
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "first_fit",
     name: "First fit",
     summary: "The first node that has room: fills nodes one after the other and keeps the last ones free.",
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
-    measure: Measure::Turn,
+    measure: ScoreUnit::Turn,
     params: PARAMS,
     build: |values| Box::new(FirstFit { order: TaskOrder::from_values(values) }),
 };
@@ -36,7 +36,7 @@ impl Placer for FirstFit {
     ) -> Option<Placement> {
         self.order.task_indices(waiting, nodes).into_iter().find_map(|task| {
             let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
-            cx.note(node, i64::from(node.0) + 1);
+            cx.record_candidate(node, i64::from(node.0) + 1);
             Some(Placement { task, node })
         })
     }
@@ -48,16 +48,16 @@ impl Placer for FirstFit {
 
 #[cfg(test)]
 mod tests {
-    use crate::place::pack::pack;
+    use crate::place::test_fixture::pack_on_three_nodes;
 
     #[test]
     fn fills_nodes_one_after_the_other() {
-        assert_eq!(pack("first_fit", 10, "6 5 4 5"), [1, 2, 1, 2]);
+        assert_eq!(pack_on_three_nodes("first_fit", 10, "6 5 4 5"), [1, 2, 1, 2]);
     }
 
     #[test]
     fn decreasing_takes_the_largest_first() {
         let policy = r#"{"first_fit": {"decreasing": true}}"#;
-        assert_eq!(pack(policy, 10, "2 3 7 8"), [1, 2, 2, 1]);
+        assert_eq!(pack_on_three_nodes(policy, 10, "2 3 7 8"), [1, 2, 2, 1]);
     }
 }

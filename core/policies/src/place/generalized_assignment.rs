@@ -14,14 +14,14 @@ use super::assignment_problem::{AssignmentProblem, PARAMS, Solution};
 use super::batch::{BatchPlacer, Plan};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::generalized_assignment::search;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "generalized_assignment",
     name: "Generalised assignment",
     summary: "Assigns several tasks per node within its CPU capacity, minimising total running time: exact, by branch and bound.",
     source: "Fisher, Jaikumar and Van Wassenhove 1986",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: PARAMS,
     build: |values| {
         Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {
@@ -59,18 +59,19 @@ fn plan(problem: &AssignmentProblem) -> Option<Plan> {
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::place::pack::{decide, node, request};
-    use switchyard_base::candidate::Verdict;
+    use crate::place::test_fixture::{node_with_cpus, request_for_cpus, run_placer};
+    use switchyard_base::candidate::CandidateVerdict;
 
     #[test]
     fn two_tasks_share_the_fast_node_and_the_third_takes_the_slow_one() {
-        let fast = NodeState { speed: 2_000, ..node(0, 10) };
-        let waiting = [request(0, 6), request(1, 5), request(2, 5)];
-        let (plan, candidates) = decide("generalized_assignment", &waiting, &[fast, node(1, 6)]);
+        let fast = NodeState { speed: 2_000, ..node_with_cpus(0, 10) };
+        let waiting = [request_for_cpus(0, 6), request_for_cpus(1, 5), request_for_cpus(2, 5)];
+        let (plan, candidates) =
+            run_placer("generalized_assignment", &waiting, &[fast, node_with_cpus(1, 6)]);
         assert_eq!(plan, [(0, 1), (1, 0), (2, 0)]);
         // The first task takes one second, and the others half a second each.
         assert_eq!(candidates[1].score, 2_000_000);
         assert_eq!(candidates[0].score, 2_000_000);
-        assert_eq!(candidates[0].verdict, Verdict::Proved);
+        assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
     }
 }

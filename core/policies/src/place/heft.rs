@@ -7,23 +7,23 @@
 //! plan is made once and kept while the same nodes are up.
 
 use super::Placer;
-use super::plan::GraphPlanner;
+use super::graph_planner::GraphPlanner;
 use switchyard_algorithms::optimize::heft::Dag;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "heft",
     name: "HEFT",
     summary: "Plans the whole graph: tasks by decreasing upward rank, each on the node that finishes it first, filling gaps.",
     source: "Topcuoglu, Hariri and Wu 2002, section 4.2",
-    measure: Measure::Time,
+    measure: ScoreUnit::Time,
     params: &[],
     build: |_| Box::new(GraphPlanner::new(Dag::heft)),
 };
 
 #[cfg(test)]
 mod tests {
-    use crate::place::plan::placed_nodes;
+    use crate::place::graph_planner::placed_nodes;
     use switchyard_base::ids::NodeId;
 
     /// The ranks are 4.8, 6.25 and 0.75. The fast node runs task 1 until 3 s and then task 0 until

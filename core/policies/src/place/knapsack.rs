@@ -9,14 +9,14 @@
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::knapsack::knapsack;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "knapsack",
     name: "Knapsack",
     summary: "Fills each node with the waiting tasks of maximum total weight: exact for CPU, by dynamic programming.",
     source: "Martello and Toth 1990, chapter 2; Pisinger 1997",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[Param {
         key: "window",
         help: "Number of waiting tasks considered: more give a higher total weight, but the first may wait longer.",
@@ -55,7 +55,7 @@ impl Placer for Knapsack {
         let result = knapsack(node.free.cpu.into(), &sizes, &profits, BUDGET);
         let best = result.best?;
         let (&task, _) = fitting.iter().zip(&best.answer).find(|(_, taken)| **taken)?;
-        cx.note_search(node.id, best.value, result.bound, result.proved);
+        cx.record_search_result(node.id, best.value, result.bound, result.proved);
         Some(Placement { task, node: node.id })
     }
 
@@ -67,14 +67,14 @@ impl Placer for Knapsack {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::place::pack::{node, request};
+    use crate::place::test_fixture::{node_with_cpus, request_for_cpus};
     use switchyard_base::clock::{Duration, Time};
     use switchyard_base::ids::NodeId;
     use switchyard_base::rng::Rng;
 
     #[test]
     fn picks_the_set_with_the_largest_total_weight() {
-        let sized = |id, cpu, weight| Request { weight, ..request(id, cpu) };
+        let sized = |id, cpu, weight| Request { weight, ..request_for_cpus(id, cpu) };
         // A small instance of Garey and Johnson's observation that the densest item may be in no
         // optimal solution.
         let waiting = [sized(0, 6, 30), sized(1, 5, 20), sized(2, 5, 20)];
@@ -86,7 +86,7 @@ mod tests {
             kilometres: &|_, _| None,
             why: None,
         };
-        let placement = Knapsack { window: 9 }.place(&mut cx, &waiting, &[node(0, 10)]);
+        let placement = Knapsack { window: 9 }.place(&mut cx, &waiting, &[node_with_cpus(0, 10)]);
         assert_eq!(placement, Some(Placement { task: 1, node: NodeId(0) }));
     }
 }

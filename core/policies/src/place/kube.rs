@@ -15,14 +15,14 @@
 
 use super::{Context, NodeState, Placement, Placer, Request};
 use switchyard_algorithms::kube::{Plugin, Profile, SCORE_MAX, Strategy};
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "kube",
     name: "Kubernetes",
     summary: "Filters the nodes with room, scores how full and how even each would be, and takes the largest weighted sum.",
     source: "kube-scheduler 1.33: NodeResourcesFit and NodeResourcesBalancedAllocation",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: &[
         Param {
             key: "strategy",
@@ -44,7 +44,7 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
         let values = values.by_key(ENTRY.params);
         Box::new(Kube {
             // Option 1 is `most`.
-packs: values.choice("strategy") == 1,
+            prefers_most_allocated: values.choice("strategy") == 1,
             fit_weight: values.integer("fit"),
             balanced_weight: values.integer("balanced"),
         })
@@ -53,7 +53,7 @@ packs: values.choice("strategy") == 1,
 
 #[derive(Clone, Copy, Debug)]
 struct Kube {
-    /*>>prefers_most_allocated*/ packs: bool,
+    prefers_most_allocated: bool,
     fit_weight: i64,
     balanced_weight: i64,
 }
@@ -74,7 +74,9 @@ impl Kube {
             resources().map(|(capacity, allocated)| self.resource_score(capacity, allocated)).sum();
         let has_demand = demand.cpu > 0 || demand.memory > 0;
         let balanced = if has_demand {
-            balance(resources().map(|(capacity, allocated)| allocated as f64 / capacity as f64))
+            balanced_allocation_score(
+                resources().map(|(capacity, allocated)| allocated as f64 / capacity as f64),
+            )
         } else {
             0
         };
@@ -82,13 +84,14 @@ impl Kube {
     }
 
     fn resource_score(self, capacity: i64, allocated: i64) -> i64 {
-        (if self.packs { allocated } else { capacity - allocated }) * SCORE_MAX / capacity
+        (if self.prefers_most_allocated { allocated } else { capacity - allocated }) * SCORE_MAX
+            / capacity
     }
 }
 
 /// Returns the balanced-allocation score. The standard deviation of two fractions is half their
 /// difference, and that of one is zero.
-/*>>balanced_allocation_score*/ fn balance(mut fractions: impl Iterator<Item = f64>) -> i64 {
+fn balanced_allocation_score(mut fractions: impl Iterator<Item = f64>) -> i64 {
     let deviation = match (fractions.next(), fractions.next()) {
         (Some(first), Some(second)) => ((first - second) / 2.0).abs(),
         _ => 0.0,
@@ -107,7 +110,7 @@ impl Placer for Kube {
         let mut best: Option<(i64, &NodeState)> = None;
         for node in nodes.iter().filter(|node| node.can_take(request)) {
             let score = self.score(node, request);
-            cx.note(node.id, score);
+            cx.record_candidate(node.id, score);
             if best.is_none_or(|(best_score, _)| score > best_score) {
                 best = Some((score, node));
             }
@@ -120,7 +123,11 @@ impl Placer for Kube {
             (Plugin::NodeResourcesFit, self.fit_weight),
             (Plugin::NodeResourcesBalancedAllocation, self.balanced_weight),
         ];
-        let strategy = if self.packs { Strategy::MostAllocated } else { Strategy::LeastAllocated };
+        let strategy = if self.prefers_most_allocated {
+            Strategy::MostAllocated
+        } else {
+            Strategy::LeastAllocated
+        };
         Some(Profile { weights, strategy, ..Profile::default() })
     }
 
@@ -132,15 +139,18 @@ impl Placer for Kube {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::place::pack::{node, pack, request};
+    use crate::place::test_fixture::{node_with_cpus, pack_on_three_nodes, request_for_cpus};
     use switchyard_algorithms::kube::{Container, Node, PodTemplate, Quantities, Scheduler};
     use switchyard_base::ids::Resources;
     use switchyard_base::rng::Rng;
 
     #[test]
     fn strategy_selects_spreading_or_packing() {
-        assert_eq!(pack("kube", 10, "6 5 5 4"), [1, 2, 3, 2]);
-        assert_eq!(pack(r#"{"kube": {"strategy": "most"}}"#, 10, "6 5 5 4"), [1, 2, 2, 1]);
+        assert_eq!(pack_on_three_nodes("kube", 10, "6 5 5 4"), [1, 2, 3, 2]);
+        assert_eq!(
+            pack_on_three_nodes(r#"{"kube": {"strategy": "most"}}"#, 10, "6 5 5 4"),
+            [1, 2, 2, 1]
+        );
     }
 
     #[test]
@@ -151,10 +161,11 @@ mod tests {
         assert_eq!(profile.weight(Plugin::NodeResourcesFit), 0);
         let resources = |cpu, memory| Resources { cpu, memory, disk: 0 };
         let capacity = resources(10_000, 10_000);
-        let lopsided = NodeState { capacity, free: resources(10_000, 4_000), ..node(0, 10) };
-        let even = NodeState { capacity, free: resources(3_000, 3_000), ..node(1, 10) };
-        let kube = Kube { packs: false, fit_weight: 0, balanced_weight: 1 };
-        let task = Request { demand: resources(1_000, 1_000), ..request(0, 1) };
+        let lopsided =
+            NodeState { capacity, free: resources(10_000, 4_000), ..node_with_cpus(0, 10) };
+        let even = NodeState { capacity, free: resources(3_000, 3_000), ..node_with_cpus(1, 10) };
+        let kube = Kube { prefers_most_allocated: false, fit_weight: 0, balanced_weight: 1 };
+        let task = Request { demand: resources(1_000, 1_000), ..request_for_cpus(0, 1) };
         // The allocated fractions would be 0.1 and 0.7 on the first node, and 0.8 and 0.8 on the
         // second.
         assert_eq!(kube.score(&lopsided, &task), 70);
@@ -181,7 +192,7 @@ mod tests {
         let mut draw = |max: u32| rng.below(u64::from(max) + 1) as u32;
         for round in 0..300 {
             let kube = Kube {
-                packs: draw(1) == 1,
+                prefers_most_allocated: draw(1) == 1,
                 fit_weight: i64::from(draw(3)),
                 balanced_weight: i64::from(draw(3)),
             };
@@ -199,24 +210,24 @@ mod tests {
                         disk: draw(capacity.disk),
                     };
                     let mut free = capacity;
-                    free.take(&held);
+                    free.reserve(&held);
                     let name = format!("n{id}");
                     let kube_node =
                         Node { name, allocatable: quantities(&capacity), ..Node::default() };
                     let node_index = scheduler.add_node(kube_node).unwrap();
-                    let held = scheduler.template(pod(&held)).unwrap();
+                    let held = scheduler.add_template(pod(&held)).unwrap();
                     scheduler.bind(held, node_index, 0).unwrap();
-                    NodeState { capacity, free, ..node(id, 0) }
+                    NodeState { capacity, free, ..node_with_cpus(id, 0) }
                 })
                 .collect();
             let demand = Resources { cpu: draw(800), memory: draw(2) * 300, disk: draw(1) * 10 };
-            let task = Request { demand, ..request(0, 0) };
+            let task = Request { demand, ..request_for_cpus(0, 0) };
             let best = nodes
                 .iter()
                 .filter(|node| node.can_take(&task))
                 .map(|node| kube.score(node, &task))
                 .max();
-            let template = scheduler.template(pod(&demand)).unwrap();
+            let template = scheduler.add_template(pod(&demand)).unwrap();
             let decision = scheduler.schedule(template);
             assert_eq!(
                 decision.node.map(|_| decision.score),

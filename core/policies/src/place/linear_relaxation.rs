@@ -17,14 +17,14 @@ use super::batch::{BatchPlacer, Plan};
 use switchyard_algorithms::optimize::Budget;
 use switchyard_algorithms::optimize::transport::transport;
 use switchyard_base::order::Sort as _;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "linear_relaxation",
     name: "Linear relaxation",
     summary: "Minimises total running time by a linear program with divisible tasks, then rounds: fast, and gives a bound.",
     source: "Shmoys and Tardos 1993, section 2",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: PARAMS,
     build: |values| {
         Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {
@@ -80,34 +80,42 @@ fn plan(problem: &AssignmentProblem) -> Option<Plan> {
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::place::pack::{decide, node, request};
-    use switchyard_base::candidate::Verdict;
+    use crate::place::test_fixture::{node_with_cpus, request_for_cpus, run_placer};
+    use switchyard_base::candidate::CandidateVerdict;
 
     #[test]
     fn split_tasks_are_rounded_and_the_bound_shows_the_gap() {
-        let fast = NodeState { speed: 2_000, ..node(0, 10) };
-        let waiting = [request(0, 6), request(1, 5), request(2, 5)];
-        let (plan, candidates) = decide("linear_relaxation", &waiting, &[fast.clone(), node(1, 6)]);
+        let fast = NodeState { speed: 2_000, ..node_with_cpus(0, 10) };
+        let waiting = [request_for_cpus(0, 6), request_for_cpus(1, 5), request_for_cpus(2, 5)];
+        let (plan, candidates) =
+            run_placer("linear_relaxation", &waiting, &[fast.clone(), node_with_cpus(1, 6)]);
         // The small tasks save the most time per CPU on the fast node.
         assert_eq!(plan, [(0, 1), (1, 0), (2, 0)]);
         assert_eq!(candidates[1].score, 2_000_000);
         assert_eq!(candidates[0].score, 2_000_000);
-        assert_eq!(candidates[0].verdict, Verdict::Proved);
+        assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
         // The bound runs all of the second task and 5/6 of the first, whose last sixth waits: 0.5 +
         // 5/6 * 0.5 + 1/6 * 1 s.
-        let (plan, candidates) =
-            decide("linear_relaxation", &[request(0, 6), request(1, 5)], &[fast]);
+        let (plan, candidates) = run_placer(
+            "linear_relaxation",
+            &[request_for_cpus(0, 6), request_for_cpus(1, 5)],
+            &[fast],
+        );
         assert_eq!(plan.len(), 1);
         assert_eq!(candidates[0].score, 1_083_334);
-        assert_eq!(candidates[0].verdict, Verdict::Unproved);
+        assert_eq!(candidates[0].verdict, CandidateVerdict::Unproved);
         assert_eq!(candidates[1].score, 1_500_000);
     }
 
     #[test]
     fn tasks_that_are_nowhere_split_are_proved_best() {
-        let waiting = [request(0, 4), request(1, 0), request(2, 3)];
-        let (plan, candidates) = decide("linear_relaxation", &waiting, &[node(0, 4), node(1, 4)]);
+        let waiting = [request_for_cpus(0, 4), request_for_cpus(1, 0), request_for_cpus(2, 3)];
+        let (plan, candidates) = run_placer(
+            "linear_relaxation",
+            &waiting,
+            &[node_with_cpus(0, 4), node_with_cpus(1, 4)],
+        );
         assert_eq!(plan.len(), 3);
-        assert_eq!(candidates[0].verdict, Verdict::Proved);
+        assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
     }
 }

@@ -3,7 +3,7 @@
 //! decision computes a new mapping.
 
 use super::{Context, NodeState, Placement, Placer, Request};
-use switchyard_algorithms::optimize::list::{Rule, map};
+use switchyard_algorithms::optimize::list::{Rule, map_tasks};
 use switchyard_base::policy::{Param, ParamKind, Values};
 
 /// The time of a task on a machine that can never run it, in microseconds: above 30 years.
@@ -65,7 +65,7 @@ fn next_placement(
         .map(|task| machines.iter().map(|node| run_time(task, node)).collect())
         .collect();
     let ready: Vec<u64> = machines.iter().map(|node| ready_time(node)).collect();
-    let mapping = map(rule, &time, &ready);
+    let mapping = map_tasks(rule, &time, &ready);
     let start = |task: usize| mapping.finish[task] - time[task][mapping.machine[task]];
     // Find the first task mapped to each machine; its later tasks have to wait.
     let mut first: Vec<Option<usize>> = vec![None; machines.len()];
@@ -85,7 +85,10 @@ fn next_placement(
     for (index, machine) in
         machines.iter().enumerate().filter(|(index, _)| time[task][*index] < NEVER)
     {
-        cx.note(machine.id, (ready[index] + time[task][index]).min(i64::MAX as u64) as i64);
+        cx.record_candidate(
+            machine.id,
+            (ready[index] + time[task][index]).min(i64::MAX as u64) as i64,
+        );
     }
     Some(Placement { task, node })
 }
@@ -113,16 +116,18 @@ pub(super) fn placed_nodes(
     speeds: &[u32],
 ) -> Vec<switchyard_base::ids::NodeId> {
     use crate::place::PlacePolicy;
-    use crate::place::pack::{node, request};
+    use crate::place::test_fixture::{node_with_cpus, request_for_cpus};
     use switchyard_base::clock::{Duration, Time};
     use switchyard_base::ids::NodeId;
     let mut placer = PlacePolicy::new(policy).unwrap().build();
-    let node =
-        |(id, speed): (usize, &u32)| NodeState { speed: speed * 1_000, ..node(id as u16, 1) };
+    let node = |(id, speed): (usize, &u32)| NodeState {
+        speed: speed * 1_000,
+        ..node_with_cpus(id as u16, 1)
+    };
     let mut nodes: Vec<NodeState> = speeds.iter().enumerate().map(node).collect();
     let task = |(id, work): (usize, &u64)| Request {
         work: Duration::from_secs(*work),
-        ..request(id as u32, 1)
+        ..request_for_cpus(id as u32, 1)
     };
     let mut waiting: Vec<Request> = works.iter().enumerate().map(task).collect();
     let mut assigned = vec![NodeId(0); works.len()];
@@ -141,7 +146,7 @@ pub(super) fn placed_nodes(
             Some(placement) => {
                 let request = waiting.remove(placement.task);
                 let node = &mut nodes[placement.node.index()];
-                node.free.take(&request.demand);
+                node.free.reserve(&request.demand);
                 node.backlog += request.work;
                 running.push((now + node.time_for(request.work), request, placement.node));
                 assigned[request.task.index()] = placement.node;
@@ -150,7 +155,7 @@ pub(super) fn placed_nodes(
                 running.sort_by_key(|(end, request, _)| (*end, request.task));
                 let (end, request, node) = running.remove(0);
                 let node = &mut nodes[node.index()];
-                node.free.give(&request.demand);
+                node.free.release(&request.demand);
                 node.backlog = node.backlog.saturating_sub(request.work);
                 now = end;
             }

@@ -9,14 +9,14 @@
 use super::Placer;
 use super::mapping::{Mapper, PARAMS};
 use switchyard_algorithms::optimize::list::Rule;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "max_min",
     name: "Max-min",
     summary: "Repeatedly assigns the task whose earliest completion time is latest to its best node: long tasks overlap with short ones.",
     source: "Maheswaran et al. 1999, section 4.2",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: PARAMS,
     build: |values| Box::new(Mapper::new(Rule::MaxMin, values)),
 };

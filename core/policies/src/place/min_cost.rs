@@ -10,14 +10,14 @@
 use super::Placer;
 use super::batch::BatchPlacer;
 use super::node_selection::{PARAMS, cheapest_plan};
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "min_cost",
     name: "Least cost",
     summary: "Packs all waiting tasks onto the idle nodes of minimum total price: exact in every resource, by branch and bound.",
     source: "Friesen and Langston 1986",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: PARAMS,
     build: |values| {
         Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {
@@ -29,20 +29,25 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 #[cfg(test)]
 mod tests {
     use crate::balance::NodeState;
-    use crate::place::pack::{decide, node, request};
-    use switchyard_base::candidate::Verdict;
+    use crate::place::test_fixture::{node_with_cpus, request_for_cpus, run_placer};
+    use switchyard_base::candidate::CandidateVerdict;
 
     #[test]
     fn two_cheap_nodes_beat_one_expensive_node() {
-        let expensive = NodeState { price: 25_000, ..node(0, 16) };
-        let nodes = [expensive, node(1, 8), node(2, 8), node(3, 8)];
-        let waiting = [request(0, 5), request(1, 4), request(2, 3), request(3, 4)];
-        let (plan, candidates) = decide("min_cost", &waiting, &nodes);
+        let expensive = NodeState { price: 25_000, ..node_with_cpus(0, 16) };
+        let nodes = [expensive, node_with_cpus(1, 8), node_with_cpus(2, 8), node_with_cpus(3, 8)];
+        let waiting = [
+            request_for_cpus(0, 5),
+            request_for_cpus(1, 4),
+            request_for_cpus(2, 3),
+            request_for_cpus(3, 4),
+        ];
+        let (plan, candidates) = run_placer("min_cost", &waiting, &nodes);
         assert!(plan.iter().all(|(_, node)| *node != 0), "{plan:?}");
         assert_eq!(candidates[1].score, 16_000);
         assert_eq!(candidates[0].score, 16_000);
-        assert_eq!(candidates[0].verdict, Verdict::Proved);
-        let (plan, _) = decide("vector_packing", &waiting, &nodes);
+        assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
+        let (plan, _) = run_placer("vector_packing", &waiting, &nodes);
         assert!(plan.iter().all(|(_, node)| *node == 0), "{plan:?}");
     }
 }

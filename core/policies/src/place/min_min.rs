@@ -8,14 +8,14 @@
 use super::Placer;
 use super::mapping::{Mapper, PARAMS};
 use switchyard_algorithms::optimize::list::Rule;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "min_min",
     name: "Min-min",
     summary: "Repeatedly assigns the task with the earliest completion time to its best node: short tasks go first, the longest last.",
     source: "Maheswaran et al. 1999, section 4.1",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: PARAMS,
     build: |values| Box::new(Mapper::new(Rule::MinMin, values)),
 };

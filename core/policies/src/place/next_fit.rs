@@ -7,14 +7,14 @@
 
 use super::size::{PARAMS, TaskOrder};
 use super::{Context, NodeState, Placement, Placer, Request};
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "next_fit",
     name: "Next fit",
     summary: "Stays with a node until something does not fit, then goes on to the next: remembers one place, wastes room.",
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
-    measure: Measure::Turn,
+    measure: ScoreUnit::Turn,
     params: PARAMS,
     build: |values| Box::new(NextFit { order: TaskOrder::from_values(values), last_index: 0 }),
 };
@@ -43,7 +43,7 @@ impl Placer for NextFit {
             let (step, index) =
                 rotation.into_iter().find(|(_, index)| nodes[*index].can_take(&waiting[task]))?;
             self.last_index = index;
-            cx.note(nodes[index].id, step as i64);
+            cx.record_candidate(nodes[index].id, step as i64);
             Some(Placement { task, node: nodes[index].id })
         })
     }
@@ -55,10 +55,10 @@ impl Placer for NextFit {
 
 #[cfg(test)]
 mod tests {
-    use crate::place::pack::pack;
+    use crate::place::test_fixture::pack_on_three_nodes;
 
     #[test]
     fn never_looks_back_while_there_is_a_next_node() {
-        assert_eq!(pack("next_fit", 10, "6 5 4 5"), [1, 2, 2, 3]);
+        assert_eq!(pack_on_three_nodes("next_fit", 10, "6 5 4 5"), [1, 2, 2, 3]);
     }
 }

@@ -61,7 +61,10 @@ impl TaskOrder {
         if self.decreasing { self.window } else { 1 }
     }
 
-    /// Returns the indices of the waiting tasks to try, in order. With `decreasing`, they are sorted by decreasing dominant share, relative to the largest capacity of each resource on any node. Otherwise only the head of the queue is tried, so a task that does not fit blocks those behind it.
+    /// Returns the indices of the waiting tasks to try, in order. With `decreasing`, they are
+    /// sorted by decreasing dominant share, relative to the largest capacity of each resource on
+    /// any node. Otherwise only the head of the queue is tried, so a task that does not fit blocks
+    /// those behind it.
     pub fn task_indices(self, waiting: &[Request], nodes: &[NodeState]) -> Vec<usize> {
         let mut indices: Vec<usize> = (0..waiting.len().min(self.window())).collect();
         if self.decreasing {
@@ -85,6 +88,6 @@ impl TaskOrder {
 /// resources.
 pub(super) fn free_share_after(node: &NodeState, request: &Request) -> i64 {
     let mut free = node.free;
-    free.take(&request.demand);
+    free.reserve(&request.demand);
     share_sum(&free, &node.capacity)
 }

@@ -8,14 +8,14 @@
 use super::Placer;
 use super::mapping::{Mapper, PARAMS};
 use switchyard_algorithms::optimize::list::Rule;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "sufferage",
     name: "Sufferage",
     summary: "Gives a node to the task that would lose most on its second-best node.",
     source: "Maheswaran et al. 1999, section 4.3",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: PARAMS,
     build: |values| Box::new(Mapper::new(Rule::Sufferage, values)),
 };

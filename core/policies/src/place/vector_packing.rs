@@ -11,14 +11,14 @@
 use super::Placer;
 use super::batch::BatchPlacer;
 use super::node_selection::{PARAMS, cheapest_plan};
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "vector_packing",
     name: "Vector packing",
     summary: "Packs all waiting tasks onto the fewest idle nodes: exact in every resource, by branch and bound.",
     source: "Panigrahy et al. 2011; Korf 2003",
-    measure: Measure::Count,
+    measure: ScoreUnit::Count,
     params: PARAMS,
     build: |values| {
         Box::new(BatchPlacer::new(values.by_key(ENTRY.params), |waiting, nodes| {
@@ -29,12 +29,14 @@ pub(super) const ENTRY: Entry<dyn Placer> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::place::pack::{decide, node, pack, request};
-    use switchyard_base::candidate::Verdict;
+    use crate::place::test_fixture::{
+        node_with_cpus, pack_on_three_nodes, request_for_cpus, run_placer,
+    };
+    use switchyard_base::candidate::CandidateVerdict;
 
     #[test]
     fn exact_packing_needs_two_nodes_where_heuristics_need_three() {
-        let nodes = |policy: &str| pack(policy, 10, "3 2 2 4 4 5").into_iter().max();
+        let nodes = |policy: &str| pack_on_three_nodes(policy, 10, "3 2 2 4 4 5").into_iter().max();
         let decreasing = r#"{"best_fit": {"decreasing": true}}"#;
         assert_eq!(nodes("first_fit"), Some(3));
         assert_eq!(nodes("best_fit"), Some(3));
@@ -44,22 +46,22 @@ mod tests {
 
     #[test]
     fn busy_nodes_are_used_first_and_the_plan_is_proved_optimal() {
-        let mut busy = node(1, 10);
+        let mut busy = node_with_cpus(1, 10);
         busy.active = 1;
         busy.free.cpu = 7_000;
-        let nodes = [node(0, 10), busy, node(2, 10)];
-        let waiting = [request(0, 4), request(1, 9), request(2, 3)];
-        let (plan, candidates) = decide("vector_packing", &waiting, &nodes);
+        let nodes = [node_with_cpus(0, 10), busy, node_with_cpus(2, 10)];
+        let waiting = [request_for_cpus(0, 4), request_for_cpus(1, 9), request_for_cpus(2, 3)];
+        let (plan, candidates) = run_placer("vector_packing", &waiting, &nodes);
         assert_eq!(plan.iter().map(|(_, node)| *node).filter(|node| *node == 1).count(), 2);
         assert_eq!(candidates[1].score, 1);
         assert_eq!(candidates[0].score, 1);
-        assert_eq!(candidates[0].verdict, Verdict::Proved);
+        assert_eq!(candidates[0].verdict, CandidateVerdict::Proved);
     }
 
     #[test]
     fn earliest_tasks_are_placed_when_not_all_fit() {
-        let waiting = [request(0, 6), request(1, 6), request(2, 4)];
-        let (plan, _) = decide("vector_packing", &waiting, &[node(0, 10)]);
+        let waiting = [request_for_cpus(0, 6), request_for_cpus(1, 6), request_for_cpus(2, 4)];
+        let (plan, _) = run_placer("vector_packing", &waiting, &[node_with_cpus(0, 10)]);
         assert_eq!(plan, [(0, 0), (2, 0)]);
     }
 }

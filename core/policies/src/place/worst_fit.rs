@@ -7,14 +7,14 @@
 use super::size::{PARAMS, TaskOrder, free_share_after};
 use super::{Context, NodeState, Placement, Placer, Request};
 use std::cmp::Reverse;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Placer> = Entry {
     key: "worst_fit",
     name: "Worst fit",
     summary: "The node with the most capacity left afterwards: spreads tasks, and leaves no gap for a large one.",
     source: "Johnson 1974; Garey and Johnson 1979, section 6.1",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: PARAMS,
     build: |values| Box::new(WorstFit { order: TaskOrder::from_values(values) }),
 };
@@ -40,9 +40,9 @@ impl Placer for WorstFit {
             let fitting = nodes.iter().filter(|node| node.can_take(request));
             let scored = fitting
                 .map(|node| (free_share_after(node, request), node.id))
-                .inspect(|(free_share, id)| cx.note(*id, *free_share));
+                .inspect(|(free_share, id)| cx.record_candidate(*id, *free_share));
             let (_, node) = scored.max_by_key(|(free_share, id)| (*free_share, Reverse(*id)))?;
-Some(Placement { task, node })
+            Some(Placement { task, node })
         })
     }
 
@@ -53,10 +53,10 @@ Some(Placement { task, node })
 
 #[cfg(test)]
 mod tests {
-    use crate::place::pack::pack;
+    use crate::place::test_fixture::pack_on_three_nodes;
 
     #[test]
     fn tasks_are_spread_over_the_nodes() {
-        assert_eq!(pack("worst_fit", 10, "6 5 4 2"), [1, 2, 3, 3]);
+        assert_eq!(pack_on_three_nodes("worst_fit", 10, "6 5 4 2"), [1, 2, 3, 3]);
     }
 }

@@ -6,16 +6,16 @@
 //! gains from doubling the estimates, which is what `factor` is for. A task without an estimate
 //! uses its true work. Estimates are not corrected from an owner's history.
 
-use super::{Features, Predictor, to_duration};
+use super::{Predictor, TaskFeatures, to_duration};
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "estimate",
     name: "Owner's estimate",
     summary: "Predicts the owner's estimate, which is often too long and so leaves gaps in the schedule.",
     source: "Mu'alem, Feitelson: Utilization, Predictability, Workloads, and User Runtime Estimates in Scheduling the IBM SP2 with Backfilling (2001)",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[Param {
         key: "factor",
         help: "Multiplier of the owner's estimate: above 1 leaves more room for backfilling.",
@@ -30,7 +30,7 @@ struct Estimate {
 }
 
 impl Predictor for Estimate {
-    fn predict(&self, task: &Features) -> Option<Duration> {
+    fn predict(&self, task: &TaskFeatures) -> Option<Duration> {
         task.estimate.map(|estimate| to_duration(estimate.0 as f64 * self.factor))
     }
 
@@ -41,17 +41,17 @@ impl Predictor for Estimate {
 
 #[cfg(test)]
 mod tests {
-    use crate::predict::tests::{build_predictor, features};
-    use crate::predict::{Features, PredictPolicy};
+    use crate::predict::tests::{build_predictor, features_of_class};
+    use crate::predict::{PredictPolicy, TaskFeatures};
     use switchyard_base::clock::Duration;
     use switchyard_base::policy::Value;
 
     #[test]
     fn prediction_is_the_estimate_times_the_factor() {
-        let task = Features { estimate: Some(Duration(300)), ..features(0) };
+        let task = TaskFeatures { estimate: Some(Duration(300)), ..features_of_class(0) };
         let half = PredictPolicy::new("estimate").unwrap().with("factor", Value::Real(0.5));
         assert_eq!(build_predictor("estimate").predict(&task), Some(Duration(300)));
         assert_eq!(half.build().predict(&task), Some(Duration(150)));
-        assert_eq!(build_predictor("estimate").predict(&features(0)), None);
+        assert_eq!(build_predictor("estimate").predict(&features_of_class(0)), None);
     }
 }

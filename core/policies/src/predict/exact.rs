@@ -4,16 +4,16 @@
 //! and Gagne, *Operating System Concepts*, chapter 5, where the bursts are given. Nothing is
 //! predicted. It is the baseline for the other predictors.
 
-use super::{Features, Predictor};
+use super::{Predictor, TaskFeatures};
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "exact",
     name: "Exact",
     summary: "Knows how much work each task is, as textbooks assume: the best that any prediction can do.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[],
     build: |_| Box::new(Exact),
 };
@@ -22,7 +22,7 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
 struct Exact;
 
 impl Predictor for Exact {
-    fn predict(&self, _task: &Features) -> Option<Duration> {
+    fn predict(&self, _task: &TaskFeatures) -> Option<Duration> {
         None
     }
 
@@ -33,16 +33,17 @@ impl Predictor for Exact {
 
 #[cfg(test)]
 mod tests {
-    use crate::predict::Features;
-    use crate::predict::tests::{build_predictor, features};
+    use crate::predict::TaskFeatures;
+    use crate::predict::tests::{build_predictor, features_of_class};
     use switchyard_base::clock::Duration;
 
     #[test]
     fn prediction_is_always_the_true_work() {
         let mut predictor = build_predictor("exact");
-        predictor.learn(&features(0), Duration(7));
+        predictor.learn(&features_of_class(0), Duration(7));
         assert_eq!(
-            predictor.predict(&Features { estimate: Some(Duration(9)), ..features(0) }),
+            predictor
+                .predict(&TaskFeatures { estimate: Some(Duration(9)), ..features_of_class(0) }),
             None
         );
     }

@@ -6,17 +6,17 @@
 //! start. α = 0 keeps τ₀ for ever, α = 1 repeats the last length. There is one τ for each class (or
 //! tenant, or one for all). A task's other attributes are not used.
 
-use super::per_scope::{PER, PerScope};
-use super::{Features, Predictor, to_duration};
-use switchyard_base::clock::{Duration, LONGEST};
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use super::per_scope::{HISTORY_SCOPE, PerScope};
+use super::{Predictor, TaskFeatures, to_duration};
+use switchyard_base::clock::{Duration, LONGEST_MICROS};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "exponential_average",
     name: "Exponential average",
     summary: "Predicts an average of recent tasks of the class, the newest weighted most: follows slow changes, but ignores the task itself.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         Param {
             key: "alpha",
@@ -28,11 +28,11 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
             help: "Prediction for the first task.",
             kind: ParamKind::Duration {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::from_secs(10),
             },
         },
-        PER,
+        HISTORY_SCOPE,
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
@@ -60,17 +60,17 @@ pub fn next_average(alpha: f64, previous: f64, observed: f64) -> f64 {
 }
 
 impl ExponentialAverage {
-    fn average(&self, task: &Features) -> f64 {
+    fn average(&self, task: &TaskFeatures) -> f64 {
         self.averages.get(task).copied().flatten().unwrap_or(self.initial.0 as f64)
     }
 }
 
 impl Predictor for ExponentialAverage {
-    fn predict(&self, task: &Features) -> Option<Duration> {
+    fn predict(&self, task: &TaskFeatures) -> Option<Duration> {
         Some(to_duration(self.average(task)))
     }
 
-    fn learn(&mut self, task: &Features, work: Duration) {
+    fn learn(&mut self, task: &TaskFeatures, work: Duration) {
         *self.averages.get_mut(task) =
             Some(next_average(self.alpha, self.average(task), work.0 as f64));
     }
@@ -82,20 +82,20 @@ impl Predictor for ExponentialAverage {
 
 #[cfg(test)]
 mod tests {
-    use crate::predict::tests::{build_predictor, features};
+    use crate::predict::tests::{build_predictor, features_of_class};
     use switchyard_base::clock::Duration;
 
     #[test]
     fn predictions_match_the_textbook_example() {
         let mut predictor = build_predictor(r#"{"exponential_average": {"initial": "10us"}}"#);
-        let mut predictions = vec![predictor.predict(&features(0)).unwrap().0];
+        let mut predictions = vec![predictor.predict(&features_of_class(0)).unwrap().0];
         for work in [6, 4, 6, 4, 13, 13, 13] {
-            predictor.learn(&features(0), Duration(work));
-            predictions.push(predictor.predict(&features(0)).unwrap().0);
+            predictor.learn(&features_of_class(0), Duration(work));
+            predictions.push(predictor.predict(&features_of_class(0)).unwrap().0);
         }
         assert_eq!(predictions, [10, 8, 6, 6, 5, 9, 11, 12]);
         assert_eq!(
-            predictor.predict(&features(3)),
+            predictor.predict(&features_of_class(3)),
             Some(Duration(10)),
             "another class has a past of its own"
         );
@@ -107,8 +107,10 @@ mod tests {
             let mut predictor = build_predictor(&format!(
                 r#"{{"exponential_average": {{"initial": "5us", "alpha": {alpha}}}}}"#
             ));
-            [7, 9, 2].into_iter().for_each(|work| predictor.learn(&features(0), Duration(work)));
-            assert_eq!(predictor.predict(&features(0)), Some(Duration(expected)));
+            [7, 9, 2]
+                .into_iter()
+                .for_each(|work| predictor.learn(&features_of_class(0), Duration(work)));
+            assert_eq!(predictor.predict(&features_of_class(0)), Some(Duration(expected)));
         }
     }
 
@@ -116,7 +118,7 @@ mod tests {
     fn scope_all_shares_one_history() {
         let mut predictor =
             build_predictor(r#"{"exponential_average": {"alpha": 1, "per": "all"}}"#);
-        predictor.learn(&features(0), Duration(7));
-        assert_eq!(predictor.predict(&features(3)), Some(Duration(7)));
+        predictor.learn(&features_of_class(0), Duration(7));
+        assert_eq!(predictor.predict(&features_of_class(3)), Some(Duration(7)));
     }
 }

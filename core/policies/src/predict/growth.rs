@@ -1,12 +1,12 @@
 //! Tests of how the cost of a prediction grows; see [`switchyard_support::growth`]. A predictor
 //! stores nothing about waiting tasks, so the sizes here count the tasks that it has learnt from.
 
-use super::tests::{build_predictor, features};
-use super::{Features, Predict};
+use super::tests::{build_predictor, features_of_class};
+use super::{Predict, TaskFeatures};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
-use switchyard_support::growth::{Row, assert_cost_scales, counted, sizes};
+use switchyard_support::growth::{MeasuredPolicy, assert_cost_scales, counted, queue_lengths};
 
 const STEPS: u64 = 50;
 
@@ -18,9 +18,9 @@ fn decides() {
         let mut predictor = build_predictor(entry.key);
         let mut rng = Rng::stream(1, "growth");
         let mut learnt = 0;
-        let task = Features { estimate: Some(Duration::SECOND), ..features(0) };
+        let task = TaskFeatures { estimate: Some(Duration::SECOND), ..features_of_class(0) };
         let mut work = || Duration(1 + rng.below(2_000_000));
-        for &size in sizes() {
+        for &size in queue_lengths() {
             (learnt..size).for_each(|_| predictor.learn(&task, work()));
             learnt = size;
             counted(STEPS, &mut || {
@@ -37,7 +37,7 @@ fn decides() {
 fn no_cost_bends_upwards() {
     let rows: Vec<_> = Predict::TABLE
         .iter()
-        .map(|entry| Row { policy: entry.key.to_owned(), window: 1 })
+        .map(|entry| MeasuredPolicy { policy: entry.key.to_owned(), window: 1 })
         .collect();
     assert_cost_scales("predict", &rows, STEPS);
 }

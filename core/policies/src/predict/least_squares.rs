@@ -12,17 +12,17 @@
 //! first task, and predictions are clamped between half the shortest and twice the longest task
 //! seen. Times are in seconds.
 
-use super::per_scope::{PER, PerScope};
-use super::{Features, Predictor, to_duration};
-use switchyard_base::clock::{Duration, LONGEST};
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use super::per_scope::{HISTORY_SCOPE, PerScope};
+use super::{Predictor, TaskFeatures, to_duration};
+use switchyard_base::clock::{Duration, LONGEST_MICROS};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "least_squares",
     name: "Recursive least squares",
     summary: "Fits the work of tasks to their resource needs and estimates: corrects owners who always overestimate.",
     source: "Haykin: Adaptive Filter Theory, ch. 10",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         Param {
             key: "forgetting",
@@ -34,11 +34,11 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
             help: "Prediction for the first task.",
             kind: ParamKind::Duration {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::from_secs(10),
             },
         },
-        PER,
+        HISTORY_SCOPE,
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
@@ -119,7 +119,7 @@ impl<const N: usize> LinearModel<N> {
     }
 
     /// Returns the coefficients θ, by back substitution.
-    /*>>coefficients*/ pub fn theta(&self) -> [f64; N] {
+    pub fn coefficients(&self) -> [f64; N] {
         let mut theta = [0.0; N];
         for row in (0..N).rev() {
             let solved_terms: f64 =
@@ -132,7 +132,7 @@ impl<const N: usize> LinearModel<N> {
     }
 }
 
-fn feature_vector(task: &Features) -> [f64; FEATURE_COUNT] {
+fn feature_vector(task: &TaskFeatures) -> [f64; FEATURE_COUNT] {
     let amount = |thousandths: u32| f64::from(thousandths) / 1_000.0;
     let estimate = task.estimate.map_or(0.0, |estimate| estimate.0 as f64 / 1e6);
     let has_estimate = f64::from(u8::from(task.estimate.is_some()));
@@ -149,11 +149,11 @@ fn feature_vector(task: &Features) -> [f64; FEATURE_COUNT] {
 }
 
 impl Predictor for LeastSquares {
-    fn predict(&self, task: &Features) -> Option<Duration> {
+    fn predict(&self, task: &TaskFeatures) -> Option<Duration> {
         let Some(Some(history)) = self.observations.get(task) else { return Some(self.initial) };
         let seconds: f64 = history
             .model
-            .theta()
+            .coefficients()
             .iter()
             .zip(feature_vector(task))
             .map(|(theta, x)| theta * x)
@@ -161,7 +161,7 @@ impl Predictor for LeastSquares {
         Some(to_duration(seconds.clamp(history.shortest / 2.0, history.longest * 2.0) * 1e6))
     }
 
-    fn learn(&mut self, task: &Features, work: Duration) {
+    fn learn(&mut self, task: &TaskFeatures, work: Duration) {
         let seconds = work.0 as f64 / 1e6;
         let forgetting = self.forgetting;
         let new_history = || Observations {
@@ -183,7 +183,7 @@ impl Predictor for LeastSquares {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::predict::tests::{build_predictor, features};
+    use crate::predict::tests::{build_predictor, features_of_class};
 
     /// NIST StRD, Norris: x, y; certified intercept −0.262323073774029 and slope 1.00211681802045.
     const NORRIS: [(f64, f64); 36] = [
@@ -231,7 +231,7 @@ mod tests {
         for (x, y) in NORRIS {
             model.learn([1.0, x], y, 1.0);
         }
-        let [intercept, slope] = model.theta();
+        let [intercept, slope] = model.coefficients();
         assert!((intercept + 0.262_323_073_774_029).abs() < 1e-11, "{intercept}");
         assert!((slope - 1.002_116_818_020_45).abs() < 1e-13, "{slope}");
     }
@@ -239,8 +239,10 @@ mod tests {
     #[test]
     fn constant_overestimation_is_corrected() {
         let mut predictor = build_predictor("least_squares");
-        let with_estimate =
-            |seconds| Features { estimate: Some(Duration::from_secs(seconds)), ..features(0) };
+        let with_estimate = |seconds| TaskFeatures {
+            estimate: Some(Duration::from_secs(seconds)),
+            ..features_of_class(0)
+        };
         assert_eq!(
             predictor.predict(&with_estimate(30)),
             Some(Duration::from_secs(10)),
@@ -260,11 +262,12 @@ mod tests {
         let mut steady = build_predictor("least_squares");
         let mut forgetful = build_predictor(r#"{"least_squares": {"forgetting": 0.8}}"#);
         for work in [[3; 30], [9; 30]].concat() {
-            steady.learn(&features(0), Duration::from_secs(work));
-            forgetful.learn(&features(0), Duration::from_secs(work));
+            steady.learn(&features_of_class(0), Duration::from_secs(work));
+            forgetful.learn(&features_of_class(0), Duration::from_secs(work));
         }
-        let seconds =
-            |predictor: &dyn Predictor| predictor.predict(&features(0)).unwrap().as_secs_f64();
+        let seconds = |predictor: &dyn Predictor| {
+            predictor.predict(&features_of_class(0)).unwrap().as_secs_f64()
+        };
         assert!((seconds(&*steady) - 6.0).abs() < 0.01);
         assert!((seconds(&*forgetful) - 9.0).abs() < 0.01);
     }
@@ -273,10 +276,10 @@ mod tests {
     fn extreme_lengths_keep_predictions_in_range() {
         let mut predictor = build_predictor(r#"{"least_squares": {"forgetting": 0.5}}"#);
         for round in 0..2_000_u64 {
-            let work = if round % 3 == 0 { Duration::ZERO } else { Duration(LONGEST) };
-            predictor.learn(&Features { priority: round as i32, ..features(0) }, work);
-            let predicted = predictor.predict(&features(0)).unwrap();
-            assert!((1..=LONGEST).contains(&predicted.0));
+            let work = if round % 3 == 0 { Duration::ZERO } else { Duration(LONGEST_MICROS) };
+            predictor.learn(&TaskFeatures { priority: round as i32, ..features_of_class(0) }, work);
+            let predicted = predictor.predict(&features_of_class(0)).unwrap();
+            assert!((1..=LONGEST_MICROS).contains(&predicted.0));
         }
     }
 }

@@ -1,10 +1,10 @@
 //! Predictor state per class, per tenant, or for all tasks together.
 
-use super::Features;
+use super::TaskFeatures;
 use switchyard_base::policy::{Param, ParamKind};
 
 /// The parameter that selects which tasks share a history.
-/*>>HISTORY_SCOPE*/ pub(super) const PER: Param = Param {
+pub(super) const HISTORY_SCOPE: Param = Param {
     key: "per",
     help: "Scope of the history: per class, per tenant, or all tasks.",
     kind: ParamKind::Choice { options: &["class", "tenant", "all"], default: 0 },
@@ -26,7 +26,7 @@ impl<T: Clone + Default> PerScope<T> {
         Self { scope, states: Vec::new() }
     }
 
-    fn index(&self, task: &Features) -> usize {
+    fn index(&self, task: &TaskFeatures) -> usize {
         match self.scope {
             PER_CLASS => task.class.index(),
             PER_TENANT => task.tenant.index(),
@@ -35,12 +35,12 @@ impl<T: Clone + Default> PerScope<T> {
     }
 
     /// Returns the state of the scope of `task`, or `None` if it has not been created.
-    pub fn get(&self, task: &Features) -> Option<&T> {
+    pub fn get(&self, task: &TaskFeatures) -> Option<&T> {
         self.states.get(self.index(task))
     }
 
     /// Returns the state of the scope of `task` mutably, creating it if necessary.
-    pub fn get_mut(&mut self, task: &Features) -> &mut T {
+    pub fn get_mut(&mut self, task: &TaskFeatures) -> &mut T {
         let index = self.index(task);
         if self.states.len() <= index {
             self.states.resize(index + 1, T::default());

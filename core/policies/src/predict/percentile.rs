@@ -6,19 +6,19 @@
 //! tasks), or `initial` while there are none. 50 is the median, which no single long task can
 //! distort. Higher percentiles underestimate few tasks and overestimate most.
 
-use super::per_scope::{PER, PerScope};
-use super::{Features, Predictor};
+use super::per_scope::{HISTORY_SCOPE, PerScope};
+use super::{Predictor, TaskFeatures};
 use std::collections::VecDeque;
-use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::order::{nearest_rank, sort};
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
     key: "percentile",
     name: "Percentile of the recent",
     summary: "Predicts the 90th percentile of recent tasks of the class: rarely too short, and too long for most.",
     source: "Rzadca et al.: Autopilot: Workload Autoscaling at Google (2020), sec. 3.2",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         Param {
             key: "percent",
@@ -35,11 +35,11 @@ pub(super) const ENTRY: Entry<dyn Predictor> = Entry {
             help: "Prediction for the first task.",
             kind: ParamKind::Duration {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::from_secs(10),
             },
         },
-        PER,
+        HISTORY_SCOPE,
     ],
     build: |values| {
         let values = values.by_key(ENTRY.params);
@@ -61,7 +61,7 @@ struct Percentile {
 }
 
 impl Predictor for Percentile {
-    fn predict(&self, task: &Features) -> Option<Duration> {
+    fn predict(&self, task: &TaskFeatures) -> Option<Duration> {
         let Some(recent) = self.recent.get(task).filter(|recent| !recent.is_empty()) else {
             return Some(self.initial);
         };
@@ -71,7 +71,7 @@ impl Predictor for Percentile {
         Some(Duration(lengths[rank as usize - 1] as u64))
     }
 
-    fn learn(&mut self, task: &Features, work: Duration) {
+    fn learn(&mut self, task: &TaskFeatures, work: Duration) {
         let window = self.window;
         let recent = self.recent.get_mut(task);
         if recent.len() == window {
@@ -87,7 +87,7 @@ impl Predictor for Percentile {
 
 #[cfg(test)]
 mod tests {
-    use crate::predict::tests::{build_predictor, features};
+    use crate::predict::tests::{build_predictor, features_of_class};
     use switchyard_base::clock::Duration;
 
     #[test]
@@ -96,18 +96,20 @@ mod tests {
             let mut predictor = build_predictor(&format!(
                 r#"{{"percentile": {{"percent": {percent}, "initial": "7us"}}}}"#
             ));
-            assert_eq!(predictor.predict(&features(0)), Some(Duration(7)));
+            assert_eq!(predictor.predict(&features_of_class(0)), Some(Duration(7)));
             [40, 15, 50, 20, 35]
                 .into_iter()
-                .for_each(|work| predictor.learn(&features(0), Duration(work)));
-            assert_eq!(predictor.predict(&features(0)), Some(Duration(expected)));
+                .for_each(|work| predictor.learn(&features_of_class(0), Duration(work)));
+            assert_eq!(predictor.predict(&features_of_class(0)), Some(Duration(expected)));
         }
     }
 
     #[test]
     fn old_tasks_are_forgotten() {
         let mut predictor = build_predictor(r#"{"percentile": {"percent": 100, "window": 2}}"#);
-        [9, 3, 4].into_iter().for_each(|work| predictor.learn(&features(0), Duration(work)));
-        assert_eq!(predictor.predict(&features(0)), Some(Duration(4)));
+        [9, 3, 4]
+            .into_iter()
+            .for_each(|work| predictor.learn(&features_of_class(0), Duration(work)));
+        assert_eq!(predictor.predict(&features_of_class(0)), Some(Duration(4)));
     }
 }

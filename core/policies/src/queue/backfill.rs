@@ -26,7 +26,7 @@ use profile::{Amounts, fits};
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
-use wait_list::{WaitList, Waiting};
+use wait_list::{WaitList, WaitingTask};
 
 #[derive(Clone)]
 pub(super) struct Backfill {
@@ -34,7 +34,7 @@ pub(super) struct Backfill {
     /// if it has no reservation.
     waiting: WaitList,
     /// Number of tasks at the front of the queue that get a reservation.
-    /*>>reservation_depth*/ reservations: usize,
+    reservation_depth: usize,
     /// Number of waiting tasks that have searched for a reservation.
     reserved_count: usize,
     /// Index in `waiting` before which every task has searched for a reservation.
@@ -50,7 +50,7 @@ impl Backfill {
     pub(super) fn boxed(reservations: usize) -> Box<dyn QueueDiscipline> {
         Box::new(Self {
             waiting: WaitList::default(),
-            reservations,
+            reservation_depth: reservations,
             reserved_count: 0,
             front: 0,
             starts: BTreeSet::new(),
@@ -61,7 +61,7 @@ impl Backfill {
 
     /// Replaces or clears the reservation of the task at `index`.
     fn set_slot(&mut self, index: usize, slot: Option<ReservedSlot>) {
-        let Some(Waiting { item, slot: current }) = self.waiting.get_mut(index) else { return };
+        let Some(WaitingTask { item, slot: current }) = self.waiting.get_mut(index) else { return };
         if let Some(current) = current.take() {
             self.starts.remove(&(current.start, index));
         }
@@ -74,7 +74,8 @@ impl Backfill {
     fn postpone_overdue(&mut self, now: Time) {
         while let Some((_, index)) = self.starts.first().copied().filter(|(start, _)| *start < now)
         {
-            let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(index).cloned() else {
+            let Some(WaitingTask { item, slot: Some(slot) }) = self.waiting.get(index).cloned()
+            else {
                 return;
             };
             self.plan.remove(slot, &item);
@@ -88,7 +89,8 @@ impl Backfill {
     fn restore_reservations(&mut self, now: Time) -> bool {
         let indices: Vec<usize> = self.starts.iter().map(|(_, index)| *index).collect();
         indices.into_iter().all(|index| {
-            let Some(Waiting { item, slot: Some(slot) }) = self.waiting.get(index).cloned() else {
+            let Some(WaitingTask { item, slot: Some(slot) }) = self.waiting.get(index).cloned()
+            else {
                 return true;
             };
             let slot = ReservedSlot { start: slot.start.max(now), ..slot };
@@ -117,25 +119,25 @@ impl Backfill {
                 if index >= self.front {
                     break;
                 }
-                self.find_gap(index);
+                self.reserve_earliest_slot(index);
                 freed = max_amounts(freed, self.plan.max_freed);
                 from = index + 1;
             }
         }
-        while self.reserved_count < self.reservations.min(self.waiting.len()) {
+        while self.reserved_count < self.reservation_depth.min(self.waiting.len()) {
             if self.waiting.get(self.front).is_some() {
-                self.find_gap(self.front);
+                self.reserve_earliest_slot(self.front);
                 self.reserved_count += 1;
             }
             self.front += 1;
         }
     }
 
-    /*>>reserve_earliest_slot*/ fn find_gap(&mut self, index: usize) {
-        let Some(Waiting { item, slot }) = self.waiting.get(index) else { return };
+    fn reserve_earliest_slot(&mut self, index: usize) {
+        let Some(WaitingTask { item, slot }) = self.waiting.get(index) else { return };
         let Some(earlier) = self.plan.earliest_slot(item, *slot) else { return };
         match *slot {
-            Some(slot) => self.plan.shift(slot, earlier, item),
+            Some(slot) => self.plan.move_reservation(slot, earlier, item),
             None => drop(self.plan.insert(earlier, item)),
         }
         self.set_slot(index, Some(earlier));
@@ -152,7 +154,7 @@ impl Backfill {
         Some((index, gaps.first_fitting_node(&item.demand.amounts(), item.remaining)?))
     }
 
-    fn take(&mut self, index: usize) -> Option<Waiting> {
+    fn take(&mut self, index: usize) -> Option<WaitingTask> {
         let waiting = self.waiting.take(index)?;
         self.reserved_count -= usize::from(index < self.front);
         if let Some(slot) = waiting.slot {
@@ -181,7 +183,7 @@ impl QueueDiscipline for Backfill {
         if !self.waiting.has_space() {
             self.compact();
         }
-        self.waiting.push(Waiting { item: Item { mark: 0, ..item }, slot: None });
+        self.waiting.push(WaitingTask { item: Item { mark: 0, ..item }, slot: None });
     }
 
     fn peek(&mut self, _now: Time) -> Option<&Item> {
@@ -191,9 +193,9 @@ impl QueueDiscipline for Backfill {
 
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
         let (index, _) = self.next.take()?;
-        let Waiting { item, slot } = self.take(index)?;
+        let WaitingTask { item, slot } = self.take(index)?;
         if let Some(slot) = slot {
-            self.plan.start(slot, &item);
+            self.plan.record_start(slot, &item);
         }
         Some(Item { mark: 0, ..item })
     }
@@ -201,7 +203,7 @@ impl QueueDiscipline for Backfill {
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         let index = self.waiting.index_of(task)?;
         self.next = None;
-        let Waiting { item, slot } = self.take(index)?;
+        let WaitingTask { item, slot } = self.take(index)?;
         if let Some(slot) = slot {
             self.plan.remove(slot, &item);
         }
@@ -226,13 +228,13 @@ impl QueueDiscipline for Backfill {
     }
 
     fn watch(&mut self, now: Time, cluster: &Cluster) {
-        let is_intact = if self.plan.observe(now, cluster) {
+        let is_intact = if self.plan.sync_with_cluster(now, cluster) {
             self.postpone_overdue(now);
             true
         } else {
             self.restore_reservations(now)
         };
-        if !is_intact || self.plan.is_overdrawn() {
+        if !is_intact || self.plan.is_overcommitted() {
             self.clear_reservations();
         }
         self.reserve();

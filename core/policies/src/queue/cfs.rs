@@ -11,23 +11,23 @@
 
 use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "cfs",
     name: "Completely fair",
     summary: "Runs the task with the least virtual runtime for its weighted share of the target latency: slices shrink as tasks arrive.",
     source: "Molnár: CFS of Linux (2007); Arpaci-Dusseau: Operating Systems: Three Easy Pieces, ch. 9",
-    measure: Measure::VirtualTime,
+    measure: ScoreUnit::VirtualTime,
     params: &[
         Param {
             key: "sched_latency",
             help: "Target latency, in which every task runs once: shorter responds sooner and switches more often.",
             kind: ParamKind::Duration {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::from_millis(48),
             },
         },
@@ -36,7 +36,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             help: "Minimum time slice, however many tasks wait.",
             kind: ParamKind::Duration {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::from_millis(6),
             },
         },
@@ -45,7 +45,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         let values = values.by_key(ENTRY.params);
         Box::new(Cfs {
             waiting: TaskHeap::default(),
-            weights: 0,
+            total_weight: 0,
             latency: values.duration("sched_latency"),
             granularity: values.duration("min_granularity"),
             min_virtual_runtime: 0,
@@ -54,7 +54,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 };
 
 /// The weight of nice 0.
-/*>>NICE_0_WEIGHT*/ const NICE_0: i128 = 1_024;
+const NICE_0_WEIGHT: i128 = 1_024;
 
 /// Upper limit on virtual runtimes.
 const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
@@ -63,17 +63,18 @@ const VIRTUAL_TIME_MAX: i64 = i64::MAX / 8;
 struct Cfs {
     waiting: TaskHeap,
     /// Invariant: the sum of the weights of the waiting tasks.
-    /*>>total_weight*/ weights: u64,
+    total_weight: u64,
     latency: Duration,
     granularity: Duration,
-    /// The highest virtual runtime at which a task started a slice. New tasks and tasks that return from I/O are queued no lower than this.
+    /// The highest virtual runtime at which a task started a slice. New tasks and tasks that return
+    /// from I/O are queued no lower than this.
     min_virtual_runtime: i64,
 }
 
 impl Cfs {
     /// Returns the virtual runtime that a task has accumulated through its own work.
     fn virtual_work(item: &Item) -> i64 {
-        let virtual_work = i128::from(item.done.0) * NICE_0 / i128::from(item.weight.max(1));
+        let virtual_work = i128::from(item.done.0) * NICE_0_WEIGHT / i128::from(item.weight.max(1));
         virtual_work.min(VIRTUAL_TIME_MAX.into()) as i64
     }
 
@@ -86,9 +87,9 @@ impl Cfs {
 
     /// Returns a task's time slice: its weighted share of the latency against all waiting tasks,
     /// and at least the granularity.
-    /*>>time_slice*/ fn share(&self, item: &Item) -> Duration {
+    fn time_slice(&self, item: &Item) -> Duration {
         let weight = u128::from(item.weight.max(1));
-        let share = u128::from(self.latency.0) * weight / (weight + u128::from(self.weights));
+        let share = u128::from(self.latency.0) * weight / (weight + u128::from(self.total_weight));
         Duration(share as u64).max(self.granularity)
     }
 }
@@ -103,7 +104,7 @@ impl QueueDiscipline for Cfs {
             EnqueueReason::Preempted | EnqueueReason::Expired => current,
         };
         let mark = Self::mark(virtual_runtime, &item);
-        self.weights += u64::from(item.weight.max(1));
+        self.total_weight += u64::from(item.weight.max(1));
         self.waiting.push_by_arrival(virtual_runtime, Item { mark, ..item });
     }
 
@@ -113,14 +114,14 @@ impl QueueDiscipline for Cfs {
 
     fn dequeue(&mut self, now: Time) -> Option<Item> {
         let item = self.waiting.pop()?;
-        self.weights -= u64::from(item.weight.max(1));
+        self.total_weight -= u64::from(item.weight.max(1));
         self.min_virtual_runtime = self.min_virtual_runtime.max(self.key(now, &item));
-        Some(Item { unspent: self.share(&item), ..item })
+        Some(Item { unspent: self.time_slice(&item), ..item })
     }
 
     fn remove(&mut self, task: TaskId) -> Option<Item> {
         let item = self.waiting.remove(task)?;
-        self.weights -= u64::from(item.weight.max(1));
+        self.total_weight -= u64::from(item.weight.max(1));
         Some(item)
     }
 
@@ -139,12 +140,12 @@ impl QueueDiscipline for Cfs {
 
     /// Returns the slice assigned by `dequeue`, or a fresh one if that is used up.
     fn slice(&self, item: &Item) -> Option<Duration> {
-        Some(if item.unspent.is_zero() { self.share(item) } else { item.unspent })
+        Some(if item.unspent.is_zero() { self.time_slice(item) } else { item.unspent })
     }
 
     fn renew(&mut self, now: Time, item: &Item) -> Option<Duration> {
         self.min_virtual_runtime = self.min_virtual_runtime.max(self.key(now, item));
-        Some(self.share(item))
+        Some(self.time_slice(item))
     }
 
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
@@ -155,22 +156,25 @@ impl QueueDiscipline for Cfs {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::queue::one_worker::{format_bars, item, parse_policy, run};
+    use crate::queue::worker_harness::{format_bars, parse_policy, queue_item, run_to_completion};
 
     /// Creates tasks from (arrival, work, weight).
-    /*>>weighted_items*/ fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
+    fn weighted_items(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
-        jobs.map(|(&(arrival, work, weight), id)| Item { weight, ..item(id, arrival, work, 0) })
-            .collect()
+        jobs.map(|(&(arrival, work, weight), id)| Item {
+            weight,
+            ..queue_item(id, arrival, work, 0)
+        })
+        .collect()
     }
 
     /// Operating Systems: Three Easy Pieces, chapter 9: nice −5 and 0 have the weights 3121
     /// and 1024.
     #[test]
     fn slices_are_shares_of_the_latency() {
-        let bars = run(
+        let bars = run_to_completion(
             &mut *parse_policy("cfs").build(),
-            &weighted(&[(0, 36_142, 3_121), (0, 11_858, 1_024)]),
+            &weighted_items(&[(0, 36_142, 3_121), (0, 11_858, 1_024)]),
         );
         assert_eq!(format_bars(&bars), "P1 0-36141 P2 36141-47999 P1 47999-48000");
     }
@@ -178,15 +182,17 @@ mod tests {
     #[test]
     fn a_slice_is_never_below_the_granularity() {
         let jobs: Vec<_> = (0..10).map(|_| (0, 12_000, 1_024)).collect();
-        let bars = run(&mut *parse_policy("cfs").build(), &weighted(&jobs));
+        let bars = run_to_completion(&mut *parse_policy("cfs").build(), &weighted_items(&jobs));
         assert!(bars[..10].iter().all(|(_, start, end)| end - start == 6_000), "{bars:?}");
     }
 
     #[test]
     fn new_task_starts_at_the_minimum_virtual_runtime() {
         let policy = r#"{"cfs": {"sched_latency": "2us", "min_granularity": "1us"}}"#;
-        let bars =
-            run(&mut *parse_policy(policy).build(), &weighted(&[(0, 14, 1_024), (10, 3, 1_024)]));
+        let bars = run_to_completion(
+            &mut *parse_policy(policy).build(),
+            &weighted_items(&[(0, 14, 1_024), (10, 3, 1_024)]),
+        );
         assert_eq!(format_bars(&bars), "P1 0-10 P2 10-12 P1 12-13 P2 13-14 P1 14-17");
     }
 }

@@ -10,14 +10,14 @@
 
 use super::QueueDiscipline;
 use super::backfill::Backfill;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "conservative",
     name: "Conservative backfilling",
     summary: "Reserves a start time for every task on arrival; later tasks fill gaps only if they delay no reservation.",
     source: "Feitelson, Mu'alem Weil: Utilization and Predictability in Scheduling the IBM SP2 with Backfilling (1998)",
-    measure: Measure::Time,
+    measure: ScoreUnit::Time,
     params: &[Param {
         key: "reservations",
         help: "Number of waiting tasks with a reservation: 1 is EASY backfilling, more fill fewer gaps.",
@@ -28,12 +28,12 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_machine::{gantt, promised_starts};
+    use crate::queue::machine_harness::{gantt, reserved_starts};
 
     #[test]
     fn every_task_has_a_reservation() {
         assert_eq!(
-            promised_starts("conservative", 4, "0,10,c3 1,5,c2 2,9,c2 3,12,c1"),
+            reserved_starts("conservative", 4, "0,10,c3 1,5,c2 2,9,c2 3,12,c1"),
             [Some(10), Some(10), Some(15)]
         );
     }
@@ -44,7 +44,7 @@ mod tests {
         // arrival order would run J3 from 4 to 9 and J4 only then; instead J4 moves to 2, then J3
         // to 8.
         let jobs = "0,2,c1,e10 0,4,c1 0,5,c2 0,6,c1";
-        assert_eq!(promised_starts("conservative", 2, jobs), [Some(10), Some(4)]);
+        assert_eq!(reserved_starts("conservative", 2, jobs), [Some(10), Some(4)]);
         assert_eq!(gantt("conservative", 2, jobs), "J1 0-2 J2 0-4 J4 2-8 J3 8-13");
     }
 

@@ -13,14 +13,14 @@
 
 use super::QueueDiscipline;
 use super::tenants::{Amounts, RECLAIM, Share, TenantQueues};
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "drf",
     name: "Dominant resource fairness",
     summary: "Gives the next resources to the tenant whose largest share of any resource is the smallest: fair when some need processors and others memory.",
     source: "Ghodsi et al.: Dominant Resource Fairness (NSDI 2011), sec. 4",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[
         Param {
             key: "weighted",
@@ -47,7 +47,7 @@ fn dominant_share(held: &Amounts, total: &Amounts) -> Share {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_machine::gantt_with_memory;
+    use crate::queue::machine_harness::gantt_with_memory;
 
     /// Section 4.1: 9 processors and 18 GB; tasks of A need <1, 4>, those of B <3, 1>.
     #[test]

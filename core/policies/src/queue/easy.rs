@@ -14,21 +14,21 @@
 
 use super::QueueDiscipline;
 use super::backfill::Backfill;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "easy",
     name: "EASY backfilling",
     summary: "First come, first served for parallel tasks, but a later task may fill a gap if it does not delay the first task's reservation.",
     source: "Lifka: The ANL/IBM SP Scheduling System (1995)",
-    measure: Measure::Time,
+    measure: ScoreUnit::Time,
     params: &[],
     build: |_| Backfill::boxed(1),
 };
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_machine::{gantt, promised_starts};
+    use crate::queue::machine_harness::{gantt, reserved_starts};
 
     #[test]
     fn a_short_task_fills_the_gap_before_the_first() {
@@ -50,7 +50,7 @@ mod tests {
         let jobs = "0,10,c3 1,5,c2 2,9,c2 3,12,c1";
         assert_eq!(gantt("easy", 4, jobs), "J1 0-10 J4 3-15 J2 10-15 J3 15-24");
         assert_eq!(gantt("conservative", 4, jobs), "J1 0-10 J2 10-15 J3 10-19 J4 15-27");
-        assert_eq!(promised_starts("easy", 4, jobs), [Some(10), None]);
+        assert_eq!(reserved_starts("easy", 4, jobs), [Some(10), None]);
     }
 
     #[test]

@@ -13,14 +13,14 @@
 
 use super::QueueDiscipline;
 use super::keyed_queue::{KeyedQueue, time_key};
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "edf",
     name: "Earliest deadline first",
     summary: "Runs the task whose deadline comes first: meets every deadline that any order can meet, but under overload one late task makes all behind it late.",
     source: "Liu, Layland: Scheduling Algorithms for Multiprogramming in a Hard-Real-Time Environment (1973), sec. 7",
-    measure: Measure::Time,
+    measure: ScoreUnit::Time,
     params: &[Param {
         key: "preemptive",
         help: "Whether a task with an earlier deadline preempts a running task.",
@@ -36,7 +36,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn an_earlier_deadline_takes_over() {

@@ -7,14 +7,14 @@ use super::{EnqueueReason, Item, QueueDiscipline, top_k};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "fcfs",
     name: "First come, first served",
     summary: "Runs tasks in the order of arrival, each to its end: simple and fair in order, but a long task holds up all behind it.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: Measure::Time,
+    measure: ScoreUnit::Time,
     params: &[],
     build: |_| Box::<Fcfs>::default(),
 };
@@ -66,7 +66,7 @@ impl QueueDiscipline for Fcfs {
             .filter(|last| last.queued < self.ordered_from);
         let end = disordered
             .map_or(count, |last| self.waiting.partition_point(|item| item.queued <= last.queued));
-        top_k::first(count, &|item| self.key(now, item), &|predicate| {
+        top_k::smallest_by_key(count, &|item| self.key(now, item), &|predicate| {
             self.waiting.iter().take(end).any(predicate)
         })
     }
@@ -82,7 +82,7 @@ impl QueueDiscipline for Fcfs {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn tasks_run_in_the_order_of_arrival() {

@@ -12,23 +12,23 @@
 
 use super::levels::{LEVELS_MAX, LevelPosition, Levels};
 use super::{EnqueueReason, Item, QueueDiscipline};
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "feedback",
     name: "Feedback",
     summary: "Demotes a task one level for every quantum that it uses up: tasks that have run least go first, and long tasks wait.",
     source: "Stallings: Operating Systems: Internals and Design Principles, ch. 9",
-    measure: Measure::Level,
+    measure: ScoreUnit::Level,
     params: &[
         Param {
             key: "quantum",
             help: "Quantum of the highest level.",
             kind: ParamKind::Duration {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::SECOND,
             },
         },
@@ -105,7 +105,7 @@ impl QueueDiscipline for Feedback {
 
     fn slice(&self, item: &Item) -> Option<Duration> {
         let factor = self.growth.saturating_pow(self.level_of(item) as u32);
-        Some(Duration(self.quantum.0.saturating_mul(factor).min(LONGEST)))
+        Some(Duration(self.quantum.0.saturating_mul(factor).min(LONGEST_MICROS)))
     }
 
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
@@ -115,7 +115,7 @@ impl QueueDiscipline for Feedback {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     /// Stallings, table 9.5.
     #[test]

@@ -1,13 +1,13 @@
 //! Tests of how the cost of a discipline's decision grows with the queue length; see
 //! [`switchyard_support::growth`].
 
-use super::one_worker::{item, parse_policy};
-use super::{Cluster, EnqueueReason, Held, Item, Machine, Queue, QueueDiscipline};
+use super::worker_harness::{parse_policy, queue_item};
+use super::{Cluster, EnqueueReason, Item, Machine, PlacedTask, Queue, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TenantId};
 use switchyard_base::policy::Family;
 use switchyard_base::rng::Rng;
-use switchyard_support::growth::{Row, assert_cost_scales, counted, sizes};
+use switchyard_support::growth::{MeasuredPolicy, assert_cost_scales, counted, queue_lengths};
 
 const STEPS: u64 = 50;
 
@@ -26,7 +26,7 @@ fn policies() -> Vec<String> {
 struct BusyMachine {
     queue: Box<dyn QueueDiscipline>,
     machine: Machine,
-    held: Vec<Held>,
+    held: Vec<PlacedTask>,
     rng: Rng,
     now: Time,
     next_task: u32,
@@ -54,7 +54,7 @@ impl BusyMachine {
             period: Duration(1_000 + rng.below(1_000_000)),
             tenant: TenantId(rng.below(20) as u16),
             demand: Resources { cpu: 1 + rng.below(4) as u32, memory: 0, disk: 0 },
-            ..item(self.next_task, self.now.0, work, rng.below(10) as i32)
+            ..queue_item(self.next_task, self.now.0, work, rng.below(10) as i32)
         };
         self.next_task += 1;
         self.queue.enqueue(self.now, item, EnqueueReason::Arrived);
@@ -75,15 +75,15 @@ impl BusyMachine {
             else {
                 return;
             };
-            self.machine.free.take(&item.demand);
+            self.machine.free.reserve(&item.demand);
             let item = self.queue.dequeue(self.now).expect("what is shown is given");
-            self.held.push(Held { item, node: NodeId(0), since: self.now });
+            self.held.push(PlacedTask { item, node: NodeId(0), since: self.now });
         }
     }
 
     /// Advances to the next end of a task or slice. A finished task is replaced by a new arrival.
     fn step(&mut self) {
-        let end = |held: &Held| {
+        let end = |held: &PlacedTask| {
             held.since
                 + self
                     .queue
@@ -94,8 +94,8 @@ impl BusyMachine {
             return;
         };
         let now = end(&self.held[index]);
-        let Held { item, since, .. } = self.held.remove(index);
-        self.machine.free.give(&item.demand);
+        let PlacedTask { item, since, .. } = self.held.remove(index);
+        self.machine.free.release(&item.demand);
         self.now = self.now.max(now);
         let elapsed = now.since(since);
         let item = Item {
@@ -118,7 +118,7 @@ impl BusyMachine {
 #[test]
 fn decides() {
     for policy in policies() {
-        for &size in sizes() {
+        for &size in queue_lengths() {
             let mut busy = BusyMachine::new(&policy, size);
             counted(STEPS, &mut || busy.step());
             assert!(busy.queue.len() + busy.held.len() >= size as usize, "{policy}");
@@ -130,6 +130,7 @@ fn decides() {
 /// selects this test by its name.
 #[test]
 fn no_cost_bends_upwards() {
-    let rows: Vec<_> = policies().into_iter().map(|policy| Row { policy, window: 1 }).collect();
+    let rows: Vec<_> =
+        policies().into_iter().map(|policy| MeasuredPolicy { policy, window: 1 }).collect();
     assert_cost_scales("queue", &rows, STEPS);
 }

@@ -1,44 +1,48 @@
 //! Highest response ratio next: the task with the largest (wait + work) / work runs to completion.
 //!
-//! Brinch Hansen, *An Analysis of Response Ratio Scheduling* (1971). At each decision the ratio of a waiting task is (time waited + length) / length. It starts at 1 and grows, fastest for short tasks, so short ones are preferred and none starves. Time waited is what has passed since the task's arrival less what it ran. Ties go to the earlier arrival, then to the lower ID. The length comes from the active predictor; there is no preemption.
+//! Brinch Hansen, *An Analysis of Response Ratio Scheduling* (1971). At each decision the ratio of
+//! a waiting task is (time waited + length) / length. It starts at 1 and grows, fastest for short
+//! tasks, so short ones are preferred and none starves. Time waited is what has passed since the
+//! task's arrival less what it ran. Ties go to the earlier arrival, then to the lower ID. The
+//! length comes from the active predictor; there is no preemption.
 
 use super::kinetic::{KineticOrder, KineticTournament};
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::cmp::Ordering;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "hrrn",
     name: "Highest response ratio next",
     summary: "Runs the task with the highest (wait + work) / work: short tasks go first, and long ones rise as they wait.",
     source: "Brinch Hansen: An Analysis of Response Ratio Scheduling (1971)",
-    measure: Measure::ResponseRatio,
+    measure: ScoreUnit::ResponseRatio,
     params: &[],
-    build: |_| Box::new(Hrrn { waiting: KineticTournament::new(Ratio) }),
+    build: |_| Box::new(Hrrn { waiting: KineticTournament::new(ResponseRatioOrder) }),
 };
 
 #[derive(Clone)]
 struct Hrrn {
-    waiting: KineticTournament<Ratio>,
+    waiting: KineticTournament<ResponseRatioOrder>,
 }
 
 /// The order by response ratio. Ratios are linear in time, so two of them cross at most once.
 #[derive(Clone)]
-/*>>ResponseRatioOrder*/ struct Ratio;
+struct ResponseRatioOrder;
 
-impl KineticOrder for Ratio {
+impl KineticOrder for ResponseRatioOrder {
     fn precedes(&self, now: Time, a: &Item, b: &Item) -> (bool, Time) {
         let a_is_first = compare(now, a, b).is_lt();
-        (a_is_first, if a_is_first { overtakes(now, b, a) } else { overtakes(now, a, b) })
+        (a_is_first, if a_is_first { overtake_time(now, b, a) } else { overtake_time(now, a, b) })
     }
 }
 
 /// Returns the earliest time at which `behind` may overtake `ahead`. A ratio grows at the rate 1 /
 /// length, so they meet at the t where (t − s) · length' = (t − s') · length, with s the time from
 /// which a task counts as waiting.
-/*>>overtake_time*/ fn overtakes(now: Time, behind: &Item, ahead: &Item) -> Time {
+fn overtake_time(now: Time, behind: &Item, ahead: &Item) -> Time {
     let waits_from = |item: &Item| item.arrival + item.done;
     let from = waits_from(behind);
     let ahead_from = waits_from(ahead);
@@ -113,7 +117,7 @@ impl QueueDiscipline for Hrrn {
 mod tests {
     use super::*;
     use crate::queue::kinetic::tests::{assert_matches_linear_search, random_item};
-    use crate::queue::one_worker::{gantt, item};
+    use crate::queue::worker_harness::{gantt, queue_item};
 
     /// Stallings, table 9.5.
     #[test]
@@ -123,12 +127,12 @@ mod tests {
 
     #[test]
     fn ratios_are_compared_exactly() {
-        let mut queue = Hrrn { waiting: KineticTournament::new(Ratio) };
+        let mut queue = Hrrn { waiting: KineticTournament::new(ResponseRatioOrder) };
         // 3,000,000 / 3,000,001 is more than 2,999,999 / 3,000,000 by one part in 10¹³.
-        queue.enqueue(Time(0), item(0, 1, 3_000_000, 0), EnqueueReason::Arrived);
-        queue.enqueue(Time(0), item(1, 0, 3_000_001, 0), EnqueueReason::Arrived);
+        queue.enqueue(Time(0), queue_item(0, 1, 3_000_000, 0), EnqueueReason::Arrived);
+        queue.enqueue(Time(0), queue_item(1, 0, 3_000_001, 0), EnqueueReason::Arrived);
         assert_eq!(queue.peek(Time(3_000_000)).map(|item| item.task.0), Some(1));
-        assert_eq!(queue.key(Time(3_000_000), &item(1, 0, 1_500_000, 0)), -3_000);
+        assert_eq!(queue.key(Time(3_000_000), &queue_item(1, 0, 1_500_000, 0)), -3_000);
     }
 
     #[test]
@@ -142,7 +146,7 @@ mod tests {
             items.iter().min_by(|a, b| compare(now, a, b)).map(|item| item.task)
         };
         for seed in 0..20 {
-            let mut queue = Hrrn { waiting: KineticTournament::new(Ratio) };
+            let mut queue = Hrrn { waiting: KineticTournament::new(ResponseRatioOrder) };
             assert_matches_linear_search(seed, &mut queue, random_item, linear_search, |item| {
                 Some(item.task)
             });

@@ -77,11 +77,11 @@ impl QueueDiscipline for KeyedQueue {
         self.preemptive
     }
 
-    fn notes_bursts(&self) -> bool {
+    fn tracks_bursts(&self) -> bool {
         self.marks_bursts
     }
 
-    fn note_burst(&self, item: &mut Item, end: Option<Duration>) {
+    fn set_burst_end(&self, item: &mut Item, end: Option<Duration>) {
         item.mark = end.map_or(0, |end| end.0 as i64);
     }
 

@@ -183,7 +183,12 @@ pub(super) mod tests {
         Item {
             done,
             deadline: if rng.below(4) == 0 { Time::NEVER } else { now + Duration(rng.below(900)) },
-            ..crate::queue::one_worker::item(id, now.0.saturating_sub(rng.below(200)), work.0, 0)
+            ..crate::queue::worker_harness::queue_item(
+                id,
+                now.0.saturating_sub(rng.below(200)),
+                work.0,
+                0,
+            )
         }
     }
 }

@@ -15,23 +15,23 @@
 use super::keyed_queue::time_key;
 use super::kinetic::{KineticOrder, KineticTournament};
 use super::{EnqueueReason, Item, QueueDiscipline};
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "least_laxity",
     name: "Least laxity first",
     summary: "Runs the task with the least time to spare before its deadline: sees trouble before earliest deadline first does, and switches often when laxities are close.",
     source: "Mok: Fundamental Design Problems of Distributed Systems for the Hard-Real-Time Environment (1983)",
-    measure: Measure::Laxity,
+    measure: ScoreUnit::Laxity,
     params: &[
         Param {
             key: "tick",
             help: "Interval between comparisons of laxities: shorter is more exact and switches more often.",
             kind: ParamKind::Duration {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::SECOND,
             },
         },
@@ -40,7 +40,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             help: "Laxity advantage that a waiting task needs to preempt: more switches less often.",
             kind: ParamKind::Duration {
                 min: Duration::ZERO,
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::ZERO,
             },
         },
@@ -150,7 +150,7 @@ impl QueueDiscipline for LeastLaxity {
 mod tests {
     use super::*;
     use crate::queue::kinetic::tests::{assert_matches_linear_search, random_item};
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn the_task_with_the_least_time_to_spare_runs() {

@@ -13,7 +13,7 @@ use switchyard_base::ids::TaskId;
 /// Maximum number of levels that a mark can encode.
 pub(super) const LEVELS_MAX: i64 = 64;
 /// Maximum number of used slices on one level that a mark can encode.
-/*>>SLICES_SPENT_MAX*/ pub(super) const SPENT_MAX: i64 = 65_535;
+pub(super) const SLICES_SPENT_MAX: i64 = 65_535;
 pub(super) const TURN_MAX: i64 = (1 << (TURN_BITS - 1)) - 1;
 
 const TURN_BITS: u32 = 40;
@@ -35,9 +35,9 @@ impl LevelPosition {
         let fields = item.mark >> TURN_BITS;
         Self {
             level: (fields >> SPENT_BITS) as usize,
-            slices_spent: fields & SPENT_MAX,
+            slices_spent: fields & SLICES_SPENT_MAX,
             // The two shifts sign-extend the turn.
-turn: item.mark << (64 - TURN_BITS) >> (64 - TURN_BITS),
+            turn: item.mark << (64 - TURN_BITS) >> (64 - TURN_BITS),
         }
     }
 
@@ -52,10 +52,14 @@ turn: item.mark << (64 - TURN_BITS) >> (64 - TURN_BITS),
     }
 }
 
-/// Returns the level encoded in a key whose measure is [`switchyard_base::policy::Measure::Level`].
-/*>>level_of_key*/ pub fn level_of(key: i64) -> i64 {
+/// Returns the level encoded in a key whose measure is
+/// [`switchyard_base::policy::ScoreUnit::Level`].
+pub fn level_of_key(key: i64) -> i64 {
     key >> TURN_BITS
 }
+
+/// The older name of [`level_of_key`].
+pub use self::level_of_key as level_of;
 
 #[derive(Clone)]
 pub(super) struct Levels {
@@ -66,7 +70,8 @@ pub(super) struct Levels {
 struct Level {
     /// Invariant: sorted by the turn in each task's mark.
     waiting: VecDeque<Item>,
-    /// Lower bound of the level's turns. Invariant: every turn assigned since a boost last emptied the level lies in `head + 1..=tail`.
+    /// Lower bound of the level's turns. Invariant: every turn assigned since a boost last emptied
+    /// the level lies in `head + 1..=tail`.
     head: i64,
     tail: i64,
 }
@@ -139,17 +144,17 @@ impl Levels {
     /// Moves all tasks to the end of the highest level, the lowest level first, and gives each a
     /// fresh slice. Returns by how much that moved the turns of each level, those of tasks that run
     /// included.
-    /*>>boost_all*/ pub fn raise_all(&mut self) -> Vec<i64> {
+    pub fn boost_all(&mut self) -> Vec<i64> {
         let mut shifts = vec![0; self.levels.len()];
         let mut highest = std::mem::take(&mut self.levels[0]);
         for item in &mut highest.waiting {
-            *item = raised(item, 0);
+            *item = boosted_item(item, 0);
         }
         for (level, shift) in self.levels.iter_mut().zip(&mut shifts).skip(1).rev() {
             let Level { waiting, head, tail } = std::mem::take(level);
             *shift = highest.tail - head;
             highest.tail += tail - head;
-            highest.waiting.extend(waiting.iter().map(|item| raised(item, *shift)));
+            highest.waiting.extend(waiting.iter().map(|item| boosted_item(item, *shift)));
         }
         self.levels[0] = highest;
         shifts
@@ -157,7 +162,7 @@ impl Levels {
 }
 
 /// Returns `item` moved to the highest level, with a fresh slice and its turn moved by `shift`.
-/*>>boosted_item*/ pub(super) fn raised(item: &Item, shift: i64) -> Item {
+pub(super) fn boosted_item(item: &Item, shift: i64) -> Item {
     let turn = LevelPosition::from_item(item).turn + shift;
     Item {
         mark: LevelPosition { level: 0, slices_spent: 0, turn }.to_mark(),
@@ -169,22 +174,22 @@ impl Levels {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::queue::one_worker::item;
+    use crate::queue::worker_harness::queue_item;
 
     #[test]
     fn position_round_trips_through_a_mark() {
         for position in [
             LevelPosition { level: 0, slices_spent: 0, turn: 0 },
-            LevelPosition { level: 63, slices_spent: SPENT_MAX, turn: -(1 << 39) },
+            LevelPosition { level: 63, slices_spent: SLICES_SPENT_MAX, turn: -(1 << 39) },
             LevelPosition { level: 1, slices_spent: 7, turn: (1 << 39) - 1 },
             LevelPosition { level: 0, slices_spent: 0, turn: -1 },
         ] {
-            let marked = Item { mark: position.to_mark(), ..item(0, 0, 1, 0) };
+            let marked = Item { mark: position.to_mark(), ..queue_item(0, 0, 1, 0) };
             assert_eq!(LevelPosition::from_item(&marked), position);
-            assert_eq!(level_of(position.key()), position.level as i64);
+            assert_eq!(level_of_key(position.key()), position.level as i64);
         }
         assert_eq!(
-            LevelPosition::from_item(&item(0, 0, 1, 0)),
+            LevelPosition::from_item(&queue_item(0, 0, 1, 0)),
             LevelPosition { level: 0, slices_spent: 0, turn: 0 }
         );
     }
@@ -192,10 +197,10 @@ mod tests {
     #[test]
     fn a_preempted_task_comes_back_behind_those_that_were_put_before_it() {
         let mut levels = Levels::new(1);
-        levels.push_back(0, 0, item(0, 0, 1, 0));
-        levels.push_back(0, 0, item(1, 0, 1, 0));
+        levels.push_back(0, 0, queue_item(0, 0, 1, 0));
+        levels.push_back(0, 0, queue_item(1, 0, 1, 0));
         let first = levels.pop().unwrap();
-        levels.push_front(0, 0, item(2, 0, 1, 0));
+        levels.push_front(0, 0, queue_item(2, 0, 1, 0));
         levels.put_back(first);
         assert_eq!(levels.iter().map(|item| item.task.0).collect::<Vec<_>>(), [2, 0, 1]);
     }

@@ -8,14 +8,14 @@ use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "lifo",
     name: "Last in, first out",
     summary: "Runs the newest task first: under overload most are answered in time, and the oldest wait until it ends.",
     source: "Maurer: Fail at Scale (2015)",
-    measure: Measure::Wait,
+    measure: ScoreUnit::Wait,
     params: &[Param::integer(
         "above",
         0,
@@ -84,7 +84,7 @@ impl QueueDiscipline for Lifo {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn the_newest_runs_first_while_the_queue_is_long() {

@@ -12,9 +12,9 @@ use super::tickets::Tickets;
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::BTreeMap;
 use std::sync::Arc;
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 use switchyard_base::rng::Rng;
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
@@ -22,14 +22,14 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     name: "Lottery",
     summary: "Draws a ticket for every quantum, with tickets by weight: shares are right on average, without any accounting.",
     source: "Waldspurger, Weihl: Lottery Scheduling: Flexible Proportional-Share Resource Management (1994)",
-    measure: Measure::Share,
+    measure: ScoreUnit::Share,
     params: &[
         Param {
             key: "quantum",
             help: "How long the holder of a ticket runs: shorter comes closer to the shares sooner.",
             kind: ParamKind::Duration {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::SECOND,
             },
         },
@@ -45,8 +45,8 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             waiting: BTreeMap::new(),
             tickets: Tickets::default(),
             quantum: values.duration("quantum"),
-            recorded: values.integers("draws").into(),
-            used: 0,
+            recorded_draws: values.integers("draws").into(),
+            draws_used: 0,
             rng: Rng::stream(0, "lottery"),
             draw: None,
         })
@@ -59,9 +59,9 @@ struct Lottery {
     /// The tickets of the waiting tasks. Each task has as many as its weight.
     tickets: Tickets,
     quantum: Duration,
-    /*>>recorded_draws*/ recorded: Arc<[i64]>,
+    recorded_draws: Arc<[i64]>,
     /// Number of recorded draws that have been consumed.
-    /*>>draws_used*/ used: usize,
+    draws_used: usize,
     rng: Rng,
     /// The draw for the next quantum, once it has been made.
     draw: Option<u64>,
@@ -76,12 +76,12 @@ impl Lottery {
         }
         let draw = match self.draw {
             Some(draw) => draw,
-            None => match self.recorded.get(self.used) {
+            None => match self.recorded_draws.get(self.draws_used) {
                 Some(&draw) => {
-                    self.used += 1;
+                    self.draws_used += 1;
                     draw as u64
                 }
-                None => self.rng.bits(),
+                None => self.rng.next_u64(),
             },
         };
         self.draw = Some(draw);
@@ -153,13 +153,13 @@ impl QueueDiscipline for Lottery {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::{item, parse_policy, run};
-    use crate::queue::{Item, one_worker};
+    use crate::queue::worker_harness::{parse_policy, queue_item, run_to_completion};
+    use crate::queue::{Item, worker_harness};
 
     /// Creates tasks from (work, weight).
-    /*>>weighted_items*/ fn weighted(jobs: &[(u64, u32)]) -> Vec<Item> {
+    fn weighted_items(jobs: &[(u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
-        jobs.map(|(&(work, weight), id)| Item { weight, ..item(id, 0, work, 0) }).collect()
+        jobs.map(|(&(work, weight), id)| Item { weight, ..queue_item(id, 0, work, 0) }).collect()
     }
 
     /// The draws and the schedule come from a run of OSTEP's `lottery.py`.
@@ -167,15 +167,18 @@ mod tests {
     fn recorded_draws_name_the_winners() {
         let policy = r#"{"lottery": {"quantum": "1us", "draws": [651593, 788724, 93859, 28347, 835765, 432767, 762280,
             2106, 445387, 721540, 228762, 945271]}}"#;
-        let bars = run(&mut *parse_policy(policy).build(), &weighted(&[(1, 84), (7, 25), (4, 44)]));
-        assert_eq!(one_worker::format_bars(&bars), "P3 0-1 P1 1-2 P2 2-3 P3 3-6 P2 6-12");
+        let bars = run_to_completion(
+            &mut *parse_policy(policy).build(),
+            &weighted_items(&[(1, 84), (7, 25), (4, 44)]),
+        );
+        assert_eq!(worker_harness::format_bars(&bars), "P3 0-1 P1 1-2 P2 2-3 P3 3-6 P2 6-12");
     }
 
     #[test]
     fn peeking_twice_draws_once() {
         let policy = parse_policy(r#"{"lottery": {"draws": [0, 1]}}"#);
         let mut queue = policy.build();
-        for item in weighted(&[(9, 1), (9, 1)]) {
+        for item in weighted_items(&[(9, 1), (9, 1)]) {
             queue.enqueue(item.queued, item, crate::queue::EnqueueReason::Arrived);
         }
         let now = switchyard_base::clock::Time(0);

@@ -8,21 +8,21 @@
 
 use super::QueueDiscipline;
 use super::keyed_queue::KeyedQueue;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "lpt",
     name: "Longest processing time first",
     summary: "Runs the task with the most work first, so that short ones even out the end: a near-optimal makespan, but short tasks wait.",
     source: "Graham: Bounds on Multiprocessing Timing Anomalies (1969)",
-    measure: Measure::Longest,
+    measure: ScoreUnit::Longest,
     params: &[],
     build: |_| KeyedQueue::boxed(|item| -(item.work.0 as i64), false),
 };
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn the_longest_waiting_task_runs_to_its_end() {

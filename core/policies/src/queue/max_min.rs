@@ -6,19 +6,20 @@
 //! tenant can gain except at the cost of one that has no more. Tenants with small demands get what
 //! they want, and the others share the rest by weight. Only processors count, like time on whole
 //! machines in other systems; see dominant resource fairness for several resources. A tenant's
-//! weight is that of the first task in its queue. With `reclaim`, it is that of its latest arrival, and each tenant's weighted share is
-//! guaranteed. Other minimum shares and hierarchies of tenants are not modelled.
+//! weight is that of the first task in its queue. With `reclaim`, it is that of its latest arrival,
+//! and each tenant's weighted share is guaranteed. Other minimum shares and hierarchies of tenants
+//! are not modelled.
 
 use super::QueueDiscipline;
 use super::tenants::{RECLAIM, Share, TenantQueues};
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "max_min",
     name: "Weighted max-min fair share",
     summary: "Gives the next processors to the tenant that holds the fewest for its weight: small demands are met in full, and large ones share the rest.",
     source: "Bertsekas, Gallager: Data Networks, sec. 6.5",
-    measure: Measure::Ratio,
+    measure: ScoreUnit::Ratio,
     params: &[
         Param {
             key: "weighted",
@@ -38,11 +39,11 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_machine::gantt;
+    use crate::queue::machine_harness::gantt;
 
     /// Returns how many of 12 processors each tenant holds at time 0. A tenant is given as (tasks,
     /// weight).
-    /*>>processors_held*/ fn shares(policy: &str, tenants: &[(usize, u32)]) -> Vec<usize> {
+    fn processors_held(policy: &str, tenants: &[(usize, u32)]) -> Vec<usize> {
         let demand = |(tenant, (tasks, weight)): (usize, &(usize, u32))| {
             vec![format!("0,9,c1,u{tenant},w{weight}"); *tasks]
         };
@@ -59,13 +60,16 @@ mod tests {
 
     #[test]
     fn small_demands_are_met_and_the_rest_is_shared() {
-        assert_eq!(shares("max_min", &[(2, 1), (3, 1), (8, 1), (9, 1)]), [2, 3, 4, 3]);
+        assert_eq!(processors_held("max_min", &[(2, 1), (3, 1), (8, 1), (9, 1)]), [2, 3, 4, 3]);
     }
 
     #[test]
     fn the_rest_is_shared_by_weight() {
-        assert_eq!(shares("max_min", &[(20, 1), (20, 2)]), [4, 8]);
-        assert_eq!(shares(r#"{"max_min": {"weighted": false}}"#, &[(20, 1), (20, 2)]), [6, 6]);
+        assert_eq!(processors_held("max_min", &[(20, 1), (20, 2)]), [4, 8]);
+        assert_eq!(
+            processors_held(r#"{"max_min": {"weighted": false}}"#, &[(20, 1), (20, 2)]),
+            [6, 6]
+        );
     }
 
     #[test]

@@ -17,25 +17,28 @@
 //!   of the highest level, the lowest level first, with a fresh slice and allotment; running tasks
 //!   and those in I/O get both too.
 //!
-//! Exams have two variants. With `preempted_to_back`, the rule of the Chinese 408 exam, a preempted task goes to the end of its level and later gets a fresh slice. A level in `fcfs_levels` or `sjf_levels` has no quantum: a task leaves it only when it is done or boosted, and is interrupted only by higher levels. An SJF level runs the least remaining work first.
+//! Exams have two variants. With `preempted_to_back`, the rule of the Chinese 408 exam, a preempted
+//! task goes to the end of its level and later gets a fresh slice. A level in `fcfs_levels` or
+//! `sjf_levels` has no quantum: a task leaves it only when it is done or boosted, and is
+//! interrupted only by higher levels. An SJF level runs the least remaining work first.
 //!
 //! If a list of quanta or allotments is shorter than the number of levels, its last entry applies
 //! to the rest. An empty list means the default, and extra entries are ignored. Under late binding,
 //! a boost affects a running task when it returns to the queue.
 
-use super::levels::{LEVELS_MAX, LevelPosition, Levels, SPENT_MAX, TURN_MAX, raised};
+use super::levels::{LEVELS_MAX, LevelPosition, Levels, SLICES_SPENT_MAX, TURN_MAX, boosted_item};
 use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind, Value};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit, Value};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "mlfq",
     name: "Multilevel feedback queue",
     summary: "Demotes tasks that use up their quanta: short and interactive tasks stay on top without known lengths, and a periodic boost prevents starvation.",
     source: "Arpaci-Dusseau: Operating Systems: Three Easy Pieces, ch. 8; Corbató et al. (1962)",
-    measure: Measure::Level,
+    measure: ScoreUnit::Level,
     params: &[
         Param {
             key: "num_queues",
@@ -47,21 +50,21 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             help: "Quantum of each level, highest level first.",
             kind: ParamKind::Durations {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: &[Duration::SECOND],
             },
         },
         Param {
             key: "allotment",
             help: "Quanta that a task gets on each level before demotion, highest level first.",
-            kind: ParamKind::Integers { min: 1, max: SPENT_MAX, default: &[1] },
+            kind: ParamKind::Integers { min: 1, max: SLICES_SPENT_MAX, default: &[1] },
         },
         Param {
             key: "boost",
             help: "Interval at which all tasks return to the top level; 0 never.",
             kind: ParamKind::Duration {
                 min: Duration::ZERO,
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::ZERO,
             },
         },
@@ -99,7 +102,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
         let sjf_levels = (0..levels).filter(|level| order[*level] == LevelDiscipline::Sjf);
         Box::new(Mlfq {
             sjf_levels: sjf_levels.map(|level| (level, TaskHeap::default())).collect(),
-            order,
+            disciplines: order,
             preempted_to_back: values.flag("preempted_to_back"),
             waiting: Levels::new(levels),
             quantum: per_level(levels, values.durations("quantum"), Duration::SECOND),
@@ -145,7 +148,7 @@ impl LevelDiscipline {
 
 /// The `slices_spent` value that marks a running task on an SJF level, where slices are not
 /// counted.
-const RUNNING: i64 = SPENT_MAX;
+const RUNNING: i64 = SLICES_SPENT_MAX;
 
 #[derive(Clone)]
 struct Mlfq {
@@ -153,7 +156,7 @@ struct Mlfq {
     /// The SJF levels, highest first, each with its tasks. These levels are empty in `waiting`.
     sjf_levels: Vec<(usize, TaskHeap<i64>)>,
     /// The discipline of each level.
-    /*>>disciplines*/ order: Vec<LevelDiscipline>,
+    disciplines: Vec<LevelDiscipline>,
     quantum: Vec<Duration>,
     allotment: Vec<i64>,
     /// Interval between priority boosts; zero disables them.
@@ -197,7 +200,7 @@ impl Mlfq {
     fn next_sjf_level(&self) -> Option<usize> {
         let index = self.sjf_levels.iter().position(|(_, tasks)| tasks.len() > 0)?;
         let (sjf_level, _) = &self.sjf_levels[index];
-let is_higher = |other: &Item| *sjf_level < self.position_of(other).level;
+        let is_higher = |other: &Item| *sjf_level < self.position_of(other).level;
         self.waiting.first().is_none_or(is_higher).then_some(index)
     }
 
@@ -212,7 +215,7 @@ let is_higher = |other: &Item| *sjf_level < self.position_of(other).level;
 impl QueueDiscipline for Mlfq {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
         let mut position = self.position_of(&item);
-        if self.order[position.level] != LevelDiscipline::RoundRobin {
+        if self.disciplines[position.level] != LevelDiscipline::RoundRobin {
             position.slices_spent = 0;
         }
         let (level, spent) = match reason {
@@ -235,15 +238,15 @@ impl QueueDiscipline for Mlfq {
 
     fn peek(&mut self, _now: Time) -> Option<&Item> {
         self.next_sjf_level().map_or(self.waiting.first(), |index| {
-let (_, tasks) = &self.sjf_levels[index];
-tasks.first()
-})
+            let (_, tasks) = &self.sjf_levels[index];
+            tasks.first()
+        })
     }
 
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
         let Some(index) = self.next_sjf_level() else { return self.waiting.pop() };
         let (_, tasks) = &mut self.sjf_levels[index];
-let item = tasks.pop()?;
+        let item = tasks.pop()?;
         Some(Item {
             mark: LevelPosition { slices_spent: RUNNING, ..LevelPosition::from_item(&item) }
                 .to_mark(),
@@ -269,7 +272,7 @@ let item = tasks.pop()?;
 
     fn key(&self, _now: Time, item: &Item) -> i64 {
         let position = self.position_of(item);
-        match self.order[position.level] {
+        match self.disciplines[position.level] {
             // A running task gets the smallest key of its level, so that no task of that level
             // preempts it.
             LevelDiscipline::Sjf if position.slices_spent == RUNNING => {
@@ -289,7 +292,7 @@ let item = tasks.pop()?;
     fn slice(&self, item: &Item) -> Option<Duration> {
         let level = self.position_of(item).level;
         let slice = if item.unspent.is_zero() { self.quantum[level] } else { item.unspent };
-        (self.order[level] == LevelDiscipline::RoundRobin).then_some(slice)
+        (self.disciplines[level] == LevelDiscipline::RoundRobin).then_some(slice)
     }
 
     fn requeues_alone(&self) -> bool {
@@ -302,8 +305,8 @@ let item = tasks.pop()?;
 
     fn block(&self, item: &mut Item) {
         let mut position = self.position_of(item);
-        let is_slice_used_up =
-            item.unspent.is_zero() && self.order[position.level] == LevelDiscipline::RoundRobin;
+        let is_slice_used_up = item.unspent.is_zero()
+            && self.disciplines[position.level] == LevelDiscipline::RoundRobin;
         if self.io_resets_allotment {
             position.slices_spent = 0;
             item.unspent = Duration::ZERO;
@@ -324,8 +327,8 @@ let item = tasks.pop()?;
             std::iter::from_fn(|| tasks.pop())
                 .for_each(|item| self.waiting.push_back(*level, 0, item));
         }
-        self.shifts = self.waiting.raise_all();
-        while self.order[0] == LevelDiscipline::Sjf
+        self.shifts = self.waiting.boost_all();
+        while self.disciplines[0] == LevelDiscipline::Sjf
             && let Some(item) = self.waiting.pop()
         {
             self.push_if_sjf(0, item);
@@ -334,7 +337,7 @@ let item = tasks.pop()?;
 
     fn boosted(&self, item: &mut Item) {
         let shift = self.shifts.get(self.position_of(item).level).copied().unwrap_or(0);
-        *item = raised(item, shift);
+        *item = boosted_item(item, shift);
     }
 
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {
@@ -344,7 +347,7 @@ let item = tasks.pop()?;
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn long_task_is_demoted_and_a_short_arrival_runs_at_once() {

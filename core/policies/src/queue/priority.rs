@@ -15,7 +15,10 @@
 //! - `preempted_to_back`: a preempted task goes to the end of its number's queue, as any other that
 //!   joins it.
 //!
-//! `preempted_to_back` applies only with `preemptive`. Without it and without a quantum, ties go to the earlier arrival, then to the lower ID. Otherwise each number has a queue of its own: a task whose quantum is over goes to its end, and by default a preempted one goes to its head with a fresh quantum. Priority inheritance is left out: tasks hold no locks.
+//! `preempted_to_back` applies only with `preemptive`. Without it and without a quantum, ties go to
+//! the earlier arrival, then to the lower ID. Otherwise each number has a queue of its own: a task
+//! whose quantum is over goes to its end, and by default a preempted one goes to its head with a
+//! fresh quantum. Priority inheritance is left out: tasks hold no locks.
 
 mod aging;
 mod search_tree;
@@ -23,16 +26,16 @@ mod search_tree;
 use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
 use aging::AgingQueue;
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "priority",
     name: "Priority",
     summary: "Runs the task with the smallest priority number: urgent work goes first, and the rest may starve unless waiting tasks age.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: Measure::Priority,
+    measure: ScoreUnit::Priority,
     params: &[
         Param {
             key: "preemptive",
@@ -44,7 +47,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             help: "Waiting time per aging step: shorter ages faster, 0 turns aging off.",
             kind: ParamKind::Duration {
                 min: Duration::ZERO,
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::ZERO,
             },
         },
@@ -58,7 +61,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             help: "Quantum among tasks of equal priority; 0 runs each to completion.",
             kind: ParamKind::Duration {
                 min: Duration::ZERO,
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::ZERO,
             },
         },
@@ -183,7 +186,9 @@ impl QueueDiscipline for Priority {
         }
     }
 
-    /// Returns the priority number, negated with `larger_first`, minus the aging credit. A waiting task has a `mark` of 0 and its current credit. A running task keeps the credit that it started with, and its `mark` is that credit plus 1.
+    /// Returns the priority number, negated with `larger_first`, minus the aging credit. A waiting
+    /// task has a `mark` of 0 and its current credit. A running task keeps the credit that it
+    /// started with, and its `mark` is that credit plus 1.
     fn key(&self, now: Time, item: &Item) -> i64 {
         let credit = match (&self.waiting, item.mark) {
             (Waiting::Fixed(_), 0) => 0,
@@ -208,7 +213,7 @@ impl QueueDiscipline for Priority {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::{gantt, item};
+    use crate::queue::worker_harness::{gantt, queue_item};
     use crate::queue::{EnqueueReason, QueuePolicy};
     use switchyard_base::clock::Time;
 
@@ -253,8 +258,8 @@ mod tests {
         let policy: QueuePolicy =
             serde_json::from_str(r#"{"priority": {"aging_interval": "5us"}}"#).unwrap();
         let mut queue = policy.build();
-        queue.enqueue(Time(0), item(0, 0, 1, 10), EnqueueReason::Arrived);
-        let keys = [0, 4, 5, 23].map(|now| queue.key(Time(now), &item(0, 0, 1, 10)));
+        queue.enqueue(Time(0), queue_item(0, 0, 1, 10), EnqueueReason::Arrived);
+        let keys = [0, 4, 5, 23].map(|now| queue.key(Time(now), &queue_item(0, 0, 1, 10)));
         assert_eq!(keys, [10, 10, 9, 6]);
         let running = queue.dequeue(Time(23)).unwrap();
         assert_eq!(queue.key(Time(99), &running), 6);

@@ -14,14 +14,14 @@ use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "processor_sharing",
     name: "Processor sharing",
     summary: "Runs all tasks at once, each at an equal share of the speed: no task waits, and all have the same expected slowdown.",
     source: "Kleinrock: Time-shared Systems: A Theoretical Treatment (1967)",
-    measure: Measure::Time,
+    measure: ScoreUnit::Time,
     params: &[],
     build: |_| Box::<ProcessorSharing>::default(),
 };
@@ -74,18 +74,18 @@ impl QueueDiscipline for ProcessorSharing {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::queue::one_worker::item;
+    use crate::queue::worker_harness::queue_item;
 
     #[test]
     fn tasks_waiting_for_memory_keep_arrival_order() {
         let mut queue = ProcessorSharing::default();
         for id in 0..3 {
-            queue.enqueue(Time(0), item(id, 0, 1, 0), EnqueueReason::Arrived);
+            queue.enqueue(Time(0), queue_item(id, 0, 1, 0), EnqueueReason::Arrived);
         }
         assert_eq!(queue.remove(TaskId(1)).map(|item| item.task.0), Some(1));
         let left = std::iter::from_fn(|| queue.dequeue(Time(0))).map(|item| item.task.0);
         assert_eq!(left.collect::<Vec<_>>(), [0, 2]);
         assert!(queue.shares());
-        assert!(queue.slice(&item(0, 0, 1, 0)).is_none());
+        assert!(queue.slice(&queue_item(0, 0, 1, 0)).is_none());
     }
 }

@@ -14,14 +14,14 @@
 use super::keyed_queue::{KeyedQueue, time_key};
 use super::{Item, QueueDiscipline};
 use switchyard_base::clock::Time;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "rate_monotonic",
     name: "Rate monotonic",
     summary: "Runs the task with the shortest period first: fixed priorities that are simple to check, but deadlines may be missed that earliest deadline first would meet.",
     source: "Liu, Layland: Scheduling Algorithms for Multiprogramming in a Hard-Real-Time Environment (1973), sec. 4",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[Param {
         key: "by",
         help: "What is compared: the period, or the time from arrival to deadline (deadline monotonic).",
@@ -48,7 +48,7 @@ fn relative_deadline(item: &Item) -> i64 {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn a_shorter_period_takes_over_though_a_deadline_is_missed() {

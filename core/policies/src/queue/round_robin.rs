@@ -10,23 +10,23 @@
 
 use super::{EnqueueReason, Item, QueueDiscipline};
 use std::collections::VecDeque;
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "round_robin",
     name: "Round robin",
     summary: "Runs every task for one quantum in turn: short tasks never wait long, but context switches cost time.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: Measure::Time,
+    measure: ScoreUnit::Time,
     params: &[
         Param {
             key: "quantum",
             help: "Time a task runs per turn: shorter responds sooner and switches more often.",
             kind: ParamKind::Duration {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::SECOND,
             },
         },
@@ -35,7 +35,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             help: "Time lost on each context switch.",
             kind: ParamKind::Duration {
                 min: Duration::ZERO,
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::ZERO,
             },
         },
@@ -113,7 +113,7 @@ impl QueueDiscipline for RoundRobin {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn each_task_has_its_quantum_in_turn() {

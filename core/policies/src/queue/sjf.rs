@@ -1,18 +1,20 @@
 //! Shortest job first: whenever a worker is free, the waiting task with the least work runs to
 //! completion.
 //!
-//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5; Stallings calls it shortest process next. Ties go to the earlier arrival, then to the lower ID. A task's work comes from the active predictor, which by default knows it exactly.
+//! Silberschatz, Galvin and Gagne, *Operating System Concepts*, chapter 5; Stallings calls it
+//! shortest process next. Ties go to the earlier arrival, then to the lower ID. A task's work comes
+//! from the active predictor, which by default knows it exactly.
 
 use super::QueueDiscipline;
 use super::keyed_queue::{KeyedQueue, NEXT_BURST};
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "sjf",
     name: "Shortest job first",
     summary: "Runs the task with the least work, to its end: the smallest mean wait without preemption when all tasks arrive together, but long tasks may starve.",
     source: "Silberschatz, Galvin, Gagne: Operating System Concepts, ch. 5",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[NEXT_BURST],
     build: |values| {
         if values.by_key(ENTRY.params).flag("next_burst") {
@@ -25,7 +27,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn the_shortest_waiting_task_runs_to_its_end() {

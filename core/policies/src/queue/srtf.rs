@@ -1,17 +1,21 @@
 //! Shortest remaining time first: the task with the least work left runs, at every moment.
 //!
-//! Schrage, *A Proof of the Optimality of the Shortest Remaining Processing Time Discipline* (1968): no discipline has a smaller mean turnaround on one worker. An arrival preempts only when its work is strictly less than what is left of the running task; a preempted task is requeued by its remaining work. Ties go to the earlier arrival, then to the lower ID. A task's work comes from the active predictor, which by default knows it exactly.
+//! Schrage, *A Proof of the Optimality of the Shortest Remaining Processing Time Discipline*
+//! (1968): no discipline has a smaller mean turnaround on one worker. An arrival preempts only when
+//! its work is strictly less than what is left of the running task; a preempted task is requeued by
+//! its remaining work. Ties go to the earlier arrival, then to the lower ID. A task's work comes
+//! from the active predictor, which by default knows it exactly.
 
 use super::QueueDiscipline;
 use super::keyed_queue::{KeyedQueue, NEXT_BURST};
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "srtf",
     name: "Shortest remaining time first",
     summary: "Runs the task with the least work left, preempting for a shorter arrival: the smallest possible mean turnaround time, but long tasks may starve.",
     source: "Schrage: A Proof of the Optimality of the Shortest Remaining Processing Time Discipline (1968)",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[NEXT_BURST],
     build: |values| {
         if values.by_key(ENTRY.params).flag("next_burst") {
@@ -24,7 +28,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn a_shorter_arrival_takes_over() {

@@ -1,26 +1,33 @@
 //! Stride scheduling: a deterministic lottery. The task with the lowest pass runs next.
 //!
-//! Waldspurger, *Lottery and Stride Scheduling* (1995), chapter 3. A task's stride is `big` divided by its weight (its tickets). The task with the lowest pass runs for one quantum, and its pass grows by its stride. So for any two tasks over any interval, each is within one quantum of its proportional share. Ties go to the lower ID, as in *Operating Systems: Three Easy Pieces*, chapter 9. A task that stops within its quantum pays for the part that it ran. A new task joins at the highest pass at which any task has started a quantum, and one returning from I/O at the larger of that and its own, so neither can save up credit. Ticket transfers and changes are not modelled.
+//! Waldspurger, *Lottery and Stride Scheduling* (1995), chapter 3. A task's stride is `big` divided
+//! by its weight (its tickets). The task with the lowest pass runs for one quantum, and its pass
+//! grows by its stride. So for any two tasks over any interval, each is within one quantum of its
+//! proportional share. Ties go to the lower ID, as in *Operating Systems: Three Easy Pieces*,
+//! chapter 9. A task that stops within its quantum pays for the part that it ran. A new task joins
+//! at the highest pass at which any task has started a quantum, and one returning from I/O at the
+//! larger of that and its own, so neither can save up credit. Ticket transfers and changes are not
+//! modelled.
 
 use super::task_heap::TaskHeap;
 use super::{EnqueueReason, Item, QueueDiscipline};
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "stride",
     name: "Stride",
     summary: "Runs the task with the lowest pass, which grows by its stride each quantum: deterministic proportional shares.",
     source: "Waldspurger: Lottery and Stride Scheduling: Flexible Proportional-Share Resource Management (1995)",
-    measure: Measure::Pass,
+    measure: ScoreUnit::Pass,
     params: &[
         Param {
             key: "quantum",
             help: "How long a task runs before the next is chosen: shorter keeps shares closer.",
             kind: ParamKind::Duration {
                 min: Duration(1),
-                max: Duration(LONGEST),
+                max: Duration(LONGEST_MICROS),
                 default: Duration::SECOND,
             },
         },
@@ -36,7 +43,7 @@ pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
             waiting: TaskHeap::default(),
             quantum: values.duration("quantum"),
             stride_numerator: values.integer("big"),
-            pass: 0,
+            global_pass: 0,
         })
     },
 };
@@ -50,7 +57,7 @@ struct Stride {
     quantum: Duration,
     stride_numerator: i64,
     /// The highest pass at which a task started running.
-    /*>>global_pass*/ pass: i64,
+    global_pass: i64,
 }
 
 impl Stride {
@@ -72,9 +79,9 @@ impl QueueDiscipline for Stride {
     fn enqueue(&mut self, now: Time, item: Item, reason: EnqueueReason) {
         let current = self.key(now, &item);
         let pass = match reason {
-            _ if item.mark == 0 => self.pass,
-            EnqueueReason::Arrived => self.pass,
-            EnqueueReason::Unblocked => current.max(self.pass),
+            _ if item.mark == 0 => self.global_pass,
+            EnqueueReason::Arrived => self.global_pass,
+            EnqueueReason::Unblocked => current.max(self.global_pass),
             EnqueueReason::Preempted | EnqueueReason::Expired => current,
         };
         let mark = self.mark(pass, &item);
@@ -87,7 +94,7 @@ impl QueueDiscipline for Stride {
 
     fn dequeue(&mut self, now: Time) -> Option<Item> {
         let item = self.waiting.pop()?;
-        self.pass = self.pass.max(self.key(now, &item));
+        self.global_pass = self.global_pass.max(self.key(now, &item));
         Some(item)
     }
 
@@ -113,7 +120,7 @@ impl QueueDiscipline for Stride {
     }
 
     fn renew(&mut self, now: Time, item: &Item) -> Option<Duration> {
-        self.pass = self.pass.max(self.key(now, item));
+        self.global_pass = self.global_pass.max(self.key(now, item));
         self.slice(item)
     }
 
@@ -125,13 +132,16 @@ impl QueueDiscipline for Stride {
 #[cfg(test)]
 mod tests {
     use crate::queue::Item;
-    use crate::queue::one_worker::{format_bars, item, parse_policy, run};
+    use crate::queue::worker_harness::{format_bars, parse_policy, queue_item, run_to_completion};
 
     /// Creates tasks from (arrival, work, weight).
-    /*>>weighted_items*/ fn weighted(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
+    fn weighted_items(jobs: &[(u64, u64, u32)]) -> Vec<Item> {
         let jobs = jobs.iter().zip(0..);
-        jobs.map(|(&(arrival, work, weight), id)| Item { weight, ..item(id, arrival, work, 0) })
-            .collect()
+        jobs.map(|(&(arrival, work, weight), id)| Item {
+            weight,
+            ..queue_item(id, arrival, work, 0)
+        })
+        .collect()
     }
 
     const POLICY: &str = r#"{"stride": {"quantum": "1us"}}"#;
@@ -139,16 +149,19 @@ mod tests {
     /// Operating Systems: Three Easy Pieces, the table of chapter 9: A B C C C A C C.
     #[test]
     fn lowest_pass_runs_next() {
-        let bars = run(
+        let bars = run_to_completion(
             &mut *parse_policy(POLICY).build(),
-            &weighted(&[(0, 2, 100), (0, 1, 50), (0, 5, 250)]),
+            &weighted_items(&[(0, 2, 100), (0, 1, 50), (0, 5, 250)]),
         );
         assert_eq!(format_bars(&bars), "P1 0-1 P2 1-2 P3 2-5 P1 5-6 P3 6-8");
     }
 
     #[test]
     fn a_late_arrival_does_not_make_up_for_the_time_before() {
-        let bars = run(&mut *parse_policy(POLICY).build(), &weighted(&[(0, 6, 1), (4, 4, 1)]));
+        let bars = run_to_completion(
+            &mut *parse_policy(POLICY).build(),
+            &weighted_items(&[(0, 6, 1), (4, 4, 1)]),
+        );
         assert_eq!(format_bars(&bars), "P1 0-4 P2 4-5 P1 5-6 P2 6-7 P1 7-8 P2 8-10");
     }
 }

@@ -1,6 +1,8 @@
 //! Waiting tasks in the order of a key that does not change while they wait.
 //!
-//! The smallest key is first. Ties go to the smaller `tie` value, which is the arrival time for most disciplines, then to the lower ID. Push and pop on the binary heap take logarithmic time. Removing a particular task takes linear time. Only the heap's growth allocates.
+//! The smallest key is first. Ties go to the smaller `tie` value, which is the arrival time for
+//! most disciplines, then to the lower ID. Push and pop on the binary heap take logarithmic time.
+//! Removing a particular task takes linear time. Only the heap's growth allocates.
 
 use super::Item;
 use std::cmp::Ordering;

@@ -8,7 +8,7 @@
 
 mod reclaim;
 
-use super::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};
+use super::{Cluster, EnqueueReason, Item, Machine, PlacedTask, QueueDiscipline};
 use std::collections::VecDeque;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
@@ -53,14 +53,14 @@ pub(super) struct TenantQueues {
     reclaims: bool,
     /// The state of each tenant, by tenant index.
     tenants: Vec<Tenant>,
-    /*>>waiting_count*/ waiting: usize,
+    waiting_count: usize,
     machines: Vec<Machine>,
     total: Amounts,
     /// Index of the tenant whose first task runs next.
     next: Option<usize>,
     /// The tasks that must be preempted first. Nothing is dispatched until then, since it could
     /// take the capacity that they free.
-    victims: Vec<Held>,
+    victims: Vec<PlacedTask>,
 }
 
 #[derive(Clone, Default)]
@@ -79,7 +79,7 @@ impl TenantQueues {
             weighted: values.flag("weighted"),
             reclaims: values.flag("reclaim"),
             tenants: Vec::new(),
-            waiting: 0,
+            waiting_count: 0,
             machines: Vec::new(),
             total: [0; 3],
             next: None,
@@ -95,19 +95,21 @@ impl TenantQueues {
         &mut self.tenants[index]
     }
 
-    /// Returns the share of the task's tenant, divided by the task's weight if `weighted` is set. With reclaiming, the tenant's single weight is used instead; otherwise two tenants could preempt each other for ever.
+    /// Returns the share of the task's tenant, divided by the task's weight if `weighted` is set.
+    /// With reclaiming, the tenant's single weight is used instead; otherwise two tenants could
+    /// preempt each other for ever.
     fn share(&self, item: &Item) -> Share {
         let tenant = self.tenants.get(item.tenant.index());
         let weight = tenant.filter(|_| self.reclaims).map_or(item.weight, |tenant| tenant.weight);
-        self.weigh(tenant.map_or(&[0; 3], |tenant| &tenant.held), weight)
+        self.weighted_share(tenant.map_or(&[0; 3], |tenant| &tenant.held), weight)
     }
 
     /// Returns the weighted share that `tenant` would have if it held `held`.
     fn share_with(&self, tenant: usize, held: &Amounts) -> Share {
-        self.weigh(held, self.tenants[tenant].weight)
+        self.weighted_share(held, self.tenants[tenant].weight)
     }
 
-    /*>>weighted_share*/ fn weigh(&self, held: &Amounts, weight: u32) -> Share {
+    fn weighted_share(&self, held: &Amounts, weight: u32) -> Share {
         let Share { numerator, denominator } = (self.share_of)(held, &self.total);
         Share {
             numerator,
@@ -117,7 +119,7 @@ impl TenantQueues {
 
     /// Returns the tasks to preempt for the tenant with the smallest share that can reclaim, if
     /// that tenant ranks before `self.next`.
-    fn reclaim_victims(&self, cluster: &Cluster) -> Vec<Held> {
+    fn reclaim_victims(&self, cluster: &Cluster) -> Vec<PlacedTask> {
         let heads = self.tenants.iter().filter_map(|tenant| tenant.queue.front());
         let mut heads: Vec<_> = heads.map(|head| (self.share(head), head)).collect();
         heads.order_by(|(a, _), (b, _)| b.is_less_than(a).cmp(&a.is_less_than(b)));
@@ -126,7 +128,7 @@ impl TenantQueues {
         indices.into_iter().map(|index| cluster.held[index]).collect()
     }
 
-    /*>>choose_tenant*/ fn choose(&self) -> Option<usize> {
+    fn choose_tenant(&self) -> Option<usize> {
         let fits = |item: &Item| {
             self.machines.iter().any(|machine| machine.up && machine.free.fits(&item.demand))
         };
@@ -144,7 +146,7 @@ impl TenantQueues {
 
 impl QueueDiscipline for TenantQueues {
     fn enqueue(&mut self, _now: Time, item: Item, reason: EnqueueReason) {
-        self.waiting += 1;
+        self.waiting_count += 1;
         let was_reclaimed = self.reclaims && reason == EnqueueReason::Preempted;
         let tenant = self.tenant(&item);
         if reason == EnqueueReason::Arrived || tenant.weight == 0 {
@@ -159,7 +161,7 @@ impl QueueDiscipline for TenantQueues {
 
     fn dequeue(&mut self, _now: Time) -> Option<Item> {
         let item = self.tenants[self.next.take()?].queue.pop_front()?;
-        self.waiting -= 1;
+        self.waiting_count -= 1;
         Some(item)
     }
 
@@ -167,7 +169,7 @@ impl QueueDiscipline for TenantQueues {
         self.next = None;
         for tenant in &mut self.tenants {
             if let Some(index) = tenant.queue.iter().position(|item| item.task == task) {
-                self.waiting -= 1;
+                self.waiting_count -= 1;
                 return tenant.queue.remove(index);
             }
         }
@@ -175,7 +177,7 @@ impl QueueDiscipline for TenantQueues {
     }
 
     fn len(&self) -> usize {
-        self.waiting
+        self.waiting_count
     }
 
     fn any(&self, predicate: &mut dyn FnMut(&Item) -> bool) -> bool {
@@ -196,16 +198,17 @@ impl QueueDiscipline for TenantQueues {
         for held in cluster.held {
             let amounts = held.item.demand.amounts();
             let tenant = self.tenant(&held.item);
-            tenant.held = add(&tenant.held, &amounts);
+            tenant.held = add_amounts(&tenant.held, &amounts);
             if tenant.weight == 0 {
                 tenant.weight = held.item.weight;
             }
         }
         let up = cluster.machines.iter().filter(|machine| machine.up);
-        self.total = up.fold([0; 3], |total, machine| add(&total, &machine.capacity.amounts()));
+        self.total =
+            up.fold([0; 3], |total, machine| add_amounts(&total, &machine.capacity.amounts()));
         self.machines.clear();
         self.machines.extend_from_slice(cluster.machines);
-        self.next = self.choose();
+        self.next = self.choose_tenant();
         if self.reclaims {
             self.victims = self.reclaim_victims(cluster);
             self.next = self.next.filter(|_| self.victims.is_empty());
@@ -216,7 +219,7 @@ impl QueueDiscipline for TenantQueues {
         self.reclaims = false;
     }
 
-    fn reclaimed(&self) -> &[Held] {
+    fn reclaimed(&self) -> &[PlacedTask] {
         &self.victims
     }
 
@@ -225,6 +228,6 @@ impl QueueDiscipline for TenantQueues {
     }
 }
 
-/*>>add_amounts*/ fn add(a: &Amounts, b: &Amounts) -> Amounts {
+fn add_amounts(a: &Amounts, b: &Amounts) -> Amounts {
     [a[0] + b[0], a[1] + b[1], a[2] + b[2]]
 }

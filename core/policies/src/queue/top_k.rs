@@ -1,14 +1,19 @@
-//! Top-k selection from a queue that lists its tasks in any order: one pass, pruning to k tasks whenever more than 2k are kept.
+//! Top-k selection from a queue that lists its tasks in any order: one pass, pruning to k tasks
+//! whenever more than 2k are kept.
 
 use super::Item;
 use switchyard_base::order::{QueueKey, Sort as _};
 
 /// A function that visits waiting tasks until one satisfies a predicate, like
 /// [`super::QueueDiscipline::any`].
-/*>>VisitTasks*/ type Any<'a> = &'a dyn Fn(&mut dyn FnMut(&Item) -> bool) -> bool;
+type VisitTasks<'a> = &'a dyn Fn(&mut dyn FnMut(&Item) -> bool) -> bool;
 
 /// Returns the first `count` tasks, ordered by key, arrival and ID.
-/*>>smallest_by_key*/ pub(super) fn first(count: usize, key: &dyn Fn(&Item) -> i64, any: Any) -> Vec<Item> {
+pub(super) fn smallest_by_key(
+    count: usize,
+    key: &dyn Fn(&Item) -> i64,
+    any: VisitTasks,
+) -> Vec<Item> {
     let prune = |best: &mut Vec<(QueueKey, Item)>| {
         best.order_by_key(|(sort_key, _)| *sort_key);
         best.truncate(count);
@@ -32,7 +37,7 @@ use switchyard_base::order::{QueueKey, Sort as _};
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::{item, parse_policy};
+    use crate::queue::worker_harness::{parse_policy, queue_item};
     use crate::queue::{EnqueueReason, Item, Queue};
     use switchyard_base::clock::Time;
     use switchyard_base::ids::TaskId;
@@ -51,7 +56,7 @@ mod tests {
                 let arrival = now.0 - if step % 37 == 5 { 3 } else { 0 };
                 let new_item = Item {
                     queued: now,
-                    ..item(step, arrival, 1 + rng.below(5), rng.below(3) as i32)
+                    ..queue_item(step, arrival, 1 + rng.below(5), rng.below(3) as i32)
                 };
                 queue.enqueue(now, new_item, EnqueueReason::Arrived);
                 match rng.below(4) {

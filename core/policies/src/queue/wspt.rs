@@ -10,14 +10,14 @@
 use super::keyed_queue::KeyedQueue;
 use super::{Item, QueueDiscipline};
 use switchyard_base::clock::Duration;
-use switchyard_base::policy::{Entry, Measure, Param, ParamKind};
+use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit};
 
 pub(super) const ENTRY: Entry<dyn QueueDiscipline> = Entry {
     key: "wspt",
     name: "Weighted shortest processing time",
     summary: "Runs the task with the least work per unit of weight: the smallest weighted mean completion time when all tasks arrive together.",
     source: "Smith: Various Optimizers for Single-Stage Production (1956)",
-    measure: Measure::PerWeight,
+    measure: ScoreUnit::PerWeight,
     params: &[Param {
         key: "preemptive",
         help: "Whether a task with less remaining work per weight preempts a running task.",
@@ -40,7 +40,7 @@ fn per_weight(work: Duration, item: &Item) -> i64 {
 
 #[cfg(test)]
 mod tests {
-    use crate::queue::one_worker::gantt;
+    use crate::queue::worker_harness::gantt;
 
     #[test]
     fn the_least_work_for_its_weight_runs_first() {

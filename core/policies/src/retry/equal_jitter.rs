@@ -3,15 +3,15 @@
 //! Brooker (2015). No retry comes at once.
 //! Clients spread over half the time that full jitter gives them.
 
-use super::{BACKOFF, BROOKER, Schedule};
-use switchyard_base::policy::{Entry, Measure};
+use super::{BACKOFF, BROOKER_CITATION, Schedule};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "equal_jitter",
     name: "Equal jitter",
     summary: "Waits half of the exponential delay plus a random part: never retries at once, but spreads less than full jitter.",
-    source: BROOKER,
-    measure: Measure::Duration,
+    source: BROOKER_CITATION,
+    measure: ScoreUnit::Duration,
     params: BACKOFF,
     build: |values| {
         Schedule::backoff(values.by_key(ENTRY.params), |schedule, turn| {
@@ -22,10 +22,10 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
 
 #[cfg(test)]
 mod tests {
-    use crate::retry::delays;
+    use crate::retry::retry_delays_ms;
 
     #[test]
     fn half_of_the_delay_is_certain() {
-        assert_eq!(delays("equal_jitter"), [75.0, 150.0]);
+        assert_eq!(retry_delays_ms("equal_jitter"), [75.0, 150.0]);
     }
 }

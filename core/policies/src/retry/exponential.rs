@@ -3,25 +3,28 @@
 //! Brooker (2015) uses this as the baseline. A few attempts can span a long outage.
 //! Clients that failed together retry together.
 
-use super::{BACKOFF, BROOKER, Schedule};
-use switchyard_base::policy::{Entry, Measure};
+use super::{BACKOFF, BROOKER_CITATION, Schedule};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "exponential",
     name: "Exponential backoff",
     summary: "Waits longer before each retry: few attempts outlast a long outage, but clients that failed together return together.",
-    source: BROOKER,
-    measure: Measure::Duration,
+    source: BROOKER_CITATION,
+    measure: ScoreUnit::Duration,
     params: BACKOFF,
     build: |values| Schedule::backoff(values.by_key(ENTRY.params), Schedule::capped_delay),
 };
 
 #[cfg(test)]
 mod tests {
-    use crate::retry::delays;
+    use crate::retry::retry_delays_ms;
 
     #[test]
     fn delays_double_up_to_the_cap() {
-        assert_eq!(delays("exponential: {attempts: 4, cap: 300ms}"), [100.0, 200.0, 300.0]);
+        assert_eq!(
+            retry_delays_ms("exponential: {attempts: 4, cap: 300ms}"),
+            [100.0, 200.0, 300.0]
+        );
     }
 }

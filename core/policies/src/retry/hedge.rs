@@ -5,14 +5,14 @@
 //! the next copy at once, as in gRPC. The losers are cancelled.
 
 use super::Schedule;
-use switchyard_base::policy::{Entry, Measure, Param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "hedge",
     name: "Hedged requests",
     summary: "Sends a copy to another worker when the answer is late: a few more attempts cut the tail, unless all workers are slow.",
     source: "Dean, Barroso: The Tail at Scale (2013)",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[
         Param::integer(
             "attempts",
@@ -28,17 +28,17 @@ pub(super) const ENTRY: Entry<Schedule> = Entry {
         Box::new(Schedule {
             attempts: values.count("attempts"),
             hedge: Some(values.duration("delay")),
-            ..Schedule::ONCE
+            ..Schedule::SINGLE_ATTEMPT
         })
     },
 };
 
 #[cfg(test)]
 mod tests {
-    use crate::retry::delays;
+    use crate::retry::retry_delays_ms;
 
     #[test]
     fn a_failure_sends_the_next_copy_at_once() {
-        assert_eq!(delays("hedge"), [0.0]);
+        assert_eq!(retry_delays_ms("hedge"), [0.0]);
     }
 }

@@ -4,24 +4,24 @@
 //! caller. The load on the server is never more than the offered load.
 
 use super::Schedule;
-use switchyard_base::policy::{Entry, Measure};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Schedule> = Entry {
     key: "none",
     name: "No retry",
     summary: "Makes one attempt: every failure reaches the caller, and none adds load.",
     source: "Birrell, Nelson: Implementing Remote Procedure Calls (1984)",
-    measure: Measure::Duration,
+    measure: ScoreUnit::Duration,
     params: &[],
-    build: |_| Box::new(Schedule::ONCE),
+    build: |_| Box::new(Schedule::SINGLE_ATTEMPT),
 };
 
 #[cfg(test)]
 mod tests {
-    use crate::retry::delays;
+    use crate::retry::retry_delays_ms;
 
     #[test]
     fn request_has_no_second_attempt() {
-        assert_eq!(delays("none"), [0.0; 0]);
+        assert_eq!(retry_delays_ms("none"), [0.0; 0]);
     }
 }

@@ -71,19 +71,29 @@ impl Packing {
     }
 
     /// Returns the number of nodes in use.
-    /*>>node_count*/ pub fn nodes(&self) -> usize {
+    pub fn node_count(&self) -> usize {
         self.free.len()
     }
 
+    /// The older name of [`Self::node_count`].
+    pub fn nodes(&self) -> usize {
+        self.node_count()
+    }
+
     /// Returns the number of packed pods.
-    /*>>pod_count*/ pub fn pods(&self) -> u64 {
+    pub fn pod_count(&self) -> u64 {
         self.pods
+    }
+
+    /// The older name of [`Self::pod_count`].
+    pub fn pods(&self) -> u64 {
+        self.pod_count()
     }
 
     fn waste(&self) -> f64 {
         let unused = |resource: usize| {
             let free: f64 = self.free.iter().map(|free| free[resource] as f64).sum();
-            free / (self.size[resource].max(1) as f64 * self.nodes() as f64)
+            free / (self.size[resource].max(1) as f64 * self.node_count() as f64)
         };
         const CPU: usize = 0;
         const MEMORY: usize = 1;
@@ -93,7 +103,7 @@ impl Packing {
 
 /// The scale-up that one node pool could provide.
 #[derive(Clone, Debug)]
-/*>>ScaleUpOption*/ pub struct Offer {
+pub struct ScaleUpOption {
     /// The pool's new nodes, with the pods packed into them.
     pub packing: Packing,
     /// The pool's priority.
@@ -102,20 +112,23 @@ impl Packing {
     pub price: f64,
 }
 
+/// The older name of [`ScaleUpOption`].
+pub use self::ScaleUpOption as Offer;
+
 impl Expander {
     /// Returns the index of the chosen offer, or `None` if no offer schedules any pod.
-    pub fn pick(self, offers: &[Offer], rng: &mut Rng) -> Option<usize> {
+    pub fn pick(self, offers: &[ScaleUpOption], rng: &mut Rng) -> Option<usize> {
         let mut best = None;
-        for (index, Offer { packing, priority, price }) in
+        for (index, ScaleUpOption { packing, priority, price }) in
             offers.iter().enumerate().filter(|(_, offer)| offer.packing.pods > 0)
         {
             let cost = match self {
                 Self::LeastWaste => packing.waste(),
                 Self::MostPods => -(packing.pods as f64),
-                Self::LeastNodes => packing.nodes() as f64,
+                Self::LeastNodes => packing.node_count() as f64,
                 Self::Priority => -f64::from(*priority),
-                Self::Price => price * packing.nodes() as f64 / packing.pods as f64,
-                Self::Random => rng.unit(),
+                Self::Price => price * packing.node_count() as f64 / packing.pods as f64,
+                Self::Random => rng.next_f64(),
             };
             if best.is_none_or(|(_, min_cost)| cost < min_cost) {
                 best = Some((index, cost));

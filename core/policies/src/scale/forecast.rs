@@ -26,8 +26,9 @@ impl Forecast {
         Self { lead, season, samples: Vec::new() }
     }
 
-    /// Records the current `load` and returns the forecast, which is at least 0. Until there are enough samples for a season or a trend line, it returns `load` itself.
-    /*>>record_and_forecast*/ pub fn next(&mut self, load: f64) -> f64 {
+    /// Records the current `load` and returns the forecast, which is at least 0. Until there are
+    /// enough samples for a season or a trend line, it returns `load` itself.
+    pub fn record_and_forecast(&mut self, load: f64) -> f64 {
         if self.samples.len() >= self.season.map_or(0, |season| season + 1).max(FIT_SAMPLES) {
             self.samples.remove(0);
         }
@@ -39,6 +40,11 @@ impl Forecast {
             None if self.samples.len() < FIT_SAMPLES => load,
             None => self.linear_forecast().max(0.0),
         }
+    }
+
+    /// The older name of [`Self::record_and_forecast`].
+    pub fn next(&mut self, load: f64) -> f64 {
+        self.record_and_forecast(load)
     }
 
     fn linear_forecast(&self) -> f64 {
@@ -64,14 +70,16 @@ mod tests {
     #[test]
     fn a_ramp_is_carried_forward() {
         let mut forecast = Forecast::new(4, None);
-        let forecasts: Vec<_> = (0..10).map(|step| forecast.next(f64::from(2 * step))).collect();
+        let forecasts: Vec<_> =
+            (0..10).map(|step| forecast.record_and_forecast(f64::from(2 * step))).collect();
         assert_eq!(forecasts[6..], [12.0, 22.0, 24.0, 26.0]);
     }
 
     #[test]
     fn a_peak_of_the_last_season_is_expected_ahead_of_its_time() {
         let mut forecast = Forecast::new(1, Some(4));
-        let forecasts = [1.0, 1.0, 9.0, 1.0, 1.0, 1.0, 9.0, 1.0].map(|load| forecast.next(load));
+        let forecasts =
+            [1.0, 1.0, 9.0, 1.0, 1.0, 1.0, 9.0, 1.0].map(|load| forecast.record_and_forecast(load));
         assert_eq!(forecasts[4..], [1.0, 9.0, 9.0, 1.0]);
     }
 }

@@ -9,7 +9,7 @@ use switchyard_base::clock::{Duration, Time};
 
 /// The settings of the scale-down rule.
 #[derive(Clone, Copy, Debug, PartialEq)]
-/*>>ScaleDownRule*/ pub struct Rule {
+pub struct ScaleDownRule {
     /// Utilisation below which a node may be unneeded. A node at exactly this share is needed.
     pub threshold: f64,
     /// Time for which a node must be unneeded before it is removed.
@@ -18,7 +18,10 @@ use switchyard_base::clock::{Duration, Time};
     pub delay_after_add: Duration,
 }
 
-impl Default for Rule {
+/// The older name of [`ScaleDownRule`].
+pub use self::ScaleDownRule as Rule;
+
+impl Default for ScaleDownRule {
     fn default() -> Self {
         Self {
             threshold: 0.5,
@@ -39,14 +42,17 @@ pub fn utilisation(resources: [[f64; 2]; 2]) -> f64 {
 
 /// The time since which a node has been unneeded at every check, if it is unneeded.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-/*>>UnneededSince*/ pub struct Unneeded(Option<Time>);
+pub struct UnneededSince(Option<Time>);
 
-impl Rule {
+/// The older name of [`UnneededSince`].
+pub use self::UnneededSince as Unneeded;
+
+impl ScaleDownRule {
     /// Checks a node, updates `since`, and returns whether the node may be removed. `is_movable` is
     /// called only if the node is below the threshold.
-    /*>>check_removable*/ pub fn observe(
+    pub fn check_removable(
         &self,
-        since: &mut Unneeded,
+        since: &mut UnneededSince,
         (now, last_add): (Time, Option<Time>),
         utilisation: f64,
         is_movable: impl FnOnce() -> bool,
@@ -54,6 +60,17 @@ impl Rule {
         since.0 = (utilisation < self.threshold && is_movable()).then(|| since.0.unwrap_or(now));
         since.0.is_some_and(|since| now.since(since) >= self.unneeded)
             && self.is_cooldown_over(now, last_add)
+    }
+
+    /// The older name of [`Self::check_removable`].
+    pub fn observe(
+        &self,
+        since: &mut UnneededSince,
+        (now, last_add): (Time, Option<Time>),
+        utilisation: f64,
+        is_movable: impl FnOnce() -> bool,
+    ) -> bool {
+        self.check_removable(since, (now, last_add), utilisation, is_movable)
     }
 
     /// Returns whether no node was added within the last `delay_after_add`.

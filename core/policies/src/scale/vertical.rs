@@ -10,12 +10,18 @@
 use switchyard_base::clock::Time;
 
 /// The share that is added to each percentile by default.
-/*>>DEFAULT_MARGIN*/ pub const MARGIN: f64 = 0.15;
+pub const DEFAULT_MARGIN: f64 = 0.15;
+
+/// The older name of [`DEFAULT_MARGIN`].
+pub use self::DEFAULT_MARGIN as MARGIN;
 /// The default minimum recommendation for a pod, in thousandths of a processor.
-/*>>DEFAULT_MIN_MILLICORES*/ pub const MINIMUM: f64 = 25.0;
+pub const DEFAULT_MIN_MILLICORES: f64 = 25.0;
+
+/// The older name of [`DEFAULT_MIN_MILLICORES`].
+pub use self::DEFAULT_MIN_MILLICORES as MINIMUM;
 /// Ratio between the upper bounds of consecutive histogram buckets. The first bucket ends at 1.
-/*>>BUCKET_RATIO*/ const GROWTH: f64 = 1.05;
-/*>>SECONDS_PER_DAY*/ const DAY: f64 = 86_400.0;
+const BUCKET_RATIO: f64 = 1.05;
+const SECONDS_PER_DAY: f64 = 86_400.0;
 /// Sampling rate of a full history: one sample per minute.
 const SAMPLES_PER_DAY: f64 = 1_440.0;
 
@@ -53,7 +59,7 @@ pub fn recommend(
 
 /// The decaying histogram of a service's usage, in thousandths of a processor.
 #[derive(Clone, Debug, Default)]
-/*>>UsageHistogram*/ pub struct History {
+pub struct UsageHistogram {
     /// The weight of each bucket, as of the last sample.
     weights: Vec<f64>,
     /// The times of the first and the last sample.
@@ -61,15 +67,20 @@ pub fn recommend(
     samples: u64,
 }
 
-impl History {
+/// The older name of [`UsageHistogram`].
+pub use self::UsageHistogram as History;
+
+impl UsageHistogram {
     /// Records a usage sample of one container.
     pub fn add(&mut self, now: Time, usage: u32) {
         let [first, last] = self.span.unwrap_or([now; 2]);
         if now > last {
-            let decay = libm::exp(-std::f64::consts::LN_2 * now.since(last).as_secs_f64() / DAY);
+            let decay = libm::exp(
+                -std::f64::consts::LN_2 * now.since(last).as_secs_f64() / SECONDS_PER_DAY,
+            );
             self.weights.iter_mut().for_each(|weight| *weight *= decay);
         }
-        let bucket = (libm::log(f64::from(usage.max(1))) / libm::log(GROWTH)).ceil() as usize;
+        let bucket = (libm::log(f64::from(usage.max(1))) / libm::log(BUCKET_RATIO)).ceil() as usize;
         self.weights.resize(self.weights.len().max(bucket + 1), 0.0);
         self.weights[bucket] += 1.0;
         self.span = Some([first, now]);
@@ -80,12 +91,13 @@ impl History {
     /// samples from two different times.
     pub fn recommendation(&self) -> Option<Recommendation> {
         let [first, last] = self.span.filter(|[first, last]| first < last)?;
-        let confidence = confidence(last.since(first).as_secs_f64() / DAY, self.samples as f64);
+        let confidence =
+            confidence(last.since(first).as_secs_f64() / SECONDS_PER_DAY, self.samples as f64);
         Some(recommend(
             [0.5, 0.9, 0.95].map(|share| self.percentile(share)),
             confidence,
-            MARGIN,
-            MINIMUM,
+            DEFAULT_MARGIN,
+            DEFAULT_MIN_MILLICORES,
         ))
     }
 
@@ -98,7 +110,7 @@ impl History {
             if remaining <= 0.0 {
                 break;
             }
-            end *= GROWTH;
+            end *= BUCKET_RATIO;
         }
         end
     }
@@ -112,12 +124,12 @@ mod tests {
     /// After d days the old usage has 2^-d of the weight: it leaves the top tenth after 3.3 days.
     #[test]
     fn old_usage_fades_by_half_each_day() {
-        let mut history = History::default();
+        let mut history = UsageHistogram::default();
         let mut target_after = |hours: std::ops::Range<u64>, usage| {
             hours.for_each(|hour| {
                 history.add(Time::ZERO + Duration::from_secs(hour * 3_600), usage)
             });
-            history.recommendation().unwrap().target / (1.0 + MARGIN)
+            history.recommendation().unwrap().target / (1.0 + DEFAULT_MARGIN)
         };
         assert!((1_000.0..1_050.0).contains(&target_after(0..480, 1_000)));
         assert!((1_000.0..1_050.0).contains(&target_after(480..556, 200)));

@@ -3,9 +3,9 @@
 //! like any other.
 
 use super::runner::Runner;
-use super::{Role, Script, entry, records};
+use super::{Role, Script, records, scripted_entry};
 use switchyard_base::clock::Time;
-use switchyard_base::interpreter::{Datum, RecordKind};
+use switchyard_base::interpreter::{RecordKind, ScriptValue};
 use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::policy::{Entry, Family};
 use switchyard_base::rng::Rng;
@@ -18,9 +18,11 @@ impl Family for AutoscalerFamily {
     const NAME: &'static str = "autoscaler";
     const TABLE: &'static [Entry<ScriptedAutoscaler>] = &[];
     const SCRIPTED: Option<&'static ScriptSupport<ScriptedAutoscaler>> = Some(&ScriptSupport {
-        entry: entry("Recommends as many replicas as `replicas(metrics)` of a script returns."),
-        check: |script| super::sliders(Role::Autoscaler, script).map(drop),
-        build: |script| Box::new(ScriptedAutoscaler::new(script, Rng::at(0, [0, 0]))),
+        entry: scripted_entry(
+            "Recommends as many replicas as `replicas(metrics)` of a script returns.",
+        ),
+        check: |script| super::compile_sliders(Role::Autoscaler, script).map(drop),
+        build: |script| Box::new(ScriptedAutoscaler::new(script, Rng::from_key(0, [0, 0]))),
     });
 }
 
@@ -41,12 +43,12 @@ pub struct AutoscalerMetrics {
 
 impl AutoscalerMetrics {
     /// Converts the metrics to the record that a script receives.
-    pub fn to_record(&self) -> Datum {
+    pub fn to_record(&self) -> ScriptValue {
         let Self { replicas, ready, value, target, busy, slots, backlog, .. } = *self;
         let numbers = [replicas.into(), ready.into(), value, target, busy, slots.into(), backlog]
-            .map(Datum::Real);
-        let others = [records::seconds(self.now.0), Datum::Text(self.service.clone())];
-        Datum::Record(RecordKind::Metrics, numbers.into_iter().chain(others).collect())
+            .map(ScriptValue::Real);
+        let others = [records::seconds(self.now.0), ScriptValue::Text(self.service.clone())];
+        ScriptValue::Record(RecordKind::Metrics, numbers.into_iter().chain(others).collect())
     }
 }
 
@@ -68,10 +70,10 @@ impl ScriptedAutoscaler {
     /// Returns the number of replicas that the script recommends, or `None` after an error.
     pub fn recommend(&mut self, metrics: AutoscalerMetrics) -> Option<u32> {
         let record = self.last_metrics.insert(metrics).to_record();
-        let value = self.runner.call("replicas", vec![record], self.rng.bits())?.value;
+        let value = self.runner.call("replicas", vec![record], self.rng.next_u64())?.value;
         let replicas =
             self.runner.require_number("replicas", &value, f64::NEG_INFINITY, "a number")?;
         // The cast saturates, so the result is between 0 and 65,535.
-Some(u32::from(libm::ceil(replicas) as u16))
+        Some(u32::from(libm::ceil(replicas) as u16))
     }
 }

@@ -2,16 +2,18 @@
 //! name.
 
 use super::runner::Runner;
-use super::{Role, entry, records, score};
+use super::{Role, records, scripted_entry, to_millionths};
 use crate::balance::{Balancer, Context, NodeState, Request};
 use crate::queue::Item;
 use switchyard_base::ids::NodeId;
-use switchyard_base::interpreter::{Datum, RecordKind};
+use switchyard_base::interpreter::{RecordKind, ScriptValue};
 use switchyard_base::policy::script::ScriptSupport;
 
 pub(crate) const SCRIPTED: ScriptSupport<dyn Balancer> = ScriptSupport {
-    entry: entry("Gives each task to the node that `pick(task, nodes)` of a script returns."),
-    check: |script| super::sliders(Role::Balance, script).map(drop),
+    entry: scripted_entry(
+        "Gives each task to the node that `pick(task, nodes)` of a script returns.",
+    ),
+    check: |script| super::compile_sliders(Role::Balance, script).map(drop),
     build: |script| {
         Box::new(ScriptedBalancer { runner: Runner::new(Role::Balance, script), next_item: None })
     },
@@ -24,7 +26,7 @@ struct ScriptedBalancer {
 }
 
 impl Balancer for ScriptedBalancer {
-    fn show(&mut self, item: &Item) {
+    fn set_next_item(&mut self, item: &Item) {
         self.next_item = Some(*item);
     }
 
@@ -35,14 +37,15 @@ impl Balancer for ScriptedBalancer {
         offered().next()?;
         let task =
             records::request_record(&self.runner.script, request, self.next_item.as_ref(), cx.now);
-        let arguments = vec![task, Datum::List(offered().map(records::node).collect())];
-        let name = match self.runner.call("pick", arguments, cx.rng.bits())?.value {
+        let arguments =
+            vec![task, ScriptValue::List(offered().map(records::node_record).collect())];
+        let name = match self.runner.call("pick", arguments, cx.rng.next_u64())?.value {
             // The first field of a node's record is its name.
-            Datum::Record(RecordKind::Node, mut fields) => fields.swap_remove(0),
+            ScriptValue::Record(RecordKind::Node, mut fields) => fields.swap_remove(0),
             other => other,
         };
         let Some(chosen) =
-            offered().find(|node| matches!(&name, Datum::Text(name) if **name == *node.name))
+            offered().find(|node| matches!(&name, ScriptValue::Text(name) if **name == *node.name))
         else {
             return self.runner.reject_return_value(
                 "pick",
@@ -50,7 +53,7 @@ impl Balancer for ScriptedBalancer {
                 "one of the nodes that were offered",
             );
         };
-        offered().for_each(|node| cx.note(node.id, score(node.active.into())));
+        offered().for_each(|node| cx.record_candidate(node.id, to_millionths(node.active.into())));
         Some(chosen.id)
     }
 

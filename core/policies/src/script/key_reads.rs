@@ -33,6 +33,6 @@ impl KeyReads {
 
     /// Returns whether `edit` changes anything that a waiting task's key has read.
     pub fn is_affected_by(&self, edit: &Edit) -> bool {
-        edit.cells().any(|cell| self.counts.contains_key(&cell))
+        edit.cells_written().any(|cell| self.counts.contains_key(&cell))
     }
 }

@@ -5,17 +5,17 @@
 //! thread-local, and is empty between steps. Building a read-only view of the simulation is metered
 //! like a step, but its error and printed lines are dropped.
 
-use super::{Fault, Halt, PrintedLine, Role};
+use super::{PrintedLine, Role, ScriptError, ScriptFailure};
 use std::cell::RefCell;
 use switchyard_base::clock::Time;
-use switchyard_base::interpreter::PRINTED_MAX;
+use switchyard_base::interpreter::PRINTED_LINES_MAX;
 
 struct Meter {
     operations_allowed: u64,
     operations_spent: u64,
-    failed: Option<(Role, Fault)>,
-    /// The printed lines, or `None` while building a view. It holds at most `PRINTED_MAX + 1`, so
-    /// that the run can detect truncation.
+    failed: Option<(Role, ScriptError)>,
+    /// The printed lines, or `None` while building a view. It holds at most
+    /// `PRINTED_LINES_MAX + 1`, so that the run can detect truncation.
     printed: Option<Vec<(Role, String)>>,
 }
 
@@ -25,7 +25,7 @@ pub struct MeterReading {
     /// Number of operations executed.
     pub operations_spent: u64,
     /// The error that stops the run.
-    pub halt: Option<Halt>,
+    pub halt: Option<ScriptFailure>,
     /// The printed lines, in order.
     pub printed: Vec<PrintedLine>,
 }
@@ -35,7 +35,7 @@ thread_local! {
 }
 
 /// Starts a step whose scripts may execute `operations_allowed` operations.
-/*>>start_step*/ pub fn start(operations_allowed: u64) {
+pub fn start_step(operations_allowed: u64) {
     METER.set(Some(Meter {
         operations_allowed,
         operations_spent: 0,
@@ -45,7 +45,7 @@ thread_local! {
 }
 
 /// Ends the step and returns its measurements.
-/*>>finish_step*/ pub fn stop(at: Time) -> MeterReading {
+pub fn finish_step(at: Time) -> MeterReading {
     let Some(Meter { operations_spent, failed, printed, .. }) = METER.take() else {
         return MeterReading::default();
     };
@@ -53,7 +53,7 @@ thread_local! {
         printed.into_iter().flatten().map(|(role, text)| PrintedLine { role, text, at }).collect();
     MeterReading {
         operations_spent,
-        halt: failed.map(|(role, fault)| Halt { role, fault, at }),
+        halt: failed.map(|(role, fault)| ScriptFailure { role, fault, at }),
         printed,
     }
 }
@@ -73,7 +73,7 @@ pub fn meter_separately<T>(operations_allowed: u64, inspect: impl FnOnce() -> T)
 }
 
 /// Counts `operations`, and returns whether the step is still within its budget.
-/*>>charge_operations*/ pub(super) fn spend(operations: u64) -> bool {
+pub(super) fn charge_operations(operations: u64) -> bool {
     METER.with_borrow_mut(|meter| {
         meter.as_mut().is_none_or(|meter| {
             meter.operations_spent += operations;
@@ -82,18 +82,22 @@ pub fn meter_separately<T>(operations_allowed: u64, inspect: impl FnOnce() -> T)
     })
 }
 
-/// Records a script's printed lines. Returns `false` outside a step and while a view is built, where they are discarded.
-/*>>record_printed*/ pub(super) fn print(role: Role, lines: &[String]) -> bool {
+/// Records a script's printed lines. Returns `false` outside a step and while a view is built,
+/// where they are discarded.
+pub(super) fn record_printed(role: Role, lines: &[String]) -> bool {
     METER.with_borrow_mut(|meter| {
         let Some(Meter { printed: Some(printed), .. }) = meter else { return false };
         printed.extend(
-            lines.iter().take(PRINTED_MAX + 1 - printed.len()).map(|line| (role, line.clone())),
+            lines
+                .iter()
+                .take(PRINTED_LINES_MAX + 1 - printed.len())
+                .map(|line| (role, line.clone())),
         );
         true
     })
 }
 
-/*>>record_fault*/ pub(super) fn fail(role: Role, fault: Fault) {
+pub(super) fn record_fault(role: Role, fault: ScriptError) {
     METER.with_borrow_mut(|meter| {
         if let Some(meter) = meter {
             meter.failed.get_or_insert((role, fault));

@@ -5,12 +5,15 @@ use super::Role::{self, Autoscaler, Balance, Place, Queue, Retry};
 /// An argument, a field or a function that a script can use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-/*>>ScriptIdentifier*/ pub struct Name {
+pub struct ScriptIdentifier {
     /// The name as written in a script, such as `task.work`.
     pub name: &'static str,
     /// A short description.
     pub help: &'static str,
 }
+
+/// The older name of [`ScriptIdentifier`].
+pub use self::ScriptIdentifier as Name;
 
 const NAMES: &[(&[Role], &str, &str)] = &[
     (&[Queue, Balance, Place], "task.work", "seconds of work that it needs in all"),
@@ -56,10 +59,10 @@ const NAMES: &[(&[Role], &str, &str)] = &[
 
 impl Role {
     /// Returns the names that are useful to scripts in this role.
-    pub fn names(self) -> impl Iterator<Item = Name> {
+    pub fn names(self) -> impl Iterator<Item = ScriptIdentifier> {
         NAMES
             .iter()
             .filter(move |(roles, ..)| roles.contains(&self))
-            .map(|&(_, name, help)| Name { name, help })
+            .map(|&(_, name, help)| ScriptIdentifier { name, help })
     }
 }

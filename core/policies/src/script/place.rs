@@ -3,15 +3,17 @@
 //! node out, and a task waits if all are ruled out.
 
 use super::runner::Runner;
-use super::{Role, entry, records, score};
+use super::{Role, records, scripted_entry, to_millionths};
 use crate::place::{Context, NodeState, Placement, Placer, Request};
 use crate::queue::Item;
-use switchyard_base::interpreter::Datum;
+use switchyard_base::interpreter::ScriptValue;
 use switchyard_base::policy::script::ScriptSupport;
 
 pub(crate) const SCRIPTED: ScriptSupport<dyn Placer> = ScriptSupport {
-    entry: entry("Places each task on the node with the highest `score(task, node)` of a script."),
-    check: |script| super::sliders(Role::Place, script).map(drop),
+    entry: scripted_entry(
+        "Places each task on the node with the highest `score(task, node)` of a script.",
+    ),
+    check: |script| super::compile_sliders(Role::Place, script).map(drop),
     build: |script| {
         Box::new(ScriptedPlacer { runner: Runner::new(Role::Place, script), next_item: None })
     },
@@ -24,7 +26,7 @@ struct ScriptedPlacer {
 }
 
 impl Placer for ScriptedPlacer {
-    fn show(&mut self, item: &Item) {
+    fn set_next_item(&mut self, item: &Item) {
         self.next_item = Some(*item);
     }
 
@@ -41,9 +43,9 @@ impl Placer for ScriptedPlacer {
         for node in nodes.iter().filter(|node| node.can_take(request)) {
             let value = self
                 .runner
-                .call("score", vec![task.clone(), records::node(node)], cx.rng.bits())?
+                .call("score", vec![task.clone(), records::node_record(node)], cx.rng.next_u64())?
                 .value;
-            if value == Datum::Unit {
+            if value == ScriptValue::Unit {
                 continue;
             }
             let number = self.runner.require_number(
@@ -52,7 +54,7 @@ impl Placer for ScriptedPlacer {
                 f64::NEG_INFINITY,
                 "a number, or ()",
             )?;
-            cx.note(node.id, score(number));
+            cx.record_candidate(node.id, to_millionths(number));
             if best.is_none_or(|(highest, _)| number > highest) {
                 best = Some((number, node.id));
             }

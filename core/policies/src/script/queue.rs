@@ -9,19 +9,19 @@
 
 use super::key_reads::KeyReads;
 use super::runner::Runner;
-use super::{Role, Script, entry, meter, records, score};
+use super::{Role, Script, meter, records, scripted_entry, to_millionths};
 use crate::queue::task_heap::TaskHeap;
 use crate::queue::{EnqueueReason, Item, QueueDiscipline};
-use switchyard_base::candidate::CANDIDATES;
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::candidate::RECORDED_CANDIDATES_MAX;
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_base::interpreter::{CallResult, Datum};
+use switchyard_base::interpreter::{CallResult, ScriptValue};
 use switchyard_base::policy::script::ScriptSupport;
 use switchyard_base::rng::Rng;
 
 pub(crate) const SCRIPTED: ScriptSupport<dyn QueueDiscipline> = ScriptSupport {
-    entry: entry("Runs the task with the smallest `key(task, now)` of a script."),
-    check: |script| super::sliders(Role::Queue, script).map(drop),
+    entry: scripted_entry("Runs the task with the smallest `key(task, now)` of a script."),
+    check: |script| super::compile_sliders(Role::Queue, script).map(drop),
     build: |script| Box::new(ScriptedQueue::new(script)),
 };
 
@@ -43,7 +43,8 @@ struct ScriptedQueue {
     /// The last time passed to the queue. `remove` uses it because it has no `now` argument.
     latest: Time,
     reads_now: bool,
-    /// Time at which all keys in `waiting` were last recomputed; `None` before the first `peek`, or if state that a key read has been edited since.
+    /// Time at which all keys in `waiting` were last recomputed; `None` before the first `peek`, or
+    /// if state that a key read has been edited since.
     keyed_at: Option<Time>,
 }
 
@@ -56,7 +57,7 @@ fn total_order_bits(bits: i64) -> i64 {
 impl ScriptedQueue {
     fn new(script: &Script) -> Self {
         let runner = Runner::new(Role::Queue, script);
-        let rng = Rng::at(0, [0, 0]);
+        let rng = Rng::from_key(0, [0, 0]);
         Self {
             key_reads: (runner.has_function("enqueued") || runner.has_function("dequeued"))
                 .then(KeyReads::default),
@@ -70,28 +71,28 @@ impl ScriptedQueue {
         }
     }
 
-    fn arguments(&self, now: Time, item: &Item) -> Vec<Datum> {
-        vec![records::task(&self.runner.script, item, item.mark), records::seconds(now.0)]
+    fn arguments(&self, now: Time, item: &Item) -> Vec<ScriptValue> {
+        vec![records::task_record(&self.runner.script, item, item.mark), records::seconds(now.0)]
     }
 
     /// Computes a task's key. Also returns the call's result, which lists what the key depends on.
-    /*>>compute_key*/ fn compute(&self, now: Time, item: &Item) -> Option<(Key, CallResult)> {
+    fn compute_key(&self, now: Time, item: &Item) -> Option<(Key, CallResult)> {
         let returned = self.runner.call_pure("key", self.arguments(now, item))?;
-        let encode = |value: &Datum, expected: &str| {
+        let encode = |value: &ScriptValue, expected: &str| {
             let number = self.runner.require_number("key", value, f64::NEG_INFINITY, expected)?;
             Some(total_order_bits(number.to_bits().cast_signed()))
         };
         let mut key = [i64::MIN; 4];
         match &returned.value {
-            Datum::List(list) if (1..=key.len()).contains(&list.len()) => {
+            ScriptValue::List(list) if (1..=key.len()).contains(&list.len()) => {
                 for (part, value) in key.iter_mut().zip(list) {
                     *part = encode(value, "a number")?;
                 }
             }
-            value @ Datum::List(_) => {
+            value @ ScriptValue::List(_) => {
                 return self.runner.reject_return_value("key", value, "a list of 1 to 4 numbers");
             }
-            value @ Datum::Unit
+            value @ ScriptValue::Unit
                 if self.runner.has_function("dequeued")
                     && self.runner.script.source().contains(".id") =>
             {
@@ -105,18 +106,18 @@ impl ScriptedQueue {
     }
 
     fn push(&mut self, now: Time, item: Item) {
-        let Some((key, returned)) = self.compute(now, &item) else {
+        let Some((key, returned)) = self.compute_key(now, &item) else {
             return self.waiting.push_by_arrival(Key::default(), item);
         };
         // `now` is the last argument of `key`.
-self.reads_now |= returned.read_last;
+        self.reads_now |= returned.read_last_argument;
         if let Some(key_reads) = &mut self.key_reads {
             key_reads.insert(item.mark, returned.reads);
         }
         self.waiting.push_by_arrival(key, item);
     }
 
-    /*>>keys_are_current*/ fn is_current(&self, now: Time) -> bool {
+    fn keys_are_current(&self, now: Time) -> bool {
         self.keyed_at.is_some_and(|at| at == now || !self.reads_now)
     }
 
@@ -131,7 +132,7 @@ self.reads_now |= returned.read_last;
     fn notify(&mut self, function: &str, item: &Item) {
         if self.runner.has_function(function)
             && let Some(returned) =
-                self.runner.call(function, self.arguments(self.latest, item), self.rng.bits())
+                self.runner.call(function, self.arguments(self.latest, item), self.rng.next_u64())
             && self.key_reads.as_ref().is_some_and(|key_reads| {
                 returned.edits.iter().any(|edit| key_reads.is_affected_by(edit))
             })
@@ -152,7 +153,7 @@ impl QueueDiscipline for ScriptedQueue {
 
     fn peek(&mut self, now: Time) -> Option<&Item> {
         self.latest = now;
-        if !self.is_current(now) {
+        if !self.keys_are_current(now) {
             self.key_reads.iter_mut().for_each(KeyReads::clear);
             std::mem::take(&mut self.waiting)
                 .iter()
@@ -182,7 +183,11 @@ impl QueueDiscipline for ScriptedQueue {
     fn first(&self, now: Time, count: usize) -> Vec<Item> {
         let mut sorted = TaskHeap::default();
         for waiting in self.waiting.iter() {
-            let fresh = if self.is_current(now) { None } else { self.compute(now, &waiting.item) };
+            let fresh = if self.keys_are_current(now) {
+                None
+            } else {
+                self.compute_key(now, &waiting.item)
+            };
             sorted.push_by_arrival(fresh.map_or(waiting.key, |(key, _)| key), waiting.item);
         }
         std::iter::from_fn(|| sorted.pop()).take(count).collect()
@@ -195,12 +200,12 @@ impl QueueDiscipline for ScriptedQueue {
         let waiting = self
             .waiting
             .iter()
-            .take(CANDIDATES + 1)
+            .take(RECORDED_CANDIDATES_MAX + 1)
             .find(|waiting| waiting.item.mark == item.mark && waiting.item.task == item.task);
-        let cached = waiting.filter(|_| self.is_current(now)).map(|waiting| waiting.key);
+        let cached = waiting.filter(|_| self.keys_are_current(now)).map(|waiting| waiting.key);
         let key = cached
-            .unwrap_or_else(|| self.compute(now, item).map(|(key, _)| key).unwrap_or_default());
-        score(f64::from_bits(total_order_bits(key[0]).cast_unsigned()))
+            .unwrap_or_else(|| self.compute_key(now, item).map(|(key, _)| key).unwrap_or_default());
+        to_millionths(f64::from_bits(total_order_bits(key[0]).cast_unsigned()))
     }
 
     fn set_chance(&mut self, rng: Rng) {
@@ -214,7 +219,7 @@ impl QueueDiscipline for ScriptedQueue {
             .then(|| self.runner.call_pure("preemptive", Vec::new()))
             .flatten();
         match answer.map(|returned| returned.value) {
-            Some(Datum::Flag(flag)) => flag,
+            Some(ScriptValue::Flag(flag)) => flag,
             other => other
                 .and_then(|value| {
                     self.runner.reject_return_value("preemptive", &value, "true or false")
@@ -227,12 +232,12 @@ impl QueueDiscipline for ScriptedQueue {
         let task = self
             .runner
             .has_function("quantum")
-            .then(|| records::task(&self.runner.script, item, item.mark))?;
+            .then(|| records::task_record(&self.runner.script, item, item.mark))?;
         let value = Some(self.runner.call_pure("quantum", vec![task])?.value)
-            .filter(|value| *value != Datum::Unit)?;
+            .filter(|value| *value != ScriptValue::Unit)?;
         let seconds =
             self.runner.require_number("quantum", &value, 1e-6, "seconds above 0, or ()")?;
-        Some(Duration((score(seconds) as u64).min(LONGEST)))
+        Some(Duration((to_millionths(seconds) as u64).min(LONGEST_MICROS)))
     }
 
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline> {

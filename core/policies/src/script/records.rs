@@ -1,49 +1,54 @@
 //! Conversion of tasks and nodes to the records that a script sees, with fields in the order of
 //! [`RecordKind::fields`].
 //!
-//! Times are seconds. Every quantity is a real number, counts too, because Rhai truncates the quotient of integers. Only IDs and `task.turn` are integers.
+//! Times are seconds. Every quantity is a real number, counts too, because Rhai truncates the
+//! quotient of integers. Only IDs and `task.turn` are integers.
 
 use super::Script;
 use crate::balance::{NodeState, Request};
 use crate::queue::{Item, RemainingWork};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TenantId;
-use switchyard_base::interpreter::{Datum, NEVER, RecordKind};
+use switchyard_base::interpreter::{NO_DEADLINE_SECONDS, RecordKind, ScriptValue};
 
 /// Converts microseconds to a script value in seconds, capped at [`NEVER`].
-pub fn seconds(micros: u64) -> Datum {
-    Datum::Real((micros as f64 / 1e6).min(NEVER))
+pub fn seconds(micros: u64) -> ScriptValue {
+    ScriptValue::Real((micros as f64 / 1e6).min(NO_DEADLINE_SECONDS))
 }
 
-/*>>from_thousandths*/ fn units(thousandths: impl Into<u64>) -> Datum {
-    Datum::Real(thousandths.into() as f64 / 1e3)
+fn from_thousandths(thousandths: impl Into<u64>) -> ScriptValue {
+    ScriptValue::Real(thousandths.into() as f64 / 1e3)
 }
 
 /// Returns the record of a queued task with the sequence number `turn`. Its routing key is `()`,
 /// because queues do not have it.
-/*>>task_record*/ pub fn task(script: &Script, item: &Item, turn: i64) -> Datum {
-    keyed_task(script, item, turn, Datum::Unit)
+pub fn task_record(script: &Script, item: &Item, turn: i64) -> ScriptValue {
+    keyed_task(script, item, turn, ScriptValue::Unit)
 }
 
-fn keyed_task(script: &Script, item: &Item, turn: i64, key: Datum) -> Datum {
+fn keyed_task(script: &Script, item: &Item, turn: i64, key: ScriptValue) -> ScriptValue {
     let fields = vec![
         seconds(item.work.0),
         seconds(item.remaining.0),
         seconds(item.done.0),
         seconds(item.arrival.0),
-        Datum::Integer(turn),
-        Datum::Real(item.priority.into()),
+        ScriptValue::Integer(turn),
+        ScriptValue::Real(item.priority.into()),
         seconds(item.deadline.0),
-        Datum::Real(item.weight.into()),
-        Datum::Text(script.class(item.left.class().index()).to_owned()),
-        units(item.demand.cpu),
-        units(item.demand.memory),
-        Datum::Text(script.tenant(item.tenant.0.into()).to_owned()),
-        if item.period == Duration::LONGEST { Datum::Real(NEVER) } else { seconds(item.period.0) },
+        ScriptValue::Real(item.weight.into()),
+        ScriptValue::Text(script.class_name(item.left.class().index()).to_owned()),
+        from_thousandths(item.demand.cpu),
+        from_thousandths(item.demand.memory),
+        ScriptValue::Text(script.tenant_name(item.tenant.0.into()).to_owned()),
+        if item.period == Duration::LONGEST {
+            ScriptValue::Real(NO_DEADLINE_SECONDS)
+        } else {
+            seconds(item.period.0)
+        },
         key,
-        Datum::Integer(item.task.0.into()),
+        ScriptValue::Integer(item.task.0.into()),
     ];
-    Datum::Record(RecordKind::Task, fields)
+    ScriptValue::Record(RecordKind::Task, fields)
 }
 
 /// Returns the record of a request's task. It uses `queued_item` if that is the same task, and
@@ -53,7 +58,7 @@ pub(super) fn request_record(
     request: &Request,
     queued_item: Option<&Item>,
     now: Time,
-) -> Datum {
+) -> ScriptValue {
     let fallback = Item {
         task: request.task,
         arrival: now,
@@ -73,34 +78,37 @@ pub(super) fn request_record(
         unspent: Duration::ZERO,
     };
     let item = queued_item.filter(|item| item.task == request.task).unwrap_or(&fallback);
-    keyed_task(script, item, request.task.0.into(), Datum::Text(request.key.to_string()))
+    keyed_task(script, item, request.task.0.into(), ScriptValue::Text(request.key.to_string()))
 }
 
 /// Returns the record of a node.
-/*>>node_record*/ pub fn node(node: &NodeState) -> Datum {
+pub fn node_record(node: &NodeState) -> ScriptValue {
     let fields = vec![
-        Datum::Text(node.name.to_string()),
-        Datum::Real(node.active.into()),
+        ScriptValue::Text(node.name.to_string()),
+        ScriptValue::Real(node.active.into()),
         seconds(node.backlog.0),
-        units(node.speed),
-        Datum::Real(node.weight.into()),
-        units(node.free.cpu),
-        units(node.free.memory),
-        units(node.capacity.cpu),
-        units(node.capacity.memory),
-        units(node.price),
-        Datum::Integer(node.id.0.into()),
+        from_thousandths(node.speed),
+        ScriptValue::Real(node.weight.into()),
+        from_thousandths(node.free.cpu),
+        from_thousandths(node.free.memory),
+        from_thousandths(node.capacity.cpu),
+        from_thousandths(node.capacity.memory),
+        from_thousandths(node.price),
+        ScriptValue::Integer(node.id.0.into()),
     ];
-    Datum::Record(RecordKind::Node, fields)
+    ScriptValue::Record(RecordKind::Node, fields)
 }
 
-/// Formats a number, rounded to 3 decimals, or a shortened text in script syntax. Any other value gives an empty string.
-pub fn format_field(field: &Datum) -> String {
+/// Formats a number, rounded to 3 decimals, or a shortened text in script syntax. Any other value
+/// gives an empty string.
+pub fn format_field(field: &ScriptValue) -> String {
     match field {
-        Datum::Real(number) if *number >= NEVER => "NEVER".to_owned(),
-        Datum::Real(number) => (libm::round(number * 1e3) / 1e3).to_string(),
-        Datum::Integer(number) => number.to_string(),
-        Datum::Text(text) => format!("{:?}", switchyard_base::hint::short(text)),
+        ScriptValue::Real(number) if *number >= NO_DEADLINE_SECONDS => "NEVER".to_owned(),
+        ScriptValue::Real(number) => (libm::round(number * 1e3) / 1e3).to_string(),
+        ScriptValue::Integer(number) => number.to_string(),
+        ScriptValue::Text(text) => {
+            format!("{:?}", switchyard_base::hint::truncate_for_message(text))
+        }
         _ => String::new(),
     }
 }

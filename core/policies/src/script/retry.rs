@@ -5,15 +5,15 @@
 //! [`ScriptedRetry`] computes the delays.
 
 use super::runner::Runner;
-use super::{Role, Script, entry, score};
-use crate::retry::{Schedule, Turn};
-use switchyard_base::interpreter::Datum;
+use super::{Role, Script, scripted_entry, to_millionths};
+use crate::retry::{PendingRetry, Schedule};
+use switchyard_base::interpreter::ScriptValue;
 use switchyard_base::policy::script::ScriptSupport;
 
 pub(crate) const SCRIPTED: ScriptSupport<Schedule> = ScriptSupport {
-    entry: entry("Waits for as long as `delay(attempt)` of a script says, or gives up."),
-    check: |script| super::sliders(Role::Retry, script).map(drop),
-    build: |_| Box::new(Schedule::ENDLESS),
+    entry: scripted_entry("Waits for as long as `delay(attempt)` of a script says, or gives up."),
+    check: |script| super::compile_sliders(Role::Retry, script).map(drop),
+    build: |_| Box::new(Schedule::IMMEDIATE_RETRIES),
 };
 
 /// The retry script of one task source. All of the source's clients share its state.
@@ -27,19 +27,19 @@ impl ScriptedRetry {
     }
 
     /// Returns the delay that the script chooses, with the same contract as [`Schedule::delay`].
-    pub fn delay(&mut self, turn: Turn, time_left: f64) -> Option<f64> {
-        Schedule::ENDLESS.delay(turn, time_left)?;
+    pub fn delay(&mut self, turn: PendingRetry, time_left: f64) -> Option<f64> {
+        Schedule::IMMEDIATE_RETRIES.delay(turn, time_left)?;
         let value = self
             .0
-            .call("delay", vec![Datum::Integer(turn.retry.into())], turn.draw.to_bits())?
+            .call("delay", vec![ScriptValue::Integer(turn.retry.into())], turn.draw.to_bits())?
             .value;
         let seconds = self.0.require_number(
             "delay",
-            &Some(value).filter(|value| *value != Datum::Unit)?,
+            &Some(value).filter(|value| *value != ScriptValue::Unit)?,
             0.0,
             "seconds from 0 up, or ()",
         )?;
-        Some(score(seconds) as f64)
-            .filter(|delay| *delay < time_left.min(switchyard_base::clock::LONGEST as f64))
+        Some(to_millionths(seconds) as f64)
+            .filter(|delay| *delay < time_left.min(switchyard_base::clock::LONGEST_MICROS as f64))
     }
 }

@@ -1,13 +1,13 @@
 //! A runner holds one script and its state. It calls the script's functions, and stops the run on
 //! any error.
 
-use super::{Fault, Role, Script, meter};
+use super::{Role, Script, ScriptError, meter};
 use std::borrow::Cow;
 use std::cell::Cell;
 use std::sync::Arc;
-use switchyard_base::hint::{nearest_word, short};
+use switchyard_base::hint::{nearest_word, truncate_for_message};
 use switchyard_base::interpreter::{
-    self, Call, CallResult, Datum, Function, Reply, Request, ScriptOutline, State,
+    self, Call, CallResult, Function, Reply, Request, ScriptOutline, ScriptValue, State,
 };
 
 /// Base limit on the operations of one call.
@@ -19,18 +19,18 @@ const OPERATIONS_PER_ENTRY: u64 = 200;
 pub(super) struct Runner {
     role: Role,
     pub script: Script,
-    outline: Arc<Result<ScriptOutline, Fault>>,
+    outline: Arc<Result<ScriptOutline, ScriptError>>,
     /// The script's state; `None` after a call that may change it has failed, which ends the run.
     state: Option<State>,
     /// Whether the lines printed by the top-level code have yet to be recorded.
     has_pending_output: Cell<bool>,
     /// The line that produced the last return value, for the error if that value is rejected.
-    /*>>return_line*/ returned_at: Cell<u32>,
+    return_line: Cell<u32>,
 }
 
 /// Compiles a script, and checks that it has the functions of its role.
-pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, Fault> {
-    let outline = match interpreter::ask(request(script, None)) {
+pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, ScriptError> {
+    let outline = match interpreter::run_request(request(script, None)) {
         Reply::Outline(outline) => outline,
         Reply::Failed(fault) => return Err(fault),
         Reply::Returned(_) | Reply::Aborted(..) => unreachable!("no function was called"),
@@ -42,18 +42,18 @@ pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, Faul
         match named().next() {
             _ if named().any(|function| function.arguments == arguments.len()) => {}
             Some(function) => {
-                return Err(Fault::new(
+                return Err(ScriptError::new(
                     function.line,
                     format!("this function must begin {signature}"),
                 ));
             }
             None if index == 0 => {
                 let missing =
-                    |line| Fault::new(line, format!("the script must define {signature}"));
+                    |line| ScriptError::new(line, format!("the script must define {signature}"));
                 let misspelt = outline.functions.iter().find(is_similar);
                 return Err(misspelt.map_or_else(
                     || missing(1),
-                    |function| missing(function.line).fixing(&function.name, Some(name)),
+                    |function| missing(function.line).with_suggestion(&function.name, Some(name)),
                 ));
             }
             None => {}
@@ -83,15 +83,15 @@ impl Runner {
             outline: Arc::new(outline),
             state,
             has_pending_output,
-            returned_at,
+            return_line: returned_at,
         }
     }
 
     pub fn has_function(&self, function: &str) -> bool {
-        self.line(function).is_some()
+        self.definition_line(function).is_some()
     }
 
-    /*>>definition_line*/ fn line(&self, function: &str) -> Option<u32> {
+    fn definition_line(&self, function: &str) -> Option<u32> {
         Some(
             self.outline
                 .as_ref()
@@ -109,7 +109,7 @@ impl Runner {
     pub fn call(
         &mut self,
         function: &str,
-        arguments: Vec<Datum>,
+        arguments: Vec<ScriptValue>,
         random_seed: u64,
     ) -> Option<CallResult> {
         // Take the state, because the interpreter edits it in place only if it holds the sole
@@ -121,40 +121,40 @@ impl Runner {
     }
 
     /// Calls a function that may neither change the state nor draw random numbers.
-    pub fn call_pure(&self, function: &str, arguments: Vec<Datum>) -> Option<CallResult> {
+    pub fn call_pure(&self, function: &str, arguments: Vec<ScriptValue>) -> Option<CallResult> {
         self.run(function, arguments, self.state.clone().filter(|_| !meter::has_failed())?, None)
     }
 
     fn run(
         &self,
         function: &str,
-        arguments: Vec<Datum>,
+        arguments: Vec<ScriptValue>,
         state: State,
         random_seed: Option<u64>,
     ) -> Option<CallResult> {
         match &*self.outline {
             Ok(outline) if self.has_pending_output.get() => {
-                self.has_pending_output.set(!meter::print(self.role, &outline.printed))
+                self.has_pending_output.set(!meter::record_printed(self.role, &outline.printed))
             }
             Ok(_) => {}
             Err(fault) => return self.fail(function, fault.clone()),
         }
-        let entries = arguments
-            .iter()
-            .map(|argument| if let Datum::List(list) = argument { list.len() as u64 } else { 0 });
+        let entries = arguments.iter().map(|argument| {
+            if let ScriptValue::List(list) = argument { list.len() as u64 } else { 0 }
+        });
         let operations = OPERATIONS_MAX + OPERATIONS_PER_ENTRY * entries.sum::<u64>();
         let call = Call { function, arguments, state, random_seed, operations };
-        let reply = interpreter::ask(request(&self.script, Some(call)));
+        let reply = interpreter::run_request(request(&self.script, Some(call)));
         if let Reply::Returned(CallResult { printed, .. }) | Reply::Aborted(_, printed) = &reply {
-            meter::print(self.role, printed);
+            meter::record_printed(self.role, printed);
         }
         let fault = match reply {
-            Reply::Returned(returned) if meter::spend(returned.operations) => {
-                self.returned_at.set(returned.line);
+            Reply::Returned(returned) if meter::charge_operations(returned.operations) => {
+                self.return_line.set(returned.line);
                 return Some(returned);
             }
             Reply::Aborted(fault, _) | Reply::Failed(fault) => fault,
-            _ => Fault::new(
+            _ => ScriptError::new(
                 0,
                 format!("{function} took too many operations at one moment of simulated time"),
             ),
@@ -163,11 +163,11 @@ impl Runner {
     }
 
     /// Stops the run. An error without a line gets that of the function.
-    fn fail<T>(&self, function: &str, mut fault: Fault) -> Option<T> {
+    fn fail<T>(&self, function: &str, mut fault: ScriptError) -> Option<T> {
         if fault.line == 0 {
-            fault.line = self.line(function).unwrap_or(0);
+            fault.line = self.definition_line(function).unwrap_or(0);
         }
-        meter::fail(self.role, fault);
+        meter::record_fault(self.role, fault);
         None
     }
 
@@ -175,23 +175,23 @@ impl Runner {
     pub fn reject_return_value<T>(
         &self,
         function: &str,
-        value: &Datum,
+        value: &ScriptValue,
         expected: &str,
     ) -> Option<T> {
         let value = match value {
-            Datum::Unit => "()".to_owned(),
-            Datum::Flag(flag) => flag.to_string(),
-            Datum::Integer(number) => number.to_string(),
-            Datum::Real(number) => number.to_string(),
-            Datum::Text(text) => format!("{:?}", short(text)),
-            Datum::List(_) => "[...]".to_owned(),
-            Datum::Map(_) => "#{...}".to_owned(),
-            Datum::Record(record, _) => record.name().to_owned(),
+            ScriptValue::Unit => "()".to_owned(),
+            ScriptValue::Flag(flag) => flag.to_string(),
+            ScriptValue::Integer(number) => number.to_string(),
+            ScriptValue::Real(number) => number.to_string(),
+            ScriptValue::Text(text) => format!("{:?}", truncate_for_message(text)),
+            ScriptValue::List(_) => "[...]".to_owned(),
+            ScriptValue::Map(_) => "#{...}".to_owned(),
+            ScriptValue::Record(record, _) => record.name().to_owned(),
         };
         self.fail(
             function,
-            Fault::new(
-                self.returned_at.get(),
+            ScriptError::new(
+                self.return_line.get(),
                 format!("{function} returned {value}: expected {expected}"),
             ),
         )
@@ -201,14 +201,14 @@ impl Runner {
     pub fn require_number(
         &self,
         function: &str,
-        value: &Datum,
+        value: &ScriptValue,
         min: f64,
         expected: &str,
     ) -> Option<f64> {
         match *value {
-            Datum::Integer(number) if number as f64 >= min => Some(number as f64),
+            ScriptValue::Integer(number) if number as f64 >= min => Some(number as f64),
             // Adding 0 turns −0 into 0, so that the two are equal under every ordering.
-            Datum::Real(number) if number >= min => Some(number + 0.0),
+            ScriptValue::Real(number) if number >= min => Some(number + 0.0),
             _ => self.reject_return_value(function, value, expected),
         }
     }

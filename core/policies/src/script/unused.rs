@@ -9,8 +9,10 @@ use switchyard_base::interpreter::UnusedName;
 /// `should_preempt`.
 const PREFIX_LEN: usize = 5;
 
-/// Returns the unused definitions of `script` under `roles`, each with the signature that was probably intended, if any. An unused value, unlike a function, is listed only if its name resembles a missing function.
-/*>>unused_definitions*/ pub fn unused(roles: &[Role], script: &Script) -> Vec<(UnusedName, Option<String>)> {
+/// Returns the unused definitions of `script` under `roles`, each with the signature that was
+/// probably intended, if any. An unused value, unlike a function, is listed only if its name
+/// resembles a missing function.
+pub fn unused_definitions(roles: &[Role], script: &Script) -> Vec<(UnusedName, Option<String>)> {
     let Some(outline) = roles.first().and_then(|role| runner::compile(*role, script).ok()) else {
         return Vec::new();
     };

@@ -3,15 +3,15 @@
 //! Trivedi, chapter 8, calls this k out of n. There is no failover.
 //! A write counts when all units that are up have it, so none is lost.
 
-use super::{Spare, TRIVEDI};
-use switchyard_base::policy::{Entry, Measure};
+use super::{Spare, TRIVEDI_CITATION};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Spare> = Entry {
     key: "active_active",
     name: "Active-active",
     summary: "Lets every unit serve: needs no failover, and the spare capacity shortens the queues.",
-    source: TRIVEDI,
-    measure: Measure::Duration,
+    source: TRIVEDI_CITATION,
+    measure: ScoreUnit::Duration,
     params: &[],
     build: |_| Box::new(Spare { serves: true, ..Spare::default() }),
 };

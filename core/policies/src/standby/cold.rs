@@ -3,17 +3,17 @@
 //! Trivedi, chapter 8. The spare does not fail while it waits.
 //! It has to start and restore the last backup, and the writes since then are lost.
 
-use super::{Spare, TRIVEDI, takeover};
-use switchyard_base::policy::{Entry, Measure, Param};
+use super::{Spare, TRIVEDI_CITATION, takeover_param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Spare> = Entry {
     key: "cold",
     name: "Cold standby",
     summary: "Keeps spares switched off: cheap and free of wear, but failover is slow and loses the writes since the last backup.",
-    source: TRIVEDI,
-    measure: Measure::Duration,
+    source: TRIVEDI_CITATION,
+    measure: ScoreUnit::Duration,
     params: &[
-        takeover(600_000),
+        takeover_param(600_000),
         Param::millis("backup", 0, 3_600_000, "The time between two backups."),
         Param::real("cost", 0.0, 1.0, 0.1, "Cost of an idle spare, as a share of its price."),
     ],

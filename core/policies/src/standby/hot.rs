@@ -4,16 +4,16 @@
 //! Trivedi, chapter 8. The spare fails as often and costs as much as a working unit.
 //! A failover takes the time to detect the failure and loses nothing.
 
-use super::{Spare, TRIVEDI, takeover};
-use switchyard_base::policy::{Entry, Measure};
+use super::{Spare, TRIVEDI_CITATION, takeover_param};
+use switchyard_base::policy::{Entry, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Spare> = Entry {
     key: "hot",
     name: "Hot standby (active failover)",
     summary: "Keeps spares in step with the primary: they take over once the failure is noticed and lose nothing, at the full price.",
-    source: TRIVEDI,
-    measure: Measure::Duration,
-    params: &[takeover(3_000)],
+    source: TRIVEDI_CITATION,
+    measure: ScoreUnit::Duration,
+    params: &[takeover_param(3_000)],
     build: |values| {
         Box::new(Spare {
             takeover: values.by_key(ENTRY.params).duration("takeover"),

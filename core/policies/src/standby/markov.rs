@@ -7,7 +7,7 @@ pub const YEAR_MINUTES: f64 = 525_960.0;
 /// A redundant service with exponential times, whose spares take over at once. Rates are in any one
 /// unit of time.
 #[derive(Clone, Copy, Debug)]
-/*>>AvailabilityChain*/ pub struct Chain {
+pub struct AvailabilityChain {
     /// Number of units that must work for the service to be up.
     pub needed: u32,
     /// Number of spare units.
@@ -24,9 +24,12 @@ pub const YEAR_MINUTES: f64 = 525_960.0;
     pub fails_while_down: bool,
 }
 
-impl Chain {
+/// The older name of [`AvailabilityChain`].
+pub use self::AvailabilityChain as Chain;
+
+impl AvailabilityChain {
     /// Returns the share of time in which more than `units` units are down.
-    /*>>probability_more_down_than*/ pub fn more_down_than(&self, units: u32) -> f64 {
+    pub fn probability_more_down_than(&self, units: u32) -> f64 {
         if self.repair_rate(1) == 0.0 {
             return 1.0;
         }
@@ -42,6 +45,11 @@ impl Chain {
             last_probability = next / (1.0 + next);
         }
         tail_probability
+    }
+
+    /// The older name of [`Self::probability_more_down_than`].
+    pub fn more_down_than(&self, units: u32) -> f64 {
+        self.probability_more_down_than(units)
     }
 
     /// Returns the mean time from all units working until the service is down.

@@ -3,17 +3,17 @@
 //! Trivedi, chapter 8. The spare fails less often than a working unit.
 //! A failover loses the writes that were not yet replicated.
 
-use super::{Spare, TRIVEDI, takeover};
-use switchyard_base::policy::{Entry, Measure, Param};
+use super::{Spare, TRIVEDI_CITATION, takeover_param};
+use switchyard_base::policy::{Entry, Param, ScoreUnit};
 
 pub(super) const ENTRY: Entry<Spare> = Entry {
     key: "warm",
     name: "Warm standby",
     summary: "Keeps spares running a little behind: they take over soon, and lack the last few writes.",
-    source: TRIVEDI,
-    measure: Measure::Duration,
+    source: TRIVEDI_CITATION,
+    measure: ScoreUnit::Duration,
     params: &[
-        takeover(30_000),
+        takeover_param(30_000),
         Param::millis("lag", 0, 5_000, "Replication lag of a spare."),
         Param::real("cost", 0.0, 1.0, 0.5, "Cost of an idle spare, as a share of its price."),
         Param::real(

@@ -1,12 +1,12 @@
 //! Checks of the scenario keys that were added after the first release (see `Additions`).
 
-use super::parts::{check_distribution, check_range, distribution_problem};
+use super::common::{check_distribution, check_range, distribution_problem};
 use super::{CheckResult, Problem};
 use crate::{
     Additions, Binding, CallGraph, IoBurst, Scenario, ServiceKind, Source, SourceAdditions,
     TaskSpec,
 };
-use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::clock::{Duration, LONGEST_MICROS};
 
 pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
     check_duration("context_switch", additions.context_switch)?;
@@ -83,7 +83,7 @@ fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> 
             "a service serves one class, and a class has one service".to_owned()
         }
         _ => {
-            return super::elastic::check_routed(scenario, class)
+            return super::elastic::check_routable_class(scenario, class)
                 .map_err(|problem| problem.within("served_by"));
         }
     };
@@ -109,7 +109,7 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckR
                 format!("{after} is more than the task's work of {}", task.work),
             ));
         }
-        if !burst.suits(binding, task.work) {
+        if !burst.is_allowed_under(binding, task.work) {
             return Err(Problem::new(
                 path,
                 "a task begins or ends with I/O only under early binding",
@@ -121,5 +121,9 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckR
 }
 
 fn check_duration(path: &str, length: Duration) -> CheckResult {
-    if length.0 > LONGEST { Err(Problem::new(path, "a time beyond 285 years")) } else { Ok(()) }
+    if length.0 > LONGEST_MICROS {
+        Err(Problem::new(path, "a time beyond 285 years"))
+    } else {
+        Ok(())
+    }
 }

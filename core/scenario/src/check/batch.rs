@@ -1,12 +1,12 @@
 //! Checks of batch jobs and their queues.
 
-use super::parts::{
+use super::common::{
     LargestNodes, Regions, check_attributes, check_name, check_positive, check_range,
 };
 use super::{CheckResult, Problem};
 use crate::{Batch, BatchJob, BatchStage, Binding, Scenario};
-use switchyard_base::clock::LONGEST;
-use switchyard_base::hint::hint;
+use switchyard_base::clock::LONGEST_MICROS;
+use switchyard_base::hint::spelling_hint;
 
 pub(super) const JOBS_MAX: f64 = 2_000.0;
 const STAGES_MAX: f64 = 32.0;
@@ -42,11 +42,11 @@ fn check_rules(batch: &Batch) -> CheckResult {
     for (index, queue) in batch.queues.iter().enumerate() {
         let check = || {
             check_name("name", Some(&queue.name))?;
-            if batch.queue(Some(&queue.name)) != Some(index) {
+            if batch.queue_index(Some(&queue.name)) != Some(index) {
                 return Err(Problem::new("name", "another queue has this name"));
             }
             if queue.parent.is_some()
-                && batch.queue(queue.parent.as_deref()).is_none_or(|parent| parent >= index)
+                && batch.queue_index(queue.parent.as_deref()).is_none_or(|parent| parent >= index)
             {
                 return Err(Problem::new("parent", "expected a queue listed before this one"));
             }
@@ -93,7 +93,7 @@ fn check_job(batch: &Batch, job: &BatchJob, earlier_jobs: &[BatchJob]) -> CheckR
     if earlier_jobs.iter().any(|other| other.name == job.name) {
         return Err(Problem::new("name", "another job has this name"));
     }
-    if job.arrival.0 > LONGEST {
+    if job.arrival.0 > LONGEST_MICROS {
         return Err(Problem::new("arrival", "a time beyond 285 years"));
     }
     check_range("priority", job.priority.into(), -1e6, 1e6)?;
@@ -105,11 +105,11 @@ fn check_job(batch: &Batch, job: &BatchJob, earlier_jobs: &[BatchJob]) -> CheckR
             Err(Problem::new("", "where there are queues, every job names its queue"))
         };
     };
-    if batch.queue(Some(name)).is_none() {
+    if batch.queue_index(Some(name)).is_none() {
         let candidates: Vec<_> = batch.queues.iter().map(|queue| queue.name.as_str()).collect();
         return Err(Problem::new(
             "queue",
-            format!("there is no queue {name:?}{}", hint(name, &candidates)),
+            format!("there is no queue {name:?}{}", spelling_hint(name, &candidates)),
         ));
     }
     if batch.queues.iter().any(|queue| queue.parent == job.queue) {
@@ -121,7 +121,7 @@ fn check_job(batch: &Batch, job: &BatchJob, earlier_jobs: &[BatchJob]) -> CheckR
 
 fn check_stage(scenario: &Scenario, stage: &BatchStage) -> CheckResult {
     check_name("name", stage.name.as_deref())?;
-    super::parts::check_distribution("service", &stage.service)?;
+    super::common::check_distribution("service", &stage.service)?;
     check_range("cpu", stage.cpu, 0.001, f64::MAX)?;
     check_range("gang", stage.gang.into(), 1.0, stage.tasks.into())?;
     check_range("skew", stage.skew, 0.0, 10.0)?;

@@ -2,8 +2,8 @@
 //! features that the scenario uses. Each compared protocol runs in a separate simulation, called a
 //! lane.
 
-use super::{CheckResult, Problem, parts};
-use crate::input::NO_CORRUPTION;
+use super::{CheckResult, Problem, common};
+use crate::input::CORRUPTION_UNSUPPORTED;
 use crate::{Compare, Scenario};
 use switchyard_consensus::ControlPolicy;
 
@@ -22,14 +22,14 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
         if !abilities.corruption
             && scenario.faults.as_ref().is_some_and(|faults| faults.random.corrupt_disk > 0.0)
         {
-            return Err(Problem::new("faults.random.corrupt_disk", NO_CORRUPTION));
+            return Err(Problem::new("faults.random.corrupt_disk", CORRUPTION_UNSUPPORTED));
         }
         if !scenario.logs.is_empty() && !abilities.logs {
             return Err(Problem::new("logs", "unsupported: this protocol starts with empty logs"));
         }
         for (index, step) in scenario.script.iter().enumerate() {
             step.input
-                .is_supported(abilities)
+                .check_supported(abilities)
                 .map_err(|reason| Problem::new("", reason).within(index).within("script"))?;
         }
     }
@@ -51,10 +51,10 @@ fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> C
         ));
     }
     if !compare.probe.is_zero() {
-        parts::check_range("compare.probe", compare.probe.as_secs_f64(), 0.001, 3_600.0)?;
+        common::check_range("compare.probe", compare.probe.as_secs_f64(), 0.001, 3_600.0)?;
     }
-    parts::check_range("compare.timeout", compare.timeout.as_secs_f64(), 0.001, 3_600.0)?;
-    for (index, other) in scenario.compared().iter().skip(1).enumerate() {
+    common::check_range("compare.timeout", compare.timeout.as_secs_f64(), 0.001, 3_600.0)?;
+    for (index, other) in scenario.compared_protocols().iter().skip(1).enumerate() {
         let to_problem = |(param, reason)| {
             Problem::new(param, reason).within(other.key()).within(index).within("compare.with")
         };

@@ -1,16 +1,20 @@
 //! Checks of autoscalers, node pools and data.
 
-use super::parts::{check_name, check_positive, check_range};
-use super::{CONTAINERS, CheckResult, NODES, Problem};
+use super::common::{check_name, check_positive, check_range};
+use super::{CheckResult, Problem, SCENARIO_CONTAINERS_MAX, SCENARIO_NODES_MAX};
 use crate::{
-    Autoscale, Binding, Data, HOSTNAME, Horizontal, NodeScaling, NodeSpec, Pace, PacePolicy, Pool,
-    Portion, REGION, ScaleMetric, Scenario, ServiceKind,
+    Autoscale, Binding, Data, HOSTNAME, HorizontalScaling, NodeScaling, NodeSpec, PacePolicy, Pool,
+    Portion, REGION, ScaleMetric, ScalingBehaviour, Scenario, ServiceKind,
 };
 use switchyard_base::clock::Duration;
 
 /// Maximum number of nodes that hold sharded data. Nodes that join beyond this limit get none.
-/*>>DATA_NODES_MAX*/ pub const DATA_NODES: usize = 256;
-/// Maximum number of pools, autoscalers, scaling policies per direction, schedule entries, or classes in `read_by`.
+pub const DATA_NODES_MAX: usize = 256;
+
+/// The older name of [`DATA_NODES_MAX`].
+pub use self::DATA_NODES_MAX as DATA_NODES;
+/// Maximum number of pools, autoscalers, scaling policies per direction, schedule entries, or
+/// classes in `read_by`.
 const LIST_MAX: usize = 100;
 /// Maximum number of autoscaler evaluations in a window, period or season. The autoscaler stores
 /// all of them.
@@ -51,17 +55,17 @@ fn check_autoscale(scenario: &Scenario, autoscale: &Autoscale, workers: usize) -
 
 fn check_horizontal(
     scenario: &Scenario,
-    scaler: &Horizontal,
-    earlier: &[Horizontal],
+    scaler: &HorizontalScaling,
+    earlier: &[HorizontalScaling],
 ) -> CheckResult {
-    let Horizontal { service: name, every, schedule, .. } = scaler;
+    let HorizontalScaling { service: name, every, schedule, .. } = scaler;
     let Some(service) = scenario.services.iter().find(|service| service.name == *name) else {
         return Err(Problem::new("service", format!("there is no service {name:?}")));
     };
     if service.kind != ServiceKind::Service {
         return Err(Problem::new("service", "jobs and daemons are not scaled"));
     }
-    check_routed(scenario, &scaler.class).map_err(|problem| problem.within("class"))?;
+    check_routable_class(scenario, &scaler.class).map_err(|problem| problem.within("class"))?;
     if earlier.iter().any(|other| other.service == *name || other.class == scaler.class) {
         return Err(Problem::new("", "a service has one autoscaler, and a class one service"));
     }
@@ -76,7 +80,12 @@ fn check_horizontal(
     let others =
         scenario.services.iter().filter(|other| other.name != *name).map(|other| other.replicas);
     let reserved: f64 = others.chain(earlier.iter().map(|other| other.max)).map(f64::from).sum();
-    check_range("max", scaler.max.into(), 1.0, (CONTAINERS as f64 - reserved).max(1.0))?;
+    check_range(
+        "max",
+        scaler.max.into(),
+        1.0,
+        (SCENARIO_CONTAINERS_MAX as f64 - reserved).max(1.0),
+    )?;
     check_range("min", scaler.min.into(), 1.0, scaler.max.into())?;
     check_range(
         "target",
@@ -99,7 +108,11 @@ fn check_horizontal(
     check_window("predict.season", predict.season.unwrap_or(*every), *every)
 }
 
-fn check_scaling_behavior(behavior: &Pace, every: Duration, percent_max: u8) -> CheckResult {
+fn check_scaling_behavior(
+    behavior: &ScalingBehaviour,
+    every: Duration,
+    percent_max: u8,
+) -> CheckResult {
     check_window("window", behavior.window.unwrap_or_default(), every)?;
     check_each("policies", behavior.policies.len(), &|index| {
         let PacePolicy { by, per } = behavior.policies[index];
@@ -116,7 +129,7 @@ fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
 
 /// Checks that `class` exists and that its tasks can be routed to specific nodes, which needs early
 /// binding.
-/*>>check_routable_class*/ pub(super) fn check_routed(scenario: &Scenario, class: &str) -> CheckResult {
+pub(super) fn check_routable_class(scenario: &Scenario, class: &str) -> CheckResult {
     if !scenario.classes().contains(&class) {
         Err(Problem::new("", format!("there is no class {class:?}")))
     } else if scenario.policies.binding == Binding::Late {
@@ -139,7 +152,7 @@ fn check_pool(pool: &Pool, earlier: &[Pool], workers: usize) -> CheckResult {
     }
     pool.node.check().map_err(|problem| problem.within("node"))?;
     let reserved = workers + earlier.iter().map(|other| usize::from(other.max)).sum::<usize>();
-    check_range("max", pool.max.into(), 0.0, NODES.saturating_sub(reserved) as f64)?;
+    check_range("max", pool.max.into(), 0.0, SCENARIO_NODES_MAX.saturating_sub(reserved) as f64)?;
     check_range("min", pool.min.into(), 0.0, pool.max.into())?;
     pool.spot.map_or(Ok(()), |spot| check_positive("spot.lifetime", spot.lifetime))
 }
@@ -151,8 +164,8 @@ fn check_nodes(nodes: &NodeScaling) -> CheckResult {
 }
 
 fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> CheckResult {
-    if workers > DATA_NODES {
-        return Err(Problem::new("", format!("more than {DATA_NODES} nodes")));
+    if workers > DATA_NODES_MAX {
+        return Err(Problem::new("", format!("more than {DATA_NODES_MAX} nodes")));
     }
     check_range("shards", data.shards.into(), 1.0, 100_000.0)?;
     check_range("replicas", data.replicas.into(), 1.0, workers.min(7) as f64)?;
@@ -167,5 +180,7 @@ fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> CheckResult {
     check_range("points", data.points.into(), 1.0, 4_096.0)?;
     check_range("size", data.size, 0.001, 1e12)?;
     check_range("rate", data.rate, 0.001, scenario.network.bandwidth.unwrap_or(1e12))?;
-    check_each("read_by", data.read_by.len(), &|index| check_routed(scenario, &data.read_by[index]))
+    check_each("read_by", data.read_by.len(), &|index| {
+        check_routable_class(scenario, &data.read_by[index])
+    })
 }

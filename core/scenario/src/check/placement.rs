@@ -1,6 +1,6 @@
 //! Checks of labels, taints, tolerations, affinities and spreads.
 
-use super::parts::check_name;
+use super::common::check_name;
 use super::{CheckResult, Problem};
 use crate::{
     Expression, NodeSpec, Operator, PodAffinity, ServiceSpec, Toleration, TolerationOperator,

@@ -1,13 +1,13 @@
 //! Checks of clients, call chains, error injection, failure detectors, alarms and redundancy.
 
-use super::parts::{check_name, check_positive, check_range};
+use super::common::{check_name, check_positive, check_range};
 use super::{CheckResult, Problem};
 use crate::{
     Additions, AlarmMetric, AlarmRule, Binding, CallGraph, Client, Errors, Input, Redundancy,
     Scenario, Source,
 };
 use switchyard_base::clock::Duration;
-use switchyard_policies::detect::{Method, PEERS_MAX};
+use switchyard_policies::detect::{DetectionMethod, PEERS_MAX};
 
 /// Maximum total number of clients across all sources.
 const CLIENTS_MAX: f64 = 100_000.0;
@@ -24,7 +24,7 @@ pub struct ResilienceContext<'a> {
     /// Whether the run has an end time.
     pub has_end: bool,
     /// Whether some tasks depend on others.
-    /*>>has_dependencies*/ pub has_graph: bool,
+    pub has_dependencies: bool,
     pub is_redundant: bool,
     pub workers: usize,
     pub is_worker: &'a dyn Fn(&str) -> bool,
@@ -34,7 +34,7 @@ impl ResilienceContext<'_> {
     /// Checks that the run can accept `input`. An error's path is relative to the input.
     pub fn check_input(&self, input: &Input) -> CheckResult {
         match input {
-            _ if self.has_graph && input.needs_clients() => {
+            _ if self.has_dependencies && input.needs_clients() => {
                 Err(Problem::new("", CLIENTS_WITH_DEPENDENCIES))
             }
             Input::SetDetect(_) | Input::SetHeal(_) if !self.has_end => {
@@ -42,7 +42,7 @@ impl ResilienceContext<'_> {
             }
             Input::SetDetect(policy)
                 if self.workers > PEERS_MAX
-                    && matches!(policy.build().method, Method::Peers(_)) =>
+                    && matches!(policy.build().method, DetectionMethod::Peers(_)) =>
             {
                 Err(Problem::new("", format!("more than {PEERS_MAX} nodes")))
             }
@@ -50,7 +50,8 @@ impl ResilienceContext<'_> {
                 Err(Problem::new("", "there are no spares without redundancy"))
             }
             Input::SetClient(Client { timeout, deadline, .. }) => {
-                check_optional("timeout", *timeout).and(check_optional("deadline", *deadline))
+                check_positive_if_set("timeout", *timeout)
+                    .and(check_positive_if_set("deadline", *deadline))
             }
             Input::SetErrors(Errors { rate, nodes, .. }) => {
                 let check_node_rate = |(name, rate): (&String, &f64)| {
@@ -92,7 +93,7 @@ impl Scenario {
             .any(|task| !task.after.is_empty());
         ResilienceContext {
             has_end: self.until.is_some(),
-            has_graph,
+            has_dependencies: has_graph,
             is_redundant: self.redundancy.is_some(),
             workers,
             is_worker,
@@ -110,7 +111,7 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
     if scenario.is_supervised() && !context.has_end {
         return Err(Problem::new("until", NEEDS_END_TIME));
     }
-    if scenario.has_clients() && context.has_graph {
+    if scenario.has_clients() && context.has_dependencies {
         return Err(Problem::new("workload", CLIENTS_WITH_DEPENDENCIES));
     }
     for (path, input) in [
@@ -142,7 +143,7 @@ pub(super) fn check(scenario: &Scenario, workers: &[String]) -> CheckResult {
 }
 
 fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> CheckResult {
-    check_optional("timeout", source.timeout)?;
+    check_positive_if_set("timeout", source.timeout)?;
     check_range("poison", source.poison, 0.0, 1.0)?;
     if let Err(name) = scenario.select_workers(workers, &source.nodes) {
         return Err(Problem::new("nodes", format!("there is no node {name:?}")));
@@ -154,7 +155,7 @@ fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> Che
         ));
     }
     if let Some(think) = &source.think {
-        super::parts::check_distribution("think", think)?;
+        super::common::check_distribution("think", think)?;
         if source.arrivals.is_some() || !source.tasks.is_empty() {
             return Err(Problem::new(
                 "think",
@@ -191,10 +192,10 @@ fn check_redundancy(redundancy: &Redundancy, workers: usize) -> CheckResult {
     check_range("crews", redundancy.crews.into(), 1.0, UNITS_MAX)?;
     check_range("common_cause", redundancy.common_cause, 0.0, 1.0)?;
     check_positive("mttf", redundancy.mttf).and(check_positive("repair", redundancy.repair))?;
-    check_optional("zone_mttf", redundancy.zone_mttf)
-        .and(check_optional("region_mttf", redundancy.region_mttf))
+    check_positive_if_set("zone_mttf", redundancy.zone_mttf)
+        .and(check_positive_if_set("region_mttf", redundancy.region_mttf))
 }
 
-/*>>check_positive_if_set*/ fn check_optional(path: &str, length: Option<Duration>) -> CheckResult {
+fn check_positive_if_set(path: &str, length: Option<Duration>) -> CheckResult {
     length.map_or(Ok(()), |length| check_positive(path, length))
 }

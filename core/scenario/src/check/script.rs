@@ -1,21 +1,21 @@
 //! Checks of the scenario's script: every step must name nodes that exist at its time, and classes
 //! that the scenario has.
 
-use super::parts::{LargestNodes, Regions, check_attributes, check_range};
+use super::common::{LargestNodes, Regions, check_attributes, check_range};
 use super::services::{check_rollout, check_scale, service_named};
-use super::{CheckResult, NODES, Problem, TASKS};
+use super::{CheckResult, LISTED_TASKS_MAX, Problem, SCENARIO_NODES_MAX};
 use crate::{
-    ALL, CLIENT, CONTROL, FOLLOWER, GATEWAY, Impair, Input, LEADER, NodeSpec, OTHERS, Pool,
-    ReadWay, Scenario, Selector, Slow, Step, Submit,
+    ALL_PEERS, CLIENT_PREFIX, ControlReadMode, FOLLOWER, GATEWAY, Impair, Input, LEADER, NodeSpec,
+    OTHER_CONTROL_NODES, Pool, SINGLE_CONTROL_NODE, Scenario, Selector, Slow, Step, Submit,
 };
 use std::collections::{BTreeMap, BTreeSet};
 use std::iter::repeat_n;
-use switchyard_base::clock::{LONGEST, Time};
-use switchyard_base::hint::hint;
-use switchyard_base::order::Gather as _;
+use switchyard_base::clock::{LONGEST_MICROS, Time};
+use switchyard_base::hint::spelling_hint;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::order::sort_by_key;
 use switchyard_base::policy::Stack;
-use switchyard_consensus::{CONTROL_NODES, ControlPolicy};
+use switchyard_consensus::{CONTROL_NODES_MAX, ControlPolicy};
 use switchyard_policies::heal::Heal;
 
 /// Maximum number of acknowledged writes that a `lying_disk` fault may lose in a crash.
@@ -43,7 +43,7 @@ pub(super) fn check(
     let classes = scenario.classes().into_iter().map(str::to_owned).collect();
     let prefixes = dynamic_prefixes(scenario);
     let specs = scenario.nodes.iter().flat_map(|spec| repeat_n(spec, spec.count.into())).collect();
-    let mut roster = Roster {
+    let mut roster = KnownNames {
         names,
         controls,
         classes,
@@ -60,7 +60,7 @@ pub(super) fn check(
     sort_by_key(&mut order, |(_, step)| (step.at.0, 0));
     for &(index, step) in &order {
         let add_path = |problem: Problem| problem.within(index);
-        if step.at.0 > LONGEST {
+        if step.at.0 > LONGEST_MICROS {
             return Err(add_path(Problem::new("at", "a time beyond 285 years")));
         }
         match &step.input {
@@ -73,24 +73,24 @@ pub(super) fn check(
         }
     }
     let mut tasks = tasks;
-    let workers: BTreeSet<_> = roster.names.iter().cloned().gather();
+    let workers: BTreeSet<_> = roster.names.iter().cloned().collect_ordered();
     let is_worker = |name: &str| workers.contains(name) || has_prefix(name, &prefixes);
     let resilience = scenario.resilience_context(workers.len(), &is_worker);
     for (index, step) in order {
         match &step.input {
-            Input::Crash(name) => roster.check_any("crash", name, step.at),
-            Input::Restart(name) => roster.check_any("restart", name, step.at),
-            Input::Pause(name) => roster.check_any("pause", name, step.at),
-            Input::Resume(name) => roster.check_any("resume", name, step.at),
+            Input::Crash(name) => roster.check_worker_or_control("crash", name, step.at),
+            Input::Restart(name) => roster.check_worker_or_control("restart", name, step.at),
+            Input::Pause(name) => roster.check_worker_or_control("pause", name, step.at),
+            Input::Resume(name) => roster.check_worker_or_control("resume", name, step.at),
             Input::Timeout(name) => roster.check_control("timeout", name),
             Input::Transfer(name) => roster.check_control("transfer", name),
             Input::Cut(link) => roster
-                .check_ends(&link.from, &link.to)
-                .and_then(|()| roster.check_site("from", &link.from, step.at))
-                .and_then(|()| roster.check_site("to", &link.to, step.at))
+                .check_link_ends(&link.from, &link.to)
+                .and_then(|()| roster.check_endpoint("from", &link.from, step.at))
+                .and_then(|()| roster.check_endpoint("to", &link.to, step.at))
                 .map_err(|problem| problem.within("cut")),
             Input::Partition(groups) => roster.check_groups(groups, step.at),
-            Input::Isolate(name) => roster.check_site("isolate", name, step.at),
+            Input::Isolate(name) => roster.check_endpoint("isolate", name, step.at),
             Input::Impair(impair) => {
                 check_impair(&roster, impair, step.at).map_err(|problem| problem.within("impair"))
             }
@@ -112,12 +112,12 @@ pub(super) fn check(
                 "corrupt_results",
                 "workers keep no results: expected disks.results",
             )),
-            Input::CorruptResults(name) => roster.check("corrupt_results", name, step.at),
+            Input::CorruptResults(name) => roster.check_worker("corrupt_results", name, step.at),
             Input::FillDisk(name) => roster.check_control("fill_disk", name),
             Input::FreeDisk(name) => roster.check_control("free_disk", name),
             Input::Snapshot(name) => roster.check_control("snapshot", name),
             // Every replicated control plane has `n1`, so this checks that there is one.
-Input::Write(_) => roster.check_control("write", "n1"),
+            Input::Write(_) => roster.check_control("write", "n1"),
             Input::Read(name) => roster.check_control("read", name),
             Input::ReadAs { node, way: mode } => {
                 let lease = |()| check_lease(scenario, *mode);
@@ -138,8 +138,8 @@ Input::Write(_) => roster.check_control("write", "n1"),
             Input::Scale { service, replicas } => service_named(scenario, "service", service)
                 .and_then(|found| check_scale(found, *replicas))
                 .map_err(|problem| problem.within("scale")),
-            Input::Drain(name) => roster.check("drain", name, step.at),
-            Input::Uncordon(name) => roster.check("uncordon", name, step.at),
+            Input::Drain(name) => roster.check_worker("drain", name, step.at),
+            Input::Uncordon(name) => roster.check_worker("uncordon", name, step.at),
             Input::Down(_)
             | Input::Up(_)
             | Input::SplitVote(_)
@@ -170,7 +170,7 @@ Input::Write(_) => roster.check_control("write", "n1"),
                 if roster.selector(&condition.node).is_some() =>
             {
                 roster
-                    .check("node", &condition.node, step.at)
+                    .check_worker("node", &condition.node, step.at)
                     .and_then(|()| {
                         scenario.resilience_context(workers.len(), &|_| true).check_input(input)
                     })
@@ -180,7 +180,7 @@ Input::Write(_) => roster.check_control("write", "n1"),
                 let selects_worker = |text: &str| {
                     is_worker(text)
                         || roster.selector(text).is_some()
-                            && roster.check("", text, step.at).is_ok()
+                            && roster.check_worker("", text, step.at).is_ok()
                 };
                 let context = scenario.resilience_context(workers.len(), &selects_worker);
                 context.check_input(input).map_err(|problem| problem.within("set_errors"))
@@ -219,7 +219,7 @@ fn has_prefix(name: &str, prefixes: &[String]) -> bool {
 }
 
 /// The nodes and classes that script steps may refer to.
-/*>>KnownNames*/ struct Roster<'a> {
+struct KnownNames<'a> {
     /// All workers, including removed ones, in the order in which they joined.
     names: Vec<String>,
     /// The control nodes.
@@ -235,8 +235,9 @@ fn has_prefix(name: &str, prefixes: &[String]) -> bool {
     network: &'a crate::Network,
 }
 
-impl<'a> Roster<'a> {
-    /// Parses `text` as a selector, unless it is a worker's name. A bare word that selects neither a worker nor a pool is treated as a mistyped name and gives `None`.
+impl<'a> KnownNames<'a> {
+    /// Parses `text` as a selector, unless it is a worker's name. A bare word that selects neither
+    /// a worker nor a pool is treated as a mistyped name and gives `None`.
     fn selector<'b>(&self, text: &'b str) -> Option<Selector<'b>> {
         let mut workers = self.names.iter().zip(&self.specs);
         Selector::parse(text).filter(|_| !self.lifetimes.contains_key(text)).filter(|selector| {
@@ -287,13 +288,14 @@ impl<'a> Roster<'a> {
             .flat_map(|spec| &spec.labels)
             .map(|(key, value)| format!("{key}={value}"));
         let labels: Vec<_> = labels.filter(|other| other != text).collect();
-        let suggestion = hint(text, &labels.iter().map(String::as_str).collect::<Vec<_>>());
+        let suggestion =
+            spelling_hint(text, &labels.iter().map(String::as_str).collect::<Vec<_>>());
         Err(Problem::new(path, format!("at {at} no node has the label {text:?}{suggestion}")))
     }
 
     /// Checks that at most one end of a link is a selector. Two selectors would expand to one step
     /// for each pair of workers.
-    /*>>check_link_ends*/ fn check_ends(&self, from: &str, to: &str) -> CheckResult {
+    fn check_link_ends(&self, from: &str, to: &str) -> CheckResult {
         if [from, to]
             .iter()
             .all(|end| self.selector(end).is_some() || self.controls_in(end).next().is_some())
@@ -311,7 +313,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Checks that `name` names or selects a worker at time `at`.
-    /*>>check_worker*/ fn check(&self, path: &str, name: &str, at: Time) -> CheckResult {
+    fn check_worker(&self, path: &str, name: &str, at: Time) -> CheckResult {
         if let Some(selector) = self.selector(name) {
             return self.check_selector(path, name, selector, at);
         }
@@ -335,7 +337,7 @@ impl<'a> Roster<'a> {
                 };
                 format!(
                     "at {at} there is no node {name:?}: the nodes are {listed}{}",
-                    hint(name, &candidates)
+                    spelling_hint(name, &candidates)
                 )
             }
         };
@@ -346,8 +348,12 @@ impl<'a> Roster<'a> {
     fn add_voters(&mut self, voters: &[String]) {
         let node_number =
             |name: &String| name.strip_prefix('n').and_then(|digits| digits.parse::<usize>().ok());
-        let highest =
-            voters.iter().filter_map(node_number).max().unwrap_or(0).min(CONTROL_NODES as usize);
+        let highest = voters
+            .iter()
+            .filter_map(node_number)
+            .max()
+            .unwrap_or(0)
+            .min(CONTROL_NODES_MAX as usize);
         if !self.controls.is_empty() {
             self.controls
                 .extend((self.controls.len() + 1..=highest).map(|number| format!("n{number}")));
@@ -388,7 +394,7 @@ impl<'a> Roster<'a> {
                 let listed = candidates.join(", ");
                 let message = format!(
                     "there is no control node {name:?}: they are {listed}{}",
-                    hint(name, &candidates)
+                    spelling_hint(name, &candidates)
                 );
                 Err(Problem::new(path, message))
             }
@@ -396,7 +402,7 @@ impl<'a> Roster<'a> {
     }
 
     /// Checks that `name` names or selects a control node, or a worker at time `at`.
-    /*>>check_worker_or_control*/ fn check_any(&self, path: &str, name: &str, at: Time) -> CheckResult {
+    fn check_worker_or_control(&self, path: &str, name: &str, at: Time) -> CheckResult {
         if self.controls.iter().any(|control| control == name)
             || name == LEADER && !self.controls.is_empty()
             || self.is_role(name, FOLLOWER)
@@ -404,22 +410,22 @@ impl<'a> Roster<'a> {
         {
             Ok(())
         } else {
-            self.check(path, name, at)
+            self.check_worker(path, name, at)
         }
     }
 
     /// Checks that `name` is a network endpoint: the gateway, a client, a control node or a worker.
-    /*>>check_endpoint*/ fn check_site(&self, path: &str, name: &str, at: Time) -> CheckResult {
-        let class = name.strip_prefix(CLIENT);
+    fn check_endpoint(&self, path: &str, name: &str, at: Time) -> CheckResult {
+        let class = name.strip_prefix(CLIENT_PREFIX);
         match name {
             GATEWAY => Ok(()),
-            CONTROL if self.controls.is_empty() => Ok(()),
+            SINGLE_CONTROL_NODE if self.controls.is_empty() => Ok(()),
             _ if class
                 .is_some_and(|class| self.classes.iter().any(|candidate| candidate == class)) =>
             {
                 Ok(())
             }
-            _ => self.check_any(path, name, at),
+            _ => self.check_worker_or_control(path, name, at),
         }
     }
 
@@ -427,7 +433,8 @@ impl<'a> Roster<'a> {
     fn check_slow(&self, slow: &Slow, at: Time) -> CheckResult {
         let Slow { node, factor, delay } = slow;
         let fail = |path, message: &str| Err(Problem::new(path, message.to_owned()));
-        if self.check_control("node", node).is_ok() && self.check("node", node, at).is_err() {
+        if self.check_control("node", node).is_ok() && self.check_worker("node", node, at).is_err()
+        {
             return match (factor, delay) {
                 (Some(_), _) => fail("factor", "workers have a factor; a control node has a delay"),
                 (None, None) => {
@@ -436,7 +443,7 @@ impl<'a> Roster<'a> {
                 (None, Some(delay)) => check_range("delay", delay.as_secs_f64(), 0.0, 3_600.0),
             };
         }
-        self.check("node", node, at)?;
+        self.check_worker("node", node, at)?;
         match (factor, delay) {
             (_, Some(_)) => fail("delay", "control nodes have a delay; a worker has a factor"),
             (None, None) => fail(
@@ -455,8 +462,8 @@ impl<'a> Roster<'a> {
             for (member, name) in group.iter().enumerate() {
                 let add_path =
                     |problem: Problem| problem.within(member).within(index).within("partition");
-                if !self.is_role(name, OTHERS) {
-                    self.check_site("", name, at).map_err(add_path)?;
+                if !self.is_role(name, OTHER_CONTROL_NODES) {
+                    self.check_endpoint("", name, at).map_err(add_path)?;
                 }
                 // Selectors may overlap within a group.
                 let selected = self
@@ -478,11 +485,14 @@ impl<'a> Roster<'a> {
 
     fn add(&mut self, spec: &'a NodeSpec, at: Time) -> CheckResult {
         spec.check()?;
-        if self.names.len() + usize::from(spec.count) > NODES {
-            return Err(Problem::new("count", format!("more than {NODES} nodes in all")));
+        if self.names.len() + usize::from(spec.count) > SCENARIO_NODES_MAX {
+            return Err(Problem::new(
+                "count",
+                format!("more than {SCENARIO_NODES_MAX} nodes in all"),
+            ));
         }
         let first = self.names.len();
-        spec.name_into(&mut self.names);
+        spec.append_names(&mut self.names);
         self.specs.resize(self.names.len(), spec);
         for name in &self.names[first..] {
             if self
@@ -500,7 +510,7 @@ impl<'a> Roster<'a> {
     }
 
     fn remove(&mut self, name: &str, at: Time) -> CheckResult {
-        self.check("remove_node", name, at)?;
+        self.check_worker("remove_node", name, at)?;
         let selected =
             self.selector(name).map(|selector| self.selected(selector, at).cloned().collect());
         for name in selected.unwrap_or_else(|| vec![name.to_owned()]) {
@@ -514,29 +524,29 @@ impl<'a> Roster<'a> {
 
 /// Checks that a lease read is only requested from a control plane that is configured to use
 /// leases.
-fn check_lease(scenario: &Scenario, mode: ReadWay) -> CheckResult {
+fn check_lease(scenario: &Scenario, mode: ControlReadMode) -> CheckResult {
     let Some(abilities) = scenario.control.as_ref().and_then(ControlPolicy::abilities) else {
         return Ok(());
     };
-    if mode == ReadWay::Lease && !abilities.leases {
+    if mode == ControlReadMode::Lease && !abilities.leases {
         Err(Problem::new("way", "there are no leases: set reads: lease on the control plane"))
     } else {
         Ok(())
     }
 }
 
-fn check_impair(roster: &Roster, impair: &Impair, at: Time) -> CheckResult {
-    roster.check_ends(&impair.from, &impair.to)?;
-    match (impair.from == ALL, impair.to == ALL) {
+fn check_impair(roster: &KnownNames, impair: &Impair, at: Time) -> CheckResult {
+    roster.check_link_ends(&impair.from, &impair.to)?;
+    match (impair.from == ALL_PEERS, impair.to == ALL_PEERS) {
         (true, true) => {
             return Err(Problem::new("to", "expected one site at least: not all at both ends"));
         }
         (from_all, to_all) => {
             if !from_all {
-                roster.check_site("from", &impair.from, at)?;
+                roster.check_endpoint("from", &impair.from, at)?;
             }
             if !to_all {
-                roster.check_site("to", &impair.to, at)?;
+                roster.check_endpoint("to", &impair.to, at)?;
             }
         }
     }
@@ -554,15 +564,15 @@ fn check_submit(
     let classes = scenario.classes();
     if !classes.contains(&submit.class.as_str()) {
         let listed = if classes.is_empty() { "none".to_owned() } else { classes.join(", ") };
-        let hint = hint(&submit.class, &classes);
+        let hint = spelling_hint(&submit.class, &classes);
         let message =
             format!("there is no class {:?}: the classes are {listed}{hint}", submit.class);
         return Err(Problem::new("class", message));
     }
     check_range("count", submit.count.into(), 1.0, 100_000.0)?;
     *tasks += submit.count as usize;
-    if *tasks > TASKS {
-        return Err(Problem::new("count", format!("more than {TASKS} tasks in all")));
+    if *tasks > LISTED_TASKS_MAX {
+        return Err(Problem::new("count", format!("more than {LISTED_TASKS_MAX} tasks in all")));
     }
     let attributes = submit.declared_attributes();
     check_attributes(&attributes, regions)?;

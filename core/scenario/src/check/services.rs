@@ -1,15 +1,15 @@
 //! Checks of services: their own fields, their dependencies, and limits on all of them together.
 
-use super::parts::{AMOUNT_MAX, check_name, check_positive, check_range};
-use super::{CONTAINERS, CheckResult, Problem, placement};
+use super::common::{AMOUNT_MAX, check_name, check_positive, check_range};
+use super::{CheckResult, Problem, SCENARIO_CONTAINERS_MAX, placement};
 use crate::{
     Amounts, Budget, Condition, EvictionDelay, Fails, Health, Image, Restart, RestartPolicy,
     Rollout, Scenario, ServiceKind, ServiceSpec, Unhealthy,
 };
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard_base::clock::{Duration, LONGEST};
-use switchyard_base::hint::hint;
-use switchyard_base::order::Gather as _;
+use switchyard_base::clock::{Duration, LONGEST_MICROS};
+use switchyard_base::hint::spelling_hint;
+use switchyard_base::order::CollectOrdered as _;
 
 pub(super) fn check(scenario: &Scenario) -> CheckResult {
     let services = &scenario.services;
@@ -22,7 +22,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
     let mut by_name = BTreeMap::new();
     let mut containers = 0;
     let nodes = scenario.node_names();
-    let names: BTreeSet<&str> = nodes.iter().map(String::as_str).gather();
+    let names: BTreeSet<&str> = nodes.iter().map(String::as_str).collect_ordered();
     for (index, service) in services.iter().enumerate() {
         let add_path = |problem: Problem| problem.within(index).within("services");
         service.check().map_err(add_path)?;
@@ -31,10 +31,10 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             ServiceKind::Daemon => nodes.len(),
             _ => usize::from(service.replicas),
         };
-        if containers > CONTAINERS {
+        if containers > SCENARIO_CONTAINERS_MAX {
             return Err(add_path(Problem::new(
                 "replicas",
-                format!("more than {CONTAINERS} containers in all"),
+                format!("more than {SCENARIO_CONTAINERS_MAX} containers in all"),
             )));
         }
         if by_name.insert(service.name.as_str(), service).is_some() {
@@ -71,7 +71,7 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             }
         }
     }
-    match scenario.waves() {
+    match scenario.start_waves() {
         Ok(_) => Ok(()),
         Err((index, message)) => {
             Err(Problem::new("depends_on", message).within(index).within("services"))
@@ -90,7 +90,7 @@ fn unknown_service_message(scenario: &Scenario, name: &str) -> String {
             candidates[..super::LISTED_NAMES_MAX].join(", ")
         ),
     };
-    format!("there is no service {name:?}: {listed}{}", hint(name, &candidates))
+    format!("there is no service {name:?}: {listed}{}", spelling_hint(name, &candidates))
 }
 
 /// Returns the service called `name`, or an error at `path` if there is none.
@@ -120,7 +120,7 @@ pub(super) fn check_scale(service: &ServiceSpec, replicas: u16) -> CheckResult {
             format!("{} has one container on each node that takes it", service.name),
         ));
     }
-    check_range("replicas", replicas.into(), 0.0, CONTAINERS as f64)
+    check_range("replicas", replicas.into(), 0.0, SCENARIO_CONTAINERS_MAX as f64)
 }
 
 impl ServiceSpec {
@@ -141,7 +141,7 @@ impl ServiceSpec {
             }
         }
         for (path, time) in [("start", self.start), ("stop", self.stop)] {
-            if time.0 > LONGEST {
+            if time.0 > LONGEST_MICROS {
                 return Err(Problem::new(path, "a time beyond 285 years"));
             }
         }
@@ -198,7 +198,7 @@ impl ServiceSpec {
                 let candidates: Vec<_> = nodes.iter().copied().collect();
                 return fail(
                     index,
-                    format!("there is no node {name:?}{}", hint(name, &candidates)),
+                    format!("there is no node {name:?}{}", spelling_hint(name, &candidates)),
                 );
             }
             if !used_nodes.insert(name) && self.kind == ServiceKind::Daemon {
@@ -234,7 +234,7 @@ impl ServiceSpec {
             (ServiceKind::Job, None) => {
                 fail("", "\"work\" is missing: how much work is each container of the job?")
             }
-            (ServiceKind::Job, Some(work)) if work.0 > LONGEST => {
+            (ServiceKind::Job, Some(work)) if work.0 > LONGEST_MICROS => {
                 fail("work", "a time beyond 285 years")
             }
             (ServiceKind::Job, _) if self.restart.policy == Some(RestartPolicy::Always) => fail(
@@ -279,7 +279,7 @@ impl Health {
         for (path, time) in
             [("start_period", self.start_period), ("delay", self.delay.unwrap_or_default())]
         {
-            if time.0 > LONGEST {
+            if time.0 > LONGEST_MICROS {
                 return Err(Problem::new(path, "a time beyond 285 years"));
             }
         }
@@ -290,7 +290,7 @@ impl Health {
 
 impl Fails {
     fn check(&self) -> CheckResult {
-        super::parts::check_distribution("after", &self.after)
+        super::common::check_distribution("after", &self.after)
     }
 }
 
@@ -298,7 +298,7 @@ impl Restart {
     fn check(&self) -> CheckResult {
         check_positive("backoff", self.backoff)?;
         check_positive("reset", self.reset)?;
-        if self.first.is_some_and(|first| first.0 > LONGEST) {
+        if self.first.is_some_and(|first| first.0 > LONGEST_MICROS) {
             return Err(Problem::new("first", "a time beyond 285 years"));
         }
         if self.max < self.backoff {

@@ -1,6 +1,6 @@
 //! Notes on scenario fields that are set but never read, with one function per section.
 
-use super::{Context, NO_TASKS, Note};
+use super::{Context, NO_TASKS_REASON, Note};
 use crate::{
     Autoscale, Batch, Call, CallGraph, EvictionDelay, Faults, Input, NodeSpec, ServiceKind,
     ServiceSpec, Source, elastic, is_default,
@@ -14,36 +14,44 @@ const NO_BANDWIDTH: &str = "transfers take no time without network.bandwidth";
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let scenario = cx.scenario;
     let mut root = Section { path: String::new(), notes };
-    general(cx, &mut root);
-    root.for_each("workload", &scenario.workload, |section, spec| source(cx, section, spec));
-    tiers(cx, &mut root);
-    scenario.faults.iter().for_each(|spec| faults(cx, &mut root.within("faults.random"), spec));
-    scenario.autoscale.iter().for_each(|spec| autoscale(cx, &mut root.within("autoscale"), spec));
-    scenario.batch.iter().for_each(|spec| batch(cx, &mut root.within("batch"), spec));
-    cx.steps.iter().for_each(|(path, input)| step(cx, &mut root.within(&path.to_string()), input));
-    root.for_each("services", &scenario.services, service);
-    root.for_each("nodes", &scenario.nodes, |section, spec| node(cx, section, spec));
+    note_general(cx, &mut root);
+    root.for_each("workload", &scenario.workload, |section, spec| note_source(cx, section, spec));
+    note_additions(cx, &mut root);
+    scenario
+        .faults
+        .iter()
+        .for_each(|spec| note_faults(cx, &mut root.within("faults.random"), spec));
+    scenario
+        .autoscale
+        .iter()
+        .for_each(|spec| note_autoscale(cx, &mut root.within("autoscale"), spec));
+    scenario.batch.iter().for_each(|spec| note_batch(cx, &mut root.within("batch"), spec));
+    cx.steps
+        .iter()
+        .for_each(|(path, input)| note_step(cx, &mut root.within(&path.to_string()), input));
+    root.for_each("services", &scenario.services, note_service);
+    root.for_each("nodes", &scenario.nodes, |section, spec| note_node(cx, section, spec));
 }
 
-/*>>note_general*/ fn general(cx: &Context, section: &mut Section) {
+fn note_general(cx: &Context, section: &mut Section) {
     let Context { scenario, policies, .. } = cx;
     if !cx.has_tasks {
-        section.note("policies.queue_limit", policies.queue_limit.is_some(), NO_TASKS);
-        section.note("policies.client", policies.client.is_some(), NO_TASKS);
-        section.note("errors", scenario.errors.is_some(), NO_TASKS);
+        section.note_if("policies.queue_limit", policies.queue_limit.is_some(), NO_TASKS_REASON);
+        section.note_if("policies.client", policies.client.is_some(), NO_TASKS_REASON);
+        section.note_if("errors", scenario.errors.is_some(), NO_TASKS_REASON);
         for (index, alarm) in scenario.alarms.iter().enumerate() {
-            section.note(
+            section.note_if(
                 &format!("alarms.{index}"),
                 alarm.counts_requests() && alarm.above.is_some(),
-                NO_TASKS,
+                NO_TASKS_REASON,
             );
         }
     } else if scenario.workload.iter().all(|source| source.timeout.is_some()) {
         let is_set = policies.client.is_some_and(|client| client.timeout.is_some());
-        section.note("policies.client.timeout", is_set, "every source sets its own");
+        section.note_if("policies.client.timeout", is_set, "every source sets its own");
     }
     if scenario.autoscale.as_ref().is_none_or(|autoscale| autoscale.services.is_empty()) {
-        section.note(
+        section.note_if(
             "policies.autoscaler",
             policies.script(Role::Autoscaler).is_some(),
             "autoscale.services is empty",
@@ -51,66 +59,66 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     }
     if let Some(data) = scenario.data.as_ref().filter(|data| data.partitioner != Partitioner::Ring)
     {
-        section.note(
+        section.note_if(
             "data.points",
-            data.points != elastic::points(),
+            data.points != elastic::default_ring_points(),
             "only the partitioner ring has points",
         );
     }
 }
 
-/*>>note_step*/ fn step(cx: &Context, section: &mut Section, input: &Input) {
+fn note_step(cx: &Context, section: &mut Section, input: &Input) {
     match input {
-        Input::SetClient(_) => section.note("set_client", !cx.has_tasks, NO_TASKS),
-        Input::SetErrors(_) => section.note("set_errors", !cx.has_tasks, NO_TASKS),
-        Input::Cancel(_) if !cx.has_tasks => section.note("cancel", true, NO_TASKS),
-        Input::Cancel(_) => section.note(
+        Input::SetClient(_) => section.note_if("set_client", !cx.has_tasks, NO_TASKS_REASON),
+        Input::SetErrors(_) => section.note_if("set_errors", !cx.has_tasks, NO_TASKS_REASON),
+        Input::Cancel(_) if !cx.has_tasks => section.note_if("cancel", true, NO_TASKS_REASON),
+        Input::Cancel(_) => section.note_if(
             "cancel",
             !cx.has_clients,
             "no client waits for an answer without policies.client",
         ),
-        Input::AddNode(added) => node(cx, &mut section.within("add_node"), added),
+        Input::AddNode(added) => note_node(cx, &mut section.within("add_node"), added),
         _ => {}
     }
 }
 
-/*>>note_node*/ fn node(cx: &Context, section: &mut Section, node: &NodeSpec) {
+fn note_node(cx: &Context, section: &mut Section, node: &NodeSpec) {
     if cx.scenario.services.is_empty() {
         let cause = "it applies only to containers, and there are no services";
-        section.note("taints", !node.taints.is_empty(), cause);
-        section.note("images", !node.images.is_empty(), cause);
-        section.note("containers", node.containers.is_some(), cause);
-        section.note("extended", !node.extended.is_empty(), cause);
+        section.note_if("taints", !node.taints.is_empty(), cause);
+        section.note_if("images", !node.images.is_empty(), cause);
+        section.note_if("containers", node.containers.is_some(), cause);
+        section.note_if("extended", !node.extended.is_empty(), cause);
     }
-    section.note("weight", node.weight != 1 && !cx.has_tasks, NO_TASKS);
+    section.note_if("weight", node.weight != 1 && !cx.has_tasks, NO_TASKS_REASON);
 }
 
-/*>>note_source*/ fn source(cx: &Context, section: &mut Section, source: &Source) {
+fn note_source(cx: &Context, section: &mut Section, source: &Source) {
     if source.arrivals.is_none() && source.think.is_none() {
         let cause = "this source has no arrivals of its own";
-        section.note("limit", source.limit.is_some(), cause);
-        section.note("start", !is_default(&source.start), cause);
-        section.note("end", source.end.is_some(), cause);
+        section.note_if("limit", source.limit.is_some(), cause);
+        section.note_if("start", !is_default(&source.start), cause);
+        section.note_if("end", source.end.is_some(), cause);
     }
     // Only the first such task gets a note, because a list may have millions.
     if cx.scenario.network.bandwidth.is_none()
         && let Some(index) = source.tasks.iter().position(|task| task.output > 0.0)
     {
-        section.note(&format!("tasks.{index}.output"), true, NO_BANDWIDTH);
+        section.note_if(&format!("tasks.{index}.output"), true, NO_BANDWIDTH);
     }
 }
 
 /// Adds notes on `warm_up`, on the calls between sources, and on the other keys in
 /// `SourceAdditions`.
-/*>>note_additions*/ fn tiers(cx: &Context, root: &mut Section) {
+fn note_additions(cx: &Context, root: &mut Section) {
     let Context { scenario, additions, .. } = cx;
-    root.note(
+    root.note_if(
         "warm_up",
         !additions.warm_up.is_zero()
             && !cx.has_tasks
             && scenario.batch.is_none()
             && scenario.compare.is_none(),
-        NO_TASKS,
+        NO_TASKS_REASON,
     );
     let Ok(graph) = CallGraph::new(scenario, additions) else { return };
     let always_shares =
@@ -120,29 +128,29 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         let section = &mut root.within(&format!("workload.{index}"));
         let has_arrivals =
             source.arrivals.is_some() || source.think.is_some() || !source.tasks.is_empty();
-        section.note(
+        section.note_if(
             "service",
             !has_arrivals && graph.depths[index] == 0,
             "it has no arrivals, and no source calls it",
         );
         let Some(added) = additions.workload.get(index) else { continue };
-        section.note(
+        section.note_if(
             "holds_worker",
             added.holds_worker && graph.stages[index].is_empty(),
             "this source calls no other",
         );
-        section.note(
+        section.note_if(
             "holds_worker",
             added.holds_worker && always_shares,
             "under processor_sharing no task has a CPU of its own",
         );
         let is_scaled =
             added.served_by.is_some() && scalers().any(|scaler| scaler.class == source.class);
-        section.note("served_by", is_scaled, "autoscale.services says the same");
+        section.note_if("served_by", is_scaled, "autoscale.services says the same");
         let is_alone = Call::stages(&added.calls)
             .flat_map(|stage| stage.iter().map(|call| call.parallel && stage.len() == 1));
         for (index, is_alone) in is_alone.enumerate() {
-            section.note(
+            section.note_if(
                 &format!("calls.{index}.parallel"),
                 is_alone,
                 "no call next to it is parallel",
@@ -151,10 +159,10 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     }
 }
 
-/*>>note_service*/ fn service(section: &mut Section, service: &ServiceSpec) {
+fn note_service(section: &mut Section, service: &ServiceSpec) {
     let is_delayed =
         matches!(service.eviction_delay, EvictionDelay::After(delay) if !delay.is_zero());
-    section.note(
+    section.note_if(
         "eviction_delay",
         is_delayed && service.kind == ServiceKind::Daemon,
         "a daemon is never evicted",
@@ -166,19 +174,23 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         let is_ignored = probe
             .as_ref()
             .is_some_and(|probe| probe.start_interval.is_some() && probe.start_period.is_zero());
-        section.within(field).note("start_interval", is_ignored, "there is no start_period");
+        section.within(field).note_if("start_interval", is_ignored, "there is no start_period");
     }
     let is_ignored = liveness.as_ref().is_some_and(|probe| probe.successes != 1);
-    section.note("liveness.successes", is_ignored, "a liveness probe does not decide readiness");
+    section.note_if("liveness.successes", is_ignored, "a liveness probe does not decide readiness");
     let is_ignored = readiness.as_ref().is_some_and(|probe| !is_default(&probe.unhealthy));
-    section.note("readiness.unhealthy", is_ignored, "a readiness probe never restarts a container");
+    section.note_if(
+        "readiness.unhealthy",
+        is_ignored,
+        "a readiness probe never restarts a container",
+    );
 }
 
-/*>>note_faults*/ fn faults(cx: &Context, section: &mut Section, faults: &Faults) {
+fn note_faults(cx: &Context, section: &mut Section, faults: &Faults) {
     if !cx.scenario.is_replicated() {
-        for (kind, rate) in faults.random.named() {
+        for (kind, rate) in faults.random.named_rates() {
             let is_ignored = rate > 0.0 && !["worker_crash", "isolate"].contains(&kind);
-            section.note(
+            section.note_if(
                 kind,
                 is_ignored,
                 "only worker_crash and isolate occur without a replicated control plane",
@@ -187,16 +199,16 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     }
 }
 
-/*>>note_autoscale*/ fn autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
-    section.note(
+fn note_autoscale(cx: &Context, section: &mut Section, autoscale: &Autoscale) {
+    section.note_if(
         "nodes",
         !is_default(&autoscale.nodes) && autoscale.pools.is_empty(),
         "autoscale.pools is empty",
     );
     section.for_each("services", &autoscale.services, |section, scaler| {
-        let is_ignored = scaler.tolerance != elastic::tolerance()
+        let is_ignored = scaler.tolerance != elastic::default_tolerance()
             && cx.policies.script(Role::Autoscaler).is_some();
-        section.note(
+        section.note_if(
             "tolerance",
             is_ignored,
             "the script of policies.autoscaler recommends the replicas",
@@ -204,17 +216,21 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     });
     section.for_each("pools", &autoscale.pools, |section, pool| {
         let is_ignored = pool.priority != 0 && autoscale.nodes.expander != Expander::Priority;
-        section.note("priority", is_ignored, "only the expander priority reads it");
-        node(cx, &mut section.within("node"), &pool.node);
+        section.note_if("priority", is_ignored, "only the expander priority reads it");
+        note_node(cx, &mut section.within("node"), &pool.node);
     });
 }
 
-/*>>note_batch*/ fn batch(cx: &Context, section: &mut Section, batch: &Batch) {
+fn note_batch(cx: &Context, section: &mut Section, batch: &Batch) {
     let has_input =
         batch.jobs.iter().flat_map(|job| &job.stages).any(|stage| stage.input.is_some());
-    section.note("late", !is_default(&batch.late) && !batch.speculate, "batch.speculate is false");
-    section.note("reclaim", batch.reclaim && batch.queues.len() < 2, "there is only 1 queue");
-    section.note(
+    section.note_if(
+        "late",
+        !is_default(&batch.late) && !batch.speculate,
+        "batch.speculate is false",
+    );
+    section.note_if("reclaim", batch.reclaim && batch.queues.len() < 2, "there is only 1 queue");
+    section.note_if(
         "locality_wait",
         !batch.locality_wait.is_zero() && !has_input,
         "no stage has an input",
@@ -222,7 +238,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     if cx.scenario.network.bandwidth.is_none() {
         section.for_each("jobs", &batch.jobs, |section, job| {
             section.for_each("stages", &job.stages, |section, stage| {
-                section.note("output", stage.output > 0.0, NO_BANDWIDTH)
+                section.note_if("output", stage.output > 0.0, NO_BANDWIDTH)
             });
         });
     }
@@ -236,7 +252,7 @@ struct Section<'a> {
 }
 
 impl Section<'_> {
-    /*>>note_if*/ fn note(&mut self, field: &str, is_ignored: bool, cause: &str) {
+    fn note_if(&mut self, field: &str, is_ignored: bool, cause: &str) {
         if is_ignored {
             self.notes.push(Note::no_effect(format!("{}{field}", self.path), cause));
         }

@@ -1,20 +1,20 @@
 //! Notes on policies that have no effect, and on parameters that their policy does not read.
 
-use super::{Context, NO_TASKS, Note};
+use super::{Context, NO_TASKS_REASON, Note};
 use crate::steps::StepPath;
 use crate::{Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
 use switchyard_policies::queue::LevelDiscipline;
 
 /// Returns the reason why `policy` has no effect, or `None` if it may have one.
-/*>>no_effect_reason*/ fn idle_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
+fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
     Some(match (policy.family, policy.key) {
         ("queue", _)
             if !(cx.has_tasks
                 || cx.scenario.batch.is_some()
                     && cx.policy_uses.iter().any(PolicyUse::affects_jobs)) =>
         {
-            NO_TASKS
+            NO_TASKS_REASON
         }
         // Containers are always placed by these rules.
         ("place", "kube")
@@ -25,7 +25,7 @@ use switchyard_policies::queue::LevelDiscipline;
             return None;
         }
         ("balance" | "place" | "predict" | "retry" | "guard" | "admit", _) if !cx.has_tasks => {
-            NO_TASKS
+            NO_TASKS_REASON
         }
         ("balance" | "place", _) if cx.backfills => {
             "backfilling chooses the node of each task itself"
@@ -64,13 +64,13 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
         ("round_robin", "quantum" | "arrival_first") | ("canary", "percent" | "tolerance")
             if !cx.has_tasks =>
         {
-            return Some(NO_TASKS.to_owned());
+            return Some(NO_TASKS_REASON.to_owned());
         }
         ("first_fit" | "next_fit" | "best_fit" | "worst_fit", "window") => {
             ("decreasing", &["false"])
         }
         ("sjf" | "srtf", "next_burst") if !cx.has_io => return Some("no task does I/O".to_owned()),
-        ("mlfq", _) => return unread_by_levels(policy, param).map(str::to_owned),
+        ("mlfq", _) => return mlfq_unread_reason(policy, param).map(str::to_owned),
         ("priority", "preempted_to_back") => ("preemptive", &["false"]),
         ("priority", "aging_step") => ("aging_interval", &["0"]),
         ("bandit", "epsilon") => ("algorithm", &["ucb1", "thompson"]),
@@ -84,7 +84,7 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
 
 /// Returns the reason why a multilevel feedback queue never reads `param`, if it does not. Tasks
 /// never move past the first level that has no quantum.
-/*>>mlfq_unread_reason*/ fn unread_by_levels(policy: &PolicyUse, param: &str) -> Option<&'static str> {
+fn mlfq_unread_reason(policy: &PolicyUse, param: &str) -> Option<&'static str> {
     let (_, &Value::Integer(count)) =
         policy.params().find(|(param, _)| param.key == "num_queues")?
     else {
@@ -106,9 +106,9 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
 
 /// Returns the reason why the scenario's top-level `context_switch` cost is never charged, or
 /// `None` if it may be.
-/*>>unused_context_switch_reason*/ fn uncharged_reason(cx: &Context) -> Option<&'static str> {
+fn unused_context_switch_reason(cx: &Context) -> Option<&'static str> {
     if !cx.has_tasks && cx.scenario.batch.is_none() {
-        return Some(NO_TASKS);
+        return Some(NO_TASKS_REASON);
     }
     let mut queues = cx.policy_uses.iter().filter(|policy| policy.family == "queue");
     queues
@@ -119,11 +119,12 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     if !cx.additions.context_switch.is_zero() {
         notes.extend(
-            uncharged_reason(cx).map(|cause| Note::no_effect("context_switch".to_owned(), cause)),
+            unused_context_switch_reason(cx)
+                .map(|cause| Note::no_effect("context_switch".to_owned(), cause)),
         );
     }
     for policy in cx.policy_uses.iter().filter(|policy| !policy.is_default()) {
-        if let Some(cause) = idle_reason(cx, policy) {
+        if let Some(cause) = no_effect_reason(cx, policy) {
             notes.push(Note::no_effect(policy.path.clone(), cause));
             continue;
         }
@@ -162,7 +163,8 @@ impl<'a> PolicyUse<'a> {
         }
     }
 
-    /// Returns whether this is the default queue discipline, balancer, placement rule or predictor. A scenario does not record whether those were set explicitly.
+    /// Returns whether this is the default queue discipline, balancer, placement rule or predictor.
+    /// A scenario does not record whether those were set explicitly.
     fn is_default(&self) -> bool {
         const DEFAULTS: [(&str, &str); 4] = [
             ("queue", "fcfs"),

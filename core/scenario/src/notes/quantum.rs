@@ -2,7 +2,7 @@
 //! means that the unit was forgotten.
 
 use super::{Context, Note};
-use switchyard_base::clock::{Duration, SECOND};
+use switchyard_base::clock::{Duration, MICROS_PER_SECOND};
 use switchyard_base::policy::Value;
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
@@ -14,7 +14,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         Some(Value::Durations(quanta)) => quanta.first().copied().unwrap_or_default(),
         _ => return,
     };
-    if !quantum.0.is_multiple_of(SECOND) || workload.iter().any(|source| source.arrivals.is_some())
+    if !quantum.0.is_multiple_of(MICROS_PER_SECOND)
+        || workload.iter().any(|source| source.arrivals.is_some())
     {
         return;
     }
@@ -23,7 +24,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
         && lengths().any(|length| !length.is_zero() && length < Duration::SECOND)
     {
         let path = format!("policies.queue.{}.quantum", queue.key());
-        let number = quantum.0 / SECOND;
+        let number = quantum.0 / MICROS_PER_SECOND;
         let reason = format!(
             "{quantum} is longer than every task: a bare number is seconds, so write {number}ms for milliseconds"
         );

@@ -4,8 +4,8 @@
 use super::{Context, NOTES_MAX, Note};
 use crate::Input;
 use switchyard_base::clock::Time;
-use switchyard_base::hint::short;
-use switchyard_policies::script::{Role, Script, unused, xor_line};
+use switchyard_base::hint::truncate_for_message;
+use switchyard_policies::script::{Role, Script, unused_definitions, xor_line};
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     for role in Role::ALL.into_iter().filter(|role| cx.policies.script(*role).is_some()) {
@@ -41,8 +41,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             .into_iter()
             .filter(|candidate| same_source_roles.clone().any(|other| other == *candidate))
             .collect();
-        for (unused, intended) in unused(&roles, script) {
-            let name = short(&unused.name);
+        for (unused, intended) in unused_definitions(&roles, script) {
+            let name = truncate_for_message(&unused.name);
             let line = unused.line;
             let reason = match (intended, unused.is_function) {
                 (None, _) => format!("the function {name:?} in line {line} is never called"),

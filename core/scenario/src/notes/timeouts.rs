@@ -6,18 +6,21 @@ use switchyard_base::clock::Duration;
 use switchyard_base::dist::Sampler;
 use switchyard_base::policy::Value;
 use switchyard_base::rng::Rng;
-use switchyard_consensus::{Plan, Settings as _};
+use switchyard_consensus::{ControlPlaneConfig, ProtocolParams as _};
 
 /// The number of draws from which the range of a latency is estimated.
 const SAMPLES: usize = 100;
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let Some(control) = &cx.scenario.control else { return };
-    let Plan::Replicas { nodes: nodes @ 2.., sync, params, .. } = *control.build() else { return };
+    let ControlPlaneConfig::Replicas { nodes: nodes @ 2.., sync, params, .. } = *control.build()
+    else {
+        return;
+    };
     let network = &cx.scenario.network;
     let latency =
         network.latency.as_ref().map_or(Network::REPLICATED_LATENCY, |latency| latency.mean());
-    let one_way = latency + longest_distance(network, nodes.into());
+    let one_way = latency + max_region_latency(network, nodes.into());
     // A request for a vote waits for a disk on both sides. The pings of primary-backup wait for
     // none, unless a disk stalls.
     let [min_timeout, _] = params.patience();
@@ -50,7 +53,7 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
 }
 
 /// Returns the extra latency between the two control nodes that are furthest apart.
-/*>>max_region_latency*/ fn longest_distance(network: &Network, nodes: usize) -> Duration {
+fn max_region_latency(network: &Network, nodes: usize) -> Duration {
     let distance = |from, to| {
         network.regions.get(network.control_region(from)?)?.get(network.control_region(to)?)
     };
@@ -60,7 +63,8 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     pairs.filter_map(|(from, to)| distance(from, to)).copied().max().unwrap_or_default()
 }
 
-/// Returns the difference between the longest and the shortest of `SAMPLES` random latencies, rounded down to whole milliseconds.
+/// Returns the difference between the longest and the shortest of `SAMPLES` random latencies,
+/// rounded down to whole milliseconds.
 fn latency_range(network: &Network) -> Duration {
     let Some(Ok(sampler)) = network.latency.as_ref().map(Sampler::new) else {
         return Duration::ZERO;

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use std::fmt;
 
 /// The key of the label that holds a node's name. Every node has this label.
-pub const HOSTNAME: &str = switchyard_algorithms::kube::HOSTNAME;
+pub const HOSTNAME: &str = switchyard_algorithms::kube::HOSTNAME_LABEL;
 /// The key of the label that holds a node's region. Every node in a named region has this label.
 pub const REGION: &str = "topology.kubernetes.io/region";
 

@@ -62,12 +62,17 @@ impl UpdateStrategy {
 
 impl Budget {
     /// Returns how many of `replicas` containers must still be ready after an eviction.
-    /*>>min_ready*/ pub fn must_stay(&self, replicas: u16) -> u16 {
+    pub fn min_ready(&self, replicas: u16) -> u16 {
         match (self.min_available, self.max_unavailable) {
             (Some(portion), _) => portion.resolve_ceil(replicas),
             (None, Some(portion)) => replicas.saturating_sub(portion.resolve_ceil(replicas)),
             (None, None) => 0,
         }
+    }
+
+    /// The older name of [`Self::min_ready`].
+    pub fn must_stay(&self, replicas: u16) -> u16 {
+        self.min_ready(replicas)
     }
 }
 
@@ -126,7 +131,7 @@ impl Serialize for Portion {
 
 impl<'de> Deserialize<'de> for Portion {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(PortionVisitor { max: 100 })
+        deserializer.deserialize_any(PortionVisitor { max_percent: 100 })
     }
 }
 
@@ -135,13 +140,13 @@ impl Portion {
     pub(crate) fn deserialize_change<'de, D: Deserializer<'de>>(
         deserializer: D,
     ) -> Result<Self, D::Error> {
-        deserializer.deserialize_any(PortionVisitor { max: u8::MAX })
+        deserializer.deserialize_any(PortionVisitor { max_percent: u8::MAX })
     }
 }
 
 struct PortionVisitor {
     /// The largest percentage.
-    /*>>max_percent*/ max: u8,
+    max_percent: u8,
 }
 
 impl Visitor<'_> for PortionVisitor {
@@ -159,7 +164,7 @@ impl Visitor<'_> for PortionVisitor {
 
     fn visit_str<E: de::Error>(self, text: &str) -> Result<Portion, E> {
         let percent = text.strip_suffix('%').and_then(|number| number.parse().ok());
-        let max = self.max;
+        let max = self.max_percent;
         let error = || {
             // Valid scale-up percentages above 255 never reach this visitor, because they are read
             // into `Additions`.

@@ -6,7 +6,7 @@ use switchyard_scenario::Scenario;
 const NODE: &str = "version: 1\nnodes: [{name: A, cpu: 4}]\n";
 const TASK: &str = "workload: [{tasks: [{work: 1s}]}]\n";
 
-/*>>parse_error*/ fn error(text: &str) -> String {
+fn parse_error(text: &str) -> String {
     match Scenario::parse(text) {
         Ok(scenario) => panic!("this was taken:\n{text}\nas {scenario:?}"),
         Err(error) => error.to_string(),
@@ -15,7 +15,7 @@ const TASK: &str = "workload: [{tasks: [{work: 1s}]}]\n";
 
 #[track_caller]
 fn assert_error(text: &str, expected: &str) {
-    assert_eq!(error(text), expected, "\n{text}");
+    assert_eq!(parse_error(text), expected, "\n{text}");
 }
 
 /// Asserts the error for a scenario that has one node with four cores, followed by `rest`.
@@ -75,7 +75,7 @@ fn malformed_documents_are_rejected() {
 
 #[test]
 fn unknown_names_are_reported_with_the_valid_ones() {
-    let unknown = error(&format!("{NODE}policies:\n  queue: fifo\n"));
+    let unknown = parse_error(&format!("{NODE}policies:\n  queue: fifo\n"));
     let start = "line 4, column 10, policies.queue: there is no queue policy \"fifo\": expected one of fcfs";
     assert!(unknown.starts_with(start), "{unknown}");
     assert_error_after_node(
@@ -371,7 +371,7 @@ fn aliases_work_and_cannot_explode() {
         let below = format!("*a{}", level - 1);
         bomb += &format!("a{level}: &a{level} [{}]\n", vec![below; 10].join(", "));
     }
-    assert!(error(&bomb).ends_with("more than 6000000 values"), "{}", error(&bomb));
+    assert!(parse_error(&bomb).ends_with("more than 6000000 values"), "{}", parse_error(&bomb));
 }
 
 #[test]

@@ -4,28 +4,28 @@ use switchyard_base::clock::Duration;
 use switchyard_scenario::{Budget, Condition, Image, Portion, Restart, Scenario, UpdateStrategy};
 
 /// Returns a scenario text with one line for each of `services`, starting at line 5.
-/*>>scenario_text*/ fn text(services: &[&str]) -> String {
+fn scenario_text(services: &[&str]) -> String {
     let lines: String = services.iter().map(|service| format!("- {{{service}}}\n")).collect();
     format!("version: 1\nnodes: [{{cpu: 4, memory: 8}}]\nuntil: 60s\nservices:\n{lines}")
 }
 
 #[track_caller]
 fn assert_error(services: &[&str], expected: &str) {
-    let text = text(services);
+    let text = scenario_text(services);
     match Scenario::parse(&text) {
         Ok(scenario) => panic!("this was taken:\n{text}\nas {scenario:?}"),
         Err(error) => assert_eq!(error.to_string(), expected, "\n{text}"),
     }
 }
 
-/*>>parse_services*/ fn read(services: &[&str]) -> Scenario {
-    let text = text(services);
+fn parse_services(services: &[&str]) -> Scenario {
+    let text = scenario_text(services);
     Scenario::parse(&text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
 #[test]
 fn service_round_trips_and_omits_defaults() {
-    let scenario = read(&[
+    let scenario = parse_services(&[
         "name: db, image: {name: postgres, size: 400}, health: {interval: 5s}",
         "name: web, image: nginx, replicas: 3, depends_on: {db: healthy}, update: {surge: 1, unavailable: 0%}",
     ]);
@@ -76,13 +76,13 @@ fn dependencies_must_exist_and_be_satisfiable() {
 
 #[test]
 fn waves_follow_the_longest_dependency_chain() {
-    let scenario = read(&[
+    let scenario = parse_services(&[
         "name: web, depends_on: {api: started, cache: started}",
         "name: api, depends_on: {db: started}",
         "name: cache",
         "name: db",
     ]);
-    assert_eq!(scenario.waves(), Ok(vec![2, 1, 0, 0]));
+    assert_eq!(scenario.start_waves(), Ok(vec![2, 1, 0, 0]));
 }
 
 #[test]
@@ -164,7 +164,7 @@ fn containers_need_an_end_of_the_run() {
 
 #[test]
 fn script_steps_must_name_existing_services_and_nodes() {
-    let text = text(&["name: web"]);
+    let text = scenario_text(&["name: web"]);
     let error = |step: &str| {
         Scenario::parse(&format!("{text}script: [{{at: 1s, {step}}}]\n")).unwrap_err().to_string()
     };
@@ -191,10 +191,10 @@ fn update_and_budget_percentages_round_as_in_kubernetes() {
     );
     let min = |portion| Budget { min_available: Some(portion), max_unavailable: None };
     let max = |portion| Budget { min_available: None, max_unavailable: Some(portion) };
-    assert_eq!(min(Portion::Percent(67)).must_stay(3), 3, "67 % of 3 is 3: nothing may be evicted");
-    assert_eq!(min(Portion::Count(2)).must_stay(3), 2);
-    assert_eq!(max(Portion::Percent(34)).must_stay(3), 1);
-    assert_eq!(max(Portion::Count(5)).must_stay(3), 0);
+    assert_eq!(min(Portion::Percent(67)).min_ready(3), 3, "67 % of 3 is 3: nothing may be evicted");
+    assert_eq!(min(Portion::Count(2)).min_ready(3), 2);
+    assert_eq!(max(Portion::Percent(34)).min_ready(3), 1);
+    assert_eq!(max(Portion::Count(5)).min_ready(3), 0);
 }
 
 #[test]

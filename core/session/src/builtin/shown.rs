@@ -17,57 +17,61 @@ use switchyard_policies::queue::Queue;
 use switchyard_policies::retry::Retry;
 use switchyard_policies::standby::Standby;
 use switchyard_scenario::Scenario;
-use switchyard_world::expect::{Claim, claims};
+use switchyard_world::expect::{ExpectationResult, check_expectations};
 use switchyard_world::world::World;
 
 /// A policy family (queueing, load balancing and so on) for which a scenario selects a policy.
-/*>>PolicySlot*/ pub trait Slot: Family + Sized {
+pub trait PolicySlot: Family + Sized {
     /// The path of the family's policy in a scenario, in the form that [`Scenario::with`] accepts.
     const PATH: &'static str;
-    /// Returns the key of this family's policy at the start of `scenario`: the first if there are several, or an empty string if an optional policy is absent.
+    /// Returns the key of this family's policy at the start of `scenario`: the first if there are
+    /// several, or an empty string if an optional policy is absent.
     fn key_in(scenario: &Scenario) -> &'static str;
 }
 
-impl Slot for Queue {
+/// The older name of [`PolicySlot`].
+pub use self::PolicySlot as Slot;
+
+impl PolicySlot for Queue {
     const PATH: &'static str = "policies.queue";
     fn key_in(scenario: &Scenario) -> &'static str {
         scenario.policies.queue.key()
     }
 }
 
-impl Slot for Balance {
+impl PolicySlot for Balance {
     const PATH: &'static str = "policies.balance";
     fn key_in(scenario: &Scenario) -> &'static str {
         scenario.policies.balance.key()
     }
 }
 
-impl Slot for Place {
+impl PolicySlot for Place {
     const PATH: &'static str = "policies.place";
     fn key_in(scenario: &Scenario) -> &'static str {
         scenario.policies.place.key()
     }
 }
 
-impl Slot for Predict {
+impl PolicySlot for Predict {
     const PATH: &'static str = "policies.predict";
     fn key_in(scenario: &Scenario) -> &'static str {
         scenario.policies.predict.key()
     }
 }
 
-impl Slot for Consensus {
+impl PolicySlot for Consensus {
     const PATH: &'static str = "control";
     fn key_in(scenario: &Scenario) -> &'static str {
         scenario.control.as_ref().map_or(Self::TABLE[0].key, Policy::key)
     }
 }
 
-/// Implements `Slot` for families of which a scenario may have no policy, or several. Only the
-/// first policy counts.
+/// Implements `PolicySlot` for families of which a scenario may have no policy, or several. Only
+/// the first policy counts.
 macro_rules! optional_slots {
     ($($family:ty, $path:literal, $($field:tt).+;)*) => {$(
-        impl Slot for $family {
+        impl PolicySlot for $family {
             const PATH: &'static str = $path;
             fn key_in(scenario: &Scenario) -> &'static str {
                 scenario.policies.$($field).+.as_slice().first().map_or("", Policy::key)
@@ -98,7 +102,10 @@ pub use self::neighbours as beside;
 
 /// Runs `scenario` with the `(path, policy)` pairs in `overrides` and returns its evaluated
 /// expectations. Returns `None` if the overrides are rejected or the scenario does not run.
-/*>>evaluate_expectations*/ pub fn outcome(scenario: &Scenario, overrides: &[(&str, &str)]) -> Option<Vec<Claim>> {
+pub fn evaluate_expectations(
+    scenario: &Scenario,
+    overrides: &[(&str, &str)],
+) -> Option<Vec<ExpectationResult>> {
     let scenario = match (overrides, &scenario.control) {
         ([], _) => scenario.clone(),
         // The new protocol keeps the cluster size, timers and disks of the current one.
@@ -110,31 +117,37 @@ pub use self::neighbours as beside;
     };
     let mut world = World::new(&scenario).ok()?;
     world.run(Time::NEVER, &mut ());
-    Some(claims(&scenario, &world.view(), &world))
+    Some(check_expectations(&scenario, &world.view(), &world))
 }
+
+/// The older name of [`evaluate_expectations`].
+pub use self::evaluate_expectations as outcome;
 
 /// Returns how many of the policies in `alternatives` fail the scenario's expectations when they
 /// replace its policy.
-fn failing_count<F: Slot>(scenario: &Scenario, alternatives: &[&str]) -> usize {
+fn failing_count<F: PolicySlot>(scenario: &Scenario, alternatives: &[&str]) -> usize {
     let meets_expectations = |policy: &str| {
-        let claims = outcome(scenario, &[(F::PATH, policy)]);
-        claims.is_some_and(|claims| claims.iter().all(Claim::is_met))
+        let claims = evaluate_expectations(scenario, &[(F::PATH, policy)]);
+        claims.is_some_and(|claims| claims.iter().all(ExpectationResult::is_met))
     };
     alternatives.iter().filter(|policy| !meets_expectations(policy)).count()
 }
 
 /// Returns whether the built-in scenario `name` uses the policy `key` and fails its expectations
 /// under each of `alternatives`.
-/*>>demonstrates_policy*/ pub fn shows<F: Slot>(name: &str, key: &str, alternatives: &[&str]) -> bool {
-    matching::<F>(name, key).is_some_and(|(candidate, _)| {
+pub fn demonstrates_policy<F: PolicySlot>(name: &str, key: &str, alternatives: &[&str]) -> bool {
+    scenario_using_policy::<F>(name, key).is_some_and(|(candidate, _)| {
         failing_count::<F>(&candidate, alternatives) == alternatives.len()
     })
 }
 
+/// The older name of [`demonstrates_policy`].
+pub use self::demonstrates_policy as shows;
+
 /// Counts the scenario's non-default features, as a measure of its complexity. A family's default
 /// is the first policy in its table, which is the simplest.
 fn non_default_count(scenario: &Scenario) -> usize {
-    fn non_default<F: Slot>(scenario: &Scenario) -> usize {
+    fn non_default<F: PolicySlot>(scenario: &Scenario) -> usize {
         usize::from(F::key_in(scenario) != F::TABLE[0].key)
     }
     non_default::<Queue>(scenario)
@@ -153,25 +166,31 @@ fn non_default_count(scenario: &Scenario) -> usize {
 /// table. At least one adjacent policy in the table must fail the scenario's expectations. Prefers
 /// the fewest non-default features, then the most failing adjacent policies, then the shortest
 /// source.
-pub fn best_example<F: Slot>(
+pub fn best_example<F: PolicySlot>(
     index: usize,
     names: impl IntoIterator<Item = &'static str>,
 ) -> Option<&'static str> {
     let key = F::TABLE.get(index)?.key;
     let alternatives: Vec<_> = neighbours::<F>(index).map(|entry| entry.key).collect();
-    let candidates = names.into_iter().filter_map(|name| Some((name, matching::<F>(name, key)?)));
+    let candidates =
+        names.into_iter().filter_map(|name| Some((name, scenario_using_policy::<F>(name, key)?)));
     let mut candidates: Vec<_> = candidates
         .map(|(name, (candidate, length))| (non_default_count(&candidate), candidate, length, name))
         .collect();
     candidates.order_by_key(|(complexity, ..)| *complexity);
     // Run the simplest scenarios first, and the others only if none of those demonstrates the
     // policy.
-    candidates.chunk_by(|(complexity, ..), (next_complexity, ..)| complexity == next_complexity).find_map(|group| {
-        let ranks = group.iter().map(|(_, candidate, length, name)| {
-            (alternatives.len() - failing_count::<F>(candidate, &alternatives), length, *name)
-        });
-        ranks.filter(|(passing_count, ..)| *passing_count < alternatives.len()).min().map(|(.., name)| name)
-    })
+    candidates
+        .chunk_by(|(complexity, ..), (next_complexity, ..)| complexity == next_complexity)
+        .find_map(|group| {
+            let ranks = group.iter().map(|(_, candidate, length, name)| {
+                (alternatives.len() - failing_count::<F>(candidate, &alternatives), length, *name)
+            });
+            ranks
+                .filter(|(passing_count, ..)| *passing_count < alternatives.len())
+                .min()
+                .map(|(.., name)| name)
+        })
 }
 
 /// The older name of [`best_example`].
@@ -180,7 +199,7 @@ pub use self::best_example as shown;
 /// Returns the built-in scenario `name` and the length of its source, if it uses the policy `key`.
 /// Scenarios with autoscalers, data or batch jobs are excluded, because their expectations test
 /// those features and not the policies.
-/*>>scenario_using_policy*/ fn matching<F: Slot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
+fn scenario_using_policy<F: PolicySlot>(name: &str, key: &str) -> Option<(Scenario, usize)> {
     let may_have = |text: &str| text.contains(key) || F::key_in(&Scenario::default()) == key;
     let (_, text) =
         SCENARIOS.iter().find(|(entry_name, text)| *entry_name == name && may_have(text))?;
@@ -199,10 +218,10 @@ mod tests {
     #[test]
     fn example_must_fail_its_expectations_under_adjacent_policies() {
         // Among equal workers, weighted random choice is uniform.
-        assert!(!shows::<Balance>("sixteen-queues", "random", &["weighted_random"]));
-        assert!(shows::<Balance>("sixteen-queues", "random", &["round_robin"]));
-        assert!(!shows::<Balance>("sixteen-queues", "greedy", &["round_robin"]));
-        assert!(!shows::<Balance>("nowhere", "random", &[]));
+        assert!(!demonstrates_policy::<Balance>("sixteen-queues", "random", &["weighted_random"]));
+        assert!(demonstrates_policy::<Balance>("sixteen-queues", "random", &["round_robin"]));
+        assert!(!demonstrates_policy::<Balance>("sixteen-queues", "greedy", &["round_robin"]));
+        assert!(!demonstrates_policy::<Balance>("nowhere", "random", &[]));
         // `exaggeration` (wrong predictions) also demonstrates shortest job first, but is more
         // complex.
         assert_eq!(
@@ -215,7 +234,7 @@ mod tests {
     #[test]
     fn outcome_is_none_for_an_inapplicable_policy() {
         let convoy = scenario("convoy-fcfs").unwrap();
-        assert_eq!(outcome(&convoy, &[("policies.place", "best_fit")]), None);
-        assert!(outcome(&convoy, &[]).unwrap().iter().all(Claim::is_met));
+        assert_eq!(evaluate_expectations(&convoy, &[("policies.place", "best_fit")]), None);
+        assert!(evaluate_expectations(&convoy, &[]).unwrap().iter().all(ExpectationResult::is_met));
     }
 }

@@ -9,15 +9,18 @@
 
 use super::cone::send_seq;
 use super::kinds::{can_cause, is_arrival, is_fault, is_not_in_transit, may_be_input};
-use super::omission::{Reason, events_before, explain_campaign, explain_death, explain_loss};
+use super::omission::{
+    Explanation, events_before, explain_election_start, explain_message_loss, explain_node_down,
+};
 use crate::session::Session;
 use serde::Serialize;
 use switchyard_base::ids::{ContainerId, Seq, TaskId};
-use switchyard_consensus::{Milestone, Role};
+use switchyard_consensus::{DecisionKind, Role};
 use switchyard_scenario::Step;
 use switchyard_trace::trace::{Event, EventKind, Site, Trace};
 
-/// The maximum number of links in a chain. A longer chain is cut off, with the origin [`Origin::Forgotten`].
+/// The maximum number of links in a chain. A longer chain is cut off, with the origin
+/// [`Origin::Forgotten`].
 pub const LINKS_MAX: usize = 256;
 /// The number of recent events of a task or container that are searched for one at a particular
 /// site.
@@ -98,10 +101,12 @@ pub fn chain(session: &Session, seq: Seq) -> Option<Chain> {
     CausalHistory::from_session(session).chain(seq)
 }
 
-/// Returns the immediate cause of event `seq`, which is the first step of its [`chain`]. Returns `None` if the event is no longer retained, came from outside the simulated system, or has no known cause.
+/// Returns the immediate cause of event `seq`, which is the first step of its [`chain`]. Returns
+/// `None` if the event is no longer retained, came from outside the simulated system, or has no
+/// known cause.
 pub fn cause(session: &Session, seq: Seq) -> Option<(EdgeKind, Seq)> {
     let history = CausalHistory::from_session(session);
-    let (edge, cause, _) = history.step(history.trace.get(seq)?).ok()?;
+    let (edge, cause, _) = history.cause_or_origin(history.trace.get(seq)?).ok()?;
     Some((edge, cause))
 }
 
@@ -132,7 +137,7 @@ impl<'a> CausalHistory<'a> {
         let mut event = self.trace.get(seq)?;
         let mut links = Vec::new();
         loop {
-            let (edge, earlier, contributing) = match self.step(event) {
+            let (edge, earlier, contributing) = match self.cause_or_origin(event) {
                 Ok(reason) => reason,
                 Err(origin) => {
                     links.push(Link { seq: event.seq, how: EdgeKind::Cause, beside: None });
@@ -149,13 +154,13 @@ impl<'a> CausalHistory<'a> {
     }
 
     /// Returns the cause of `event`, or its origin as `Err` if the chain ends there.
-    /*>>cause_or_origin*/ fn step(&self, event: &Event) -> Result<Reason, Origin> {
+    fn cause_or_origin(&self, event: &Event) -> Result<Explanation, Origin> {
         if event.cause.is_none()
             && let Some(origin) = self.external_origin(event)
         {
             return Err(origin);
         }
-        let is_from_start = event.cause.is_none() && self.trace.first() == Seq(0);
+        let is_from_start = event.cause.is_none() && self.trace.first_seq() == Seq(0);
         self.reason(event).ok_or(if is_from_start { Origin::Start } else { Origin::Forgotten })
     }
 
@@ -182,20 +187,22 @@ impl<'a> CausalHistory<'a> {
     }
 
     /// Returns the recorded or inferred cause of `event`.
-    fn reason(&self, event: &Event) -> Option<Reason> {
+    fn reason(&self, event: &Event) -> Option<Explanation> {
         let trace = self.trace;
         if let Some(cause) = event.cause {
-            let omission = explain_loss(trace, event).or_else(|| explain_death(trace, event));
+            let omission =
+                explain_message_loss(trace, event).or_else(|| explain_node_down(trace, event));
             return Some(omission.unwrap_or((
                 EdgeKind::Cause,
                 cause,
                 self.implicit_cause(event, cause),
             )));
         }
-        let omission = explain_campaign(trace, event).or_else(|| explain_death(trace, event));
+        let omission =
+            explain_election_start(trace, event).or_else(|| explain_node_down(trace, event));
         omission.or_else(|| self.periodic_cause(event)).or_else(|| {
             let earlier = self.previous_event(event, self.subject(event)?)?;
-            Some((EdgeKind::Before, earlier, self.freed_by(event)))
+            Some((EdgeKind::Before, earlier, self.processor_release(event)))
         })
     }
 
@@ -213,7 +220,7 @@ impl<'a> CausalHistory<'a> {
 
     /// Returns the event in which a task released the processor at the instant when the task of
     /// `event` started.
-    /*>>processor_release*/ fn freed_by(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
+    fn processor_release(&self, event: &Event) -> Option<(EdgeKind, Seq)> {
         let EventKind::TaskStarted { .. } = event.kind else { return None };
         let simultaneous =
             events_before(self.trace, event.seq).take_while(|earlier| earlier.at == event.at);
@@ -231,7 +238,7 @@ impl<'a> CausalHistory<'a> {
 
     /// Returns the cause of an event that recurs on a timer which only the node's state keeps
     /// running, such as a heartbeat.
-    fn periodic_cause(&self, event: &Event) -> Option<Reason> {
+    fn periodic_cause(&self, event: &Event) -> Option<Explanation> {
         let since_last = |predicate: fn(&EventKind) -> bool| {
             let mut earlier = events_before(self.trace, event.seq);
             let found =
@@ -258,7 +265,7 @@ impl<'a> CausalHistory<'a> {
                 | EventKind::Protocol { .. },
                 Site::Control(_),
             ) => since_last(|kind| {
-                matches!(kind.milestone(), Some(Milestone::Became(Role::Leader, _)))
+                matches!(kind.milestone(), Some(DecisionKind::Became(Role::Leader, _)))
             }),
             _ => None,
         }

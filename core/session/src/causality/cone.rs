@@ -24,26 +24,36 @@ pub struct Cone {
 
 impl Cone {
     /// Returns whether `event` is in the causal past of the cone's event.
-    /*>>past_contains*/ pub fn has_past(&self, event: &Event) -> bool {
+    pub fn past_contains(&self, event: &Event) -> bool {
         !is_loss(&event.kind) && self.past.get(&event.site).is_some_and(|last| event.seq <= *last)
     }
 
+    /// The older name of [`Self::past_contains`].
+    pub fn has_past(&self, event: &Event) -> bool {
+        self.past_contains(event)
+    }
+
     /// Returns whether `event` is in the causal future of the cone's event.
-    /*>>future_contains*/ pub fn has_future(&self, event: &Event, trace: &Trace) -> bool {
+    pub fn future_contains(&self, event: &Event, trace: &Trace) -> bool {
         match send_seq(&event.kind)
             .filter(|_| is_loss(&event.kind))
             .and_then(|sent| trace.get(sent))
         {
-            Some(sent) => sent.seq == self.of || self.has_future(sent, trace),
+            Some(sent) => sent.seq == self.of || self.future_contains(sent, trace),
             None => self.future.get(&event.site).is_some_and(|first| event.seq >= *first),
         }
+    }
+
+    /// The older name of [`Self::future_contains`].
+    pub fn has_future(&self, event: &Event, trace: &Trace) -> bool {
+        self.future_contains(event, trace)
     }
 }
 
 /// Returns the cone of the event `target`, restricted to the events in `window`. Returns `None` if
 /// `target` is outside `window` or no longer retained. Takes one pass over the window.
 pub fn cone(trace: &Trace, target: Seq, window: Range<Seq>) -> Option<Cone> {
-    let first = window.start.max(trace.first());
+    let first = window.start.max(trace.first_seq());
     let event = trace.get(target).filter(|event| event.seq >= first && event.seq < window.end)?;
     let count = (window.end.0 - first.0) as usize;
     let index_of = |seq: Seq| {
@@ -171,11 +181,11 @@ mod tests {
         assert_eq!(as_pairs(&cone.future), [(1, 4), (2, 6)]);
         let event = |seq| trace.get(Seq(seq)).unwrap();
         assert_eq!(
-            [0, 1, 2, 3, 5].map(|seq| cone.has_past(event(seq))),
+            [0, 1, 2, 3, 5].map(|seq| cone.past_contains(event(seq))),
             [true, true, false, true, false]
         );
         assert_eq!(
-            [2, 5, 6, 7, 8].map(|seq| cone.has_future(event(seq), &trace)),
+            [2, 5, 6, 7, 8].map(|seq| cone.future_contains(event(seq), &trace)),
             [false, false, true, true, false]
         );
     }
@@ -185,7 +195,7 @@ mod tests {
         let trace = trace(&[(0, ">1"), (1, "x0"), (1, "."), (1, ">0"), (0, "<3")]);
         let send_cone = cone(&trace, Seq(0), Seq(0)..Seq(5)).unwrap();
         assert_eq!(as_pairs(&send_cone.future), [(0, 0)]);
-        assert!(send_cone.has_future(trace.get(Seq(1)).unwrap(), &trace));
+        assert!(send_cone.future_contains(trace.get(Seq(1)).unwrap(), &trace));
         let loss_cone = cone(&trace, Seq(1), Seq(0)..Seq(5)).unwrap();
         assert_eq!(as_pairs(&loss_cone.past), vec![(0, 0)]);
         assert_eq!(as_pairs(&loss_cone.future), vec![]);

@@ -1,8 +1,11 @@
-//! Predicates that classify events, mostly to recognise the external events at which a causal chain ends.
+//! Predicates that classify events, mostly to recognise the external events at which a causal chain
+//! ends.
 
-use switchyard_consensus::{Milestone, Role};
+use switchyard_consensus::{DecisionKind, Role};
 use switchyard_scenario::Input;
-use switchyard_trace::trace::{DiskEvent, Event, EventKind, Incident, JobEvent, MessageKind};
+use switchyard_trace::trace::{
+    DiskEvent, Event, EventKind, JobEvent, MessageKind, ResilienceEvent,
+};
 
 /// Returns whether `event` is neither the sending nor the loss of a message. A message only affects
 /// its task once it is delivered.
@@ -35,11 +38,11 @@ pub(super) fn may_be_input(event: &Event) -> bool {
 /// cause.
 pub(super) fn is_fault(kind: &EventKind) -> bool {
     matches!(
-        kind.incident(),
+        kind.resilience_event(),
         Some(
-            Incident::CommonFailure { .. }
-                | Incident::FailurePredicted { .. }
-                | Incident::Reconfigured { .. }
+            ResilienceEvent::CommonFailure { .. }
+                | ResilienceEvent::FailurePredicted { .. }
+                | ResilienceEvent::Reconfigured { .. }
         )
     ) || matches!(
         kind,
@@ -96,7 +99,7 @@ pub(super) fn is_candidacy(kind: &EventKind) -> bool {
     let milestone = kind.milestone();
     matches!(
         milestone,
-        Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _) | Milestone::Barred)
+        Some(DecisionKind::Became(Role::PreCandidate | Role::Candidate, _) | DecisionKind::Barred)
     )
 }
 
@@ -104,10 +107,10 @@ pub(super) fn is_candidacy(kind: &EventKind) -> bool {
 pub(super) fn is_arrival(kind: &EventKind) -> bool {
     matches!(kind, EventKind::TaskArrived { .. })
         || matches!(
-            kind.incident(),
+            kind.resilience_event(),
             Some(
-                Incident::RequestStarted { .. }
-                    | Incident::Batch(JobEvent::StageBegan { stage: 0, .. })
+                ResilienceEvent::RequestStarted { .. }
+                    | ResilienceEvent::Batch(JobEvent::StageBegan { stage: 0, .. })
             )
         )
 }

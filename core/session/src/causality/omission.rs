@@ -6,7 +6,7 @@ use super::chain::EdgeKind;
 use super::cone::send_seq;
 use super::kinds::is_candidacy;
 use switchyard_base::ids::Seq;
-use switchyard_consensus::{Milestone, Purpose, Role};
+use switchyard_consensus::{DecisionKind, MessagePurpose, Role};
 use switchyard_trace::trace::{DropReason, Event, EventKind, Site, Trace};
 
 /// The maximum number of events that one backward search examines.
@@ -19,11 +19,11 @@ pub(super) fn events_before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Ev
 
 /// The explanation of an event: the kind of relation, the main cause, and an optional contributing
 /// cause.
-/*>>Explanation*/ pub(super) type Reason = (EdgeKind, Seq, Option<(EdgeKind, Seq)>);
+pub(super) type Explanation = (EdgeKind, Seq, Option<(EdgeKind, Seq)>);
 
 /// Explains a dropped message. The main cause is the fault that blocked it, and the send event
 /// contributes.
-/*>>explain_message_loss*/ pub(super) fn explain_loss(trace: &Trace, event: &Event) -> Option<Reason> {
+pub(super) fn explain_message_loss(trace: &Trace, event: &Event) -> Option<Explanation> {
     let EventKind::MessageDropped { message, reason, .. } = event.kind else { return None };
     let sent = trace.get(message)?;
     let obstacle = events_before(trace, event.seq).find(|earlier| match reason {
@@ -38,7 +38,7 @@ pub(super) fn events_before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Ev
 }
 
 /// Explains why a node was declared dead.
-/*>>explain_node_down*/ pub(super) fn explain_death(trace: &Trace, event: &Event) -> Option<Reason> {
+pub(super) fn explain_node_down(trace: &Trace, event: &Event) -> Option<Explanation> {
     let EventKind::NodeDown { node, .. } = event.kind else { return None };
     let last_received = events_before(trace, event.seq).find(|earlier| {
         let sent =
@@ -52,7 +52,7 @@ pub(super) fn events_before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Ev
 }
 
 /// Explains why a control node starts an election.
-/*>>explain_election_start*/ pub(super) fn explain_campaign(trace: &Trace, event: &Event) -> Option<Reason> {
+pub(super) fn explain_election_start(trace: &Trace, event: &Event) -> Option<Explanation> {
     if !is_candidacy(&event.kind) {
         return None;
     }
@@ -70,7 +70,7 @@ pub(super) fn events_before(trace: &Trace, seq: Seq) -> impl Iterator<Item = &Ev
     }
     let was_candidate = matches!(
         timer_reset.kind.milestone(),
-        Some(Milestone::Became(Role::PreCandidate | Role::Candidate, _))
+        Some(DecisionKind::Became(Role::PreCandidate | Role::Candidate, _))
     );
     Some((if was_candidate { EdgeKind::Undecided } else { EdgeKind::Timer }, timer_reset.seq, None))
 }
@@ -82,9 +82,9 @@ fn explain_silence(
     event: &Event,
     sender: Site,
     last_received: Option<&Event>,
-) -> Option<Reason> {
+) -> Option<Explanation> {
     let sent = last_received.and_then(|last_received| send_seq(&last_received.kind));
-    let from = sent.map_or(trace.first(), |sent| Seq(sent.0 + 1));
+    let from = sent.map_or(trace.first_seq(), |sent| Seq(sent.0 + 1));
     let events_since =
         || trace.until(event.seq).rev().take_while(|later| later.seq >= from).take(LOOK_BACK_MAX);
     let silences_sender = |later: &&Event| match later.kind {
@@ -123,7 +123,7 @@ fn is_node_stop(kind: &EventKind) -> bool {
 }
 
 fn is_from_leader(kind: &EventKind) -> bool {
-    matches!(kind, EventKind::MessageDelivered { what, .. } if what.purpose().is_some_and(Purpose::is_from_leader))
+    matches!(kind, EventKind::MessageDelivered { what, .. } if what.purpose().is_some_and(MessagePurpose::is_from_leader))
 }
 
 /// Returns whether a Raft replica leaves its election timer running at `event`, because it only
@@ -133,7 +133,7 @@ fn keeps_timer(trace: &Trace, event: &Event) -> bool {
     let later = |count| trace.get(Seq(event.seq.0 + count));
     let is_refusal = |next: &Event| {
         next.cause == Some(event.seq)
-            && next.kind.milestone() == Some(Milestone::Voted { binds: false })
+            && next.kind.milestone() == Some(DecisionKind::Voted { binds: false })
     };
     matches!(event.kind, EventKind::Consensus { .. })
         && later(1).is_some_and(is_refusal)
@@ -144,8 +144,8 @@ fn keeps_timer(trace: &Trace, event: &Event) -> bool {
 fn sets_timer(kind: &EventKind) -> bool {
     match kind.milestone() {
         None => is_from_leader(kind) || matches!(kind, EventKind::ReplicaRestarted),
-        Some(Milestone::Became(role, _)) => role != Role::Leader,
-        Some(Milestone::Voted { binds }) => binds,
+        Some(DecisionKind::Became(role, _)) => role != Role::Leader,
+        Some(DecisionKind::Voted { binds }) => binds,
         Some(_) => false,
     }
 }

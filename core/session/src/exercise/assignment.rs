@@ -5,11 +5,12 @@
 //! teacher's exercise is named `own-` plus 12 hex digits of a hash of its rules, so completion
 //! codes identify it and stay valid when only its wording changes.
 
-use super::file::{ExerciseFile, INPUTS, parse_goals};
+use super::file::{ExerciseFile, SUPPORTED_INPUTS, parse_goals};
 use super::{
-    CODE_EXERCISES, Coding, EXERCISES, Exercise, Grade, Refused, RuleViolation, Solved, code,
+    CODE_EXERCISES, CodeError, CodeExerciseRules, EXERCISES, Exercise, Grade, RuleViolation,
+    VerifiedSolution, completion_code,
 };
-use crate::session::{Advanced, Session, Watch};
+use crate::session::{AdvanceOutcome, Session, Watch};
 use crate::{builtin, link};
 use serde_json::Value;
 use switchyard_base::clock::Time;
@@ -27,7 +28,7 @@ const TEXT_MAX: usize = 1_000_000;
 /// The maximum number of goals, choices, hints, overrides, inputs or tests.
 const PARTS_MAX: usize = 32;
 /// The maximum length of a student ID, in characters.
-/*>>STUDENT_ID_LENGTH_MAX*/ const STUDENT_MAX: usize = 100;
+const STUDENT_ID_LENGTH_MAX: usize = 100;
 /// The maximum number of simulation steps in a teacher's exercise. Every input of a student replays
 /// the whole run.
 const STEPS_MAX: u64 = 1_000_000;
@@ -41,7 +42,7 @@ pub struct Assignment {
     /// The scenario keys added after 0.1.0. Only a teacher's exercise has any.
     additions: Additions,
     choices: Vec<Predicate>,
-    coding: Option<Coding>,
+    coding: Option<CodeExerciseRules>,
     student: Option<String>,
     /// The scenario's seed when no student is set.
     seed: u64,
@@ -53,8 +54,10 @@ impl Assignment {
         if let Some((key, text)) = CODE_EXERCISES.iter().find(|(entry_key, _)| *entry_key == key) {
             let file = ExerciseFile::parse(text).ok()?;
             let exercise = file.to_exercise(key, builtin::SCENARIOS).ok()?;
-            let coding =
-                Some(Coding::new(file.write?, &file, &exercise.scenario.clone().into()).ok()?);
+            let coding = Some(
+                CodeExerciseRules::new(file.write?, &file, &exercise.scenario.clone().into())
+                    .ok()?,
+            );
             return Some(Self { coding, ..Self::from_parts(exercise, file) });
         }
         let (_, text) = EXERCISES.iter().find(|(entry_key, _)| *entry_key == key)?;
@@ -75,7 +78,7 @@ impl Assignment {
     }
 
     fn from_parts(exercise: Exercise, file: ExerciseFile) -> Self {
-        let name = code::versioned_name(&exercise);
+        let name = completion_code::versioned_name(&exercise);
         let seed = exercise.scenario.seed;
         Self {
             name,
@@ -101,7 +104,7 @@ impl Assignment {
             return Err(format!("an exercise has at most {TEXT_MAX} bytes"));
         }
         if Self::is_key(trimmed) {
-            let key = hint::short(trimmed);
+            let key = hint::truncate_for_message(trimmed);
             return Self::builtin(trimmed).ok_or_else(|| format!("there is no exercise {key:?}"));
         }
         match Self::link_payload(trimmed) {
@@ -165,9 +168,10 @@ impl Assignment {
                     .to_owned(),
             );
         }
-        if let Some(name) = file.may.iter().find(|name| !INPUTS.contains(&name.as_str())) {
-            let name = hint::short(name);
-            let allowed = INPUTS.join(", ");
+        if let Some(name) = file.may.iter().find(|name| !SUPPORTED_INPUTS.contains(&name.as_str()))
+        {
+            let name = hint::truncate_for_message(name);
+            let allowed = SUPPORTED_INPUTS.join(", ");
             return Err(format!("may names {name:?}: expected {allowed}"));
         }
         let is_exercise =
@@ -180,9 +184,11 @@ impl Assignment {
         }
         let (exercise, additions) = file.to_rules(CUSTOM_KEY, builtin::SCENARIOS)?;
         let config = RunConfig::new(exercise.scenario.clone(), additions);
-        let coding = file.write.map(|role| Coding::new(role, &file, &config)).transpose()?;
-        let mut world = crate::start::world(&config).map_err(|problem| problem.to_string())?;
-        if !world.run_some(Time::NEVER, STEPS_MAX, &mut ()) {
+        let coding =
+            file.write.map(|role| CodeExerciseRules::new(role, &file, &config)).transpose()?;
+        let mut world =
+            crate::start::create_world(&config).map_err(|problem| problem.to_string())?;
+        if !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
             return Err(format!(
                 "the run of an exercise has at most {STEPS_MAX} steps: let it end earlier"
             ));
@@ -221,7 +227,7 @@ impl Assignment {
             additions: config.additions,
             ..Self::from_parts(exercise, file)
         };
-        if is_exercise || assignment.coding.is_some() || assignment.answer().is_some() {
+        if is_exercise || assignment.coding.is_some() || assignment.correct_choice().is_some() {
             Ok(assignment)
         } else {
             Err("no choice becomes true after the moment of the question".to_owned())
@@ -269,7 +275,7 @@ impl Assignment {
     }
 
     /// Returns the script's role and the tests, if this is a code exercise.
-    pub fn coding(&self) -> Option<&Coding> {
+    pub fn coding(&self) -> Option<&CodeExerciseRules> {
         self.coding.as_ref()
     }
 
@@ -289,7 +295,7 @@ impl Assignment {
     }
 
     /// Returns the index of a prediction's correct choice, and the time at which it becomes true.
-    /*>>correct_choice*/ pub fn answer(&self) -> Option<(usize, Time)> {
+    pub fn correct_choice(&self) -> Option<(usize, Time)> {
         let mut session =
             Session::from_config(self.config()).ok().filter(|_| !self.choices.is_empty())?;
         session.seek(self.file.at);
@@ -298,9 +304,14 @@ impl Assignment {
             u64::MAX,
             &mut Watch::new(self.choices.clone()),
         ) {
-            Advanced::Stopped(hit) => Some((hit.sentence, session.now())),
+            AdvanceOutcome::Stopped(hit) => Some((hit.sentence, session.now())),
             _ => None,
         }
+    }
+
+    /// The older name of [`Self::correct_choice`].
+    pub fn answer(&self) -> Option<(usize, Time)> {
+        self.correct_choice()
     }
 
     /// Returns the assignment for one student. Completion codes then contain `id`, which also
@@ -309,12 +320,12 @@ impl Assignment {
     #[must_use]
     pub fn for_student(mut self, id: &str) -> Self {
         let id: String =
-            id.trim().chars().filter(|ch| !ch.is_control()).take(STUDENT_MAX).collect();
+            id.trim().chars().filter(|ch| !ch.is_control()).take(STUDENT_ID_LENGTH_MAX).collect();
         self.student = Some(id).filter(|id| !id.is_empty());
         let seed = self
             .student()
             .filter(|_| self.has_codes())
-            .and_then(|id| code::seed_of(id, &self.file.student_seeds));
+            .and_then(|id| completion_code::student_seed(id, &self.file.student_seeds));
         self.exercise.scenario.seed = seed.unwrap_or(self.seed);
         self
     }
@@ -327,7 +338,7 @@ impl Assignment {
     /// Returns the rules for a run of `scenario`, if that is this exercise's scenario with its own
     /// or any student's seed.
     pub fn exercise_in(&self, scenario: &Scenario) -> Option<Exercise> {
-        super::for_run(self.exercise.clone(), &self.file.student_seeds, scenario)
+        super::adapt_to_run(self.exercise.clone(), &self.file.student_seeds, scenario)
     }
 
     fn has_codes(&self) -> bool {
@@ -339,27 +350,37 @@ impl Assignment {
     /// # Errors
     /// Returns an error if the inputs are not allowed or do not solve the exercise; in the latter
     /// case it contains their grade. A code exercise has no completion code and returns
-    /// [`Refused::Unknown`].
-    /*>>completion_code*/ pub fn code(&self, inputs: &[Step]) -> Result<String, Refused> {
+    /// [`CodeError::Unknown`].
+    pub fn completion_code(&self, inputs: &[Step]) -> Result<String, CodeError> {
         if self.coding.is_some() {
-            return Err(Refused::Unknown(self.name.clone()));
+            return Err(CodeError::Unknown(self.name.clone()));
         }
-        code::make_code(&self.name, (&self.exercise, &self.additions), self.student(), inputs)
+        completion_code::make_code(
+            &self.name,
+            (&self.exercise, &self.additions),
+            self.student(),
+            inputs,
+        )
+    }
+
+    /// The older name of [`Self::completion_code`].
+    pub fn code(&self, inputs: &[Step]) -> Result<String, CodeError> {
+        self.completion_code(inputs)
     }
 
     /// Verifies a completion code for this exercise, or for an earlier version of a built-in one,
     /// by replaying it.
     ///
     /// # Errors
-    /// Returns an error if the code does not prove a solution. The error is [`Refused::Unknown`] if
-    /// the code is for another exercise, or if this is a prediction or a code exercise.
-    pub fn verify(&self, text: &str) -> Result<Solved, Refused> {
+    /// Returns an error if the code does not prove a solution. The error is [`CodeError::Unknown`]
+    /// if the code is for another exercise, or if this is a prediction or a code exercise.
+    pub fn verify(&self, text: &str) -> Result<VerifiedSolution, CodeError> {
         let rules = || (self.clone().for_student("").exercise, self.file.student_seeds.clone());
         let earlier_version = |name: &str| {
-            code::find_exercise(name)
+            completion_code::find_exercise(name)
                 .filter(|(exercise, _)| !self.is_custom() && exercise.key == self.exercise.key)
         };
-        code::verify_among(text, &self.additions, |name| {
+        completion_code::verify_among(text, &self.additions, |name| {
             if name == self.name { self.has_codes().then(rules) } else { earlier_version(name) }
         })
     }

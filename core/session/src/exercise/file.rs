@@ -12,7 +12,7 @@ use switchyard_scenario::{Additions, RunConfig, Scenario, from_text};
 use switchyard_trace::predicate::Predicate;
 
 /// The inputs that an exercise may allow, which are those that the web page has a control for.
-/*>>SUPPORTED_INPUTS*/ pub const INPUTS: [&str; 12] = [
+pub const SUPPORTED_INPUTS: [&str; 12] = [
     "crash",
     "restart",
     "pause",
@@ -27,6 +27,9 @@ use switchyard_trace::predicate::Predicate;
     "set_place",
 ];
 
+/// The older name of [`SUPPORTED_INPUTS`].
+pub use self::SUPPORTED_INPUTS as INPUTS;
+
 /// The contents of an exercise file.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[serde(default, deny_unknown_fields)]
@@ -37,13 +40,13 @@ pub struct ExerciseFile {
     pub version: Option<u32>,
     /// The title, which describes the simulated system.
     #[serde(skip_serializing_if = "is_default")]
-    pub title: Words,
+    pub title: LocalisedText,
     /// The task description, or the question of a prediction (a multiple-choice question about the
     /// run).
-    pub task: Words,
+    pub task: LocalisedText,
     /// Hints, which are revealed one at a time.
     #[serde(skip_serializing_if = "is_default")]
-    pub hints: Vec<Words>,
+    pub hints: Vec<LocalisedText>,
     /// The key of a built-in scenario, or a whole scenario.
     pub scenario: Value,
     /// Overrides of the scenario's values, each as `path=value`.
@@ -52,7 +55,7 @@ pub struct ExerciseFile {
     /// The simulated time at which the exercise opens.
     #[serde(skip_serializing_if = "is_default")]
     pub at: Time,
-    /// The allowed inputs, a subset of [`INPUTS`].
+    /// The allowed inputs, a subset of [`SUPPORTED_INPUTS`].
     #[serde(skip_serializing_if = "is_default")]
     pub may: Vec<String>,
     /// The maximum number of inputs.
@@ -117,7 +120,7 @@ pub struct Test {
     pub guard: bool,
     /// The description shown to the student.
     #[serde(skip_serializing_if = "is_default")]
-    pub say: Words,
+    pub say: LocalisedText,
 }
 
 impl Test {
@@ -136,12 +139,15 @@ impl Test {
 /// A localised text: either one string for all languages, or `{en: …, zh: …}`.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Value", into = "Value")]
-/*>>LocalisedText*/ pub struct Words {
+pub struct LocalisedText {
     english: String,
     chinese: String,
 }
 
-impl Words {
+/// The older name of [`LocalisedText`].
+pub use self::LocalisedText as Words;
+
+impl LocalisedText {
     fn translate_or<'a>(&'a self, language: &str, fallback: &'a str) -> &'a str {
         Some(self.translate(language)).filter(|text| !text.is_empty()).unwrap_or(fallback)
     }
@@ -160,13 +166,13 @@ impl Words {
     }
 }
 
-impl From<&str> for Words {
+impl From<&str> for LocalisedText {
     fn from(text: &str) -> Self {
         Self { english: text.to_owned(), chinese: String::new() }
     }
 }
 
-impl TryFrom<Value> for Words {
+impl TryFrom<Value> for LocalisedText {
     type Error = &'static str;
 
     fn try_from(value: Value) -> Result<Self, Self::Error> {
@@ -185,8 +191,8 @@ impl TryFrom<Value> for Words {
     }
 }
 
-impl From<Words> for Value {
-    fn from(Words { english, chinese }: Words) -> Self {
+impl From<LocalisedText> for Value {
+    fn from(LocalisedText { english, chinese }: LocalisedText) -> Self {
         if chinese.is_empty() {
             english.into()
         } else {
@@ -205,7 +211,7 @@ pub struct Goal {
     pub when: String,
     /// The description shown to the student.
     #[serde(skip_serializing_if = "is_default")]
-    pub say: Words,
+    pub say: LocalisedText,
 }
 
 impl Goal {
@@ -239,7 +245,10 @@ impl TryFrom<Value> for Goal {
             .to_owned();
         Ok(Self {
             when,
-            say: value.get("say").cloned().map_or(Ok(Words::default()), Words::try_from)?,
+            say: value
+                .get("say")
+                .cloned()
+                .map_or(Ok(LocalisedText::default()), LocalisedText::try_from)?,
         })
     }
 }
@@ -284,7 +293,10 @@ impl ExerciseFile {
             Some(name) => match scenarios.iter().find(|(entry_name, _)| *entry_name == name) {
                 Some((_, text)) => (*text).to_owned(),
                 None => {
-                    return Err(format!("there is no built-in scenario {:?}", hint::short(name)));
+                    return Err(format!(
+                        "there is no built-in scenario {:?}",
+                        hint::truncate_for_message(name)
+                    ));
                 }
             },
             None => self.scenario.to_string(),
@@ -319,8 +331,9 @@ impl ExerciseFile {
 /// Parses the predicates of `goals` and checks that the names in them exist in `scenario`.
 pub(super) fn parse_goals(goals: &[Goal], scenario: &Scenario) -> Result<Vec<Predicate>, String> {
     let parse_goal = |Goal { when: text, .. }: &Goal| {
-        let predicate = Predicate::parse(text)
-            .and_then(|predicate| predicate.check(&scenario.names()).map(|()| predicate));
+        let predicate = Predicate::parse(text).and_then(|predicate| {
+            predicate.check_names(&scenario.condition_names()).map(|()| predicate)
+        });
         predicate.map_err(|error| format!("{text:?}: {error}"))
     };
     goals.iter().map(parse_goal).collect()

@@ -5,12 +5,12 @@
 //! last rule is needed because times are measured over completed tasks: a script that ran only the
 //! first task would have no waiting time at all.
 
-use super::Coding;
+use super::CodeExerciseRules;
 use super::turn_waits::{self, TurnWaits};
 use switchyard_base::clock::Time;
-use switchyard_policies::script::{self, Fault, Script};
+use switchyard_policies::script::{self, Script, ScriptError};
 use switchyard_scenario::{Bounds, RunConfig, Scenario};
-use switchyard_world::expect::{self, Claim};
+use switchyard_world::expect::{self, ExpectationResult};
 use switchyard_world::world::World;
 
 /// The maximum number of steps in one run. The operations of a script count as steps.
@@ -22,7 +22,7 @@ const COMPLETED_PERCENT_MIN: f64 = 90.0;
 /// The result of one test, with the seed that came closest to a bound or went furthest beyond it.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
-/*>>TestVerdict*/ pub struct Judged {
+pub struct TestVerdict {
     /// Whether the test holds with every seed.
     pub passed: bool,
     /// The worst seed.
@@ -34,14 +34,17 @@ const COMPLETED_PERCENT_MIN: f64 = 90.0;
     /// The upper bound with the worst seed, in the metric's unit.
     pub max: Option<f64>,
     /// The error that invalidated the run, if any.
-    pub fault: Option<Fault>,
+    pub fault: Option<ScriptError>,
 }
 
-impl Judged {
+/// The older name of [`TestVerdict`].
+pub use self::TestVerdict as Judged;
+
+impl TestVerdict {
     /// Converts the value and its bounds to an expectation about `metric`, which displays them with
     /// a label and unit.
-    pub fn claim(&self, metric: &str) -> Claim {
-        Claim {
+    pub fn claim(&self, metric: &str) -> ExpectationResult {
+        ExpectationResult {
             name: metric.to_owned(),
             bounds: Bounds { min: self.min, max: self.max },
             value: self.value,
@@ -61,7 +64,7 @@ impl Judged {
 /// A grader that holds an exercise's tests and their bounds for a set of seeds.
 #[derive(Clone, Debug)]
 pub struct Judge {
-    coding: Coding,
+    coding: CodeExerciseRules,
     trials: Vec<Trial>,
 }
 
@@ -98,7 +101,7 @@ struct Measurement {
 impl Judge {
     /// Creates a judge by running the reference policies with `seeds`, or with the exercise's seeds
     /// if `seeds` is empty.
-    pub fn new(coding: &Coding, seeds: &[u64]) -> Self {
+    pub fn new(coding: &CodeExerciseRules, seeds: &[u64]) -> Self {
         let seeds = if seeds.is_empty() { coding.seeds() } else { seeds.to_vec() };
         Self {
             coding: coding.clone(),
@@ -108,13 +111,18 @@ impl Judge {
 
     /// Returns the index of the first test whose reference policy yields no value with some seed.
     /// No script can pass that test.
-    /*>>first_test_without_bounds*/ pub fn unbounded(&self) -> Option<usize> {
+    pub fn first_test_without_bounds(&self) -> Option<usize> {
         self.trials.iter().find_map(|trial| trial.bounds.iter().position(Option::is_none))
     }
 
+    /// The older name of [`Self::first_test_without_bounds`].
+    pub fn unbounded(&self) -> Option<usize> {
+        self.first_test_without_bounds()
+    }
+
     /// Returns the result of each test for `script`.
-    pub fn judge(&self, script: &Script) -> Vec<Judged> {
-        let mut judging = Judging::new(script.clone());
+    pub fn judge(&self, script: &Script) -> Vec<TestVerdict> {
+        let mut judging = GradingState::new(script.clone());
         loop {
             if let Some(judged) = self.advance(&mut judging, STEPS_MAX) {
                 return judged;
@@ -124,14 +132,14 @@ impl Judge {
 
     /// Continues grading for at most `steps` steps. Returns the results after the last seed or the
     /// first invalid run, and `None` until then.
-    pub fn advance(&self, judging: &mut Judging, steps: u64) -> Option<Vec<Judged>> {
-        let Some(trial) = self.trials.get(judging.trial) else {
+    pub fn advance(&self, judging: &mut GradingState, steps: u64) -> Option<Vec<TestVerdict>> {
+        let Some(trial) = self.trials.get(judging.trial_index) else {
             return Some(judging.worst.clone());
         };
         let values = match trial.advance(&self.coding, judging, steps).transpose()? {
             Ok(values) => values,
             Err(fault) => {
-                let failed = |test_index| Judged {
+                let failed = |test_index| TestVerdict {
                     fault: Some(fault.clone()),
                     ..trial.judge_value(test_index, None)
                 };
@@ -146,31 +154,34 @@ impl Judge {
                 None => judging.worst.push(judged),
             }
         }
-        judging.trial += 1;
+        judging.trial_index += 1;
         None
     }
 }
 
 /// The state of a partly graded script, which lets the web page grade between animation frames.
-/*>>GradingState*/ pub struct Judging {
+pub struct GradingState {
     script: Script,
     /// The index of the current seed.
-    /*>>trial_index*/ trial: usize,
+    trial_index: usize,
     /// The run with the current seed, once it has started.
     run: Option<Run>,
     /// The worst result so far for each test.
-    worst: Vec<Judged>,
+    worst: Vec<TestVerdict>,
 }
 
-impl Judging {
+/// The older name of [`GradingState`].
+pub use self::GradingState as Judging;
+
+impl GradingState {
     /// Creates the state for grading `script`, starting with the first seed.
     pub fn new(script: Script) -> Self {
-        Self { script, trial: 0, run: None, worst: Vec::new() }
+        Self { script, trial_index: 0, run: None, worst: Vec::new() }
     }
 }
 
 impl Trial {
-    fn new(coding: &Coding, seed: u64) -> Self {
+    fn new(coding: &CodeExerciseRules, seed: u64) -> Self {
         let variant = coding.variant(seed);
         let mut runs = Vec::<(&RunConfig, Option<Measurement>)>::new();
         for config in [&variant.baseline].into_iter().chain(variant.references.iter().flatten()) {
@@ -188,7 +199,7 @@ impl Trial {
         }
         let measured = |config: &RunConfig| {
             let (_, measurement) = runs.iter().find(|(run_config, _)| *run_config == config)?;
-measurement.as_ref()
+            measurement.as_ref()
         };
         let bounds = coding.tests.iter().zip(&variant.references).enumerate().map(
             |(test_index, (test, reference))| {
@@ -212,15 +223,15 @@ measurement.as_ref()
     /// ended.
     fn advance(
         &self,
-        coding: &Coding,
-        judging: &mut Judging,
+        coding: &CodeExerciseRules,
+        judging: &mut GradingState,
         steps: u64,
-    ) -> Result<Option<Vec<Option<f64>>>, Fault> {
+    ) -> Result<Option<Vec<Option<f64>>>, ScriptError> {
         let start_run = || {
-            script::sliders(coding.role(), &judging.script)?;
+            script::compile_sliders(coding.role(), &judging.script)?;
             World::from_config(&coding.config(&judging.script, self.seed))
                 .map(Run::new)
-                .map_err(|problem| Fault::new(0, problem.to_string()))
+                .map_err(|problem| ScriptError::new(0, problem.to_string()))
         };
         let mut run = judging.run.take().map_or_else(start_run, Ok)?;
         let Some(Measurement { done, values }) = measure(coding, &mut run, steps)? else {
@@ -229,7 +240,7 @@ measurement.as_ref()
         };
         let needed = libm::ceil(self.baseline_completed * COMPLETED_PERCENT_MIN / 100.0);
         if done < needed {
-            return Err(Fault::new(
+            return Err(ScriptError::new(
                 0,
                 format!("only {done} tasks were completed: expected at least {needed}"),
             ));
@@ -237,31 +248,35 @@ measurement.as_ref()
         Ok(Some(values))
     }
 
-    fn judge_value(&self, test_index: usize, value: Option<f64>) -> Judged {
+    fn judge_value(&self, test_index: usize, value: Option<f64>) -> TestVerdict {
         let Bounds { min, max } =
             self.bounds[test_index].unwrap_or(Bounds { min: None, max: None });
         let value = value.filter(|value| value.is_finite() && self.bounds[test_index].is_some());
-        let judged = Judged { passed: false, seed: self.seed, value, min, max, fault: None };
-        Judged { passed: judged.slack() >= 0.0, ..judged }
+        let judged = TestVerdict { passed: false, seed: self.seed, value, min, max, fault: None };
+        TestVerdict { passed: judged.slack() >= 0.0, ..judged }
     }
 }
 
 /// Advances `run` by at most `steps` steps and returns its results, or `None` if it has not ended
 /// yet.
-fn measure(coding: &Coding, run: &mut Run, steps: u64) -> Result<Option<Measurement>, Fault> {
+fn measure(
+    coding: &CodeExerciseRules,
+    run: &mut Run,
+    steps: u64,
+) -> Result<Option<Measurement>, ScriptError> {
     let Run { world, turn_waits } = run;
     let steps = steps.min(STEPS_MAX - world.steps());
     // A run without a sink creates no events, which is faster.
     let has_ended = if coding.tests.iter().any(|test| test.metric == turn_waits::METRIC) {
-        world.run_some(Time::NEVER, steps, turn_waits)
+        world.run_with_step_limit(Time::NEVER, steps, turn_waits)
     } else {
-        world.run_some(Time::NEVER, steps, &mut ())
+        world.run_with_step_limit(Time::NEVER, steps, &mut ())
     };
     if let Some(halt) = world.script_fault() {
         return Err(halt.fault.clone());
     }
     if world.steps() >= STEPS_MAX {
-        return Err(Fault::new(
+        return Err(ScriptError::new(
             0,
             format!("the run took more than {STEPS_MAX} steps: the script is too slow"),
         ));
@@ -276,9 +291,9 @@ fn measure(coding: &Coding, run: &mut Run, steps: u64) -> Result<Option<Measurem
         expect::metric_value(&view, "clients.answered").unwrap_or(view.tally.completed as f64);
     let value = |metric: &str| match metric {
         turn_waits::METRIC => {
-            Some(turn_waits.longest(expect::measured(&view, world, "all.response.max")?))
+            Some(turn_waits.longest(expect::measured_value(&view, world, "all.response.max")?))
         }
-        _ => expect::measured(&view, world, metric),
+        _ => expect::measured_value(&view, world, metric),
     };
     let values = coding.tests.iter().map(|test| value(&test.metric)).collect();
     Ok(Some(Measurement { done, values }))

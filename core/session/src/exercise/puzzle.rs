@@ -6,11 +6,11 @@
 //! list differs. The content of a code is the base64url encoding of the choices (one byte each) and
 //! the four-byte checksum that every code has.
 
-use super::code::{FORMAT, checksum};
-use super::{Grade, Refused};
+use super::completion_code::{CODE_PREFIX, checksum};
+use super::{CodeError, Grade};
 use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 
 /// The key of each puzzle and its solutions in ascending order. A solution holds the index of the
 /// selected option for each choice. Invariant: a released solution is never removed, since issued
@@ -40,7 +40,7 @@ pub fn code(key: &str, choices: &[u8]) -> Option<String> {
 
 fn encode_code(key: &str, choices: &[u8]) -> String {
     format!(
-        "{FORMAT}.{key}.{}",
+        "{CODE_PREFIX}.{key}.{}",
         URL_SAFE_NO_PAD.encode([choices, &checksum(key, choices)].concat())
     )
 }
@@ -49,26 +49,26 @@ fn encode_code(key: &str, choices: &[u8]) -> String {
 ///
 /// # Errors
 /// Returns an error if the code does not prove a solution. A code for an exercise that is not a
-/// puzzle gives [`Refused::Unknown`].
-pub fn verify(text: &str) -> Result<&'static str, Refused> {
+/// puzzle gives [`CodeError::Unknown`].
+pub fn verify(text: &str) -> Result<&'static str, CodeError> {
     let mut parts = text.trim().splitn(3, '.');
-    let (Some(FORMAT), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next())
+    let (Some(CODE_PREFIX), Some(name), Some(content)) = (parts.next(), parts.next(), parts.next())
     else {
-        return Err(Refused::NoCode(short(text)));
+        return Err(CodeError::NoCode(truncate_for_message(text)));
     };
     let &(key, solutions) = SOLUTIONS
         .iter()
         .find(|(key, _)| *key == name)
-        .ok_or_else(|| Refused::Unknown(short(name)))?;
+        .ok_or_else(|| CodeError::Unknown(truncate_for_message(name)))?;
     let bytes = URL_SAFE_NO_PAD.decode(content).unwrap_or_default();
     let checked = bytes
         .split_last_chunk::<4>()
         .filter(|(choices, stored_checksum)| **stored_checksum == checksum(key, choices));
-    let (choices, _) = checked.ok_or(Refused::Changed)?;
-if solutions.contains(&choices) {
+    let (choices, _) = checked.ok_or(CodeError::Changed)?;
+    if solutions.contains(&choices) {
         Ok(key)
     } else {
-        Err(Refused::Unsolved(Grade {
+        Err(CodeError::Unsolved(Grade {
             reached: Vec::new(),
             broken: None,
             end: vec![false],
@@ -85,10 +85,10 @@ mod tests {
     fn verify_accepts_only_the_unaltered_code_of_a_solution() {
         let solved = code("clocks", &[1, 2, 1]).unwrap();
         assert_eq!(verify(&solved), Ok("clocks"));
-        assert_eq!(verify(&solved.replace("clocks", "commit")), Err(Refused::Changed));
-        assert_eq!(verify(&solved[..solved.len() - 1]), Err(Refused::Changed));
-        assert_eq!(verify("SY1.queues.AAAA"), Err(Refused::Unknown("queues".to_owned())));
+        assert_eq!(verify(&solved.replace("clocks", "commit")), Err(CodeError::Changed));
+        assert_eq!(verify(&solved[..solved.len() - 1]), Err(CodeError::Changed));
+        assert_eq!(verify("SY1.queues.AAAA"), Err(CodeError::Unknown("queues".to_owned())));
         assert_eq!(code("clocks", &[0, 0, 0]), None);
-        assert!(matches!(verify(&encode_code("clocks", &[0, 0, 0])), Err(Refused::Unsolved(_))));
+        assert!(matches!(verify(&encode_code("clocks", &[0, 0, 0])), Err(CodeError::Unsolved(_))));
     }
 }

@@ -7,7 +7,7 @@
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
-use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 
 /// The name of the metric in an exercise's file.
 pub(super) const METRIC: &str = "turns.longest_wait";
@@ -28,7 +28,7 @@ impl TurnWaits {
 }
 
 impl Sink for TurnWaits {
-    fn emit(&mut self, event: Event, _: &[Candidate]) {
+    fn emit(&mut self, event: Event, _: &[DecisionCandidate]) {
         match event.kind {
             EventKind::TaskPreempted { task, .. } => {
                 self.preempted_at.insert(task, event.at);

@@ -90,7 +90,9 @@ fn rate_over(series: &str, window: Duration) -> String {
 /// millisecond.
 fn format_duration(length: Duration) -> String {
     let millis = length.0.div_ceil(1_000);
-    let fits = |&(unit_millis, _): &(u64, &str)| millis >= unit_millis && millis.is_multiple_of(unit_millis);
+    let fits = |&(unit_millis, _): &(u64, &str)| {
+        millis >= unit_millis && millis.is_multiple_of(unit_millis)
+    };
     let (size, name) =
         [(3_600_000, "h"), (60_000, "m"), (1_000, "s")].into_iter().find(fits).unwrap_or((1, "ms"));
     format!("{}{name}", millis / size)

@@ -2,7 +2,7 @@
 
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
-use switchyard_text::count;
+use switchyard_text::count_with_noun;
 use switchyard_world::view::{BatchQueueView, BatchStatus, BatchView, View};
 
 /// The maximum number of jobs that are listed individually.
@@ -31,7 +31,7 @@ pub(super) fn write_batch(out: &mut String, view: &View) -> Result {
             format_seconds(job.wait)
         )?;
         if job.held > 0 {
-            write!(out, "  capacity reserved for {}", count(job.held, "task"))?;
+            write!(out, "  capacity reserved for {}", count_with_noun(job.held, "task"))?;
         }
         writeln!(out)?;
     }

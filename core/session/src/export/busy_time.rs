@@ -14,20 +14,20 @@ pub(super) struct BusyTime {
 }
 
 impl BusyTime {
-    /*>>total_until*/ pub fn until(&self, at: Time) -> Duration {
+    pub fn total_until(&self, at: Time) -> Duration {
         self.total + if self.runs > 0 { at } else { at.min(self.io_end) }.since(self.since)
     }
 
     pub fn start(&mut self, at: Time) {
-        *self = Self { total: self.until(at), since: at, io_end: at, runs: self.runs + 1 };
+        *self = Self { total: self.total_until(at), since: at, io_end: at, runs: self.runs + 1 };
     }
 
     pub fn stop(&mut self, at: Time) {
-        *self = Self { total: self.until(at), since: at, io_end: at, runs: self.runs - 1 };
+        *self = Self { total: self.total_until(at), since: at, io_end: at, runs: self.runs - 1 };
     }
 
     /// Records that the task does I/O from `at` until `io_end`, whether or not it has run before.
     pub fn block(&mut self, at: Time, io_end: Time) {
-        *self = Self { total: self.until(at), since: at, io_end, runs: self.runs };
+        *self = Self { total: self.total_until(at), since: at, io_end, runs: self.runs };
     }
 }

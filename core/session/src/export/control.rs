@@ -5,15 +5,15 @@ use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_consensus::{ControlPolicy, Invariant, Term, term_noun};
 use switchyard_scenario::{Input, Scenario};
-use switchyard_text::count;
+use switchyard_text::count_with_noun;
 use switchyard_world::progress::Progress;
-use switchyard_world::view::{ControlTally, ProbeFigures, Stat, View};
+use switchyard_world::view::{ControlCounts, ProbeMetrics, Stat, View};
 
 pub(super) fn write_mistake(out: &mut String, scenario: &Scenario) -> Result {
     let injected = scenario
         .control
         .as_ref()
-        .and_then(|control| Some((control.entry().name, control.mistake()?)));
+        .and_then(|control| Some((control.entry().name, control.injected_bug()?)));
     injected.map_or(Ok(()), |(protocol, mistake)| {
         writeln!(out, "{protocol} runs with a deliberate mistake: {mistake}")
     })
@@ -27,11 +27,11 @@ pub(super) fn write_control(
 ) -> Result {
     let initial_len = out.len();
     if let (Some(control), Some(_)) = (&scenario.control, view.protocol) {
-        let ControlTally { term, offices: leaderships, entries, leaderless_us, .. } =
+        let ControlCounts { term, offices: leaderships, entries, leaderless_us, .. } =
             view.control_tally;
         let protocol = control.entry().name;
         let leaderless = format_seconds(leaderless_us as f64 / 1e6);
-        let leaders = count(leaderships, "leader");
+        let leaders = count_with_noun(leaderships, "leader");
         let term = describe_term(control, Term(term));
         let noun = if entries == 1 { "entry" } else { "entries" };
         writeln!(
@@ -49,12 +49,12 @@ pub(super) fn write_control(
             writeln!(
                 out,
                 "a primary lost its lease and regained it {}",
-                count(progress.renewals, "time")
+                count_with_noun(progress.renewals, "time")
             )?;
         }
         write_failovers(out, progress)?;
         if progress.reads > 0 {
-            let stale = count(view.control_tally.stale_reads, "stale read");
+            let stale = count_with_noun(view.control_tally.stale_reads, "stale read");
             writeln!(out, "{stale} of {} requested", progress.reads)?;
         }
     }
@@ -67,18 +67,18 @@ pub(super) fn write_control(
             invariant_name(violation.invariant),
             violation.replica.0 + 1
         )?;
-        if drifts_too_far(scenario) {
+        if exceeds_lease_drift(scenario) {
             writeln!(
                 out,
                 "the run leaves the protocol's assumptions: a clock drifts further than the lease allows for"
             )?;
         }
     }
-    if let Some(probe @ ProbeFigures { answered, lost, messages, disk_writes, round_trips, .. }) =
+    if let Some(probe @ ProbeMetrics { answered, lost, messages, disk_writes, round_trips, .. }) =
         view.metrics.probe
     {
         let [longest, total] = [probe.longest_outage, probe.total_outage].map(format_seconds);
-        let writes = count(answered, "write");
+        let writes = count_with_noun(answered, "write");
         writeln!(
             out,
             "{writes} acknowledged, {lost} lost; total outage {total}, longest outage {longest}"
@@ -106,7 +106,7 @@ pub(super) fn write_control(
 
 fn write_failovers(out: &mut String, progress: &Progress) -> Result {
     if let Some(times) = progress.failover.as_ref().filter(|_| progress.failovers > 0) {
-        let failovers = count(progress.failovers, "failover");
+        let failovers = count_with_noun(progress.failovers, "failover");
         if progress.leader_failed_at.is_some() {
             writeln!(out, "{failovers} and 1 unfinished: {}", describe_times(times))?;
         } else if progress.failovers == 1 {
@@ -135,7 +135,7 @@ fn describe_times(times: &Stat) -> String {
 
 /// Formats a term as `term 3`, or as the ballot, epoch or view of a protocol other than Raft.
 fn describe_term(control: &ControlPolicy, term: Term) -> String {
-    format!("{} {}", term_noun(control), control.numbering().label(term))
+    format!("{} {}", term_noun(control), control.term_numbering().label(term))
 }
 
 /// Returns the English name of a safety property, as in `safety violated: leader completeness`.
@@ -155,14 +155,15 @@ pub fn invariant_name(invariant: Invariant) -> &'static str {
 
 /// Returns whether the script or the random faults can make a clock drift more than the protocol's
 /// lease allows.
-/*>>exceeds_lease_drift*/ pub fn drifts_too_far(scenario: &Scenario) -> bool {
+pub fn exceeds_lease_drift(scenario: &Scenario) -> bool {
     let Some(allowed_ppm) =
         scenario.control.as_ref().and_then(|control| control.build().drift_allowed_ppm())
     else {
         return false;
     };
-    let names = scenario.names();
-    let random_faults = switchyard_world::swarm::steps(scenario, &names.control, &names.workers);
+    let names = scenario.condition_names();
+    let random_faults =
+        switchyard_world::swarm::random_fault_steps(scenario, &names.control, &names.workers);
     // The extra 0.5 ppm absorbs floating-point error in a rate that is exactly at the limit.
     let exceeds_allowance = |rate: f64| (rate - 1.0).abs() * 1e6 > f64::from(allowed_ppm) + 0.5;
     scenario

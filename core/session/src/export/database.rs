@@ -10,11 +10,14 @@ mod outages;
 mod recorder;
 
 pub use batch::{Batch, Cell, Table};
-pub use design::{Design, SETTINGS_MAX, Stop};
-pub use recorder::{End, Origin, Reached, Recorder};
+pub use design::{Design, EarlyStopRule, SETTINGS_MAX, Stop, SweepDesign};
+pub use recorder::{End, Origin, Reached, Recorder, RunInputs, RunResults, RunStatus};
 
 /// "SwYd", SQLite's `application_id`.
-/*>>APPLICATION_ID*/ pub const APPLICATION: i32 = 0x5377_5964;
+pub const APPLICATION_ID: i32 = 0x5377_5964;
+
+/// The older name of [`APPLICATION_ID`].
+pub use self::APPLICATION_ID as APPLICATION;
 /// The SQL that migrates each version of the format to the next. The version, SQLite's
 /// `user_version`, is the number of migrations applied.
 pub const MIGRATIONS: [&str; 1] = [include_str!("database/1.sql")];

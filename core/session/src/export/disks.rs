@@ -1,11 +1,11 @@
 //! The section of the text summary on data corruption.
 
 use std::fmt::{Result, Write as _};
-use switchyard_world::view::{DiskFigures, View};
+use switchyard_world::view::{DiskMetrics, View};
 
 pub(super) fn write_disks(out: &mut String, view: &View) -> Result {
     let Some(metrics) = view.metrics.disks else { return Ok(()) };
-    let DiskFigures {
+    let DiskMetrics {
         corrupted, repaired, truncated, down, discarded_results, wrong_results, ..
     } = metrics;
     writeln!(

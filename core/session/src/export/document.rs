@@ -5,7 +5,7 @@ use super::Report;
 use serde::Serialize;
 use switchyard_scenario::{Note, Policies, Scenario};
 use switchyard_world::progress::Progress;
-use switchyard_world::view::{ControlTally, View};
+use switchyard_world::view::{ControlCounts, View};
 
 /// The JSON document of a run: the fields of its report, followed by notes, provenance and other
 /// details.
@@ -16,16 +16,16 @@ pub struct Document<'a> {
     /// Whether all expectations are met, or `None` if the run was stopped before its end.
     claims_met: Option<bool>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    control: Option<&'a ControlTally>,
+    control: Option<&'a ControlCounts>,
     #[serde(skip_serializing_if = "Option::is_none")]
     progress: Option<&'a Progress>,
     notes: &'a [Note],
-    made_by: &'a MadeBy<'a>,
+    made_by: &'a ReportProvenance<'a>,
 }
 
 /// The provenance of an output. Together with the scenario, it is enough to reproduce the output.
 #[derive(Serialize)]
-/*>>ReportProvenance*/ pub struct MadeBy<'a> {
+pub struct ReportProvenance<'a> {
     version: &'static str,
     /// The scenario's file name, built-in key or link, as the user gave it.
     pub source: &'a str,
@@ -38,7 +38,10 @@ pub struct Document<'a> {
     policies: Option<&'a Policies>,
 }
 
-impl<'a> MadeBy<'a> {
+/// The older name of [`ReportProvenance`].
+pub use self::ReportProvenance as MadeBy;
+
+impl<'a> ReportProvenance<'a> {
     /// Creates a provenance record. `scenario` is `None` for a laboratory experiment, which has no
     /// policies.
     pub fn new(
@@ -56,7 +59,7 @@ impl<'a> MadeBy<'a> {
     }
 
     /// Returns a one-line footer for text output, which refers to the source as `name`.
-    /*>>footer_line*/ pub fn line(&self, name: &str) -> String {
+    pub fn footer_line(&self, name: &str) -> String {
         let overrides: String =
             self.overrides.iter().map(|(path, value)| format!(", {path}={value}")).collect();
         let columns: String = self
@@ -66,6 +69,11 @@ impl<'a> MadeBy<'a> {
             .collect();
         format!("made by switchyard {} from {name}{columns}{overrides}", self.version)
     }
+
+    /// The older name of [`Self::footer_line`].
+    pub fn line(&self, name: &str) -> String {
+        self.footer_line(name)
+    }
 }
 
 impl<'a> Document<'a> {
@@ -74,10 +82,10 @@ impl<'a> Document<'a> {
     pub fn new(
         report: &'a Report<'a>,
         view: &'a View,
-        made_by: &'a MadeBy<'a>,
+        made_by: &'a ReportProvenance<'a>,
         is_early: bool,
     ) -> Self {
-        let claims_met = (!is_early).then(|| report.is_met());
+        let claims_met = (!is_early).then(|| report.meets_expectations());
         let control = view.protocol.map(|_| &view.control_tally);
         Self { report, claims_met, control, progress: None, notes: &[], made_by }
     }
@@ -95,7 +103,12 @@ impl<'a> Document<'a> {
     }
 
     /// Returns the document as indented JSON.
-    /*>>to_json*/ pub fn text(&self) -> String {
+    pub fn to_json(&self) -> String {
         serde_json::to_string_pretty(self).expect("a report is plain data") + "\n"
+    }
+
+    /// The older name of [`Self::to_json`].
+    pub fn text(&self) -> String {
+        self.to_json()
     }
 }

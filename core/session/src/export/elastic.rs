@@ -3,7 +3,7 @@
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_world::view::{
-    AutoscalerView, BillLine, DataFigures, PoolFigures, RequestAdvice, View,
+    AutoscalerView, BillLine, CpuRecommendation, PoolMetrics, ShardMetrics, View,
 };
 
 pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
@@ -13,20 +13,20 @@ pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
             out,
             "autoscaler {name:.20}: replicas {replicas}, peak {peak}; changes {changes}, reversals {reversals}"
         )?;
-        if let Some(RequestAdvice { target, lower, upper }) = cpu {
+        if let Some(CpuRecommendation { target, lower, upper }) = cpu {
             writeln!(
                 out,
                 "  recommended CPU request: {target:.3} (bounds {lower:.3} to {upper:.3})"
             )?;
         }
     }
-    if let Some(PoolFigures { nodes, peak, added, removed, replaced, reclaimed }) = elastic.pools {
+    if let Some(PoolMetrics { nodes, peak, added, removed, replaced, reclaimed }) = elastic.pools {
         writeln!(
             out,
             "pools: nodes {nodes}, peak {peak}; added {added}, removed {removed}, replaced {replaced}, reclaimed {reclaimed}"
         )?;
     }
-    if let Some(data @ DataFigures { moved, pending, aborted, under_replicated, lost, .. }) =
+    if let Some(data @ ShardMetrics { moved, pending, aborted, under_replicated, lost, .. }) =
         elastic.data
     {
         let percent = data.moved_share * 100.0;
@@ -34,7 +34,7 @@ pub(super) fn write_elastic(out: &mut String, view: &View) -> Result {
             out,
             "data moved: {moved:.1} ({percent:.2} % of all); shard replicas to move {pending}, aborted {aborted}"
         )?;
-        let DataFigures { failed_reads, misdirected, .. } = data;
+        let ShardMetrics { failed_reads, misdirected, .. } = data;
         writeln!(
             out,
             "  shards under-replicated {under_replicated}, lost {lost}; reads failed {failed_reads}, misdirected {misdirected}"

@@ -7,7 +7,7 @@ use std::io::{self, Write};
 use switchyard_algorithms::kube::{Outcome, Reason, Rejection};
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_base::order::Sort as _;
-use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard_world::view::{FunnelNode, FunnelView};
 use switchyard_world::world::World;
 
@@ -18,15 +18,18 @@ const NAMED_MAX: usize = 6;
 
 /// An event sink that collects placement decisions and writes each once.
 #[derive(Default)]
-/*>>FunnelWriter*/ pub struct Funnels {
+pub struct FunnelWriter {
     /// Decisions that may have a funnel and have not been written yet.
     unwritten: Vec<Event>,
     written_count: u64,
     evicted_count: u64,
 }
 
-impl Sink for Funnels {
-    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
+/// The older name of [`FunnelWriter`].
+pub use self::FunnelWriter as Funnels;
+
+impl Sink for FunnelWriter {
+    fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
         if decision_target(&event.kind).is_some() {
             self.unwritten.push(event);
         }
@@ -49,16 +52,16 @@ fn decision_target(kind: &EventKind) -> Option<DecisionTarget> {
     }
 }
 
-impl Funnels {
+impl FunnelWriter {
     /// Writes the decisions collected since the last call. Decisions by other policies have no
     /// funnel and are skipped.
     ///
     /// # Errors
     /// Returns an error if writing to `out` fails.
     pub fn write_pending(&mut self, world: &World, out: &mut impl Write) -> io::Result<()> {
-        let first = world.funnels().next();
+        let first = world.explainable_placements().next();
         for event in std::mem::take(&mut self.unwritten) {
-            match world.funnel(event.seq) {
+            match world.placement_explanation(event.seq) {
                 Some(funnel) => {
                     if self.written_count > 0 {
                         writeln!(out)?;
@@ -128,11 +131,9 @@ fn write_funnel(
         let mut rejections: Vec<String> = Vec::new();
         for candidate in funnel.nodes.iter().filter(is_rejected_by_stage).take(NAMED_MAX) {
             let Outcome::Rejected(reasons) = &candidate.outcome else { continue };
-            rejections.extend(
-                reasons
-                    .first()
-                    .map(|first| format!("{}: {}", node_name(candidate.node), reason(first))),
-            );
+            rejections.extend(reasons.first().map(|first| {
+                format!("{}: {}", node_name(candidate.node), describe_rejection(first))
+            }));
         }
         if stage.out as usize > NAMED_MAX {
             rejections.push(format!("and {} more", stage.out as usize - NAMED_MAX));
@@ -191,7 +192,7 @@ fn write_scores(world: &World, funnel: &FunnelView, out: &mut impl Write) -> io:
 }
 
 /// Describes why a node was rejected, with resource amounts in the scenario's units.
-/*>>describe_rejection*/ fn reason(rejection: &Rejection) -> String {
+fn describe_rejection(rejection: &Rejection) -> String {
     match &rejection.reason {
         Reason::Insufficient { resource, asked: requested, free, allocatable } => {
             // The amounts are stored in thousandths.

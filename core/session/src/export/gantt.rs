@@ -6,7 +6,7 @@ use std::collections::BTreeMap;
 use std::io::{self, Write};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
-use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
 const HEADER: [&str; 7] = ["node", "task", "class", "attempt", "start", "end", "outcome"];
@@ -34,10 +34,15 @@ struct Bar {
 impl Bars {
     /// Stores the names of the tasks that arrived since the last call, because `world` discards
     /// tasks that finished long ago.
-    /*>>record_task_names*/ pub fn learn_names(&mut self, world: &World) {
+    pub fn record_task_names(&mut self, world: &World) {
         for task in self.names.len()..self.classes.len() {
             self.names.push(world.task_name(TaskId(task as u32)));
         }
+    }
+
+    /// The older name of [`Self::record_task_names`].
+    pub fn learn_names(&mut self, world: &World) {
+        self.record_task_names(world)
     }
 
     /// Writes the bars in order of their start. The `end` cell is empty for a task that is still
@@ -74,7 +79,7 @@ impl Bars {
 }
 
 impl Sink for Bars {
-    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
         let at = event.at;
         match event.kind {
             EventKind::TaskArrived { class, .. } => self.classes.push(class),

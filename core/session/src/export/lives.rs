@@ -9,11 +9,13 @@ use switchyard_base::policy::Family;
 use switchyard_policies::balance::Balance;
 use switchyard_policies::place::Place;
 use switchyard_policies::queue::Queue;
-use switchyard_trace::trace::{Candidate, DecisionReason, Event, EventKind, RequeueReason, Rule};
+use switchyard_trace::trace::{
+    DecisionCandidate, DecisionReason, Event, EventKind, RequeueReason, Rule,
+};
 use switchyard_world::world::World;
 
 /// The lifecycle of one task.
-/*>>TaskLifecycle*/ pub struct Life {
+pub struct TaskLifecycle {
     /// The task's ID.
     pub task: TaskId,
     /// The task's name.
@@ -46,6 +48,9 @@ use switchyard_world::world::World;
     busy: BusyTime,
 }
 
+/// The older name of [`TaskLifecycle`].
+pub use self::TaskLifecycle as Life;
+
 /// One assignment of a task to a node.
 pub struct Attempt {
     /// The attempt's number among the task's attempts.
@@ -66,19 +71,22 @@ pub struct Attempt {
 
 /// A collector of task lifecycles, which holds each until the caller takes it.
 #[derive(Default)]
-/*>>LifecycleTracker*/ pub struct Lives {
-    open: BTreeMap<TaskId, Box<Life>>,
-    ended: Vec<Life>,
+pub struct LifecycleTracker {
+    open: BTreeMap<TaskId, Box<TaskLifecycle>>,
+    ended: Vec<TaskLifecycle>,
     /// The task ID below which names have already been looked up.
     named_below: TaskId,
 }
 
-impl Lives {
+/// The older name of [`LifecycleTracker`].
+pub use self::LifecycleTracker as Lives;
+
+impl LifecycleTracker {
     /// Updates the lifecycles with `event`.
-    /*>>on_event*/ pub fn follow(&mut self, event: &Event, candidates: &[Candidate]) {
+    pub fn on_event(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
         match event.kind {
             EventKind::TaskArrived { task, class, work, priority } => {
-                let lifecycle = Life {
+                let lifecycle = TaskLifecycle {
                     task,
                     name: String::new(),
                     class,
@@ -98,9 +106,9 @@ impl Lives {
                 self.open.insert(task, Box::new(lifecycle));
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
-                self.open
-                    .values_mut()
-                    .for_each(|lifecycle| lifecycle.stop(|(running_on, _)| running_on == node, event.at));
+                self.open.values_mut().for_each(|lifecycle| {
+                    lifecycle.stop(|(running_on, _)| running_on == node, event.at)
+                });
             }
             EventKind::TaskCompleted { task, late, .. } => {
                 self.end(task, event.at, "completed", late)
@@ -121,9 +129,14 @@ impl Lives {
         }
     }
 
+    /// The older name of [`Self::on_event`].
+    pub fn follow(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
+        self.on_event(event, candidates)
+    }
+
     /// Removes and returns the lifecycles that ended since the last call. Call this often, because
     /// `world` discards the names of tasks that finished long ago.
-    pub fn take_ended(&mut self, world: &World) -> impl Iterator<Item = Life> {
+    pub fn take_ended(&mut self, world: &World) -> impl Iterator<Item = TaskLifecycle> {
         for (task, lifecycle) in self.open.range_mut(self.named_below..) {
             lifecycle.name = world.task_name(*task);
             self.named_below = TaskId(task.0.saturating_add(1));
@@ -135,29 +148,29 @@ impl Lives {
     }
 
     /// Removes and returns the lifecycles of unfinished tasks, at the end of the run.
-    pub fn take_open(&mut self) -> impl Iterator<Item = Life> + use<> {
+    pub fn take_open(&mut self) -> impl Iterator<Item = TaskLifecycle> + use<> {
         std::mem::take(&mut self.open).into_values().map(|lifecycle| *lifecycle)
     }
 
     fn end(&mut self, task: TaskId, at: Time, outcome: &'static str, late: bool) {
         if let Some(lifecycle) = self.open.remove(&task) {
-            self.ended.push(Life {
+            self.ended.push(TaskLifecycle {
                 end: Some(at),
                 outcome,
                 late,
-                ran: lifecycle.busy.until(at),
+                ran: lifecycle.busy.total_until(at),
                 ..*lifecycle
             });
         }
     }
 }
 
-impl Life {
-    fn on_event(&mut self, event: &Event, candidates: &[Candidate]) {
+impl TaskLifecycle {
+    fn on_event(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
         let at = event.at;
         match event.kind {
             EventKind::TaskAssigned { node, attempt: number, why: reason, .. } => {
-                let score = Candidate::chosen_score(candidates);
+                let score = DecisionCandidate::chosen_score(candidates);
                 let next = Attempt {
                     number,
                     node,
@@ -186,7 +199,7 @@ impl Life {
                 self.stop(|run| run == (node, attempt), at);
                 self.busy.block(at, until);
             }
-            EventKind::TaskUnblocked { .. } => self.ran = self.busy.until(at),
+            EventKind::TaskUnblocked { .. } => self.ran = self.busy.total_until(at),
             EventKind::TaskRequeued { reason, .. } => {
                 if let Some(last) = &mut self.last {
                     last.requeued.get_or_insert((at, requeue_reason(reason)));
@@ -199,14 +212,15 @@ impl Life {
     fn stop(&mut self, should_stop: impl Fn((NodeId, u32)) -> bool, at: Time) {
         for _ in self.running.extract_if(.., |run| should_stop(*run)) {
             self.busy.stop(at);
-            self.ran = self.busy.until(at);
+            self.ran = self.busy.total_until(at);
         }
     }
 }
 
 impl Attempt {
-    /// Returns the key of the policy that made the assignment, or the name of a built-in rule such as `kube`.
-    /*>>rule_key*/ pub fn rule(&self) -> &'static str {
+    /// Returns the key of the policy that made the assignment, or the name of a built-in rule such
+    /// as `kube`.
+    pub fn rule_key(&self) -> &'static str {
         fn key<F: Family>(index: u8) -> &'static str {
             F::TABLE.get(usize::from(index)).map_or(F::NAME, |entry| entry.key)
         }
@@ -220,6 +234,11 @@ impl Attempt {
             Rule::Kube => "kube",
             Rule::Batch => "batch",
         }
+    }
+
+    /// The older name of [`Self::rule_key`].
+    pub fn rule(&self) -> &'static str {
+        self.rule_key()
     }
 }
 

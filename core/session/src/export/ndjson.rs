@@ -7,14 +7,17 @@ use serde::Serialize;
 use std::fmt::Write as _;
 use std::io::{self, Write};
 use switchyard_base::clock::Duration;
-use switchyard_trace::trace::{Candidate, Event, Sink};
+use switchyard_trace::trace::{DecisionCandidate, Event, Sink};
 
 /// An event sink that writes each event as a line of JSON.
-/*>>NdjsonWriter*/ pub struct Lines<W> {
+pub struct NdjsonWriter<W> {
     out: W,
     /// The first write error. Nothing more is written until `check` takes it.
     error: Option<io::Error>,
 }
+
+/// The older name of [`NdjsonWriter`].
+pub use self::NdjsonWriter as Lines;
 
 /// An event, with the candidates that were compared for its decision.
 #[derive(Clone, Copy, Debug, Serialize)]
@@ -24,9 +27,9 @@ pub struct Line<'a> {
     #[serde(flatten)]
     pub event: &'a Event,
     /// The compared candidates, the chosen one first; at most
-    /// [`switchyard_trace::trace::CANDIDATES`] of them.
+    /// [`switchyard_trace::trace::RECORDED_CANDIDATES_MAX`] of them.
     #[serde(skip_serializing_if = "<[_]>::is_empty")]
-    pub candidates: &'a [Candidate],
+    pub candidates: &'a [DecisionCandidate],
 }
 
 impl Line<'_> {
@@ -56,7 +59,7 @@ impl Line<'_> {
     }
 }
 
-impl<W: Write> Lines<W> {
+impl<W: Write> NdjsonWriter<W> {
     /// Creates a sink that writes to `out`.
     pub fn new(out: W) -> Self {
         Self { out, error: None }
@@ -71,8 +74,8 @@ impl<W: Write> Lines<W> {
     }
 }
 
-impl<W: Write> Sink for Lines<W> {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+impl<W: Write> Sink for NdjsonWriter<W> {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         if self.error.is_none() {
             let line = Line { event: &event, candidates }.json() + "\n";
             self.error = self.out.write_all(line.as_bytes()).err();

@@ -4,13 +4,13 @@
 use super::summary::format_seconds;
 use super::{io_error, text_cell};
 use crate::race::{
-    Estimate, FIGURES, Figure, FirstDifference, LanePercentiles, Paired, Percentiles, Row, Table,
-    Unit, WORK_START, Work,
+    Estimate, FIRST_WORK_METRIC, FirstDifference, LanePercentiles, PairedComparison, Percentiles,
+    RACE_METRICS, RaceMetric, Row, Table, Unit, WorkCounts,
 };
 use serde_json::{Map, Value, json};
 use std::fmt::Write as _;
 use std::io::{self, Write};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::Scenario;
 
 /// The width of the column of metric names.
@@ -78,7 +78,7 @@ fn write_text(
     }
     let shortfalls = table.shortfalls();
     let reserves_cpu = has_tasks && scenario.reserves_cpu();
-    for (index, metric) in metrics(&table.lanes) {
+    for (index, metric) in reported_metrics(&table.lanes) {
         if is_row_shown(table, index) && (has_tasks || metric.is_optional()) {
             write!(
                 out,
@@ -90,7 +90,7 @@ fn write_text(
                 }
             )?;
             for (lane, shortfall) in table.lanes.iter().zip(&shortfalls) {
-                let mark = mark(
+                let mark = result_marker(
                     lane.best[index],
                     metric.disqualifies(*shortfall) && lane.figures[index].is_some(),
                 );
@@ -180,7 +180,7 @@ fn write_percentiles(
 
 /// Returns the marker for a value: `*` for the best, or `!` for one that cannot win because its
 /// lane leaves work undone.
-/*>>result_marker*/ pub(super) fn mark(is_best: bool, is_disqualified: bool) -> char {
+pub(super) fn result_marker(is_best: bool, is_disqualified: bool) -> char {
     match (is_best, is_disqualified) {
         (true, _) => '*',
         (_, true) => '!',
@@ -215,7 +215,8 @@ fn write_cost_against_p99(
 ) -> std::fmt::Result {
     let points = table.cost_and_p99();
     let status =
-        |(is_on_frontier, shortfall): (bool, Option<Work>)| match (is_on_frontier, shortfall) {
+        |(is_on_frontier, shortfall): (bool, Option<WorkCounts>)| match (is_on_frontier, shortfall)
+        {
             (true, _) => "Pareto frontier",
             (false, None) => "dominated",
             (false, Some(_)) => "leaves work undone",
@@ -263,9 +264,10 @@ pub(super) fn column_headings(
     Ok(labels)
 }
 
-/// Returns the metrics to report, with their indices in `FIGURES`. The work counts are left out, and an optional metric is included only if some lane has it.
-/*>>reported_metrics*/ fn metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static Figure)> {
-    FIGURES[..WORK_START].iter().enumerate().filter(|(index, metric)| {
+/// Returns the metrics to report, with their indices in `RACE_METRICS`. The work counts are left
+/// out, and an optional metric is included only if some lane has it.
+fn reported_metrics(lanes: &[Row]) -> impl Iterator<Item = (usize, &'static RaceMetric)> {
+    RACE_METRICS[..FIRST_WORK_METRIC].iter().enumerate().filter(|(index, metric)| {
         !metric.is_optional() || lanes.iter().any(|lane| lane.figures[*index].is_some())
     })
 }
@@ -274,7 +276,7 @@ pub(super) fn column_headings(
 /// hidden if no lane has any.
 fn is_row_shown(table: &Table, index: usize) -> bool {
     let is_nonzero = |lane: &Row| lane.figures[index].is_some_and(|estimate| estimate.mean != 0.0);
-    !["missed", "rejected", "failovers"].contains(&FIGURES[index].key)
+    !["missed", "rejected", "failovers"].contains(&RACE_METRICS[index].key)
         || table.lanes.iter().any(is_nonzero)
 }
 
@@ -316,7 +318,7 @@ fn format_short(value: f64) -> String {
     }
 }
 
-fn describe_paired(paired: &Paired) -> String {
+fn describe_paired(paired: &PairedComparison) -> String {
     let Estimate { mean, interval } = paired.difference;
     let signed = |value: f64| {
         format!("{}{}", if value < 0.0 { "-" } else { "+" }, format_seconds(value.abs()))
@@ -324,7 +326,7 @@ fn describe_paired(paired: &Paired) -> String {
     let interval_text = interval
         .map(|[low, high]| format!(" (95 %: {} to {})", signed(low), signed(high)))
         .unwrap_or_default();
-    let Paired { faster, alike, slower, .. } = paired;
+    let PairedComparison { faster, alike, slower, .. } = paired;
     format!("{}{interval_text}; {faster} sooner, {slower} later, {alike} equal", signed(mean))
 }
 
@@ -340,7 +342,7 @@ fn describe_difference(divergence: &FirstDifference, first: &str) -> String {
 
 /// Returns the CSV column names: the estimated metrics, followed by the paired differences.
 fn columns(table: &Table) -> Vec<String> {
-    let names = metrics(&table.lanes).map(|(_, metric)| metric.key);
+    let names = reported_metrics(&table.lanes).map(|(_, metric)| metric.key);
     let with_bounds = |key: &str| [key.to_owned(), format!("{key}_low"), format!("{key}_high")];
     let rest = ["sooner", "alike", "later", "first_difference", "fingerprint"].map(str::to_owned);
     let leading = ["lane".to_owned(), "seeds".to_owned()];
@@ -374,14 +376,14 @@ pub fn csv_with_percentiles(
     let has_undone = shortfalls.iter().any(Option::is_some);
     let mut header = columns(table);
     if !percentiles.is_empty() {
-        for (_, metric) in metrics(&table.lanes) {
+        for (_, metric) in reported_metrics(&table.lanes) {
             header.extend(Percentiles::NAMES.map(|name| format!("{}_{name}", metric.key)));
         }
     }
     header.extend(has_undone.then(|| "undone".to_owned()));
     csv.write_record(header).map_err(io_error)?;
     for (lane_index, (lane, shortfall)) in table.lanes.iter().zip(shortfalls).enumerate() {
-        let estimates = metrics(&table.lanes)
+        let estimates = reported_metrics(&table.lanes)
             .map(|(index, _)| lane.figures[index])
             .chain([lane.paired.map(|paired| paired.difference)]);
         let mut row = vec![text_cell(&lane.setting.name).into_owned(), table.seeds.to_string()];
@@ -396,20 +398,20 @@ pub fn csv_with_percentiles(
         }));
         row.push(format!("{:016x}", lane.fingerprint));
         if let Some(percentiles) = percentiles.get(lane_index) {
-            let values = metrics(&table.lanes)
+            let values = reported_metrics(&table.lanes)
                 .flat_map(|(index, _)| Percentiles::values(percentiles[index]));
             row.extend(
                 values.map(|value| value.map_or_else(String::new, |value| value.to_string())),
             );
         }
-        row.extend(has_undone.then(|| share_undone(shortfall)));
+        row.extend(has_undone.then(|| undone_cell(shortfall)));
         csv.write_record(row).map_err(io_error)?;
     }
     csv.flush()
 }
 
 /// Returns the cell for the `undone` column, which is empty for a lane without a shortfall.
-/*>>undone_cell*/ pub(super) fn share_undone(shortfall: Option<Work>) -> String {
+pub(super) fn undone_cell(shortfall: Option<WorkCounts>) -> String {
     shortfall.map_or_else(String::new, |work| work.share_undone().to_string())
 }
 
@@ -439,8 +441,10 @@ pub fn json(scenario: &Scenario, table: &Table) -> Value {
     }
     if scenario.autoscale.is_some() {
         let marked = table.lanes.iter().zip(table.frontier());
-        document["frontier"] =
-            marked.filter(|(_, is_on_frontier)| *is_on_frontier).map(|(lane, _)| lane.setting.name.as_str()).collect();
+        document["frontier"] = marked
+            .filter(|(_, is_on_frontier)| *is_on_frontier)
+            .map(|(lane, _)| lane.setting.name.as_str())
+            .collect();
     }
     document
 }
@@ -454,7 +458,9 @@ pub fn json_with_percentiles(
 ) -> Value {
     let mut document = json(scenario, table);
     for (lane_index, lane) in percentiles.iter().enumerate() {
-        for (index, metric) in metrics(&table.lanes).filter(|(index, _)| lane[*index].is_some()) {
+        for (index, metric) in
+            reported_metrics(&table.lanes).filter(|(index, _)| lane[*index].is_some())
+        {
             document["lanes"][lane_index]["figures"][metric.key]["percentiles"] =
                 json!(lane[index]);
         }
@@ -462,8 +468,8 @@ pub fn json_with_percentiles(
     document
 }
 
-fn lane_json((lane, shortfall): (&Row, Option<Work>)) -> Value {
-    let metric = |(index, metric): (usize, &Figure)| {
+fn lane_json((lane, shortfall): (&Row, Option<WorkCounts>)) -> Value {
+    let metric = |(index, metric): (usize, &RaceMetric)| {
         let mut value = estimate_json(lane.figures[index]);
         if let Value::Object(fields) = &mut value {
             fields.insert("unit".to_owned(), json!(metric.unit));
@@ -472,7 +478,7 @@ fn lane_json((lane, shortfall): (&Row, Option<Work>)) -> Value {
         (metric.key.to_owned(), value)
     };
     let paired = lane.paired.map(|paired| {
-        let Paired { difference, faster, alike, slower } = paired;
+        let PairedComparison { difference, faster, alike, slower } = paired;
         json!({"turnaround": estimate_json(Some(difference)), "sooner": faster, "alike": alike, "later": slower})
     });
     let divergence = lane.parted.as_ref().map(|divergence| {
@@ -481,8 +487,8 @@ fn lane_json((lane, shortfall): (&Row, Option<Work>)) -> Value {
     });
     json!({
         "name": lane.setting.name,
-        "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).gather::<Map<_, _>>(),
-        "figures": metrics(std::slice::from_ref(lane)).map(metric).gather::<Map<_, _>>(),
+        "sets": lane.setting.sets.iter().cloned().map(|(path, value)| (path, value.into())).collect_ordered::<Map<_, _>>(),
+        "figures": reported_metrics(std::slice::from_ref(lane)).map(metric).collect_ordered::<Map<_, _>>(),
         "shortfall": shortfall,
         "against_first": paired,
         "first_difference": divergence,

@@ -4,9 +4,9 @@
 use super::summary::format_seconds;
 use std::fmt::{Result, Write as _};
 use switchyard_base::failure::Failure;
-use switchyard_text::count;
+use switchyard_text::count_with_noun;
 use switchyard_world::view::{
-    AvailabilityFigures, ClientFigures, DetectorFigures, LayerFigures, SpareOption, View,
+    AvailabilityMetrics, ClientMetrics, DetectorMetrics, LayerMetrics, SpareOption, View,
 };
 
 pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
@@ -14,7 +14,7 @@ pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
     if let Some(metrics) = &resilience.clients {
         write_clients(out, view, metrics)?;
     }
-    if let Some(detector @ DetectorFigures { detected, false_alarms, messages, .. }) =
+    if let Some(detector @ DetectorMetrics { detected, false_alarms, messages, .. }) =
         &resilience.detector
     {
         let delay_text = if *detected > 0 {
@@ -29,7 +29,7 @@ pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
     }
     if let Some(healing) = resilience.healing {
         let actions: Vec<_> = healing
-            .named()
+            .named_counts()
             .iter()
             .filter(|(_, count)| *count > 0)
             .map(|(name, count)| format!("{name} {count}"))
@@ -46,19 +46,19 @@ pub(super) fn write_resilience(out: &mut String, view: &View) -> Result {
             "alert {}: {}; fired {}\n",
             alarm.name,
             if alarm.firing { "firing" } else { "inactive" },
-            count(alarm.fired, "time")
+            count_with_noun(alarm.fired, "time")
         )?;
     }
     resilience.availability.as_ref().map_or(Ok(()), |metrics| write_availability(out, metrics))
 }
 
-fn write_clients(out: &mut String, view: &View, metrics: &ClientFigures) -> Result {
+fn write_clients(out: &mut String, view: &View, metrics: &ClientMetrics) -> Result {
     writeln!(
         out,
         "{:<20}{:>10}{:>10}{:>10}{:>10}{:>15}",
         "clients", "requests", "answered", "failed", "attempts", "amplification"
     )?;
-    for LayerFigures { class, requests, answered, failed, attempts, amplification, .. } in
+    for LayerMetrics { class, requests, answered, failed, attempts, amplification, .. } in
         &metrics.layers
     {
         writeln!(
@@ -67,7 +67,7 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientFigures) -> Resu
             view.classes[class.index()].name
         )?;
     }
-    let ClientFigures { goodput, latency, outage, wasted, .. } = metrics;
+    let ClientMetrics { goodput, latency, outage, wasted, .. } = metrics;
     let [p50, p99] = [latency.p50, latency.p99].map(format_seconds);
     writeln!(
         out,
@@ -78,16 +78,16 @@ fn write_clients(out: &mut String, view: &View, metrics: &ClientFigures) -> Resu
         .failures
         .iter()
         .map(|failure| {
-let (_, reason) = Failure::ALL[failure.reason as usize];
-format!("{} {}", reason, failure.requests)
-})
+            let (_, reason) = Failure::ALL[failure.reason as usize];
+            format!("{} {}", reason, failure.requests)
+        })
         .collect();
     if !failures.is_empty() {
         writeln!(out, "failed: {}", failures.join(", "))?;
     }
     let open = metrics.requests - metrics.answered - metrics.failed;
     if open > 0 {
-        writeln!(out, "{} still open, and not in the latency", count(open, "request"))?;
+        writeln!(out, "{} still open, and not in the latency", count_with_noun(open, "request"))?;
     }
     if !failures.is_empty() || *outage > 0.0 {
         writeln!(
@@ -98,8 +98,8 @@ format!("{} {}", reason, failure.requests)
     writeln!(out)
 }
 
-fn write_availability(out: &mut String, metrics: &AvailabilityFigures) -> Result {
-    let AvailabilityFigures { measured, formula, downtime, outages, failovers, .. } = metrics;
+fn write_availability(out: &mut String, metrics: &AvailabilityMetrics) -> Result {
+    let AvailabilityMetrics { measured, formula, downtime, outages, failovers, .. } = metrics;
     let nines = metrics.nines.map_or_else(String::new, |nines| format!(" ({nines:.2} nines)"));
     writeln!(
         out,

@@ -3,13 +3,14 @@
 use super::summary::format_seconds;
 use std::fmt::Write;
 use switchyard_scenario::ServiceKind;
-use switchyard_trace::trace::Verdict;
+use switchyard_trace::trace::CandidateVerdict;
 use switchyard_world::view::{ContainerView, ServiceView, View};
 
 /// The maximum number of services, and of containers, that are listed individually.
 const LINES_MAX: usize = 40;
 
-/// Writes a line for each service, and one for each container that is pending with nodes ruled out or that blocks a drain. Each list has at most `LINES_MAX` entries.
+/// Writes a line for each service, and one for each container that is pending with nodes ruled out
+/// or that blocks a drain. Each list has at most `LINES_MAX` entries.
 pub(super) fn write_services(out: &mut String, view: &View) -> std::fmt::Result {
     if view.services.is_empty() {
         return Ok(());
@@ -78,18 +79,21 @@ fn write_service(out: &mut String, service: &ServiceView) -> std::fmt::Result {
 
 /// Describes how many nodes were ruled out for `container`, by reason.
 fn reasons(container: &ContainerView) -> String {
-    let describe = |verdict: Verdict| match verdict {
-        Verdict::Chosen | Verdict::Passed | Verdict::Proved | Verdict::Unproved => "feasible",
-        Verdict::Down => "down",
-        Verdict::NoRoom => "with insufficient resources",
-        Verdict::TooSmall => "too small",
-        Verdict::Excluded => "excluded",
-        Verdict::Cordoned => "cordoned",
-        Verdict::Tainted => "with an untolerated taint",
-        Verdict::Unmatched => "not matching its node selector or affinity",
-        Verdict::Apart => "failing pod affinity",
-        Verdict::TooClose => "failing pod anti-affinity",
-        Verdict::Skewed => "failing topology spread",
+    let describe = |verdict: CandidateVerdict| match verdict {
+        CandidateVerdict::Chosen
+        | CandidateVerdict::Passed
+        | CandidateVerdict::Proved
+        | CandidateVerdict::Unproved => "feasible",
+        CandidateVerdict::Down => "down",
+        CandidateVerdict::NoRoom => "with insufficient resources",
+        CandidateVerdict::TooSmall => "too small",
+        CandidateVerdict::Excluded => "excluded",
+        CandidateVerdict::Cordoned => "cordoned",
+        CandidateVerdict::Tainted => "with an untolerated taint",
+        CandidateVerdict::Unmatched => "not matching its node selector or affinity",
+        CandidateVerdict::Apart => "failing pod affinity",
+        CandidateVerdict::TooClose => "failing pod anti-affinity",
+        CandidateVerdict::Skewed => "failing topology spread",
     };
     let parts = container
         .ruled_out

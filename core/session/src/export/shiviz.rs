@@ -11,7 +11,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 use switchyard_base::ids::Seq;
-use switchyard_trace::trace::{Candidate, Event, EventKind, Sink, Site};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink, Site};
 use switchyard_world::world::World;
 
 /// The maximum total number of vector clock components, which take 32 MB. Later events are dropped;
@@ -30,7 +30,7 @@ const JS_INHERITED_PROPERTIES: &str = "constructor hasOwnProperty isPrototypeOf 
 
 /// An event sink that collects events with their vector clocks.
 #[derive(Default)]
-/*>>VectorClockLog*/ pub struct Clocks {
+pub struct VectorClockLog {
     /// The host index of each site, assigned in the order of the sites' first events.
     hosts: BTreeMap<Site, usize>,
     /// The clock of each host's latest event.
@@ -41,6 +41,9 @@ const JS_INHERITED_PROPERTIES: &str = "constructor hasOwnProperty isPrototypeOf 
     dropped_count: u64,
 }
 
+/// The older name of [`VectorClockLog`].
+pub use self::VectorClockLog as Clocks;
+
 struct Entry {
     host: usize,
     event: String,
@@ -48,10 +51,15 @@ struct Entry {
     clock: Vec<u32>,
 }
 
-impl Clocks {
+impl VectorClockLog {
     /// Returns the number of events that were dropped because the size limit was reached.
-    /*>>dropped_count*/ pub fn left_out(&self) -> u64 {
+    pub fn dropped_count(&self) -> u64 {
         self.dropped_count
+    }
+
+    /// The older name of [`Self::dropped_count`].
+    pub fn left_out(&self) -> u64 {
+        self.dropped_count()
     }
 
     /// Writes the log.
@@ -103,8 +111,8 @@ impl Clocks {
     }
 }
 
-impl Sink for Clocks {
-    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
+impl Sink for VectorClockLog {
+    fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
         if self.dropped_count > 0 || self.component_count >= COMPONENTS_MAX {
             self.dropped_count += 1;
             return;
@@ -172,11 +180,11 @@ mod tests {
 
     fn log(scenario: &str) -> Vec<(String, String, Clock)> {
         let mut world = World::new(&Scenario::parse(scenario).unwrap()).unwrap();
-        let mut clocks = Clocks::default();
+        let mut clocks = VectorClockLog::default();
         world.run(Time(3_000_000), &mut clocks);
         let mut out = Vec::new();
         clocks.write(&world, &mut out).unwrap();
-        assert_eq!(clocks.left_out(), 0);
+        assert_eq!(clocks.dropped_count(), 0);
         read(&String::from_utf8(out).unwrap())
     }
 

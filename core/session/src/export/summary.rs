@@ -9,10 +9,10 @@ use switchyard_policies::place::Place;
 use switchyard_policies::predict::Predict;
 use switchyard_policies::queue::Queue;
 use switchyard_scenario::{Binding, Scenario};
-use switchyard_text::count;
-use switchyard_world::expect::Claim;
+use switchyard_text::count_with_noun;
+use switchyard_world::expect::ExpectationResult;
 use switchyard_world::progress::Progress;
-use switchyard_world::view::{PolicyView, Series, Summary, Tally, View, WorkerView};
+use switchyard_world::view::{PolicyView, Series, TaskCounts, TaskSummary, View, WorkerView};
 
 /// The maximum number of workers that are listed individually.
 const WORKERS_MAX: usize = 32;
@@ -21,12 +21,12 @@ const WIDTH: usize = 60;
 
 /// Returns the text summary of a run for which no `Progress` is available.
 pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
-    with_progress(scenario, view, report, &Progress::default())
+    text_with_progress(scenario, view, report, &Progress::default())
 }
 
 /// Returns the text summary of a run. Every line is shorter than 100 characters, except for the
 /// scenario's title and summary and the sentence on unfinished work.
-/*>>text_with_progress*/ pub fn with_progress(
+pub fn text_with_progress(
     scenario: &Scenario,
     view: &View,
     report: &Report,
@@ -59,6 +59,9 @@ pub fn text(scenario: &Scenario, view: &View, report: &Report) -> String {
     out
 }
 
+/// The older name of [`text_with_progress`].
+pub use self::text_with_progress as with_progress;
+
 fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt::Result {
     if !scenario.title.is_empty() {
         writeln!(out, "{}", scenario.title)?;
@@ -75,7 +78,7 @@ fn write_header(out: &mut String, scenario: &Scenario, view: &View) -> std::fmt:
         _ if scenario.workload.is_empty() && scenario.batch.is_some() => {
             "nodes by the batch scheduler".to_owned()
         }
-        _ if view.binding.reserves_nodes(view.queue_policy.key) => {
+        _ if view.binding.queue_chooses_nodes(view.queue_policy.key) => {
             "nodes by backfilling".to_owned()
         }
         "balancer" => format!("balance {}", describe_policy::<Balance>(&view.balance_policy)),
@@ -131,7 +134,7 @@ fn write_tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::
             write_task_stats(out, &class.name, &class.metrics)?;
         }
     }
-    let Tally {
+    let TaskCounts {
         arrived,
         submitting,
         waiting,
@@ -174,12 +177,12 @@ fn write_tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::
         "\nmakespan {makespan}, {throughput:.3} tasks per second, {:.2} tasks in the system on average",
         metrics.mean_in_system
     )?;
-    let Summary { due, late, max_lateness, mean_tardiness, .. } = metrics.all;
+    let TaskSummary { due, late, max_lateness, mean_tardiness, .. } = metrics.all;
     if due > 0 || metrics.missed > 0 {
         let sign = if max_lateness < 0.0 { "-" } else { "" };
         let lateness = format_seconds(max_lateness.abs());
         let tardiness = format_seconds(mean_tardiness);
-        let missed = count(metrics.missed, "deadline");
+        let missed = count_with_noun(metrics.missed, "deadline");
         // The lateness of an unfinished task is a lower bound.
         let (undone, qualifier) = match metrics.missed - late {
             0 => (String::new(), ""),
@@ -202,7 +205,7 @@ fn write_tasks(out: &mut String, view: &View, progress: &Progress) -> std::fmt::
     Ok(())
 }
 
-fn write_task_stats(out: &mut String, name: &str, summary: &Summary) -> std::fmt::Result {
+fn write_task_stats(out: &mut String, name: &str, summary: &TaskSummary) -> std::fmt::Result {
     let name: String = name.chars().take(19).collect();
     let rows = [
         ("response", &summary.response, format_seconds as fn(f64) -> String),
@@ -292,7 +295,7 @@ const SPARKLINE_LEVELS: [char; 9] = [' ', '▁', '▂', '▃', '▄', '▅', '�
 fn write_footer(out: &mut String, view: &View, report: &Report) -> std::fmt::Result {
     writeln!(out, "\nfingerprint {} of {} events", report.fingerprint, view.next.0)?;
     for claim in &report.claims {
-        writeln!(out, "{} {claim}", if Claim::is_met(claim) { "✓" } else { "✗" })?;
+        writeln!(out, "{} {claim}", if ExpectationResult::is_met(claim) { "✓" } else { "✗" })?;
     }
     Ok(())
 }

@@ -2,11 +2,14 @@
 //! called lanes, at rising offered load (rho).
 
 use super::race::{
-    column_headings, describe_seeds, estimate_json, format_cell, interval_cells, mark,
-    share_undone, trim_lines,
+    column_headings, describe_seeds, estimate_json, format_cell, interval_cells, result_marker,
+    trim_lines, undone_cell,
 };
 use super::{io_error, text_cell};
-use crate::race::{Cell, Crossing, Curves, MEASURES, Measure, Point, Unit, Work};
+use crate::race::{
+    Crossing, Curves, LaneAtLoad, LoadPoint, TURNAROUND_STATISTICS, TurnaroundStatistic, Unit,
+    WorkCounts,
+};
 use serde_json::{Value, json};
 use std::fmt::Write as _;
 use std::io::{self, Write};
@@ -41,18 +44,18 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
     let names: Vec<_> = curves.lanes.iter().map(String::as_str).collect();
     let width = if curves.seeds > 1 { INTERVAL_COLUMN_WIDTH } else { COLUMN_WIDTH };
     let headings = column_headings(out, &names, width)?;
-    for measure in MEASURES {
+    for measure in TURNAROUND_STATISTICS {
         writeln!(out, "turnaround {}", measure.key())?;
         write!(out, "{:>LOAD_WIDTH$}  ", "rho")?;
         for heading in &headings {
             write!(out, "{heading:>width$}  ")?;
         }
-        for (point, winner) in curves.points.iter().zip(curves.clear_winners(measure)) {
+        for (point, winner) in curves.points.iter().zip(curves.significant_winners(measure)) {
             write!(out, "\n{:>LOAD_WIDTH$}  ", point.rho)?;
             for (lane_index, (lane, shortfall)) in
                 point.lanes.iter().zip(point.shortfalls()).enumerate()
             {
-                let mark = mark(winner == Some(lane_index), shortfall.is_some());
+                let mark = result_marker(winner == Some(lane_index), shortfall.is_some());
                 write!(
                     out,
                     "{:>width$}{mark} ",
@@ -73,8 +76,9 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
     };
     writeln!(out, "* best{legend}")?;
     for (lane, heading) in headings.iter().enumerate() {
-        let describe =
-            |(rho, work): (f64, Work)| format!("{:.1} % at rho {rho}", work.share_undone() * 100.0);
+        let describe = |(rho, work): (f64, WorkCounts)| {
+            format!("{:.1} % at rho {rho}", work.share_undone() * 100.0)
+        };
         let loads: Vec<_> = curves.shortfalls(lane).into_iter().map(describe).collect();
         if !loads.is_empty() {
             writeln!(
@@ -87,7 +91,7 @@ fn write_text(out: &mut String, scenario: &Scenario, curves: &Curves) -> std::fm
     Ok(())
 }
 
-fn crossings(curves: &Curves, measure: Measure, headings: &[String]) -> Vec<String> {
+fn crossings(curves: &Curves, measure: TurnaroundStatistic, headings: &[String]) -> Vec<String> {
     let crossings = curves.crossings(measure);
     if !crossings.is_empty() {
         return crossings
@@ -95,8 +99,8 @@ fn crossings(curves: &Curves, measure: Measure, headings: &[String]) -> Vec<Stri
             .map(|crossing| describe_crossing(crossing, curves.seeds, headings))
             .collect();
     }
-    let winners: Vec<_> = curves.clear_winners(measure).into_iter().flatten().collect();
-    match (winners.first(), curves.are_clear(measure)) {
+    let winners: Vec<_> = curves.significant_winners(measure).into_iter().flatten().collect();
+    match (winners.first(), curves.are_winners_significant(measure)) {
         (None, true) => Vec::new(),
         (None, false) => vec!["no lane is significantly better at any load".to_owned()],
         (Some(winner), _) if winners.len() == curves.points.len() => {
@@ -139,7 +143,7 @@ fn describe_crossing(crossing: &Crossing, seeds: u32, headings: &[String]) -> St
 pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
     let mut csv = csv::Writer::from_writer(out);
     let mut header: Vec<_> = ["rho", "lane", "seeds", "completed"].map(str::to_owned).into();
-    for measure in MEASURES {
+    for measure in TURNAROUND_STATISTICS {
         let key = measure.key();
         header.extend([
             key.to_owned(),
@@ -149,10 +153,10 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
         ]);
     }
     let has_undone =
-        curves.points.iter().flat_map(Point::shortfalls).any(|shortfall| shortfall.is_some());
+        curves.points.iter().flat_map(LoadPoint::shortfalls).any(|shortfall| shortfall.is_some());
     header.extend(has_undone.then(|| "undone".to_owned()));
     csv.write_record(header).map_err(io_error)?;
-    let winners = MEASURES.map(|measure| curves.clear_winners(measure));
+    let winners = TURNAROUND_STATISTICS.map(|measure| curves.significant_winners(measure));
     for (point_index, point) in curves.points.iter().enumerate() {
         let shortfalls = point.shortfalls();
         for (lane_index, (lane, name)) in point.lanes.iter().zip(&curves.lanes).enumerate() {
@@ -162,11 +166,11 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
                 curves.seeds.to_string(),
                 lane.completed.to_string(),
             ];
-            for measure in MEASURES {
+            for measure in TURNAROUND_STATISTICS {
                 row.extend(interval_cells(lane.estimate(measure)));
                 row.push((winners[measure as usize][point_index] == Some(lane_index)).to_string());
             }
-            row.extend(has_undone.then(|| share_undone(shortfalls[lane_index])));
+            row.extend(has_undone.then(|| undone_cell(shortfalls[lane_index])));
             csv.write_record(row).map_err(io_error)?;
         }
     }
@@ -177,18 +181,18 @@ pub fn csv(curves: &Curves, out: impl Write) -> io::Result<()> {
 /// `clear_winners` has `null` where its lead is not significant. A lane that leaves too much work
 /// undone at a load cannot win there, and has its work counts in `shortfall`.
 pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
-    let lane = |(lane, shortfall): (&Cell, Option<Work>)| {
+    let lane = |(lane, shortfall): (&LaneAtLoad, Option<WorkCounts>)| {
         let estimate_for = |measure| estimate_json(lane.estimate(measure));
-        json!({"completed": lane.completed, "mean": estimate_for(Measure::Mean), "p99": estimate_for(Measure::P99), "shortfall": shortfall})
+        json!({"completed": lane.completed, "mean": estimate_for(TurnaroundStatistic::Mean), "p99": estimate_for(TurnaroundStatistic::P99), "shortfall": shortfall})
     };
-    let point = |point: &Point| {
+    let point = |point: &LoadPoint| {
         let lanes: Vec<_> = point.lanes.iter().zip(point.shortfalls()).map(lane).collect();
         json!({"rho": point.rho, "lanes": lanes})
     };
-    let measure_json = |measure: Measure| {
+    let measure_json = |measure: TurnaroundStatistic| {
         json!({
             "winners": curves.winners(measure),
-            "clear_winners": curves.clear_winners(measure),
+            "clear_winners": curves.significant_winners(measure),
             "crossings": curves.crossings(measure),
         })
     };
@@ -198,7 +202,7 @@ pub fn json(scenario: &Scenario, curves: &Curves) -> Value {
         "seeds": curves.seeds,
         "lanes": curves.lanes,
         "points": curves.points.iter().map(point).collect::<Vec<_>>(),
-        "mean": measure_json(Measure::Mean),
-        "p99": measure_json(Measure::P99),
+        "mean": measure_json(TurnaroundStatistic::Mean),
+        "p99": measure_json(TurnaroundStatistic::P99),
     })
 }

@@ -7,7 +7,7 @@ use std::fmt::{self, Write as _};
 use std::io::{self, Write};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
-use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
 /// The size of the CSV writer's buffer.
@@ -58,12 +58,17 @@ struct Row {
 impl Table {
     /// Stores the names of the tasks that arrived since the last call, because `world` discards
     /// tasks that finished long ago.
-    /*>>record_task_names*/ pub fn learn_names(&mut self, world: &World) {
+    pub fn record_task_names(&mut self, world: &World) {
         for (index, row) in
             self.rows.iter_mut().enumerate().rev().take_while(|(_, row)| row.name.is_none())
         {
             row.name = Some(world.task_name(TaskId(index as u32)));
         }
+    }
+
+    /// The older name of [`Self::record_task_names`].
+    pub fn learn_names(&mut self, world: &World) {
+        self.record_task_names(world)
     }
 
     /// Writes the table.
@@ -102,8 +107,11 @@ impl Table {
     }
 
     fn stop_all(&mut self, node: NodeId, at: Time) {
-        while let Some(&run) =
-            self.running.range((node, TaskId(0), 0)..).next().filter(|(running_on, ..)| *running_on == node)
+        while let Some(&run) = self
+            .running
+            .range((node, TaskId(0), 0)..)
+            .next()
+            .filter(|(running_on, ..)| *running_on == node)
         {
             self.stop(run, at);
         }
@@ -111,7 +119,7 @@ impl Table {
 }
 
 impl Sink for Table {
-    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
         let at = event.at;
         match event.kind {
             EventKind::TaskArrived { class, work, priority, .. } => {
@@ -205,7 +213,7 @@ impl Row {
         cells.time(completed);
         cells.duration(self.first_run.map(|at| at.since(self.arrival)));
         cells.duration(
-            completed.map(|at| at.since(self.arrival).saturating_sub(self.busy.until(at))),
+            completed.map(|at| at.since(self.arrival).saturating_sub(self.busy.total_until(at))),
         );
         cells.duration(turnaround);
         cells.optional(slowdown);

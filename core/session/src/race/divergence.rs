@@ -12,7 +12,7 @@ use switchyard_trace::trace::{Event, EventKind};
 
 /// The start or stop of a task on a worker.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
-/*>>TaskTransition*/ pub struct Move {
+pub struct TaskTransition {
     /// Whether the task starts or stops.
     pub doing: WorkerAction,
     /// The worker.
@@ -20,6 +20,9 @@ use switchyard_trace::trace::{Event, EventKind};
     /// The task.
     pub task: TaskId,
 }
+
+/// The older name of [`TaskTransition`].
+pub use self::TaskTransition as Move;
 
 /// An action of a worker on a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -37,22 +40,26 @@ pub struct Difference {
     /// The time of the difference.
     pub at: Time,
     /// An action that occurs at that time in lane 0 but not in lane 1.
-    pub here: Option<Move>,
-    /// An action that occurs at that time in lane 1 but not in lane 0. Both `here` and `there` are `None` only if the lanes differ solely in how often an action occurs.
-    pub there: Option<Move>,
+    pub here: Option<TaskTransition>,
+    /// An action that occurs at that time in lane 1 but not in lane 0. Both `here` and `there` are
+    /// `None` only if the lanes differ solely in how often an action occurs.
+    pub there: Option<TaskTransition>,
 }
 
 /// A detector that is fed the events of two lanes and finds their first difference.
 #[derive(Clone, Debug, Default)]
-/*>>DivergenceDetector*/ pub struct Divergence {
+pub struct DivergenceDetector {
     /// Each lane's actions that have not been compared yet.
-    pending: [VecDeque<(Time, Move)>; 2],
+    pending: [VecDeque<(Time, TaskTransition)>; 2],
     found: Option<Difference>,
 }
 
-impl Divergence {
+/// The older name of [`DivergenceDetector`].
+pub use self::DivergenceDetector as Divergence;
+
+impl DivergenceDetector {
     /// Records an event of `lane`, which is 0 or 1. Each lane's events must be passed in order.
-    /*>>record_event*/ pub fn take(&mut self, lane: usize, event: &Event) {
+    pub fn record_event(&mut self, lane: usize, event: &Event) {
         let (action, node, task) = match event.kind {
             EventKind::TaskStarted { node, task, .. } => (WorkerAction::Starts, node, task),
             EventKind::TaskFinished { node, task, .. }
@@ -60,20 +67,25 @@ impl Divergence {
             _ => return,
         };
         if self.found.is_none() {
-            self.pending[lane].push_back((event.at, Move { doing: action, node, task }));
+            self.pending[lane].push_back((event.at, TaskTransition { doing: action, node, task }));
         }
+    }
+
+    /// The older name of [`Self::record_event`].
+    pub fn take(&mut self, lane: usize, event: &Event) {
+        self.record_event(lane, event)
     }
 
     /// Compares the actions before `end`. All events of both lanes before `end` must have been
     /// recorded.
-    /*>>compare_until*/ pub fn settle(&mut self, end: Time) {
+    pub fn compare_until(&mut self, end: Time) {
         while self.found.is_none() {
             let [left, right] = &self.pending;
             let next = left.front().into_iter().chain(right.front()).map(|(at, _)| *at).min();
             let Some(at) = next.filter(|at| *at < end) else { return };
             let [left, right] = [0, 1].map(|lane| self.take_instant(lane, at));
             if left != right {
-                let first_missing = |moves: &[Move], other_moves: &[Move]| {
+                let first_missing = |moves: &[TaskTransition], other_moves: &[TaskTransition]| {
                     moves.iter().copied().find(|entry| !other_moves.contains(entry))
                 };
                 self.found = Some(Difference {
@@ -86,13 +98,23 @@ impl Divergence {
         }
     }
 
+    /// The older name of [`Self::compare_until`].
+    pub fn settle(&mut self, end: Time) {
+        self.compare_until(end)
+    }
+
     /// Returns the first difference, if one has been found.
-    /*>>first_difference*/ pub fn found(&self) -> Option<Difference> {
+    pub fn first_difference(&self) -> Option<Difference> {
         self.found
     }
 
+    /// The older name of [`Self::first_difference`].
+    pub fn found(&self) -> Option<Difference> {
+        self.first_difference()
+    }
+
     /// Removes and returns the actions of `lane` at time `at`, with starts before stops.
-    fn take_instant(&mut self, lane: usize, at: Time) -> Vec<Move> {
+    fn take_instant(&mut self, lane: usize, at: Time) -> Vec<TaskTransition> {
         let moves = &mut self.pending[lane];
         let count = moves.iter().take_while(|(time, _)| *time == at).count();
         let mut moves: Vec<_> = moves.drain(..count).map(|(_, entry)| entry).collect();
@@ -132,12 +154,12 @@ mod tests {
     }
 
     fn first_difference(lanes: [&[Event]; 2], end: u64) -> Option<Difference> {
-        let mut divergence = Divergence::default();
+        let mut divergence = DivergenceDetector::default();
         for (lane, events) in lanes.into_iter().enumerate() {
-            events.iter().for_each(|event| divergence.take(lane, event));
+            events.iter().for_each(|event| divergence.record_event(lane, event));
         }
-        divergence.settle(Time(end));
-        divergence.found()
+        divergence.compare_until(Time(end));
+        divergence.first_difference()
     }
 
     #[test]
@@ -151,8 +173,13 @@ mod tests {
     fn difference_reports_the_task_started_in_each_lane() {
         let left = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 3)];
         let right = [starts(5, 0, 1), stops(9, 0, 1), starts(9, 0, 2)];
-        let start_of =
-            |task| Some(Move { doing: WorkerAction::Starts, node: NodeId(0), task: TaskId(task) });
+        let start_of = |task| {
+            Some(TaskTransition {
+                doing: WorkerAction::Starts,
+                node: NodeId(0),
+                task: TaskId(task),
+            })
+        };
         let difference = Difference { at: Time(9), here: start_of(3), there: start_of(2) };
         assert_eq!(first_difference([&left, &right], 10), Some(difference));
         assert_eq!(first_difference([&left, &right], 9), None, "the instant is not over");
@@ -160,7 +187,8 @@ mod tests {
 
     #[test]
     fn one_lane_may_do_something_while_the_other_does_nothing() {
-        let stop = Some(Move { doing: WorkerAction::Stops, node: NodeId(0), task: TaskId(1) });
+        let stop =
+            Some(TaskTransition { doing: WorkerAction::Stops, node: NodeId(0), task: TaskId(1) });
         let left = [starts(5, 0, 1)];
         let right = [starts(5, 0, 1), stops(7, 0, 1)];
         assert_eq!(

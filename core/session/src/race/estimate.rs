@@ -109,7 +109,7 @@ mod tests {
         let mut covered = 0;
         for _ in 0..4_000 {
             // Sums of twelve uniform draws are near enough to normal, with mean 6.
-            let values: Vec<f64> = (0..5).map(|_| (0..12).map(|_| rng.unit()).sum()).collect();
+            let values: Vec<f64> = (0..5).map(|_| (0..12).map(|_| rng.next_f64()).sum()).collect();
             let [low, high] = Estimate::from_values(&values).unwrap().interval.unwrap();
             covered += u32::from(low <= 6.0 && 6.0 <= high);
         }

@@ -1,7 +1,7 @@
 //! The Pareto frontier of cost and p99 latency: the lanes (compared settings) of a race that no
 //! other lane dominates.
 
-use super::{Table, Work};
+use super::{Table, WorkCounts};
 
 /// Returns whether each `[cost, p99]` point is on the Pareto frontier, meaning that no other is as
 /// good in both and better in one.
@@ -17,7 +17,10 @@ pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
 
 /// Returns the [`frontier`] of the lanes without a shortfall. A lane that leaves work undone is
 /// cheap and fast for that reason, so it is excluded.
-/*>>frontier_without_shortfalls*/ pub fn frontier_without(shortfalls: &[Option<Work>], points: &[Option<[f64; 2]>]) -> Vec<bool> {
+pub fn frontier_without_shortfalls(
+    shortfalls: &[Option<WorkCounts>],
+    points: &[Option<[f64; 2]>],
+) -> Vec<bool> {
     let eligible = points
         .iter()
         .zip(shortfalls)
@@ -25,10 +28,13 @@ pub fn frontier(points: &[Option<[f64; 2]>]) -> Vec<bool> {
     frontier(&eligible.collect::<Vec<_>>())
 }
 
+/// The older name of [`frontier_without_shortfalls`].
+pub use self::frontier_without_shortfalls as frontier_without;
+
 impl Table {
     /// Returns whether each lane is on the Pareto frontier.
     pub fn frontier(&self) -> Vec<bool> {
-        frontier_without(&self.shortfalls(), &self.cost_and_p99())
+        frontier_without_shortfalls(&self.shortfalls(), &self.cost_and_p99())
     }
 
     /// Returns each lane's mean cost and p99: of the clients' latency if there are clients, and

@@ -11,8 +11,9 @@ use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
 /// Returns the offered load ρ of `scenario`.
 ///
 /// # Errors
-/// Returns an error if a source lacks `arrivals` or `service` (a list of tasks has no rate), if a service time has no mean, if there are no sources or no nodes, or if the tasks need no CPU.
-/*>>offered_load*/ pub fn load(scenario: &Scenario) -> Result<f64, Problem> {
+/// Returns an error if a source lacks `arrivals` or `service` (a list of tasks has no rate), if a
+/// service time has no mean, if there are no sources or no nodes, or if the tasks need no CPU.
+pub fn offered_load(scenario: &Scenario) -> Result<f64, Problem> {
     let problem = |path: String, message: &str| Problem { path, message: message.to_owned() };
     if scenario.workload.is_empty() {
         return Err(problem(
@@ -48,22 +49,31 @@ use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
     }
 }
 
+/// The older name of [`offered_load`].
+pub use self::offered_load as load;
+
 /// Returns `scenario` with the arrivals of all sources scaled by the same factor, so that its load
 /// is `rho`.
 ///
 /// # Errors
-/// Returns an error if [`load`] does, or if the scaled arrivals are out of range.
-/*>>scale_to_load*/ pub fn at_load(scenario: &Scenario, rho: f64) -> Result<Scenario, Problem> {
-    scale_arrivals(scenario, rho / load(scenario)?)
+/// Returns an error if [`offered_load`] does, or if the scaled arrivals are out of range.
+pub fn scale_to_load(scenario: &Scenario, rho: f64) -> Result<Scenario, Problem> {
+    scale_arrivals(scenario, rho / offered_load(scenario)?)
 }
+
+/// The older name of [`scale_to_load`].
+pub use self::scale_to_load as at_load;
 
 /// Returns `scenario` with `factor` times as many arrivals.
 pub(super) fn scale_arrivals(scenario: &Scenario, factor: f64) -> Result<Scenario, Problem> {
     let mut scaled = scenario.clone();
     for (index, source) in scaled.workload.iter_mut().enumerate() {
         if let Some(arrivals) = &mut source.arrivals {
-            *arrivals = arrivals.times(factor);
-            arrivals.check().map_err(|(param, message)| Problem { path: format!("workload.{index}.arrivals.{param}"), message })?;
+            *arrivals = arrivals.with_rate_scaled(factor);
+            arrivals.check().map_err(|(param, message)| Problem {
+                path: format!("workload.{index}.arrivals.{param}"),
+                message,
+            })?;
         }
     }
     Ok(scaled)
@@ -86,26 +96,27 @@ mod tests {
     fn load_is_demand_divided_by_capacity() {
         // The demand is 2 × 1.5 × 2 + 2 × 1.5, and the capacity is 2 × 2 × 0.5 + 4 × 2.
         let mixed = scenario("[{count: 2, cpu: 2, speed: 0.5}, {cpu: 4, speed: 2}]", MIXED);
-        assert_eq!(load(&mixed), Ok(9.0 / 10.0));
+        assert_eq!(offered_load(&mixed), Ok(9.0 / 10.0));
         let pareto =
             "[{arrivals: {poisson: {rate: 0.1}}, service: {pareto: {scale: 1s, shape: 2}}}]";
-        assert!((load(&scenario("[{}]", pareto)).unwrap() - 0.2).abs() < 1e-12);
+        assert!((offered_load(&scenario("[{}]", pareto)).unwrap() - 0.2).abs() < 1e-12);
     }
 
     #[test]
     fn a_scaled_scenario_has_the_load_that_was_asked_for() {
         let mixed = scenario("[{count: 4, cpu: 2}]", MIXED);
         for rho in [0.1, 0.5, 0.95, 2.0] {
-            let scaled = at_load(&mixed, rho).unwrap();
-            assert!((load(&scaled).unwrap() - rho).abs() < 1e-5, "{rho}");
+            let scaled = scale_to_load(&mixed, rho).unwrap();
+            assert!((offered_load(&scaled).unwrap() - rho).abs() < 1e-5, "{rho}");
             assert_eq!(scaled.check(), Ok(()));
         }
     }
 
     #[test]
     fn undefined_load_is_an_error_with_a_path() {
-        let error_for =
-            |nodes: &str, workload: &str| load(&scenario(nodes, workload)).unwrap_err().to_string();
+        let error_for = |nodes: &str, workload: &str| {
+            offered_load(&scenario(nodes, workload)).unwrap_err().to_string()
+        };
         assert_eq!(
             error_for(
                 "[{}]",
@@ -131,7 +142,7 @@ mod tests {
         let fast =
             scenario("[{}]", "[{arrivals: {deterministic: {every: 1us}}, service: {fixed: 1us}}]");
         assert_eq!(
-            at_load(&fast, 3.0).unwrap_err().to_string(),
+            scale_to_load(&fast, 3.0).unwrap_err().to_string(),
             "workload.0.arrivals.every: every is 0: expected a length of time above 0"
         );
     }

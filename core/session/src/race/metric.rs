@@ -2,13 +2,13 @@
 //! the web page and the tests share this table.
 
 use super::estimate::Estimate;
-use super::work::Work;
+use super::work::WorkCounts;
 use serde::Serialize;
-use switchyard_trace::predicate::{Facts, released_name};
-use switchyard_world::view::{Metrics, Tally};
+use switchyard_trace::predicate::{Facts, canonical_metric_key};
+use switchyard_world::view::{Metrics, TaskCounts};
 
 /// A metric of a whole run.
-/*>>RaceMetric*/ pub struct Figure {
+pub struct RaceMetric {
     /// The metric's stable key in files, JSON and CSV.
     pub key: &'static str,
     /// The metric's label in the table of a race, at most 17 characters.
@@ -16,13 +16,16 @@ use switchyard_world::view::{Metrics, Tally};
     /// The unit of measurement.
     pub unit: Unit,
     /// The direction in which values are better.
-    pub better: Better,
+    pub better: BetterDirection,
     source: Source,
 }
 
+/// The older name of [`RaceMetric`].
+pub use self::RaceMetric as Figure;
+
 /// The source of a metric's value.
 enum Source {
-    View(fn(&Metrics, &Tally) -> Option<f64>),
+    View(fn(&Metrics, &TaskCounts) -> Option<f64>),
     /// A lookup through `Facts`, for values that [`Metrics`] does not hold. The key is an alias of
     /// a metric in a scenario's `expect` section.
     Facts,
@@ -47,7 +50,7 @@ pub enum Unit {
 /// The direction in which a metric's values are better.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
-/*>>BetterDirection*/ pub enum Better {
+pub enum BetterDirection {
     /// Larger values are better.
     More,
     /// Smaller values are better.
@@ -55,6 +58,9 @@ pub enum Unit {
     /// Neither direction is better in itself.
     Neither,
 }
+
+/// The older name of [`BetterDirection`].
+pub use self::BetterDirection as Better;
 
 /// Obscure keys that are kept for compatibility, each with a clearer alias that a sweep's plan also
 /// accepts.
@@ -65,10 +71,15 @@ const ALIASES: [(&str, &str); 4] = [
     ("disks_broken", "disks_safety_violations"),
 ];
 
-impl Figure {
+impl RaceMetric {
     /// Returns the key to display, which is the clearer alias if the metric has one.
-    /*>>display_key*/ pub fn plain_key(&self) -> &'static str {
+    pub fn display_key(&self) -> &'static str {
         ALIASES.iter().find(|(key, _)| *key == self.key).map_or(self.key, |(_, alias)| alias)
+    }
+
+    /// The older name of [`Self::display_key`].
+    pub fn plain_key(&self) -> &'static str {
+        self.display_key()
     }
 
     /// Returns whether only some scenarios have this metric: those with a probe, clients, a failure
@@ -109,23 +120,36 @@ impl Figure {
 
     /// Returns whether a lane with `shortfall`, as computed by [`super::shortfalls`], is
     /// disqualified from winning this metric.
-    pub fn disqualifies(&self, shortfall: Option<Work>) -> bool {
+    pub fn disqualifies(&self, shortfall: Option<WorkCounts>) -> bool {
         shortfall.is_some() && self.favours_undone_work()
     }
 
     /// The older name of [`Self::disqualifies`].
-    pub fn bars(&self, shortfall: Option<Work>) -> bool {
+    pub fn bars(&self, shortfall: Option<WorkCounts>) -> bool {
         self.disqualifies(shortfall)
     }
 
     /// Returns whether each lane is best in this metric; none is if all are equally good. If two
     /// confidence intervals overlap, neither mean beats the other. A lane that is disqualified by
     /// its shortfall is never best and beats no other.
-    /*>>mark_best_lanes*/ pub fn best(&self, estimates: &[Option<Estimate>], shortfalls: &[Option<Work>]) -> Vec<bool> {
+    pub fn mark_best_lanes(
+        &self,
+        estimates: &[Option<Estimate>],
+        shortfalls: &[Option<WorkCounts>],
+    ) -> Vec<bool> {
         self.best_among(
             estimates,
             shortfalls.iter().map(|shortfall| !self.disqualifies(*shortfall)),
         )
+    }
+
+    /// The older name of [`Self::mark_best_lanes`].
+    pub fn best(
+        &self,
+        estimates: &[Option<Estimate>],
+        shortfalls: &[Option<WorkCounts>],
+    ) -> Vec<bool> {
+        self.mark_best_lanes(estimates, shortfalls)
     }
 
     /// Marks the best of the lanes for which `may_win` yields `true`.
@@ -137,13 +161,13 @@ impl Figure {
         let lanes = estimates.iter().zip(may_win);
         let eligible: Vec<_> =
             lanes.map(|(estimate, may_win)| estimate.filter(|_| may_win)).collect();
-        clear_winners(self.better, estimates, &eligible)
+        mark_best_estimates(self.better, estimates, &eligible)
     }
 
     /// Returns the metric's value in a run with `metrics` and `tally`, or `None` if it has none, as
     /// when no task was completed. Write latencies, failovers and stale reads are not available
-    /// this way, and need [`Figure::measure`].
-    pub fn value(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
+    /// this way, and need [`RaceMetric::measure`].
+    pub fn value(&self, metrics: &Metrics, tally: &TaskCounts) -> Option<f64> {
         match self.source {
             Source::View(read) => read(metrics, tally),
             Source::Facts => None,
@@ -151,46 +175,55 @@ impl Figure {
     }
 
     /// The older name of [`Self::value`].
-    pub fn of(&self, metrics: &Metrics, tally: &Tally) -> Option<f64> {
+    pub fn of(&self, metrics: &Metrics, tally: &TaskCounts) -> Option<f64> {
         self.value(metrics, tally)
     }
 
     /// Returns the metric's value in `world`, which has `metrics` and `tally`, or `None` if the run
     /// has no value.
-    pub fn measure(&self, world: &dyn Facts, metrics: &Metrics, tally: &Tally) -> Option<f64> {
+    pub fn measure(&self, world: &dyn Facts, metrics: &Metrics, tally: &TaskCounts) -> Option<f64> {
         match self.source {
             Source::View(read) => read(metrics, tally),
             // A run without reads gives no evidence about stale reads.
             Source::Facts if self.key == "stale_reads" && world.metric("control.reads")? == 0.0 => {
                 None
             }
-            Source::Facts => world.metric(&released_name(self.key)),
+            Source::Facts => world.metric(&canonical_metric_key(self.key)),
         }
     }
 }
 
-impl Better {
+impl BetterDirection {
     /// Returns whether `a` is better than `b`.
-    /*>>is_better*/ pub fn than(self, a: f64, b: f64) -> bool {
+    pub fn is_better(self, a: f64, b: f64) -> bool {
         match self {
             Self::More => a > b,
             Self::Less => a < b,
             Self::Neither => false,
         }
     }
+
+    /// The older name of [`Self::is_better`].
+    pub fn than(self, a: f64, b: f64) -> bool {
+        self.is_better(a, b)
+    }
 }
 
 /// Returns whether each of `values` is best; none is if all are equally good.
-/*>>mark_best*/ pub fn best(better: Better, values: &[Option<f64>]) -> Vec<bool> {
-    let is_beaten = |value: f64| values.iter().flatten().any(|other| better.than(*other, value));
+pub fn mark_best(better: BetterDirection, values: &[Option<f64>]) -> Vec<bool> {
+    let is_beaten =
+        |value: f64| values.iter().flatten().any(|other| better.is_better(*other, value));
     let all_equal = !values.iter().flatten().any(|value| is_beaten(*value));
     values.iter().map(|value| !all_equal && value.is_some_and(|value| !is_beaten(value))).collect()
 }
 
+/// The older name of [`mark_best`].
+pub use self::mark_best as best;
+
 /// Returns whether each estimate is best, treating overlapping confidence intervals as a tie.
 /// `eligible` is `all` with `None` for the lanes that may not win.
-/*>>mark_best_estimates*/ fn clear_winners(
-    better: Better,
+fn mark_best_estimates(
+    better: BetterDirection,
     all: &[Option<Estimate>],
     eligible: &[Option<Estimate>],
 ) -> Vec<bool> {
@@ -201,7 +234,7 @@ impl Better {
             }
             _ => true,
         };
-        are_disjoint && better.than(a.mean, b.mean)
+        are_disjoint && better.is_better(a.mean, b.mean)
     };
     let is_beaten = |estimate: &Estimate, competitors: &[Option<Estimate>]| {
         competitors.iter().flatten().any(|other| beats(other, estimate))
@@ -228,7 +261,7 @@ fn if_committed(metrics: &Metrics, cost: f64) -> Option<f64> {
 
 /// Returns the number of rejected tasks, excluding those cancelled by speculative execution: one
 /// for each copy that is no longer running.
-fn rejected_count(metrics: &Metrics, tally: &Tally) -> u64 {
+fn rejected_count(metrics: &Metrics, tally: &TaskCounts) -> u64 {
     let Some(batch) = &metrics.batch else { return tally.rejected };
     let running: u32 =
         batch.jobs.iter().flat_map(|job| &job.stages).map(|stage| stage.copies).sum();
@@ -239,133 +272,157 @@ const fn metric(
     key: &'static str,
     name: &'static str,
     unit: Unit,
-    better: Better,
-    read: fn(&Metrics, &Tally) -> Option<f64>,
-) -> Figure {
-    Figure { key, name, unit, better, source: Source::View(read) }
+    better: BetterDirection,
+    read: fn(&Metrics, &TaskCounts) -> Option<f64>,
+) -> RaceMetric {
+    RaceMetric { key, name, unit, better, source: Source::View(read) }
 }
 
 const fn metric_from_facts(
     key: &'static str,
     name: &'static str,
     unit: Unit,
-    better: Better,
-) -> Figure {
-    Figure { key, name, unit, better, source: Source::Facts }
+    better: BetterDirection,
+) -> RaceMetric {
+    RaceMetric { key, name, unit, better, source: Source::Facts }
 }
 
 /// All metrics, in the order of the results table.
-/*>>RACE_METRICS*/ pub const FIGURES: &[Figure] = &[
-    metric("completed", "completed", Unit::Count, Better::More, |_, tally| {
+pub const RACE_METRICS: &[RaceMetric] = &[
+    metric("completed", "completed", Unit::Count, BetterDirection::More, |_, tally| {
         Some(tally.completed as f64)
     }),
-    metric("makespan", "makespan", Unit::Seconds, Better::Less, |m, _| if_completed(m, m.makespan)),
-    metric("turnaround_mean", "turnaround mean", Unit::Seconds, Better::Less, |m, _| {
+    metric("makespan", "makespan", Unit::Seconds, BetterDirection::Less, |m, _| {
+        if_completed(m, m.makespan)
+    }),
+    metric("turnaround_mean", "turnaround mean", Unit::Seconds, BetterDirection::Less, |m, _| {
         if_completed(m, m.all.turnaround.mean)
     }),
-    metric("turnaround_p50", "turnaround p50", Unit::Seconds, Better::Less, |m, _| {
+    metric("turnaround_p50", "turnaround p50", Unit::Seconds, BetterDirection::Less, |m, _| {
         if_completed(m, m.all.turnaround.p50)
     }),
-    metric("turnaround_p95", "turnaround p95", Unit::Seconds, Better::Less, |m, _| {
+    metric("turnaround_p95", "turnaround p95", Unit::Seconds, BetterDirection::Less, |m, _| {
         if_completed(m, m.all.turnaround.p95)
     }),
-    metric("turnaround_p99", "turnaround p99", Unit::Seconds, Better::Less, |m, _| {
+    metric("turnaround_p99", "turnaround p99", Unit::Seconds, BetterDirection::Less, |m, _| {
         if_completed(m, m.all.turnaround.p99)
     }),
-    metric("wait_mean", "wait mean", Unit::Seconds, Better::Less, |m, _| {
+    metric("wait_mean", "wait mean", Unit::Seconds, BetterDirection::Less, |m, _| {
         if_completed(m, m.all.wait.mean)
     }),
-    metric("response_mean", "response mean", Unit::Seconds, Better::Less, |m, _| {
+    metric("response_mean", "response mean", Unit::Seconds, BetterDirection::Less, |m, _| {
         if_completed(m, m.all.response.mean)
     }),
-    metric("response_p99", "response p99", Unit::Seconds, Better::Less, |m, _| {
+    metric("response_p99", "response p99", Unit::Seconds, BetterDirection::Less, |m, _| {
         if_completed(m, m.all.response.p99)
     }),
-    metric("slowdown_mean", "slowdown mean", Unit::Ratio, Better::Less, |m, _| {
+    metric("slowdown_mean", "slowdown mean", Unit::Ratio, BetterDirection::Less, |m, _| {
         if_completed(m, m.all.slowdown.mean)
     }),
-    metric("slowdown_p99", "slowdown p99", Unit::Ratio, Better::Less, |m, _| {
+    metric("slowdown_p99", "slowdown p99", Unit::Ratio, BetterDirection::Less, |m, _| {
         if_completed(m, m.all.slowdown.p99)
     }),
-    metric("fairness", "fairness", Unit::Ratio, Better::More, |m, _| if_completed(m, m.fairness)),
-    metric("utilisation", "utilisation", Unit::Share, Better::Neither, |m, _| Some(m.utilisation)),
-    metric("missed", "missed deadlines", Unit::Count, Better::Less, |m, _| Some(m.missed as f64)),
-    metric("rejected", "rejected", Unit::Count, Better::Less, |m, tally| {
+    metric("fairness", "fairness", Unit::Ratio, BetterDirection::More, |m, _| {
+        if_completed(m, m.fairness)
+    }),
+    metric("utilisation", "utilisation", Unit::Share, BetterDirection::Neither, |m, _| {
+        Some(m.utilisation)
+    }),
+    metric("missed", "missed deadlines", Unit::Count, BetterDirection::Less, |m, _| {
+        Some(m.missed as f64)
+    }),
+    metric("rejected", "rejected", Unit::Count, BetterDirection::Less, |m, tally| {
         Some(rejected_count(m, tally) as f64)
     }),
-    metric("cost", "cost", Unit::Money, Better::Less, |m, _| Some(m.cost)),
-    metric("cost_used", "cost of busy CPUs", Unit::Money, Better::Neither, |m, _| {
+    metric("cost", "cost", Unit::Money, BetterDirection::Less, |m, _| Some(m.cost)),
+    metric("cost_used", "cost of busy CPUs", Unit::Money, BetterDirection::Neither, |m, _| {
         Some(m.cost_used)
     }),
-    metric("probe_longest_outage", "longest outage", Unit::Seconds, Better::Less, |m, _| {
-        Some(m.probe?.longest_outage)
-    }),
-    metric("probe_total_outage", "total outage", Unit::Seconds, Better::Less, |m, _| {
+    metric(
+        "probe_longest_outage",
+        "longest outage",
+        Unit::Seconds,
+        BetterDirection::Less,
+        |m, _| Some(m.probe?.longest_outage),
+    ),
+    metric("probe_total_outage", "total outage", Unit::Seconds, BetterDirection::Less, |m, _| {
         Some(m.probe?.total_outage)
     }),
-    metric("probe_messages", "messages/command", Unit::Ratio, Better::Less, |m, _| {
+    metric("probe_messages", "messages/command", Unit::Ratio, BetterDirection::Less, |m, _| {
         if_committed(m, m.probe?.messages)
     }),
-    metric("probe_disk_writes", "writes/command", Unit::Ratio, Better::Less, |m, _| {
+    metric("probe_disk_writes", "writes/command", Unit::Ratio, BetterDirection::Less, |m, _| {
         if_committed(m, m.probe?.disk_writes)
     }),
-    metric("probe_round_trips", "round trips", Unit::Ratio, Better::Less, |m, _| {
+    metric("probe_round_trips", "round trips", Unit::Ratio, BetterDirection::Less, |m, _| {
         if_committed(m, m.probe?.round_trips)
     }),
-    metric("probe_lost", "acked writes lost", Unit::Count, Better::Less, |m, _| {
+    metric("probe_lost", "acked writes lost", Unit::Count, BetterDirection::Less, |m, _| {
         Some(m.probe?.lost as f64)
     }),
-    metric("probe_broken", "safety violations", Unit::Count, Better::Less, |m, _| {
+    metric("probe_broken", "safety violations", Unit::Count, BetterDirection::Less, |m, _| {
         Some(m.probe?.broken.into())
     }),
-    metric("clients_recovered", "recovered", Unit::Share, Better::More, |m, _| {
+    metric("clients_recovered", "recovered", Unit::Share, BetterDirection::More, |m, _| {
         Some(m.clients()?.has_recovered().into())
     }),
-    metric("clients_outage", "outage", Unit::Seconds, Better::Less, |m, _| {
+    metric("clients_outage", "outage", Unit::Seconds, BetterDirection::Less, |m, _| {
         Some(m.clients()?.outage)
     }),
-    metric("clients_goodput", "goodput", Unit::Ratio, Better::More, |m, _| {
+    metric("clients_goodput", "goodput", Unit::Ratio, BetterDirection::More, |m, _| {
         Some(m.clients()?.goodput)
     }),
-    metric("clients_failed", "requests failed", Unit::Count, Better::Less, |m, _| {
+    metric("clients_failed", "requests failed", Unit::Count, BetterDirection::Less, |m, _| {
         Some(m.clients()?.failed as f64)
     }),
-    metric("clients_amplification", "attempts/request", Unit::Ratio, Better::Neither, |m, _| {
-        Some(m.clients()?.amplification)
-    }),
-    metric("clients_wasted", "work wasted", Unit::Share, Better::Less, |m, _| {
+    metric(
+        "clients_amplification",
+        "attempts/request",
+        Unit::Ratio,
+        BetterDirection::Neither,
+        |m, _| Some(m.clients()?.amplification),
+    ),
+    metric("clients_wasted", "work wasted", Unit::Share, BetterDirection::Less, |m, _| {
         Some(m.clients()?.wasted)
     }),
-    metric("clients_p99", "latency p99", Unit::Seconds, Better::Less, |m, _| {
+    metric("clients_p99", "latency p99", Unit::Seconds, BetterDirection::Less, |m, _| {
         m.clients().filter(|clients| clients.goodput > 0.0).map(|clients| clients.latency.p99)
     }),
-    metric("detector_time", "time to detect", Unit::Seconds, Better::Less, |m, _| {
+    metric("detector_time", "time to detect", Unit::Seconds, BetterDirection::Less, |m, _| {
         m.detector()
             .filter(|detector| detector.detected > 0)
             .map(|detector| detector.time_to_detect)
     }),
-    metric("detector_false_alarms", "false alarms", Unit::Count, Better::Less, |m, _| {
+    metric("detector_false_alarms", "false alarms", Unit::Count, BetterDirection::Less, |m, _| {
         Some(m.detector()?.false_alarms as f64)
     }),
-    metric("detector_messages", "messages/node/s", Unit::Ratio, Better::Less, |m, _| {
+    metric("detector_messages", "messages/node/s", Unit::Ratio, BetterDirection::Less, |m, _| {
         Some(m.detector()?.messages)
     }),
-    metric("availability_downtime", "minutes down/year", Unit::Count, Better::Less, |m, _| {
-        Some(m.availability()?.downtime)
-    }),
-    metric("availability_nines", "nines", Unit::Ratio, Better::More, |m, _| {
+    metric(
+        "availability_downtime",
+        "minutes down/year",
+        Unit::Count,
+        BetterDirection::Less,
+        |m, _| Some(m.availability()?.downtime),
+    ),
+    metric("availability_nines", "nines", Unit::Ratio, BetterDirection::More, |m, _| {
         m.availability()?.nines
     }),
-    metric("availability_mttr", "time to recover", Unit::Seconds, Better::Neither, |m, _| {
-        Some(m.availability()?.mttr)
-    }),
-    metric("availability_rpo", "data lost", Unit::Seconds, Better::Less, |m, _| {
+    metric(
+        "availability_mttr",
+        "time to recover",
+        Unit::Seconds,
+        BetterDirection::Neither,
+        |m, _| Some(m.availability()?.mttr),
+    ),
+    metric("availability_rpo", "data lost", Unit::Seconds, BetterDirection::Less, |m, _| {
         Some(m.availability()?.rpo)
     }),
-    metric("availability_price", "price/hour", Unit::Money, Better::Less, |m, _| {
+    metric("availability_price", "price/hour", Unit::Money, BetterDirection::Less, |m, _| {
         Some(m.availability()?.price)
     }),
-    metric("elastic_reversals", "scaling reversals", Unit::Count, Better::Less, |m, _| {
+    metric("elastic_reversals", "scaling reversals", Unit::Count, BetterDirection::Less, |m, _| {
         m.elastic
             .as_ref()?
             .autoscalers
@@ -373,68 +430,81 @@ const fn metric_from_facts(
             .map(|autoscaler| f64::from(autoscaler.reversals))
             .reduce(|a, b| a + b)
     }),
-    metric("elastic_moved", "data moved", Unit::Share, Better::Less, |m, _| {
+    metric("elastic_moved", "data moved", Unit::Share, BetterDirection::Less, |m, _| {
         Some(m.elastic.as_ref()?.data?.moved_share)
     }),
-    metric("elastic_imbalance", "shard imbalance", Unit::Ratio, Better::Less, |m, _| {
+    metric("elastic_imbalance", "shard imbalance", Unit::Ratio, BetterDirection::Less, |m, _| {
         Some(m.elastic.as_ref()?.data?.imbalance)
     }),
-    metric("batch_done", "jobs done", Unit::Count, Better::More, |m, _| {
+    metric("batch_done", "jobs done", Unit::Count, BetterDirection::More, |m, _| {
         Some(m.batch.as_ref()?.done.into())
     }),
-    metric("batch_turnaround", "job turnaround", Unit::Seconds, Better::Less, |m, _| {
+    metric("batch_turnaround", "job turnaround", Unit::Seconds, BetterDirection::Less, |m, _| {
         m.batch.as_ref()?.turnaround
     }),
-    metric("batch_starved", "max starvation", Unit::Seconds, Better::Less, |m, _| {
+    metric("batch_starved", "max starvation", Unit::Seconds, BetterDirection::Less, |m, _| {
         m.batch.as_ref()?.queues.iter().map(|queue| queue.starved).reduce(f64::max)
     }),
-    metric("batch_preempted", "tasks preempted", Unit::Count, Better::Neither, |m, _| {
+    metric("batch_preempted", "tasks preempted", Unit::Count, BetterDirection::Neither, |m, _| {
         m.batch
             .as_ref()
             .filter(|batch| !batch.queues.is_empty())
             .map(|batch| batch.preempted as f64)
     }),
-    metric("batch_wasted", "CPU time wasted", Unit::Seconds, Better::Less, |m, _| {
+    metric("batch_wasted", "CPU time wasted", Unit::Seconds, BetterDirection::Less, |m, _| {
         Some(m.batch.as_ref()?.wasted)
     }),
-    metric("batch_locality", "data-local starts", Unit::Share, Better::More, |m, _| {
+    metric("batch_locality", "data-local starts", Unit::Share, BetterDirection::More, |m, _| {
         m.batch.as_ref()?.locality
     }),
-    metric("disks_broken", "safety violations", Unit::Count, Better::Less, |m, _| {
+    metric("disks_broken", "safety violations", Unit::Count, BetterDirection::Less, |m, _| {
         Some(m.disks?.broken as f64)
     }),
-    metric("disks_down", "nodes down", Unit::Count, Better::Less, |m, _| {
+    metric("disks_down", "nodes down", Unit::Count, BetterDirection::Less, |m, _| {
         Some(m.disks?.down as f64)
     }),
-    metric("disks_truncated", "entries truncated", Unit::Count, Better::Less, |m, _| {
+    metric("disks_truncated", "entries truncated", Unit::Count, BetterDirection::Less, |m, _| {
         Some(m.disks?.truncated as f64)
     }),
-    metric("disks_wrong_results", "wrong results", Unit::Count, Better::Less, |m, _| {
+    metric("disks_wrong_results", "wrong results", Unit::Count, BetterDirection::Less, |m, _| {
         Some(m.disks?.wrong_results as f64)
     }),
-    metric_from_facts("probe_latency_p50", "write latency p50", Unit::Seconds, Better::Less),
-    metric_from_facts("probe_latency_p99", "write latency p99", Unit::Seconds, Better::Less),
-    metric_from_facts("failovers", "failovers", Unit::Count, Better::Neither),
-    metric_from_facts("failover_mean", "mean failover", Unit::Seconds, Better::Less),
-    metric_from_facts("failover_max", "longest failover", Unit::Seconds, Better::Less),
-    metric_from_facts("stale_reads", "stale reads", Unit::Count, Better::Less),
-    metric("work_offered", "work offered", Unit::Count, Better::Neither, |m, t| {
-        Some(Work::so_far(m, t).offered)
+    metric_from_facts(
+        "probe_latency_p50",
+        "write latency p50",
+        Unit::Seconds,
+        BetterDirection::Less,
+    ),
+    metric_from_facts(
+        "probe_latency_p99",
+        "write latency p99",
+        Unit::Seconds,
+        BetterDirection::Less,
+    ),
+    metric_from_facts("failovers", "failovers", Unit::Count, BetterDirection::Neither),
+    metric_from_facts("failover_mean", "mean failover", Unit::Seconds, BetterDirection::Less),
+    metric_from_facts("failover_max", "longest failover", Unit::Seconds, BetterDirection::Less),
+    metric_from_facts("stale_reads", "stale reads", Unit::Count, BetterDirection::Less),
+    metric("work_offered", "work offered", Unit::Count, BetterDirection::Neither, |m, t| {
+        Some(WorkCounts::so_far(m, t).offered)
     }),
-    metric("work_undone", "work undone", Unit::Count, Better::Less, |m, t| {
-        Some(Work::so_far(m, t).undone)
+    metric("work_undone", "work undone", Unit::Count, BetterDirection::Less, |m, t| {
+        Some(WorkCounts::so_far(m, t).undone)
     }),
-    metric("work_in_flight", "work in flight", Unit::Count, Better::Neither, |m, t| {
-        Some(Work::so_far(m, t).in_flight)
+    metric("work_in_flight", "work in flight", Unit::Count, BetterDirection::Neither, |m, t| {
+        Some(WorkCounts::so_far(m, t).in_flight)
     }),
-    metric("work_stuck", "work stuck", Unit::Count, Better::Neither, |m, t| {
-        Some(Work::so_far(m, t).stuck)
+    metric("work_stuck", "work stuck", Unit::Count, BetterDirection::Neither, |m, t| {
+        Some(WorkCounts::so_far(m, t).stuck)
     }),
 ];
 
-/// The index of the first [`Work`] count in [`FIGURES`]. These counts come last, and reports show
-/// them as a shortfall instead of as metrics.
-/*>>FIRST_WORK_METRIC*/ pub(crate) const WORK_START: usize = FIGURES.len() - 4;
+/// The older name of [`RACE_METRICS`].
+pub use self::RACE_METRICS as FIGURES;
+
+/// The index of the first [`WorkCounts`] count in [`RACE_METRICS`]. These counts come last, and
+/// reports show them as a shortfall instead of as metrics.
+pub(crate) const FIRST_WORK_METRIC: usize = RACE_METRICS.len() - 4;
 
 #[cfg(test)]
 mod tests {
@@ -442,12 +512,18 @@ mod tests {
 
     #[test]
     fn the_best_is_marked_unless_all_are_alike() {
-        let marks = |better, values: &[Option<f64>]| best(better, values);
-        assert_eq!(marks(Better::Less, &[Some(2.0), Some(1.0), Some(1.0)]), [false, true, true]);
-        assert_eq!(marks(Better::More, &[Some(2.0), Some(1.0), None]), [true, false, false]);
-        assert_eq!(marks(Better::Less, &[Some(1.0), Some(1.0)]), [false, false]);
-        assert_eq!(marks(Better::Less, &[Some(1.0), None]), [false, false]);
-        assert_eq!(marks(Better::Neither, &[Some(2.0), Some(1.0)]), [false, false]);
+        let marks = |better, values: &[Option<f64>]| mark_best(better, values);
+        assert_eq!(
+            marks(BetterDirection::Less, &[Some(2.0), Some(1.0), Some(1.0)]),
+            [false, true, true]
+        );
+        assert_eq!(
+            marks(BetterDirection::More, &[Some(2.0), Some(1.0), None]),
+            [true, false, false]
+        );
+        assert_eq!(marks(BetterDirection::Less, &[Some(1.0), Some(1.0)]), [false, false]);
+        assert_eq!(marks(BetterDirection::Less, &[Some(1.0), None]), [false, false]);
+        assert_eq!(marks(BetterDirection::Neither, &[Some(2.0), Some(1.0)]), [false, false]);
     }
 
     #[test]
@@ -455,8 +531,9 @@ mod tests {
         let mean = |mean: f64, half_width: f64| {
             Some(Estimate { mean, interval: Some([mean - half_width, mean + half_width]) })
         };
-        let marks =
-            |estimates: &[Option<Estimate>]| clear_winners(Better::Less, estimates, estimates);
+        let marks = |estimates: &[Option<Estimate>]| {
+            mark_best_estimates(BetterDirection::Less, estimates, estimates)
+        };
         assert_eq!(marks(&[mean(1.0, 0.3), mean(1.5, 0.3), mean(4.0, 0.3)]), [true, true, false]);
         assert_eq!(marks(&[mean(1.0, 0.2), mean(1.5, 0.2), None]), [true, false, false]);
         assert_eq!(marks(&[mean(1.0, 0.3), mean(1.5, 0.3)]), [false, false]);
@@ -464,9 +541,9 @@ mod tests {
 
     #[test]
     fn keys_are_different() {
-        let mut keys: Vec<_> = FIGURES.iter().map(|metric| metric.key).collect();
+        let mut keys: Vec<_> = RACE_METRICS.iter().map(|metric| metric.key).collect();
         keys.sort_unstable();
         keys.dedup();
-        assert_eq!(keys.len(), FIGURES.len());
+        assert_eq!(keys.len(), RACE_METRICS.len());
     }
 }

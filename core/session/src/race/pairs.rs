@@ -7,7 +7,7 @@
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, TaskId};
-use switchyard_trace::trace::{Event, EventKind, Incident};
+use switchyard_trace::trace::{Event, EventKind, ResilienceEvent};
 
 /// The attributes of a task that must be equal in all lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,8 +70,10 @@ impl PairedTasks {
     pub fn on_event(&mut self, lane: usize, event: &Event) {
         match event.kind {
             EventKind::Resilience(ref incident)
-                if matches!(**incident, Incident::RequestStarted { .. } | Incident::Batch(_))
-                    && !self.is_disabled =>
+                if matches!(
+                    **incident,
+                    ResilienceEvent::RequestStarted { .. } | ResilienceEvent::Batch(_)
+                ) && !self.is_disabled =>
             {
                 *self = Self { is_disabled: true, ..Self::new(self.totals.len()) };
             }
@@ -120,9 +122,9 @@ impl PairedTasks {
         }
         match index.and_then(|index| self.open.get_mut(index)) {
             Some(pair) if pair.task == identity => {
-let (has_arrived, _) = &mut pair.lanes[lane];
-*has_arrived = true;
-}
+                let (has_arrived, _) = &mut pair.lanes[lane];
+                *has_arrived = true;
+            }
             _ => self.mismatch = self.mismatch.or(Some((lane, task))),
         }
     }
@@ -131,7 +133,7 @@ let (has_arrived, _) = &mut pair.lanes[lane];
         let index = task.0.checked_sub(self.first).map(|index| index as usize);
         if let Some(pair) = index.and_then(|index| self.open.get_mut(index)) {
             let (_, outcome) = &mut pair.lanes[lane];
-*outcome = end;
+            *outcome = end;
         }
         while self
             .open

@@ -12,7 +12,7 @@ pub struct Percentiles {
     max: f64,
 }
 
-/// The percentiles of each metric for one lane of a race, in the order of [`super::FIGURES`].
+/// The percentiles of each metric for one lane of a race, in the order of [`super::RACE_METRICS`].
 pub type LanePercentiles = Vec<Option<Percentiles>>;
 
 impl Percentiles {

@@ -14,9 +14,15 @@ use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::{BatchJob, Input, Policies, Problem, RunConfig, Scenario, Step};
 
 /// The allowed number of lanes in a race.
-/*>>LANE_COUNT_RANGE*/ pub const LANES: RangeInclusive<usize> = 2..=6;
+pub const LANE_COUNT_RANGE: RangeInclusive<usize> = 2..=6;
+
+/// The older name of [`LANE_COUNT_RANGE`].
+pub use self::LANE_COUNT_RANGE as LANES;
 /// The allowed number of seeds in a race.
-/*>>SEED_COUNT_RANGE*/ pub const SEEDS: RangeInclusive<u32> = 1..=1_000;
+pub const SEED_COUNT_RANGE: RangeInclusive<u32> = 1..=1_000;
+
+/// The older name of [`SEED_COUNT_RANGE`].
+pub use self::SEED_COUNT_RANGE as SEEDS;
 /// The maximum number of values that a range expands to, which is more than any race or sweep
 /// accepts.
 const RANGE_VALUES_MAX: usize = 10_000;
@@ -72,14 +78,17 @@ pub struct LaneConfig {
 
 /// An error that prevents a race from running.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>RaceError*/ pub struct Refused {
+pub struct RaceError {
     /// The name of the affected lane, or empty if the error concerns the whole race.
     pub lane: String,
     /// The problem and its path in the scenario.
     pub problem: Problem,
 }
 
-impl Refused {
+/// The older name of [`RaceError`].
+pub use self::RaceError as Refused;
+
+impl RaceError {
     pub(super) fn for_race(message: impl Into<String>) -> Self {
         Self {
             lane: String::new(),
@@ -92,7 +101,7 @@ impl Refused {
     }
 }
 
-impl fmt::Display for Refused {
+impl fmt::Display for RaceError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.lane.is_empty() {
             self.problem.fmt(f)
@@ -102,20 +111,21 @@ impl fmt::Display for Refused {
     }
 }
 
-impl std::error::Error for Refused {}
+impl std::error::Error for RaceError {}
 
 /// Returns a lane for each of `settings`, applied to `base`. The scenario's expectations are
 /// dropped. So is every scripted input that would replace a policy under comparison, so that each
 /// lane keeps its stated policies.
 ///
 /// # Errors
-/// Returns an error if there are too few or too many lanes, if a setting does not fit the scenario, if it would change the tasks, the seed or the end time, or if it sets a key added after 0.1.0.
-pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused> {
+/// Returns an error if there are too few or too many lanes, if a setting does not fit the scenario,
+/// if it would change the tasks, the seed or the end time, or if it sets a key added after 0.1.0.
+pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, RaceError> {
     let lane = |LaneConfig { setting, config }| {
         if config.additions.is_empty() {
             Ok(Lane { setting, scenario: config.scenario })
         } else {
-            Err(Refused::for_race("a lane sets a key that is not supported here"))
+            Err(RaceError::for_race("a lane sets a key that is not supported here"))
         }
     };
     lane_configs(&base.clone().into(), settings)?.into_iter().map(lane).collect()
@@ -124,12 +134,13 @@ pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, Refused
 /// Returns the lanes like [`lanes`], including the scenario keys added after 0.1.0.
 ///
 /// # Errors
-/// Returns an error if the settings are invalid, as for [`lanes`], except that all keys are accepted.
-pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneConfig>, Refused> {
-    if !LANES.contains(&settings.len()) {
-        let min = LANES.start();
-        let max = LANES.end();
-        return Err(Refused::for_race(format!(
+/// Returns an error if the settings are invalid, as for [`lanes`], except that all keys are
+/// accepted.
+pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneConfig>, RaceError> {
+    if !LANE_COUNT_RANGE.contains(&settings.len()) {
+        let min = LANE_COUNT_RANGE.start();
+        let max = LANE_COUNT_RANGE.end();
+        return Err(RaceError::for_race(format!(
             "a race has {min} to {max} lanes, not {}",
             settings.len()
         )));
@@ -138,12 +149,12 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
     let lane = |setting: &Setting| {
         let overrides: Vec<_> =
             setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
-        let problem = |problem| Refused { lane: setting.name.clone(), problem };
+        let problem = |problem| RaceError { lane: setting.name.clone(), problem };
         let config = if overrides.is_empty() {
             base.check().map(|()| base.clone()).map_err(problem)?
         } else {
             base.clone()
-                .changed(&overrides)
+                .into_overridden(&overrides)
                 .map_err(|error| problem(Problem { path: error.path, message: error.message }))?
         };
         let scenario = &config.scenario;
@@ -167,7 +178,7 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
         }
     };
     let mut lanes = settings.iter().map(lane).collect::<Result<Vec<_>, _>>()?;
-    keep_policies(&mut lanes);
+    remove_policy_changes(&mut lanes);
     Ok(lanes)
 }
 
@@ -257,7 +268,7 @@ impl Setting {
 }
 
 /// Removes the scripted inputs that would replace a policy under comparison.
-/*>>remove_policy_changes*/ fn keep_policies(lanes: &mut [LaneConfig]) {
+fn remove_policy_changes(lanes: &mut [LaneConfig]) {
     for Replaceable { path, is_equal, is_replaced } in REPLACEABLE {
         let first = &lanes[0].config.scenario.policies;
         let differs = lanes.iter().any(|lane| !is_equal(first, &lane.config.scenario.policies));
@@ -269,13 +280,13 @@ impl Setting {
     }
 }
 
-pub(super) fn check_seeds(seeds: u32) -> Result<(), Refused> {
-    let min = SEEDS.start();
-    let max = SEEDS.end();
-    if SEEDS.contains(&seeds) {
+pub(super) fn check_seeds(seeds: u32) -> Result<(), RaceError> {
+    let min = SEED_COUNT_RANGE.start();
+    let max = SEED_COUNT_RANGE.end();
+    if SEED_COUNT_RANGE.contains(&seeds) {
         Ok(())
     } else {
-        Err(Refused::for_race(format!("a race has {min} to {max} seeds, not {seeds}")))
+        Err(RaceError::for_race(format!("a race has {min} to {max} seeds, not {seeds}")))
     }
 }
 
@@ -291,7 +302,7 @@ pub struct Axis {
 ///
 /// # Errors
 /// Returns an error if the path or a value is missing. The message describes the expected form.
-/*>>parse_axis*/ pub fn axis(text: &str) -> Result<Axis, String> {
+pub fn parse_axis(text: &str) -> Result<Axis, String> {
     let syntax_error = || "expected a path and its values, such as queue=fcfs,sjf".to_owned();
     let (path, values) = text.split_once('=').ok_or_else(syntax_error)?;
     let values: Vec<_> = split_commas(values)
@@ -304,6 +315,9 @@ pub struct Axis {
         Ok(Axis { path: path.trim().to_owned(), values })
     }
 }
+
+/// The older name of [`parse_axis`].
+pub use self::parse_axis as axis;
 
 /// Returns the integers in an inclusive range such as `5..9`. A very long range is truncated, but
 /// still exceeds what any race or sweep accepts.
@@ -319,7 +333,7 @@ pub fn expand_range(text: &str) -> Option<Vec<String>> {
 ///
 /// # Errors
 /// Returns an error if there are more combinations than a race can have lanes.
-/*>>combine_axes*/ pub fn product(axes: &[Axis]) -> Result<Vec<Setting>, String> {
+pub fn combine_axes(axes: &[Axis]) -> Result<Vec<Setting>, String> {
     let mut combinations = vec![Vec::new()];
     for axis in axes {
         let extend = |overrides: &Vec<(String, String)>| {
@@ -329,22 +343,25 @@ pub fn expand_range(text: &str) -> Option<Vec<String>> {
             axis.values.iter().map(with_value).collect::<Vec<_>>()
         };
         combinations = combinations.iter().flat_map(extend).collect();
-        if combinations.len() > *LANES.end() {
+        if combinations.len() > *LANE_COUNT_RANGE.end() {
             return Err(format!(
                 "that gives more than {} lanes: leave some out, or compare them in a sweep",
-                LANES.end()
+                LANE_COUNT_RANGE.end()
             ));
         }
     }
     Ok(combinations.into_iter().map(named_setting).collect())
 }
 
+/// The older name of [`combine_axes`].
+pub use self::combine_axes as product;
+
 /// Parses the setting of one lane, such as `queue=sjf,balance=geo`. The setting `as-is` changes
 /// nothing.
 ///
 /// # Errors
 /// Returns an error if a path or value is missing. The message describes the expected form.
-/*>>parse_setting*/ pub fn setting(text: &str) -> Result<Setting, String> {
+pub fn parse_setting(text: &str) -> Result<Setting, String> {
     if text.trim() == AS_IS {
         return Ok(named_setting(Vec::new()));
     }
@@ -357,9 +374,12 @@ pub fn expand_range(text: &str) -> Option<Vec<String>> {
     Ok(named_setting(split_commas(text).into_iter().map(pair).collect::<Result<_, _>>()?))
 }
 
+/// The older name of [`parse_setting`].
+pub use self::parse_setting as setting;
+
 /// Returns a setting for each lane's policies, as stored in a link. Each is named after the
 /// policies that differ between lanes.
-/*>>settings_from_policies*/ pub fn of_policies(lanes: &[Policies]) -> Vec<Setting> {
+pub fn settings_from_policies(lanes: &[Policies]) -> Vec<Setting> {
     let serialized: Vec<Value> =
         lanes.iter().map(|policies| serde_json::to_value(policies).unwrap_or_default()).collect();
     let differs = |key: &&&str| {
@@ -409,10 +429,16 @@ pub fn expand_range(text: &str) -> Option<Vec<String>> {
     serialized.iter().enumerate().map(setting).collect()
 }
 
+/// The older name of [`settings_from_policies`].
+pub use self::settings_from_policies as of_policies;
+
 /// Returns the settings of a link's lanes, from their policies and each lane's `(path, value)`
 /// pairs in `extra_overrides`.
-/*>>settings_from_link*/ pub fn of_link(lanes: &[Policies], extra_overrides: &[Vec<(String, String)>]) -> Vec<Setting> {
-    let mut settings = of_policies(lanes);
+pub fn settings_from_link(
+    lanes: &[Policies],
+    extra_overrides: &[Vec<(String, String)>],
+) -> Vec<Setting> {
+    let mut settings = settings_from_policies(lanes);
     let have_equal_policies = lanes.iter().all(|lane| *lane == lanes[0]);
     for (setting, extra_overrides) in settings.iter_mut().zip(extra_overrides) {
         let extra = named_setting(extra_overrides.clone());
@@ -426,18 +452,24 @@ pub fn expand_range(text: &str) -> Option<Vec<String>> {
     settings
 }
 
+/// The older name of [`settings_from_link`].
+pub use self::settings_from_link as of_link;
+
 /// Returns a setting for each protocol in the scenario's `compare` section, named after the
 /// protocol and any deliberate mistake.
-/*>>settings_from_protocols*/ pub fn of_protocols(scenario: &Scenario) -> Vec<Setting> {
+pub fn settings_from_protocols(scenario: &Scenario) -> Vec<Setting> {
     let setting = |control: &ControlPolicy| Setting {
-        name: control.mistake().map_or_else(
+        name: control.injected_bug().map_or_else(
             || control.key().to_owned(),
             |mistake| format!("{} with mistake {mistake}", control.key()),
         ),
         sets: vec![("control".to_owned(), serde_json::to_string(control).unwrap_or_default())],
     };
-    scenario.compared().iter().map(setting).collect()
+    scenario.compared_protocols().iter().map(setting).collect()
 }
+
+/// The older name of [`settings_from_protocols`].
+pub use self::settings_from_protocols as of_protocols;
 
 /// The name of a lane that changes nothing.
 const AS_IS: &str = "as-is";
@@ -496,8 +528,8 @@ mod tests {
     use super::*;
 
     fn names(axes: &[&str]) -> Vec<String> {
-        let axes: Vec<_> = axes.iter().map(|text| axis(text).unwrap()).collect();
-        product(&axes).unwrap().into_iter().map(|setting| setting.name).collect()
+        let axes: Vec<_> = axes.iter().map(|text| parse_axis(text).unwrap()).collect();
+        combine_axes(&axes).unwrap().into_iter().map(|setting| setting.name).collect()
     }
 
     #[test]
@@ -513,7 +545,7 @@ mod tests {
         );
         assert_eq!(names(&["nodes.0.count=1,2"]), ["count=1", "count=2"]);
         assert_eq!(
-            product(&[axis("seed=1,2,3,4,5,6,7").unwrap()]).unwrap_err(),
+            combine_axes(&[parse_axis("seed=1,2,3,4,5,6,7").unwrap()]).unwrap_err(),
             "that gives more than 6 lanes: leave some out, or compare them in a sweep"
         );
     }
@@ -521,19 +553,25 @@ mod tests {
     #[test]
     fn policies_have_short_paths() {
         let paths = |text: &str| {
-            setting(text).unwrap().sets.into_iter().map(|(path, _)| path).collect::<Vec<_>>()
+            parse_setting(text).unwrap().sets.into_iter().map(|(path, _)| path).collect::<Vec<_>>()
         };
         assert_eq!(paths("queue=sjf,balance=geo"), ["policies.queue", "policies.balance"]);
         assert_eq!(paths("queue.round_robin.quantum=2s"), ["policies.queue.round_robin.quantum"]);
         assert_eq!(paths("nodes.0.cpu=2,policies.queue=sjf"), ["nodes.0.cpu", "policies.queue"]);
-        assert_eq!(setting("as-is").unwrap(), Setting { name: "as-is".to_owned(), sets: vec![] });
+        assert_eq!(
+            parse_setting("as-is").unwrap(),
+            Setting { name: "as-is".to_owned(), sets: vec![] }
+        );
     }
 
     #[test]
     fn every_policy_of_a_scenario_has_a_short_path() {
         let policies = serde_json::to_value(Policies::default()).unwrap();
         for key in policies.as_object().unwrap().keys() {
-            assert_eq!(setting(&format!("{key}=1")).unwrap().sets[0].0, format!("policies.{key}"));
+            assert_eq!(
+                parse_setting(&format!("{key}=1")).unwrap().sets[0].0,
+                format!("policies.{key}")
+            );
         }
     }
 
@@ -546,7 +584,10 @@ mod tests {
         };
         let names = |texts: &[&str]| {
             let lanes: Vec<_> = texts.iter().map(|text| policies(text)).collect();
-            of_policies(&lanes).into_iter().map(|setting| setting.name).collect::<Vec<_>>()
+            settings_from_policies(&lanes)
+                .into_iter()
+                .map(|setting| setting.name)
+                .collect::<Vec<_>>()
         };
         assert_eq!(
             names(&["{queue: sjf}", "{queue: {round_robin: {quantum: 2s}}}"]),
@@ -575,13 +616,13 @@ mod tests {
     fn malformed_axes_and_settings_are_rejected() {
         for text in ["queue", "=fcfs", "queue=", "queue=fcfs,,sjf", ""] {
             assert_eq!(
-                axis(text).unwrap_err(),
+                parse_axis(text).unwrap_err(),
                 "expected a path and its values, such as queue=fcfs,sjf",
                 "{text}"
             );
         }
         for text in ["", "queue", "queue=sjf,", "queue=sjf,geo", "=1"] {
-            assert!(setting(text).is_err(), "{text}");
+            assert!(parse_setting(text).is_err(), "{text}");
         }
     }
 }

@@ -6,11 +6,11 @@
 //! leaves more tasks undone at higher loads; a run without one waits for all of its tasks.
 
 use super::estimate::Estimate;
-use super::gaps::Gaps;
-use super::heat::progress_of;
-use super::load::{load, scale_arrivals};
-use super::setting::{self, LaneConfig, Refused, Setting};
-use super::work::{Work, shortfalls};
+use super::load::{offered_load, scale_arrivals};
+use super::seed_run::progress_of;
+use super::setting::{self, LaneConfig, RaceError, Setting};
+use super::unusable_seeds::UnusableSeeds;
+use super::work::{WorkCounts, shortfalls};
 use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 use switchyard_base::clock::Time;
@@ -18,7 +18,10 @@ use switchyard_scenario::{Problem, RunConfig, Scenario};
 use switchyard_world::world::World;
 
 /// The default number of loads in a sweep.
-/*>>DEFAULT_LOAD_COUNT*/ pub const POINTS: usize = 18;
+pub const DEFAULT_LOAD_COUNT: usize = 18;
+
+/// The older name of [`DEFAULT_LOAD_COUNT`].
+pub use self::DEFAULT_LOAD_COUNT as POINTS;
 /// The maximum number of loads in a sweep.
 const POINTS_MAX: usize = 200;
 /// The accepted range of loads. Above 1, queues grow for as long as the run lasts.
@@ -27,17 +30,24 @@ const LOADS: RangeInclusive<f64> = 0.001..=10.0;
 /// The statistic of turnaround time, in seconds, by which a sweep compares lanes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "snake_case")]
-/*>>TurnaroundStatistic*/ pub enum Measure {
+pub enum TurnaroundStatistic {
     /// The mean turnaround time.
     Mean,
     /// The 99th percentile of turnaround time.
     P99,
 }
 
-/// All statistics by which a sweep compares lanes.
-/*>>TURNAROUND_STATISTICS*/ pub const MEASURES: [Measure; 2] = [Measure::Mean, Measure::P99];
+/// The older name of [`TurnaroundStatistic`].
+pub use self::TurnaroundStatistic as Measure;
 
-impl Measure {
+/// All statistics by which a sweep compares lanes.
+pub const TURNAROUND_STATISTICS: [TurnaroundStatistic; 2] =
+    [TurnaroundStatistic::Mean, TurnaroundStatistic::P99];
+
+/// The older name of [`TURNAROUND_STATISTICS`].
+pub use self::TURNAROUND_STATISTICS as MEASURES;
+
+impl TurnaroundStatistic {
     /// Returns the statistic's name in files.
     pub fn key(self) -> &'static str {
         match self {
@@ -55,35 +65,42 @@ pub struct Curves {
     /// The number of seeds that each value is averaged over.
     pub seeds: u32,
     /// The results at each load, in ascending order of load.
-    pub points: Vec<Point>,
+    pub points: Vec<LoadPoint>,
 }
 
 /// The results of all lanes at one load.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-/*>>LoadPoint*/ pub struct Point {
+pub struct LoadPoint {
     /// The load ρ.
     pub rho: f64,
     /// The results of each lane.
-    pub lanes: Vec<Cell>,
+    pub lanes: Vec<LaneAtLoad>,
 }
+
+/// The older name of [`LoadPoint`].
+pub use self::LoadPoint as Point;
 
 /// The results of one lane at one load.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
-/*>>LaneAtLoad*/ pub struct Cell {
+pub struct LaneAtLoad {
     /// The number of completed tasks, averaged over the seeds.
     pub completed: f64,
-    /// The values in seconds, indexed by `Measure` and then by seed. A seed in which no task was
-    /// completed has `None`.
+    /// The values in seconds, indexed by `TurnaroundStatistic` and then by seed. A seed in which no
+    /// task was completed has `None`.
     runs: [Vec<Option<f64>>; 2],
     /// The offered and unfinished work with each seed.
     #[serde(default)]
-    work: Vec<Work>,
+    work: Vec<WorkCounts>,
 }
+
+/// The older name of [`LaneAtLoad`].
+pub use self::LaneAtLoad as Cell;
 
 /// A load at which the best lane changes.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Crossing {
-    /// The load ρ, interpolated between two loads of the sweep. It is the higher of the two if the winner changes because a lane leaves too much work undone.
+    /// The load ρ, interpolated between two loads of the sweep. It is the higher of the two if the
+    /// winner changes because a lane leaves too much work undone.
     pub rho: f64,
     /// The two adjacent loads of the sweep that enclose `rho`.
     pub between: [f64; 2],
@@ -91,7 +108,8 @@ pub struct Crossing {
     pub from: usize,
     /// The index of the lane that is best above `rho`.
     pub to: usize,
-    /// Whether the two lanes' difference, paired by seed, is significant at both loads. Always `true` if the winner changes because a lane leaves too much work undone.
+    /// Whether the two lanes' difference, paired by seed, is significant at both loads. Always
+    /// `true` if the winner changes because a lane leaves too much work undone.
     pub clear: bool,
 }
 
@@ -107,9 +125,9 @@ pub struct Sweep {
     world: Option<World>,
 }
 
-/// The result of one run: the number of completed tasks, the value of each `Measure`, and the work
-/// counts.
-type Outcome = (u64, [Option<f64>; 2], Work);
+/// The result of one run: the number of completed tasks, the value of each `TurnaroundStatistic`,
+/// and the work counts.
+type Outcome = (u64, [Option<f64>; 2], WorkCounts);
 
 /// Parses loads from a range (`0.1..0.95`), a range with a count that includes both ends
 /// (`0.1..0.95/10`), or a list (`0.5,0.8,0.9`).
@@ -117,11 +135,11 @@ type Outcome = (u64, [Option<f64>; 2], Work);
 /// # Errors
 /// Returns an error if `text` is malformed or the loads are invalid. The message describes what was
 /// expected.
-/*>>parse_loads*/ pub fn loads(text: &str) -> Result<Vec<f64>, String> {
+pub fn parse_loads(text: &str) -> Result<Vec<f64>, String> {
     let syntax_error = || {
         format!(
             "{:?}: expected loads such as 0.1..0.95, 0.1..0.95/10 or 0.5,0.8,0.9",
-            switchyard_base::hint::short(text)
+            switchyard_base::hint::truncate_for_message(text)
         )
     };
     let number = |text: &str| text.trim().parse::<f64>().map_err(|_| syntax_error());
@@ -131,10 +149,13 @@ type Outcome = (u64, [Option<f64>; 2], Work);
     };
     let (high, count) = match high.split_once('/') {
         Some((high, count)) => (high, count.trim().parse::<usize>().map_err(|_| syntax_error())?),
-        None => (high, POINTS),
+        None => (high, DEFAULT_LOAD_COUNT),
     };
     loads_between(number(low)?, number(high)?, count)
 }
+
+/// The older name of [`parse_loads`].
+pub use self::parse_loads as loads;
 
 /// Returns `count` evenly spaced loads from `low` to `high`, inclusive.
 ///
@@ -154,15 +175,17 @@ pub fn loads_between(low: f64, high: f64, count: usize) -> Result<Vec<f64>, Stri
         .map_err(|refused| refused.problem.message)
 }
 
-fn check_loads(rhos: Vec<f64>) -> Result<Vec<f64>, Refused> {
+fn check_loads(rhos: Vec<f64>) -> Result<Vec<f64>, RaceError> {
     let low = LOADS.start();
     let high = LOADS.end();
     if rhos.is_empty() || rhos.len() > POINTS_MAX {
-        Err(Refused::for_race(format!("a sweep has 1 to {POINTS_MAX} loads, not {}", rhos.len())))
+        Err(RaceError::for_race(format!("a sweep has 1 to {POINTS_MAX} loads, not {}", rhos.len())))
     } else if !rhos.iter().all(|rho| LOADS.contains(rho)) {
-        Err(Refused::for_race(format!("loads lie between {low} and {high}, and are best below 1")))
+        Err(RaceError::for_race(format!(
+            "loads lie between {low} and {high}, and are best below 1"
+        )))
     } else if !rhos.is_sorted_by(|a, b| a < b) {
-        Err(Refused::for_race("loads go up, each once"))
+        Err(RaceError::for_race("loads go up, each once"))
     } else {
         Ok(rhos)
     }
@@ -178,7 +201,7 @@ impl Sweep {
         settings: &[Setting],
         rhos: Vec<f64>,
         seeds: u32,
-    ) -> Result<Self, Refused> {
+    ) -> Result<Self, RaceError> {
         Self::from_config(&base.clone().into(), settings, rhos, seeds)
     }
 
@@ -191,11 +214,11 @@ impl Sweep {
         settings: &[Setting],
         rhos: Vec<f64>,
         seeds: u32,
-    ) -> Result<Self, Refused> {
+    ) -> Result<Self, RaceError> {
         setting::check_seeds(seeds)?;
         let lanes = setting::lane_configs(base, settings)?;
-        let base_load = load(&lanes[0].config.scenario)
-            .map_err(|problem| Refused { lane: String::new(), problem })?;
+        let base_load = offered_load(&lanes[0].config.scenario)
+            .map_err(|problem| RaceError { lane: String::new(), problem })?;
         let rhos = check_loads(rhos)?;
         let names = lanes.iter().map(|lane| lane.setting.name.clone()).collect();
         let curves = Curves { lanes: names, seeds, points: Vec::new() };
@@ -207,9 +230,9 @@ impl Sweep {
     ///
     /// # Errors
     /// Returns an error if a lane cannot be run at some load.
-    pub fn advance(&mut self, steps: u64) -> Result<bool, Refused> {
+    pub fn advance(&mut self, steps: u64) -> Result<bool, RaceError> {
         let Some(current) = &mut self.world else { return Ok(true) };
-        if current.run_some(Time::NEVER, steps.max(1), &mut ()) {
+        if current.run_with_step_limit(Time::NEVER, steps.max(1), &mut ()) {
             let outcome = outcome(current, &self.lanes[self.run % self.lanes.len()])?;
             self.record_outcome(outcome);
             let Self { lanes, base_load, rhos, curves, run, .. } = self;
@@ -227,14 +250,14 @@ impl Sweep {
     /// # Errors
     /// Returns an error if a lane cannot be run at some load.
     #[cfg(not(target_arch = "wasm32"))]
-    /*>>run_to_end*/ pub fn finish(mut self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, Refused> {
+    pub fn run_to_end(mut self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, RaceError> {
         let lanes = &self.lanes;
         let base_load = self.base_load;
         let rhos = &self.rhos;
         let seeds = self.curves.seeds;
         let execute_run = |run: usize, on_progress: &dyn Fn(f64)| {
             let mut world = create_world(lanes, base_load, rhos, seeds, run)?;
-            while !world.run_some(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
+            while !world.run_with_step_limit(Time::NEVER, super::PROGRESS_STEPS, &mut ()) {
                 on_progress(progress_of(&world, &lanes[run % lanes.len()].config.scenario));
             }
             outcome(&world, &lanes[run % lanes.len()])
@@ -248,6 +271,12 @@ impl Sweep {
         self.curves.points.clear();
         outcomes.into_iter().for_each(|outcome| self.record_outcome(outcome));
         Ok(self.curves())
+    }
+
+    /// The older name of [`Self::run_to_end`].
+    #[cfg(not(target_arch = "wasm32"))]
+    pub fn finish(self, on_progress: &(dyn Fn(f64) + Sync)) -> Result<Curves, RaceError> {
+        self.run_to_end(on_progress)
     }
 
     /// Returns the finished fraction of the sweep, from 0 to 1.
@@ -270,9 +299,9 @@ impl Sweep {
         let lane = self.run % self.lanes.len();
         let load = self.run / (self.curves.seeds as usize * self.lanes.len());
         if self.curves.points.len() == load {
-            self.curves.points.push(Point {
+            self.curves.points.push(LoadPoint {
                 rho: self.rhos[load],
-                lanes: vec![Cell::default(); self.lanes.len()],
+                lanes: vec![LaneAtLoad::default(); self.lanes.len()],
             });
         }
         let cell = &mut self.curves.points[load].lanes[lane];
@@ -293,13 +322,13 @@ fn create_world(
     rhos: &[f64],
     seeds: u32,
     run: usize,
-) -> Result<World, Refused> {
+) -> Result<World, RaceError> {
     let lane = &lanes[run % lanes.len()];
     let run = run / lanes.len();
     let seed = run % seeds as usize;
     let rho = rhos[run / seeds as usize];
     let at_rho = |problem: Problem| {
-        Refused::for_lane(
+        RaceError::for_lane(
             lane,
             Problem { message: format!("at load {rho}: {}", problem.message), ..problem },
         )
@@ -309,32 +338,36 @@ fn create_world(
     World::from_config(&lane.config.with_scenario(scenario)).map_err(at_rho)
 }
 
-fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, Refused> {
-    world.check_scripts().map_err(|problem| Refused::for_lane(lane, problem))?;
+fn outcome(world: &World, lane: &LaneConfig) -> Result<Outcome, RaceError> {
+    world.check_scripts().map_err(|problem| RaceError::for_lane(lane, problem))?;
     let metrics = world.metrics();
     let tally = world.tally();
     let if_completed = |value: f64| (metrics.all.tasks > 0).then_some(value);
     let turnaround = metrics.all.turnaround;
-    let work = Work::at_end(&metrics, &tally, lane.config.scenario.until);
+    let work = WorkCounts::at_end(&metrics, &tally, lane.config.scenario.until);
     Ok((tally.completed, [if_completed(turnaround.mean), if_completed(turnaround.p99)], work))
 }
 
-impl Point {
+impl LoadPoint {
     /// Returns each lane's work if the lane leaves too much undone at this load: see
     /// [`shortfalls`].
-    pub fn shortfalls(&self) -> Vec<Option<Work>> {
-        shortfalls(&self.lanes.iter().map(|cell| Work::mean(&cell.work)).collect::<Vec<_>>())
+    pub fn shortfalls(&self) -> Vec<Option<WorkCounts>> {
+        shortfalls(&self.lanes.iter().map(|cell| WorkCounts::mean(&cell.work)).collect::<Vec<_>>())
     }
 
-    /// Returns the lanes that may win, with `None` for those that have a shortfall or [`Gaps`].
-    fn eligible_lanes(&self) -> Vec<Option<&Cell>> {
-        let means: Vec<_> =
-            self.lanes.iter().map(|cell| cell.runs[Measure::Mean as usize].clone()).collect();
+    /// Returns the lanes that may win, with `None` for those that have a shortfall or
+    /// [`UnusableSeeds`].
+    fn eligible_lanes(&self) -> Vec<Option<&LaneAtLoad>> {
+        let means: Vec<_> = self
+            .lanes
+            .iter()
+            .map(|cell| cell.runs[TurnaroundStatistic::Mean as usize].clone())
+            .collect();
         let lanes = self
             .lanes
             .iter()
             .zip(self.shortfalls())
-            .zip(Gaps::by_setting("turnaround_mean", &means));
+            .zip(UnusableSeeds::by_setting("turnaround_mean", &means));
         lanes
             .map(|((cell, shortfall), gaps)| {
                 (shortfall.is_none() && gaps.is_empty()).then_some(cell)
@@ -343,16 +376,20 @@ impl Point {
     }
 }
 
-impl Cell {
+impl LaneAtLoad {
     /// Returns the mean of `measure` over the seeds, or `None` if no task was completed.
-    pub fn estimate(&self, measure: Measure) -> Option<Estimate> {
+    pub fn estimate(&self, measure: TurnaroundStatistic) -> Option<Estimate> {
         Estimate::from_values(
             &self.runs[measure as usize].iter().flatten().copied().collect::<Vec<_>>(),
         )
     }
 
     /// Returns the mean of this lane's `measure` minus that of `other`, paired by seed.
-    pub fn paired_difference(&self, other: &Self, measure: Measure) -> Option<Estimate> {
+    pub fn paired_difference(
+        &self,
+        other: &Self,
+        measure: TurnaroundStatistic,
+    ) -> Option<Estimate> {
         let pairs = self.runs[measure as usize].iter().zip(&other.runs[measure as usize]);
         Estimate::from_values(
             &pairs.filter_map(|(left, right)| Some((*left)? - (*right)?)).collect::<Vec<_>>(),
@@ -360,7 +397,7 @@ impl Cell {
     }
 
     /// The older name of [`Self::paired_difference`].
-    pub fn less(&self, other: &Self, measure: Measure) -> Option<Estimate> {
+    pub fn less(&self, other: &Self, measure: TurnaroundStatistic) -> Option<Estimate> {
         self.paired_difference(other, measure)
     }
 }
@@ -369,8 +406,8 @@ impl Curves {
     /// Returns the best lane at each load. A tie goes to the lane that stays best longest, so that
     /// the winner changes as seldom as possible. A lane with a shortfall cannot win. The entry is
     /// `None` if no eligible lane completed a task.
-    pub fn winners(&self, measure: Measure) -> Vec<Option<usize>> {
-        let best_lanes = |point: &Point| {
+    pub fn winners(&self, measure: TurnaroundStatistic) -> Vec<Option<usize>> {
+        let best_lanes = |point: &LoadPoint| {
             let values: Vec<_> = point
                 .eligible_lanes()
                 .into_iter()
@@ -393,9 +430,10 @@ impl Curves {
         winners
     }
 
-    /// Returns the winner at each load where it is significantly better than every other lane that may win. A single seed cannot show significance, so then all winners count.
-    /*>>significant_winners*/ pub fn clear_winners(&self, measure: Measure) -> Vec<Option<usize>> {
-        let is_significant = |point: &Point, winner: usize| {
+    /// Returns the winner at each load where it is significantly better than every other lane that
+    /// may win. A single seed cannot show significance, so then all winners count.
+    pub fn significant_winners(&self, measure: TurnaroundStatistic) -> Vec<Option<usize>> {
+        let is_significant = |point: &LoadPoint, winner: usize| {
             let others =
                 point.eligible_lanes().into_iter().enumerate().filter(|(lane, _)| *lane != winner);
             let mut differences = others
@@ -408,9 +446,14 @@ impl Curves {
             .collect()
     }
 
+    /// The older name of [`Self::significant_winners`].
+    pub fn clear_winners(&self, measure: TurnaroundStatistic) -> Vec<Option<usize>> {
+        self.significant_winners(measure)
+    }
+
     /// Returns the loads at which `lane` leaves too much work undone, each with the lane's work
     /// counts.
-    pub fn shortfalls(&self, lane: usize) -> Vec<(f64, Work)> {
+    pub fn shortfalls(&self, lane: usize) -> Vec<(f64, WorkCounts)> {
         self.points
             .iter()
             .filter_map(|point| Some((point.rho, (*point.shortfalls().get(lane)?)?)))
@@ -418,17 +461,22 @@ impl Curves {
     }
 
     /// Returns whether the winner at every load leads significantly.
-    /*>>are_winners_significant*/ pub fn are_clear(&self, measure: Measure) -> bool {
-        self.clear_winners(measure) == self.winners(measure)
+    pub fn are_winners_significant(&self, measure: TurnaroundStatistic) -> bool {
+        self.significant_winners(measure) == self.winners(measure)
+    }
+
+    /// The older name of [`Self::are_winners_significant`].
+    pub fn are_clear(&self, measure: TurnaroundStatistic) -> bool {
+        self.are_winners_significant(measure)
     }
 
     /// Returns the loads at which the winner changes, by linear interpolation between adjacent
     /// loads. If it changes because one of the two lanes has a shortfall, interpolation is
     /// meaningless and the higher load is used.
-    pub fn crossings(&self, measure: Measure) -> Vec<Crossing> {
+    pub fn crossings(&self, measure: TurnaroundStatistic) -> Vec<Crossing> {
         let winners = self.winners(measure);
         let pairs = self.points.windows(2).zip(winners.windows(2));
-        let crossing = |(points, winners): (&[Point], &[Option<usize>])| {
+        let crossing = |(points, winners): (&[LoadPoint], &[Option<usize>])| {
             let [before, after] = [&points[0], &points[1]];
             let from = winners[0]?;
             let to = winners[1]?;
@@ -446,7 +494,7 @@ impl Curves {
             // The new winner's value minus the old winner's, which falls from at least 0 to
             // below 0.
             let gap_at =
-                |point: &Point| point.lanes[to].paired_difference(&point.lanes[from], measure);
+                |point: &LoadPoint| point.lanes[to].paired_difference(&point.lanes[from], measure);
             let gap_before = gap_at(before)?;
             let gap_after = gap_at(after)?;
             if from == to || gap_before.mean < 0.0 || gap_after.mean >= 0.0 {
@@ -471,11 +519,11 @@ mod tests {
 
     /// Builds curves for one seed from each lane's means at the loads 0.1, 0.2, ...
     fn curves(lanes: &[&[f64]]) -> Curves {
-        let point = |index: usize| Point {
+        let point = |index: usize| LoadPoint {
             rho: (index + 1) as f64 / 10.0,
             lanes: lanes
                 .iter()
-                .map(|lane| Cell {
+                .map(|lane| LaneAtLoad {
                     completed: 1.0,
                     runs: [vec![Some(lane[index])], vec![None]],
                     work: Vec::new(),
@@ -490,7 +538,7 @@ mod tests {
     }
 
     fn crossings(lanes: &[&[f64]]) -> Vec<(f64, usize, usize)> {
-        let crossings = curves(lanes).crossings(Measure::Mean).into_iter();
+        let crossings = curves(lanes).crossings(TurnaroundStatistic::Mean).into_iter();
         crossings
             .map(|crossing| ((crossing.rho * 1e6).round() / 1e6, crossing.from, crossing.to))
             .collect()
@@ -508,47 +556,50 @@ mod tests {
         assert_eq!(crossings(&[&[1.0, 2.0, 2.0], &[2.0, 2.0, 3.0]]), []);
         assert_eq!(crossings(&[&[1.0, 2.0, 3.0], &[2.0, 2.0, 2.0]]), [(0.2, 0, 1)]);
         assert_eq!(crossings(&[&[1.0, 2.0, 3.0], &[1.0, 1.0, 2.0]]), []);
-        assert_eq!(curves(&[&[1.0, 1.0], &[1.0, 1.0]]).winners(Measure::Mean), [Some(0), Some(0)]);
-        assert_eq!(curves(&[&[1.0], &[1.0]]).winners(Measure::P99), [None]);
+        assert_eq!(
+            curves(&[&[1.0, 1.0], &[1.0, 1.0]]).winners(TurnaroundStatistic::Mean),
+            [Some(0), Some(0)]
+        );
+        assert_eq!(curves(&[&[1.0], &[1.0]]).winners(TurnaroundStatistic::P99), [None]);
     }
 
     #[test]
     fn insignificant_lead_gives_no_clear_winner() {
-        let cell = |runs: [f64; 3]| Cell {
+        let cell = |runs: [f64; 3]| LaneAtLoad {
             completed: 1.0,
             runs: [runs.map(Some).to_vec(), Vec::new()],
             work: Vec::new(),
         };
-        let point = |rho, other| Point { rho, lanes: vec![cell([1.0, 5.0, 9.0]), cell(other)] };
+        let point = |rho, other| LoadPoint { rho, lanes: vec![cell([1.0, 5.0, 9.0]), cell(other)] };
         // The second lane is 0.1 slower with every seed at the first load, but only on average at
         // the second.
         let points = vec![point(0.1, [1.1, 5.1, 9.1]), point(0.2, [2.1, 4.1, 9.1])];
         let curves = Curves { lanes: vec![String::new(); 2], seeds: 3, points };
-        assert_eq!(curves.winners(Measure::Mean), [Some(0), Some(0)]);
-        assert_eq!(curves.clear_winners(Measure::Mean), [Some(0), None]);
-        assert!(!curves.are_clear(Measure::Mean));
+        assert_eq!(curves.winners(TurnaroundStatistic::Mean), [Some(0), Some(0)]);
+        assert_eq!(curves.significant_winners(TurnaroundStatistic::Mean), [Some(0), None]);
+        assert!(!curves.are_winners_significant(TurnaroundStatistic::Mean));
     }
 
     #[test]
     fn a_lane_that_completes_nothing_under_one_seed_does_not_win() {
-        let cell = |means: [Option<f64>; 2]| Cell {
+        let cell = |means: [Option<f64>; 2]| LaneAtLoad {
             runs: [means.to_vec(), Vec::new()],
-            ..Cell::default()
+            ..LaneAtLoad::default()
         };
-        let points = vec![Point {
+        let points = vec![LoadPoint {
             rho: 0.5,
             lanes: vec![cell([Some(1.0), None]), cell([Some(2.0), Some(9.0)])],
         }];
         let curves = Curves { lanes: vec![String::new(); 2], seeds: 2, points };
-        assert_eq!(curves.winners(Measure::Mean), [Some(1)]);
+        assert_eq!(curves.winners(TurnaroundStatistic::Mean), [Some(1)]);
     }
 
     #[test]
     fn loads_are_a_range_or_a_list() {
-        assert_eq!(loads("0.1..0.5/5").unwrap(), [0.1, 0.2, 0.3, 0.4, 0.5]);
-        assert_eq!(loads(" 0.5, 0.8 ").unwrap(), [0.5, 0.8]);
-        let many = loads("0.1..0.95").unwrap();
-        assert_eq!(many.len(), POINTS);
+        assert_eq!(parse_loads("0.1..0.5/5").unwrap(), [0.1, 0.2, 0.3, 0.4, 0.5]);
+        assert_eq!(parse_loads(" 0.5, 0.8 ").unwrap(), [0.5, 0.8]);
+        let many = parse_loads("0.1..0.95").unwrap();
+        assert_eq!(many.len(), DEFAULT_LOAD_COUNT);
         assert_eq!(many[1], 0.15);
         assert_eq!(many[17], 0.95);
         for (text, expected) in [
@@ -562,9 +613,9 @@ mod tests {
             ("0.5,0.5", "go up"),
         ] {
             assert!(
-                loads(text).is_err_and(|message| message.contains(expected)),
+                parse_loads(text).is_err_and(|message| message.contains(expected)),
                 "{text}: {:?}",
-                loads(text)
+                parse_loads(text)
             );
         }
     }

@@ -3,11 +3,11 @@
 
 use super::divergence::{Difference, WorkerAction};
 use super::estimate::Estimate;
-use super::gaps::Gaps;
-use super::heat::{HeatOutcome, NamedDifference};
-use super::metric::FIGURES;
+use super::metric::RACE_METRICS;
+use super::seed_run::{NamedDifference, SeedOutcome};
 use super::setting::{LaneConfig, Setting};
-use super::work::{Work, shortfalls};
+use super::unusable_seeds::UnusableSeeds;
+use super::work::{WorkCounts, shortfalls};
 
 /// The results of a race.
 #[derive(Clone, Debug, PartialEq)]
@@ -23,16 +23,17 @@ pub struct Table {
 pub struct Row {
     /// The lane's name and overrides.
     pub setting: Setting,
-    /// The metrics in the order of [`FIGURES`], with `None` for those that no run has.
+    /// The metrics in the order of [`RACE_METRICS`], with `None` for those that no run has.
     pub figures: Vec<Option<Estimate>>,
     /// Whether the lane is best in each metric, meaning that no lane is significantly better. None
-    /// is best if all are equal. See [`super::Figure::best`].
+    /// is best if all are equal. See [`super::RaceMetric::mark_best_lanes`].
     pub best: Vec<bool>,
     /// The fingerprint (hash of all events) of the run with the first seed, as `switchyard run`
     /// prints it.
     pub fingerprint: u64,
-    /// The paired comparison with the first lane. `None` for the first lane itself, if no task was completed in both, or if the race has clients or batch jobs, whose tasks are not paired.
-    pub paired: Option<Paired>,
+    /// The paired comparison with the first lane. `None` for the first lane itself, if no task was
+    /// completed in both, or if the race has clients or batch jobs, whose tasks are not paired.
+    pub paired: Option<PairedComparison>,
     /// The point at which the run with the first seed diverges from the first lane's, if it does.
     pub parted: Option<FirstDifference>,
 }
@@ -40,7 +41,7 @@ pub struct Row {
 /// A paired comparison: the turnaround time of each task in a lane minus that of the same task in
 /// the first lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
-/*>>PairedComparison*/ pub struct Paired {
+pub struct PairedComparison {
     /// The mean difference in seconds, over the tasks that both lanes completed. The confidence
     /// interval is over the seeds.
     pub difference: Estimate,
@@ -51,6 +52,9 @@ pub struct Row {
     /// The number of tasks completed later than in the first lane.
     pub slower: u64,
 }
+
+/// The older name of [`PairedComparison`].
+pub use self::PairedComparison as Paired;
 
 /// The first difference between a lane and the first lane, described with node and task names.
 #[derive(Clone, Debug, PartialEq)]
@@ -66,16 +70,21 @@ pub struct FirstDifference {
 impl Row {
     /// Returns the mean of the metric named `key`, if the lane has it.
     pub(crate) fn mean(&self, key: &str) -> Option<f64> {
-        Some(self.figures.get(FIGURES.iter().position(|metric| metric.key == key)?)?.as_ref()?.mean)
+        Some(
+            self.figures
+                .get(RACE_METRICS.iter().position(|metric| metric.key == key)?)?
+                .as_ref()?
+                .mean,
+        )
     }
 }
 
 impl Table {
-    pub(super) fn new(lanes: &[LaneConfig], outcomes: &[HeatOutcome]) -> Self {
+    pub(super) fn new(lanes: &[LaneConfig], outcomes: &[SeedOutcome]) -> Self {
         let row = |(index, lane): (usize, &LaneConfig)| Row {
             setting: lane.setting.clone(),
-            figures: (0..FIGURES.len())
-                .map(|metric| Estimate::from_values(&values(outcomes, index, metric)))
+            figures: (0..RACE_METRICS.len())
+                .map(|metric| Estimate::from_values(&metric_values(outcomes, index, metric)))
                 .collect(),
             best: Vec::new(),
             fingerprint: outcomes.first().map_or(0, |first| first.fingerprints[index].value()),
@@ -90,12 +99,14 @@ impl Table {
             lanes: lanes.iter().enumerate().map(row).collect(),
         };
         let shortfalls = table.shortfalls();
-        for (index, metric) in FIGURES.iter().enumerate() {
+        for (index, metric) in RACE_METRICS.iter().enumerate() {
             let estimates: Vec<_> = table.lanes.iter().map(|row| row.figures[index]).collect();
             let by_seed =
                 |lane: usize| outcomes.iter().map(|outcome| outcome.metrics[lane][index]).collect();
-            let gaps =
-                Gaps::by_setting(metric.key, &(0..lanes.len()).map(by_seed).collect::<Vec<_>>());
+            let gaps = UnusableSeeds::by_setting(
+                metric.key,
+                &(0..lanes.len()).map(by_seed).collect::<Vec<_>>(),
+            );
             let may_win = gaps
                 .iter()
                 .zip(&shortfalls)
@@ -109,25 +120,25 @@ impl Table {
     }
 
     /// Returns each lane's work if the lane leaves too much undone: see [`shortfalls`].
-    pub fn shortfalls(&self) -> Vec<Option<Work>> {
+    pub fn shortfalls(&self) -> Vec<Option<WorkCounts>> {
         let keys = ["work_offered", "work_undone", "work_in_flight", "work_stuck", "utilisation"];
-        let work = |row: &Row| Work::new(keys.map(|key| row.mean(key).unwrap_or(0.0)));
+        let work = |row: &Row| WorkCounts::new(keys.map(|key| row.mean(key).unwrap_or(0.0)));
         shortfalls(&self.lanes.iter().map(work).collect::<Vec<_>>())
     }
 }
 
 /// Returns a lane's values of the metric at `index`, from the seeds in which it has one.
-/*>>metric_values*/ pub(super) fn values(outcomes: &[HeatOutcome], lane: usize, index: usize) -> Vec<f64> {
+pub(super) fn metric_values(outcomes: &[SeedOutcome], lane: usize, index: usize) -> Vec<f64> {
     outcomes.iter().filter_map(|outcome| outcome.metrics[lane][index]).collect()
 }
 
-fn paired(outcomes: &[HeatOutcome], lane: usize) -> Option<Paired> {
+fn paired(outcomes: &[SeedOutcome], lane: usize) -> Option<PairedComparison> {
     let sums = || outcomes.iter().map(|outcome| outcome.paired_totals[lane]);
     let tasks = |sum: &super::pairs::PairedTotals| sum.faster + sum.equal + sum.slower;
     let means = sums()
         .filter(|sum| tasks(sum) > 0)
         .map(|sum| sum.difference as f64 / tasks(&sum) as f64 / 1e6);
-    Some(Paired {
+    Some(PairedComparison {
         difference: Estimate::from_values(&means.collect::<Vec<_>>())?,
         faster: sums().map(|sum| sum.faster).sum(),
         alike: sums().map(|sum| sum.equal).sum(),
@@ -137,14 +148,16 @@ fn paired(outcomes: &[HeatOutcome], lane: usize) -> Option<Paired> {
 
 fn describe(named: &NamedDifference) -> FirstDifference {
     let NamedDifference { difference, names: [lane_names, first_lane_names] } = named;
-    let describe_action =
-        |action: Option<super::Move>, names: &Option<(String, String)>| match (action, names) {
-            (Some(action), Some((node, task))) => match action.doing {
-                WorkerAction::Starts => format!("starts {task} on {node}"),
-                WorkerAction::Stops => format!("stops {task} on {node}"),
-            },
-            _ => String::new(),
-        };
+    let describe_action = |action: Option<super::TaskTransition>,
+                           names: &Option<(String, String)>| match (
+        action, names,
+    ) {
+        (Some(action), Some((node, task))) => match action.doing {
+            WorkerAction::Starts => format!("starts {task} on {node}"),
+            WorkerAction::Stops => format!("stops {task} on {node}"),
+        },
+        _ => String::new(),
+    };
     FirstDifference {
         difference: *difference,
         here: describe_action(difference.there, lane_names),

@@ -13,7 +13,7 @@
 use serde::{Deserialize, Serialize};
 use switchyard_base::clock::Time;
 use switchyard_world::stats::max_stable_queue;
-use switchyard_world::view::{BatchJobView, BatchStatus, Metrics, Tally, View};
+use switchyard_world::view::{BatchJobView, BatchStatus, Metrics, TaskCounts, View};
 
 /// The extra fraction of its work that a run may leave undone compared with another. More would
 /// hide its whole 99th percentile.
@@ -31,7 +31,7 @@ const STALL_SEGMENTS: usize = 10;
 /// several seeds are means.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
-/*>>WorkCounts*/ pub struct Work {
+pub struct WorkCounts {
     /// The work that arrived. A job counts with all its stages, and without speculative copies.
     pub offered: f64,
     /// The work that was not completed: rejected, failed, stuck or in flight.
@@ -44,7 +44,10 @@ const STALL_SEGMENTS: usize = 10;
     pub utilisation: f64,
 }
 
-impl Work {
+/// The older name of [`WorkCounts`].
+pub use self::WorkCounts as Work;
+
+impl WorkCounts {
     /// Returns the work counts of the run at the time of `view`.
     pub fn from_view(view: &View) -> Self {
         if view.over {
@@ -59,20 +62,25 @@ impl Work {
         Self::from_view(view)
     }
 
-    /// Creates the counts from an array in the order of [`Work::numbers`].
+    /// Creates the counts from an array in the order of [`WorkCounts::to_array`].
     pub fn new([offered, undone, in_flight, stuck, utilisation]: [f64; 5]) -> Self {
         Self { offered, undone, in_flight, stuck, utilisation }
     }
 
     /// Returns `[offered, undone, in_flight, stuck, utilisation]`.
-    /*>>to_array*/ pub fn numbers(self) -> [f64; 5] {
+    pub fn to_array(self) -> [f64; 5] {
         [self.offered, self.undone, self.in_flight, self.stuck, self.utilisation]
+    }
+
+    /// The older name of [`Self::to_array`].
+    pub fn numbers(self) -> [f64; 5] {
+        self.to_array()
     }
 
     /// Returns the mean of `runs`, or zero work if there are none.
     pub fn mean(runs: &[Self]) -> Self {
         let mean = |index: usize| {
-            runs.iter().map(|run| run.numbers()[index]).sum::<f64>() / runs.len().max(1) as f64
+            runs.iter().map(|run| run.to_array()[index]).sum::<f64>() / runs.len().max(1) as f64
         };
         Self::new([0, 1, 2, 3, 4].map(mean))
     }
@@ -87,7 +95,7 @@ impl Work {
         self.stuck >= 0.5
     }
 
-    pub(super) fn so_far(metrics: &Metrics, tally: &Tally) -> Self {
+    pub(super) fn so_far(metrics: &Metrics, tally: &TaskCounts) -> Self {
         let work = Self::all_in_flight(metrics, tally);
         // Requests that back off have no task, so only their clients show the stall.
         let is_unanswered = metrics.clients().is_some_and(|clients| {
@@ -112,7 +120,7 @@ impl Work {
 
     /// Returns the work counts of a finished run. If no `until` cut the run off, nothing more could
     /// happen, so all pending work is stuck.
-    pub(super) fn at_end(metrics: &Metrics, tally: &Tally, until: Option<Time>) -> Self {
+    pub(super) fn at_end(metrics: &Metrics, tally: &TaskCounts, until: Option<Time>) -> Self {
         let work = Self::all_in_flight(metrics, tally);
         match until {
             None | Some(Time::NEVER) => Self { in_flight: 0.0, stuck: work.in_flight, ..work },
@@ -121,7 +129,7 @@ impl Work {
     }
 
     /// Returns the work counts with all pending work counted as in flight.
-    fn all_in_flight(metrics: &Metrics, tally: &Tally) -> Self {
+    fn all_in_flight(metrics: &Metrics, tally: &TaskCounts) -> Self {
         let [offered, done, pending] = match metrics.clients() {
             Some(clients) => [
                 clients.requests,
@@ -157,21 +165,23 @@ impl Work {
 
 /// Returns, for each of the compared `runs`, its work if it is stuck or leaves far more undone than
 /// another run.
-pub fn shortfalls(runs: &[Work]) -> Vec<Option<Work>> {
-    let falls_short =
-        |run: &Work| run.is_stuck() || runs.iter().any(|other| run.leaves_far_more_than(*other));
+pub fn shortfalls(runs: &[WorkCounts]) -> Vec<Option<WorkCounts>> {
+    let falls_short = |run: &WorkCounts| {
+        run.is_stuck() || runs.iter().any(|other| run.leaves_far_more_than(*other))
+    };
     runs.iter().map(|run| Some(*run).filter(falls_short)).collect()
 }
 
 /// Returns the numbers of offered, completed and pending tasks.
-fn task_counts(metrics: &Metrics, tally: &Tally) -> [u64; 3] {
+fn task_counts(metrics: &Metrics, tally: &TaskCounts) -> [u64; 3] {
     let mut offered = tally.arrived;
     let mut pending = tally.submitting + tally.waiting + tally.running;
     if let Some(batch) = &metrics.batch {
         offered = offered.saturating_sub(batch.copies.into());
         for job in batch.jobs.iter().filter(|job| job.status != BatchStatus::Expected) {
-            offered += later_stages(job);
-            pending += if job.status == BatchStatus::Failed { 0 } else { later_stages(job) };
+            offered += later_stage_task_count(job);
+            pending +=
+                if job.status == BatchStatus::Failed { 0 } else { later_stage_task_count(job) };
         }
     }
     [offered, tally.completed, pending]
@@ -179,7 +189,7 @@ fn task_counts(metrics: &Metrics, tally: &Tally) -> [u64; 3] {
 
 /// Returns the number of a job's tasks that have not arrived because an earlier stage is
 /// unfinished.
-/*>>later_stage_task_count*/ fn later_stages(job: &BatchJobView) -> u64 {
+fn later_stage_task_count(job: &BatchJobView) -> u64 {
     let later = job.stages.iter().skip_while(|stage| stage.done >= stage.tasks).skip(1);
     later.map(|stage| u64::from(stage.tasks)).sum()
 }

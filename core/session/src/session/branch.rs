@@ -1,14 +1,14 @@
 //! One branch of a session: its inputs, its trace, and checkpoints to go back to.
 
 use super::history::Position;
-use super::shared::{Mark, Marks};
+use super::shared::{IntermediateHash, IntermediateHashes};
 use super::spans::Spans;
 use super::tree::BranchId;
 use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{Problem, RunConfig, Step};
-use switchyard_trace::trace::{Candidate, Event, Fingerprint, Sink, Trace};
+use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink, Trace};
 use switchyard_world::view::{Span, View};
 use switchyard_world::world::World;
 
@@ -32,7 +32,7 @@ pub(super) struct Snapshot {
 impl Snapshot {
     /// Creates the initial state for `config`.
     pub fn start(config: &RunConfig) -> Result<Self, Problem> {
-        Ok(Self { world: crate::start::world(config)?, fingerprint: Fingerprint::default() })
+        Ok(Self { world: crate::start::create_world(config)?, fingerprint: Fingerprint::default() })
     }
 
     pub fn position(&self) -> Position {
@@ -68,7 +68,7 @@ struct Checkpoint {
 struct Record {
     trace: Trace,
     spans: Spans,
-    marks: Marks,
+    marks: IntermediateHashes,
     /// The sequence number of the first event that has not been simulated yet.
     first_unseen_seq: Seq,
 }
@@ -80,8 +80,8 @@ struct Recorder<'a> {
 }
 
 impl Sink for Recorder<'_> {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.fingerprint.take(&event, candidates);
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
+        self.fingerprint.add_event(&event, candidates);
         if event.seq >= self.record.first_unseen_seq {
             self.record.first_unseen_seq = Seq(event.seq.0 + 1);
             self.record.spans.on_event(&event);
@@ -97,7 +97,7 @@ impl Branch {
         let record = Record {
             trace: Trace::new(events_max),
             spans: Spans::default(),
-            marks: Marks::default(),
+            marks: IntermediateHashes::default(),
             first_unseen_seq,
         };
         Self {
@@ -195,10 +195,10 @@ impl Branch {
         let record = Record {
             trace: Trace::new(events_max),
             spans: Spans::default(),
-            marks: Marks::default(),
+            marks: IntermediateHashes::default(),
             first_unseen_seq,
         };
-        let input_count = snapshot.world.scheduled();
+        let input_count = snapshot.world.added_input_count();
         let checkpoints = vec![Rc::new(Checkpoint { snapshot: snapshot.clone(), input_count })];
         // The huge spacing prevents further checkpoints, since this copy is never rewound.
         Self {
@@ -213,7 +213,7 @@ impl Branch {
     /// Returns a branch with the same identity, but no inputs, events or checkpoints.
     fn empty_copy(&self) -> Self {
         let spans = Spans::default();
-        let marks = Marks::default();
+        let marks = IntermediateHashes::default();
         let record = Record { trace: Trace::new(1), spans, marks, first_unseen_seq: Seq(0) };
         Self {
             id: self.id,
@@ -232,7 +232,7 @@ impl Branch {
         &self.record.trace
     }
 
-    pub fn marks(&self) -> &[Mark] {
+    pub fn marks(&self) -> &[IntermediateHash] {
         self.record.marks.all()
     }
 
@@ -304,7 +304,7 @@ impl Branch {
             let taken = snapshot.world.steps();
             let mut recorder =
                 Recorder { record: &mut self.record, fingerprint: &mut snapshot.fingerprint };
-            let reached_goal = snapshot.world.run_some(goal, chunk, &mut recorder);
+            let reached_goal = snapshot.world.run_with_step_limit(goal, chunk, &mut recorder);
             self.record_progress(snapshot);
             steps = steps.saturating_sub(snapshot.world.steps() - taken);
             match (reached_goal, input) {
@@ -331,7 +331,8 @@ impl Branch {
     /// Returns whether nothing is left to happen. An idle world is not finished while an input is
     /// pending.
     pub fn is_over(&self, snapshot: &Snapshot) -> bool {
-        let input = self.next_input(snapshot).is_some_and(|step| step.at <= snapshot.world.until());
+        let input =
+            self.next_input(snapshot).is_some_and(|step| step.at <= snapshot.world.end_time());
         !input && snapshot.world.is_over() || snapshot.world.script_fault().is_some()
     }
 
@@ -365,12 +366,12 @@ impl Branch {
     /// Informs the world in `snapshot` whether another input is pending.
     fn signal_pending_input(&self, snapshot: &mut Snapshot) {
         let is_pending = self.next_input(snapshot).is_some();
-        snapshot.world.await_input(is_pending);
+        snapshot.world.set_expects_input(is_pending);
     }
 
     /// Returns the first input that the world in `snapshot` has not consumed.
     fn next_input(&self, snapshot: &Snapshot) -> Option<&Step> {
-        self.inputs.get(snapshot.world.scheduled())
+        self.inputs.get(snapshot.world.added_input_count())
     }
 
     /// Updates the furthest simulated time, and stores `snapshot` as a checkpoint if one is due.
@@ -383,8 +384,10 @@ impl Branch {
         if steps < last + self.spacing || snapshot.world.is_idle() {
             return;
         }
-        let checkpoint =
-            Checkpoint { snapshot: snapshot.clone(), input_count: snapshot.world.scheduled() };
+        let checkpoint = Checkpoint {
+            snapshot: snapshot.clone(),
+            input_count: snapshot.world.added_input_count(),
+        };
         self.checkpoints.push(Rc::new(checkpoint));
         let max_checkpoints = (CHECKPOINT_BYTES / snapshot.world.size_bytes().max(1))
             .clamp(CHECKPOINTS_MAX_FLOOR, CHECKPOINTS_MAX);

@@ -47,7 +47,7 @@ impl Session {
             snapshot,
             search: BranchPointSearch::between(current, compared),
         });
-        self.sync_playhead();
+        self.sync_compared_branch();
     }
 
     /// Returns the branch that the current one is compared with.
@@ -111,7 +111,7 @@ impl Session {
     }
 
     /// Moves the compared branch to the current time, and continues the search for the divergence.
-    /*>>sync_compared_branch*/ pub(super) fn sync_playhead(&mut self) {
+    pub(super) fn sync_compared_branch(&mut self) {
         let now = self.now();
         let Some(comparison) = &mut self.comparison else { return };
         let Some(index) = self.branches.iter().position(|branch| branch.id == comparison.branch)

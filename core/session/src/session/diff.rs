@@ -3,27 +3,32 @@
 use serde::Serialize;
 use std::collections::BTreeMap;
 use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::order::Sort as _;
 use switchyard_world::view::{ControlView, View, WorkerView};
 
 /// The differences between two views.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
-/*>>ViewDiff*/ pub struct Contrast {
-    /// Workers that differ in health, in being suspected or cordoned, or in their tasks, or that exist in only one view.
+pub struct ViewDiff {
+    /// Workers that differ in health, in being suspected or cordoned, or in their tasks, or that
+    /// exist in only one view.
     pub workers: Vec<NodeId>,
-    /// Control nodes that differ in health, role, term, log or commit index, or exist in only one view.
+    /// Control nodes that differ in health, role, term, log or commit index, or exist in only one
+    /// view.
     pub control: Vec<ReplicaId>,
     /// Tasks that differ in location or in whether they are running. Only tasks listed in the views
     /// are compared.
     pub tasks: Vec<TaskId>,
     /// Metrics whose values differ.
-    pub figures: Vec<Differs>,
+    pub figures: Vec<MetricDiff>,
 }
+
+/// The older name of [`ViewDiff`].
+pub use self::ViewDiff as Contrast;
 
 /// A metric with its values in two views.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
-/*>>MetricDiff*/ pub struct Differs {
+pub struct MetricDiff {
     /// The metric's name, as written in scenarios.
     pub figure: &'static str,
     /// The value in the first view.
@@ -32,7 +37,10 @@ use switchyard_world::view::{ControlView, View, WorkerView};
     pub there: f64,
 }
 
-impl Contrast {
+/// The older name of [`MetricDiff`].
+pub use self::MetricDiff as Differs;
+
+impl ViewDiff {
     /// Returns whether nothing differs.
     pub fn is_empty(&self) -> bool {
         *self == Self::default()
@@ -61,7 +69,7 @@ const METRICS: [(&str, MetricGetter); 15] = [
 ];
 
 /// Returns the differences between `left` and `right`.
-/*>>diff_views*/ pub fn contrast(left: &View, right: &View) -> Contrast {
+pub fn diff_views(left: &View, right: &View) -> ViewDiff {
     let workers = left.workers.len().max(right.workers.len());
     let worker_differs = |index: &usize| match (left.workers.get(*index), right.workers.get(*index))
     {
@@ -83,18 +91,21 @@ const METRICS: [(&str, MetricGetter); 15] = [
     tasks.extend(right_locations.iter().filter(|(task, _)| !left_locations.contains_key(task)));
     let mut tasks: Vec<_> = tasks.into_iter().map(|(task, _)| *task).collect();
     tasks.order_by(Ord::cmp);
-    let metrics = METRICS.iter().map(|(metric, value)| Differs {
+    let metrics = METRICS.iter().map(|(metric, value)| MetricDiff {
         figure: metric,
         here: value(left),
         there: value(right),
     });
-    Contrast {
+    ViewDiff {
         workers: (0..workers).filter(worker_differs).map(|index| NodeId(index as u16)).collect(),
         control: (0..control).filter(control_differs).map(|index| ReplicaId(index as u8)).collect(),
         tasks,
         figures: metrics.filter(|metric| metric.here != metric.there).collect(),
     }
 }
+
+/// The older name of [`diff_views`].
+pub use self::diff_views as contrast;
 
 fn same_worker(left: &WorkerView, right: &WorkerView) -> bool {
     let tasks = |worker: &WorkerView| {
@@ -123,5 +134,5 @@ fn task_locations(view: &View) -> BTreeMap<TaskId, (Option<NodeId>, bool)> {
         let running = worker.running.iter().map(|task| (task.id, (Some(worker.id), true)));
         running.chain(worker.queue.tasks.iter().map(|task| (task.id, (Some(worker.id), false))))
     });
-    central.chain(local).gather()
+    central.chain(local).collect_ordered()
 }

@@ -109,13 +109,23 @@ impl Session {
     }
 
     /// Returns the action that [`Session::undo`] would undo.
-    /*>>next_undo_action*/ pub fn undoable(&self) -> Option<&UserAction> {
+    pub fn next_undo_action(&self) -> Option<&UserAction> {
         self.history.undo.back().map(|(action, _)| action)
     }
 
+    /// The older name of [`Self::next_undo_action`].
+    pub fn undoable(&self) -> Option<&UserAction> {
+        self.next_undo_action()
+    }
+
     /// Returns the action that [`Session::redo`] would redo.
-    /*>>next_redo_action*/ pub fn redoable(&self) -> Option<&UserAction> {
+    pub fn next_redo_action(&self) -> Option<&UserAction> {
         self.history.redo.last().map(|(action, _)| action)
+    }
+
+    /// The older name of [`Self::next_redo_action`].
+    pub fn redoable(&self) -> Option<&UserAction> {
+        self.next_redo_action()
     }
 
     /// Makes the last action a part of the one before it, so that one undo takes back both.
@@ -143,7 +153,7 @@ impl Session {
             simulated_until: branch.simulated_until(),
         };
         SessionSpec {
-            run: self.run,
+            run: self.run_id,
             config: Rc::clone(&self.config),
             branches: self.branches.iter().map(to_branch_spec).collect(),
             current: self.branch(),
@@ -154,8 +164,8 @@ impl Session {
     pub(super) fn restore_spec(&mut self, spec: SessionSpec) {
         let old = std::mem::take(&mut self.branches);
         let mut available: Vec<_> = self.history.retired_branches.drain(..).collect();
-        available.extend(old.into_iter().map(|branch| (self.run, branch)));
-        self.run = spec.run;
+        available.extend(old.into_iter().map(|branch| (self.run_id, branch)));
+        self.run_id = spec.run;
         self.config = spec.config;
         // Claim all unchanged branches first, before any of the others is rebuilt.
         let mut take = |branch_spec: &BranchSpec| {
@@ -164,7 +174,11 @@ impl Session {
                     && branch.id == branch_spec.id
                     && branch.inputs == branch_spec.inputs
             };
-            available.iter().rposition(is_unchanged).map(|index| available.remove(index)).map(|(_, branch)| branch)
+            available
+                .iter()
+                .rposition(is_unchanged)
+                .map(|index| available.remove(index))
+                .map(|(_, branch)| branch)
         };
         let found: Vec<_> = spec.branches.iter().map(&mut take).collect();
         for (branch_spec, found) in spec.branches.iter().zip(found) {
@@ -189,15 +203,20 @@ impl Session {
     /// most inputs with it.
     fn rebuild_branch(&mut self, branch_spec: &BranchSpec, available: &[(u32, Branch)]) -> Branch {
         let same_run =
-            available.iter().filter(|(run, _)| *run == self.run).map(|(_, branch)| branch);
+            available.iter().filter(|(run, _)| *run == self.run_id).map(|(_, branch)| branch);
         let nearest = same_run
             .chain(&self.branches)
             .max_by_key(|branch| branch.common_prefix_len(&branch_spec.inputs));
-        let revision = self.next.next_revision();
+        let revision = self.next_ids.next_revision();
         match nearest {
             Some(nearest) => {
-                let (branch, _) = nearest.with_inputs(branch_spec.id, revision, branch_spec.inputs.clone(), Time::NEVER);
-branch
+                let (branch, _) = nearest.with_inputs(
+                    branch_spec.id,
+                    revision,
+                    branch_spec.inputs.clone(),
+                    Time::NEVER,
+                );
+                branch
             }
             None => {
                 let start = Snapshot::start(&self.config).expect("it ran before");

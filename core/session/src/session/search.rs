@@ -61,8 +61,9 @@ impl BranchPointSearch {
                 branch_point: None,
             };
         };
-        let is_past =
-            |snapshot: &Snapshot| snapshot.world.now() < at && snapshot.world.scheduled() <= shared;
+        let is_past = |snapshot: &Snapshot| {
+            snapshot.world.now() < at && snapshot.world.added_input_count() <= shared
+        };
         let [current_start, compared_start] =
             [current, compared].map(|branch| branch.restore_checkpoint(is_past));
         let start = if current_start.world.steps() < compared_start.world.steps() {

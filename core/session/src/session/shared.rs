@@ -12,7 +12,10 @@ use switchyard_scenario::{Problem, RunConfig, Scenario, Step};
 use switchyard_trace::trace::Fingerprint;
 
 /// The maximum number of intermediate hashes kept per branch.
-/*>>INTERMEDIATE_HASHES_MAX*/ pub const MARKS_MAX: usize = 8;
+pub const INTERMEDIATE_HASHES_MAX: usize = 8;
+
+/// The older name of [`INTERMEDIATE_HASHES_MAX`].
+pub use self::INTERMEDIATE_HASHES_MAX as MARKS_MAX;
 /// The initial number of events between hashes. The spacing doubles when there are too many.
 const FIRST_SPACING: u64 = 128;
 
@@ -22,7 +25,7 @@ const OPENING_STEPS_MAX: u64 = 5_000_000;
 
 /// The branches of a session, as plain data.
 #[derive(Clone, Debug, PartialEq)]
-/*>>BranchTree*/ pub struct Tree {
+pub struct BranchTree {
     /// All branches, of which the first is the root. Invariant: not empty.
     pub branches: Vec<SharedBranch>,
     /// The index of the current branch.
@@ -31,7 +34,10 @@ const OPENING_STEPS_MAX: u64 = 5_000_000;
     pub beside: Option<usize>,
 }
 
-/// One branch of a [`Tree`].
+/// The older name of [`BranchTree`].
+pub use self::BranchTree as Tree;
+
+/// One branch of a [`BranchTree`].
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct SharedBranch {
     /// The name that the user gave the branch.
@@ -45,7 +51,7 @@ pub struct SharedBranch {
     pub inputs: Vec<Step>,
 }
 
-impl Tree {
+impl BranchTree {
     /// Creates a tree with a single branch that has `inputs`.
     pub fn single_branch(inputs: Vec<Step>) -> Self {
         Self {
@@ -63,16 +69,19 @@ impl Tree {
 
 /// An intermediate hash, which covers all events up to a given one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>IntermediateHash*/ pub struct Mark {
+pub struct IntermediateHash {
     /// The sequence number of the last hashed event.
     pub seq: Seq,
     /// The low 32 bits of the fingerprint.
     pub hash: u32,
 }
 
+/// The older name of [`IntermediateHash`].
+pub use self::IntermediateHash as Mark;
+
 /// The point at which a replay diverged from the shared run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>ReplayDivergence*/ pub struct Departure {
+pub struct ReplayDivergence {
     /// The number of events that are certainly equal: those covered by matching hashes before the
     /// first mismatch.
     pub equal: u64,
@@ -84,7 +93,10 @@ impl Tree {
     pub until: Option<Time>,
 }
 
-impl fmt::Display for Departure {
+/// The older name of [`ReplayDivergence`].
+pub use self::ReplayDivergence as Departure;
+
+impl fmt::Display for ReplayDivergence {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "equal for {} events", self.equal)?;
         if let Some(until) = self.until {
@@ -94,27 +106,28 @@ impl fmt::Display for Departure {
     }
 }
 
-/// The intermediate hashes of a branch. They are few and evenly spaced. The spacing grows with the number of events, and does not shrink when the hashes are truncated.
+/// The intermediate hashes of a branch. They are few and evenly spaced. The spacing grows with the
+/// number of events, and does not shrink when the hashes are truncated.
 #[derive(Clone, Debug)]
-/*>>IntermediateHashes*/ pub(super) struct Marks {
-    marks: Vec<Mark>,
+pub(super) struct IntermediateHashes {
+    marks: Vec<IntermediateHash>,
     spacing: u64,
 }
 
-impl Default for Marks {
+impl Default for IntermediateHashes {
     fn default() -> Self {
         Self { marks: Vec::new(), spacing: FIRST_SPACING }
     }
 }
 
-impl Marks {
+impl IntermediateHashes {
     /// Records the hash after event `seq`, if one is due.
     pub fn record_hash(&mut self, seq: Seq, fingerprint: Fingerprint) {
         if !(seq.0 + 1).is_multiple_of(self.spacing) {
             return;
         }
-        self.marks.push(Mark { seq, hash: fingerprint.value() as u32 });
-        if self.marks.len() > MARKS_MAX {
+        self.marks.push(IntermediateHash { seq, hash: fingerprint.value() as u32 });
+        if self.marks.len() > INTERMEDIATE_HASHES_MAX {
             self.spacing *= 2;
             let spacing = self.spacing;
             self.marks.retain(|mark| (mark.seq.0 + 1).is_multiple_of(spacing));
@@ -127,7 +140,7 @@ impl Marks {
     }
 
     /// Returns all hashes, in order.
-    pub fn all(&self) -> &[Mark] {
+    pub fn all(&self) -> &[IntermediateHash] {
         &self.marks
     }
 }
@@ -135,7 +148,7 @@ impl Marks {
 impl Session {
     /// Returns the branches as plain data. If there is only one, its simulated extent is omitted,
     /// so it is replayed only to the current time.
-    pub fn tree(&self) -> Tree {
+    pub fn tree(&self) -> BranchTree {
         let is_single_branch = self.branches.len() == 1;
         let index_of = |id: BranchId| self.index_of(id).unwrap_or(0);
         let branches = self.branches.iter().map(|branch| SharedBranch {
@@ -144,7 +157,7 @@ impl Session {
             known_until: if is_single_branch { Time::ZERO } else { branch.simulated_until() },
             inputs: branch.inputs.clone(),
         });
-        Tree {
+        BranchTree {
             branches: branches.collect(),
             present: self.current,
             beside: self.compared_branch().map(index_of),
@@ -154,23 +167,25 @@ impl Session {
     /// Creates a session at the start of `scenario`, with the user's `inputs` scheduled.
     ///
     /// # Errors
-    /// Returns an error if the scenario is invalid or an input is at time 0. The error is the first problem found.
+    /// Returns an error if the scenario is invalid or an input is at time 0. The error is the first
+    /// problem found.
     pub fn with_inputs(scenario: Scenario, inputs: Vec<Step>) -> Result<Self, Problem> {
-        Self::with_tree(scenario, Tree::single_branch(inputs), Time::ZERO)
+        Self::with_tree(scenario, BranchTree::single_branch(inputs), Time::ZERO)
     }
 
     /// Recreates a shared run: a session with the branches of `tree`, at time `at` of the current
     /// branch.
     ///
     /// # Errors
-    /// Returns an error if the scenario is invalid, if an input is at time 0, or if reaching `at` takes too many steps.
-    pub fn with_tree(scenario: Scenario, tree: Tree, at: Time) -> Result<Self, Problem> {
+    /// Returns an error if the scenario is invalid, if an input is at time 0, or if reaching `at`
+    /// takes too many steps.
+    pub fn with_tree(scenario: Scenario, tree: BranchTree, at: Time) -> Result<Self, Problem> {
         Self::from_config_and_tree(scenario.into(), tree, at)
     }
 
     pub(crate) fn from_config_and_tree(
         config: RunConfig,
-        tree: Tree,
+        tree: BranchTree,
         at: Time,
     ) -> Result<Self, Problem> {
         let mut session = Self::from_config(config)?;
@@ -195,11 +210,11 @@ impl Session {
             }
         });
         let branches = branches.collect::<Vec<_>>();
-        session.next = NextIds { branch: id(branches.len()).0, ..session.next };
+        session.next_ids = NextIds { branch: id(branches.len()).0, ..session.next_ids };
         let config = Rc::clone(&session.config);
         let position = Position { steps: 0, now: Time::ZERO };
         session.restore_spec(SessionSpec {
-            run: session.run,
+            run: session.run_id,
             config,
             branches,
             current: id(tree.present),
@@ -217,16 +232,21 @@ impl Session {
     }
 
     /// Returns the current branch's intermediate hashes up to the current time.
-    /*>>intermediate_hashes*/ pub fn marks(&self) -> Vec<Mark> {
+    pub fn intermediate_hashes(&self) -> Vec<IntermediateHash> {
         let next = self.snapshot.world.next_seq();
         self.branches[self.current].marks().iter().copied().filter(|mark| mark.seq < next).collect()
     }
 
+    /// The older name of [`Self::intermediate_hashes`].
+    pub fn marks(&self) -> Vec<IntermediateHash> {
+        self.intermediate_hashes()
+    }
+
     /// Finds where this run diverged from a shared one, by comparing its hashes with `shared`. This
     /// run must have been simulated as far as the shared one.
-    pub fn find_divergence(&self, shared: &[Mark]) -> Departure {
+    pub fn find_divergence(&self, shared: &[IntermediateHash]) -> ReplayDivergence {
         let local_marks = self.branches[self.current].marks();
-        let mut divergence = Departure { equal: 0, by: None, until: None };
+        let mut divergence = ReplayDivergence { equal: 0, by: None, until: None };
         for mark in shared {
             match local_marks.iter().find(|local| local.seq == mark.seq) {
                 Some(local) if local.hash == mark.hash => divergence.equal = mark.seq.0 + 1,
@@ -245,7 +265,7 @@ impl Session {
     }
 
     /// The older name of [`Self::find_divergence`].
-    pub fn departure(&self, shared: &[Mark]) -> Departure {
+    pub fn departure(&self, shared: &[IntermediateHash]) -> ReplayDivergence {
         self.find_divergence(shared)
     }
 }

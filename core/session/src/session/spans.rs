@@ -32,7 +32,7 @@ impl Spans {
         let mut spans =
             Self { classes: all.classes.clone(), first_task: all.first_task, ..Self::default() };
         // Copy the bars that are older than the trace, and rebuild the rest from its events.
-        let first = trace.first();
+        let first = trace.first_seq();
         for bar in all.bars.iter().filter(|bar| bar.started < first && bar.started < next) {
             let ended_later =
                 trace.iter().next().is_some_and(|event| bar.end.is_none_or(|end| end >= event.at));

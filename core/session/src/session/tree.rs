@@ -3,7 +3,7 @@
 
 use super::branch::{Branch, Snapshot};
 use super::history::UserAction;
-use super::{Rejected, Session};
+use super::{ActionRejected, Session};
 use std::rc::Rc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::hint;
@@ -15,7 +15,10 @@ use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
 pub const BRANCHES_MAX: usize = 16;
 
 /// The maximum length of a branch's name, in characters.
-/*>>BRANCH_NAME_MAX*/ pub const NAME_MAX: usize = 60;
+pub const BRANCH_NAME_MAX: usize = 60;
+
+/// The older name of [`BRANCH_NAME_MAX`].
+pub use self::BRANCH_NAME_MAX as NAME_MAX;
 
 /// The maximum length of a rejection message, in characters. A message may quote a name of any
 /// length.
@@ -47,14 +50,17 @@ impl Session {
     ///
     /// # Errors
     /// Returns an error if the input is not possible now. The session is then unchanged.
-    /*>>apply_input*/ pub fn act(&mut self, input: Input) -> Result<Seq, Rejected> {
+    pub fn apply_input(&mut self, input: Input) -> Result<Seq, ActionRejected> {
         let now = self.now();
         let mut ahead = self.snapshot.clone();
         self.branches[self.current].advance(&mut ahead, now, u64::MAX);
-        ahead.world.allows(&input).map_err(|reason| Rejected(hint::cut(&reason, REASON_MAX)))?;
+        ahead
+            .world
+            .validate_input(&input)
+            .map_err(|reason| ActionRejected(hint::truncate_chars(&reason, REASON_MAX)))?;
         let at = now + Duration(1);
-        if at > ahead.world.until() {
-            return Err(Rejected("the run is over".to_owned()));
+        if at > ahead.world.end_time() {
+            return Err(ActionRejected("the run is over".to_owned()));
         }
         self.push_undo(UserAction::Acted(Box::new(input.clone())));
         self.snapshot = ahead;
@@ -64,8 +70,13 @@ impl Session {
             self.open_branch();
         }
         let seq = self.branches[self.current].apply_input(&mut self.snapshot, Step { at, input });
-        self.sync_playhead();
+        self.sync_compared_branch();
         Ok(seq)
+    }
+
+    /// The older name of [`Self::apply_input`].
+    pub fn act(&mut self, input: Input) -> Result<Seq, ActionRejected> {
+        self.apply_input(input)
     }
 
     /// Creates a branch at the current time and switches to it. It shares the history so far and
@@ -75,7 +86,7 @@ impl Session {
         let now = self.now();
         self.branches[self.current].advance(&mut self.snapshot, now, u64::MAX);
         self.open_branch();
-        self.sync_playhead();
+        self.sync_compared_branch();
         self.branch()
     }
 
@@ -98,7 +109,7 @@ impl Session {
 
     /// Switches to `branch`, at the current time or at the furthest time simulated there, whichever
     /// is earlier.
-    /*>>switch_branch*/ pub fn switch(&mut self, branch: BranchId) {
+    pub fn switch_branch(&mut self, branch: BranchId) {
         let Some(index) = self.index_of(branch) else { return };
         if index == self.current {
             return;
@@ -112,15 +123,23 @@ impl Session {
         }
     }
 
+    /// The older name of [`Self::switch_branch`].
+    pub fn switch(&mut self, branch: BranchId) {
+        self.switch_branch(branch)
+    }
+
     /// Renames `branch`. An empty `name` removes its name.
     ///
     /// # Errors
-    /// Returns an error if the branch does not exist, or if the name is longer than [`NAME_MAX`].
-    /*>>rename_branch*/ pub fn rename(&mut self, branch: BranchId, name: &str) -> Result<(), Rejected> {
+    /// Returns an error if the branch does not exist, or if the name is longer than
+    /// [`BRANCH_NAME_MAX`].
+    pub fn rename_branch(&mut self, branch: BranchId, name: &str) -> Result<(), ActionRejected> {
         let index = self.index_of(branch).ok_or_else(|| unknown_branch_error(branch))?;
         let name = name.trim();
-        if name.chars().count() > NAME_MAX {
-            return Err(Rejected(format!("a branch's name has at most {NAME_MAX} characters")));
+        if name.chars().count() > BRANCH_NAME_MAX {
+            return Err(ActionRejected(format!(
+                "a branch's name has at most {BRANCH_NAME_MAX} characters"
+            )));
         }
         let name = (!name.is_empty()).then(|| Rc::from(name));
         if self.branches[index].name != name {
@@ -130,15 +149,20 @@ impl Session {
         Ok(())
     }
 
+    /// The older name of [`Self::rename_branch`].
+    pub fn rename(&mut self, branch: BranchId, name: &str) -> Result<(), ActionRejected> {
+        self.rename_branch(branch, name)
+    }
+
     /// Deletes `branch` and attaches its children to its parent. If it is the current branch, the
     /// session switches to the parent.
     ///
     /// # Errors
     /// Returns an error if the branch does not exist or is the root.
-    /*>>delete_branch*/ pub fn delete(&mut self, branch: BranchId) -> Result<(), Rejected> {
+    pub fn delete_branch(&mut self, branch: BranchId) -> Result<(), ActionRejected> {
         let index = self.index_of(branch).ok_or_else(|| unknown_branch_error(branch))?;
         let Some((parent, _)) = self.branches[index].parent else {
-            return Err(Rejected("all other branches hang on the first one".to_owned()));
+            return Err(ActionRejected("all other branches hang on the first one".to_owned()));
         };
         self.push_undo(UserAction::Deleted);
         if index == self.current {
@@ -151,16 +175,26 @@ impl Session {
         Ok(())
     }
 
+    /// The older name of [`Self::delete_branch`].
+    pub fn delete(&mut self, branch: BranchId) -> Result<(), ActionRejected> {
+        self.delete_branch(branch)
+    }
+
     /// Replaces the scenario and goes to its start. [`Session::undo`] restores the old run.
     ///
     /// # Errors
     /// Returns an error if the scenario is invalid. The session is then unchanged.
-    /*>>replace_scenario*/ pub fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
+    pub fn replace_scenario(&mut self, scenario: Scenario) -> Result<(), Problem> {
         self.replace_config(scenario.into())
     }
 
-    /// Replaces the scenario like [`Session::replace`], including the scenario keys added after
-    /// 0.1.0.
+    /// The older name of [`Self::replace_scenario`].
+    pub fn replace(&mut self, scenario: Scenario) -> Result<(), Problem> {
+        self.replace_scenario(scenario)
+    }
+
+    /// Replaces the scenario like [`Session::replace_scenario`], including the scenario keys added
+    /// after 0.1.0.
     ///
     /// # Errors
     /// Returns an error if the configuration is invalid. The session is then unchanged.
@@ -168,13 +202,17 @@ impl Session {
         let snapshot = Snapshot::start(&config)?;
         self.push_undo(UserAction::Edited);
         self.compare(None);
-        let first =
-            Branch::new(BranchId(0), self.next.next_revision(), snapshot.clone(), self.events_max);
+        let first = Branch::new(
+            BranchId(0),
+            self.next_ids.next_revision(),
+            snapshot.clone(),
+            self.events_max,
+        );
         let old = std::mem::replace(&mut self.branches, vec![first]);
-        self.history.keep_for_undo(self.run, old);
-        self.run = self.next.run;
-        self.next.run += 1;
-        self.next.branch = self.next.branch.max(1);
+        self.history.keep_for_undo(self.run_id, old);
+        self.run_id = self.next_ids.run;
+        self.next_ids.run += 1;
+        self.next_ids.branch = self.next_ids.branch.max(1);
         self.config = Rc::new(config);
         self.current = 0;
         self.snapshot = snapshot;
@@ -205,9 +243,9 @@ impl Session {
         if self.branches.len() == BRANCHES_MAX {
             self.evict_branch();
         }
-        let id = BranchId(self.next.branch);
-        self.next.branch += 1;
-        let revision = self.next.next_revision();
+        let id = BranchId(self.next_ids.branch);
+        self.next_ids.branch += 1;
+        let revision = self.next_ids.next_revision();
         let (branch, snapshot) = self.branches[self.current].fork(id, revision, self.now());
         self.snapshot = snapshot;
         self.branches.push(branch);
@@ -233,11 +271,11 @@ impl Session {
                 branch.parent = removed.parent;
             }
         }
-        self.history.keep_for_undo(self.run, vec![removed]);
+        self.history.keep_for_undo(self.run_id, vec![removed]);
         self.current = self.index_of(current_id).unwrap_or(0);
     }
 }
 
-fn unknown_branch_error(branch: BranchId) -> Rejected {
-    Rejected(format!("there is no branch {}", branch.0))
+fn unknown_branch_error(branch: BranchId) -> ActionRejected {
+    ActionRejected(format!("there is no branch {}", branch.0))
 }

@@ -4,7 +4,7 @@
 use super::Session;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
-use switchyard_trace::predicate::{EventCategories, EventCategory, Names, Predicate};
+use switchyard_trace::predicate::{EventCategories, EventCategory, Predicate, ValidNames};
 use switchyard_trace::trace::{Event, EventKind};
 
 /// A set of predicates that stop the run when they become true.
@@ -22,23 +22,29 @@ struct WatchedCondition {
 
 /// The breakpoint that stopped the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>BreakpointHit*/ pub struct Hit {
+pub struct BreakpointHit {
     /// The index of the predicate that became true.
     pub sentence: usize,
     /// The event that made the predicate true.
     pub event: Seq,
 }
 
+/// The older name of [`BreakpointHit`].
+pub use self::BreakpointHit as Hit;
+
 /// The reason why [`Session::advance_until`] returned.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>AdvanceOutcome*/ pub enum Advanced {
+pub enum AdvanceOutcome {
     /// A predicate became true.
-    Stopped(Hit),
+    Stopped(BreakpointHit),
     /// The target time was reached.
     Arrived,
     /// The step limit was reached.
     Paused,
 }
+
+/// The older name of [`AdvanceOutcome`].
+pub use self::AdvanceOutcome as Advanced;
 
 impl Watch {
     /// Creates a watch on `predicates`.
@@ -63,9 +69,11 @@ impl Watch {
 }
 
 impl Session {
-    /// Advances to `to` like [`Session::advance`], but stops right after a step in which a predicate of `watch` changes from false to true. A predicate on events stops the run at every occurrence. Takes at most `steps` steps.
-    pub fn advance_until(&mut self, to: Time, steps: u64, watch: &mut Watch) -> Advanced {
-        let to = if to == Time::NEVER { self.snapshot.world.until() } else { to };
+    /// Advances to `to` like [`Session::advance`], but stops right after a step in which a
+    /// predicate of `watch` changes from false to true. A predicate on events stops the run at
+    /// every occurrence. Takes at most `steps` steps.
+    pub fn advance_until(&mut self, to: Time, steps: u64, watch: &mut Watch) -> AdvanceOutcome {
+        let to = if to == Time::NEVER { self.snapshot.world.end_time() } else { to };
         for condition in &mut watch.conditions {
             condition.held =
                 condition.predicate.holds(&self.snapshot.world, EventCategories::default());
@@ -74,21 +82,21 @@ impl Session {
             let branch = &mut self.branches[self.current];
             if branch.next_due(&mut self.snapshot).is_none_or(|due| due > to) {
                 self.advance(to, u64::MAX);
-                return Advanced::Arrived;
+                return AdvanceOutcome::Arrived;
             }
             let first = self.snapshot.world.next_seq();
             branch.step(&mut self.snapshot);
-            if let Some(hit) = self.hit(first, watch) {
-                self.sync_playhead();
-                return Advanced::Stopped(hit);
+            if let Some(hit) = self.find_hit(first, watch) {
+                self.sync_compared_branch();
+                return AdvanceOutcome::Stopped(hit);
             }
         }
-        self.sync_playhead();
-        Advanced::Paused
+        self.sync_compared_branch();
+        AdvanceOutcome::Paused
     }
 
     /// Returns the first predicate that became true in the step that began with event `first`.
-    /*>>find_hit*/ fn hit(&self, first: Seq, watch: &mut Watch) -> Option<Hit> {
+    fn find_hit(&self, first: Seq, watch: &mut Watch) -> Option<BreakpointHit> {
         let next = self.snapshot.world.next_seq();
         if first == next {
             return None;
@@ -96,7 +104,7 @@ impl Session {
         let step_events = || self.trace().since(first).take_while(move |event| event.seq < next);
         let categories = step_events()
             .map(EventCategories::from_event)
-            .fold(EventCategories::default(), EventCategories::and);
+            .fold(EventCategories::default(), EventCategories::union);
         let mut hit = None;
         for (index, condition) in watch.conditions.iter_mut().enumerate() {
             let holds = condition.predicate.holds(&self.snapshot.world, categories);
@@ -118,7 +126,7 @@ impl Session {
                     .filter(is_relevant)
                     .last()
                     .map_or(Seq(next.0 - 1), |event| event.seq);
-                hit = Some(Hit { sentence: index, event });
+                hit = Some(BreakpointHit { sentence: index, event });
             }
         }
         hit
@@ -126,14 +134,16 @@ impl Session {
 
     /// Returns the names that a predicate about this run may currently use: those in the scenario
     /// and those of added nodes.
-    pub fn names(&self) -> Names<'_> {
+    pub fn names(&self) -> ValidNames<'_> {
         let view = self.view();
         let workers = view.workers.into_iter().map(|worker| worker.name);
-        self.scenario().names().and(workers, view.control.into_iter().map(|node| node.name))
+        self.scenario()
+            .condition_names()
+            .with_nodes(workers, view.control.into_iter().map(|node| node.name))
     }
 
     /// Moves to just after `event`, which must already have been simulated.
-    /*>>seek_to_event*/ pub fn visit(&mut self, event: Seq) {
+    pub fn seek_to_event(&mut self, event: Seq) {
         let branch = &mut self.branches[self.current];
         if self.snapshot.world.next_seq() > event {
             self.snapshot =
@@ -146,11 +156,16 @@ impl Session {
             }
         }
         while self.snapshot.world.next_seq() <= event && branch.step(&mut self.snapshot) {}
-        self.sync_playhead();
+        self.sync_compared_branch();
+    }
+
+    /// The older name of [`Self::seek_to_event`].
+    pub fn visit(&mut self, event: Seq) {
+        self.seek_to_event(event)
     }
 
     /// Returns the next already simulated event of category `kind` after the current position.
-    /*>>next_simulated_event*/ pub fn next_known(&self, kind: EventCategory) -> Option<Seq> {
+    pub fn next_simulated_event(&self, kind: EventCategory) -> Option<Seq> {
         let next = self.snapshot.world.next_seq();
         self.trace()
             .since(next)
@@ -158,8 +173,13 @@ impl Session {
             .map(|event| event.seq)
     }
 
+    /// The older name of [`Self::next_simulated_event`].
+    pub fn next_known(&self, kind: EventCategory) -> Option<Seq> {
+        self.next_simulated_event(kind)
+    }
+
     /// Returns the latest event of category `kind` that is strictly before the current time.
-    /*>>previous_event*/ pub fn last_known(&self, kind: EventCategory) -> Option<Seq> {
+    pub fn previous_event(&self, kind: EventCategory) -> Option<Seq> {
         // Skip events at the current time, which include the most recently visited event and the
         // rest of its step.
         let next = self.snapshot.world.next_seq();
@@ -167,8 +187,19 @@ impl Session {
         past.find(|event| kind.matches(event) && event.at < self.now()).map(|event| event.seq)
     }
 
-    /// Returns the sequence number of the oldest retained event, which is the number of events that the trace has discarded.
-    /*>>first_retained_seq*/ pub fn forgotten(&self) -> Seq {
-        self.trace().first()
+    /// The older name of [`Self::previous_event`].
+    pub fn last_known(&self, kind: EventCategory) -> Option<Seq> {
+        self.previous_event(kind)
+    }
+
+    /// Returns the sequence number of the oldest retained event, which is the number of events that
+    /// the trace has discarded.
+    pub fn first_retained_seq(&self) -> Seq {
+        self.trace().first_seq()
+    }
+
+    /// The older name of [`Self::first_retained_seq`].
+    pub fn forgotten(&self) -> Seq {
+        self.first_retained_seq()
     }
 }

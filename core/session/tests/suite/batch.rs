@@ -9,7 +9,7 @@ use crate::elastic::built_in;
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_session::builtin;
-use switchyard_trace::trace::{Incident, JobEvent, Trace};
+use switchyard_trace::trace::{JobEvent, ResilienceEvent, Trace};
 use switchyard_world::view::{BatchView, View};
 use switchyard_world::world::World;
 
@@ -35,7 +35,7 @@ impl Run {
         let mut world = World::new(scenario).unwrap();
         let mut trace = Trace::new(1_000_000);
         assert!(
-            world.run_some(until, 200_000, &mut trace),
+            world.run_with_step_limit(until, 200_000, &mut trace),
             "it does not end:\n{}",
             scenario.to_yaml()
         );
@@ -54,8 +54,8 @@ impl Run {
 
     /// Returns the batch job events with their times in seconds.
     fn events(&self) -> impl Iterator<Item = (f64, JobEvent)> {
-        self.trace.iter().filter_map(|event| match event.kind.incident()? {
-            Incident::Batch(job_event) => Some((event.at.as_secs_f64(), job_event)),
+        self.trace.iter().filter_map(|event| match event.kind.resilience_event()? {
+            ResilienceEvent::Batch(job_event) => Some((event.at.as_secs_f64(), job_event)),
             _ => None,
         })
     }

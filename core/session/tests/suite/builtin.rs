@@ -3,12 +3,12 @@
 use switchyard_scenario::{RUN_METRICS, Scenario};
 use switchyard_session::builtin::{SCENARIOS, TITLES, key_of, origin_of, scenario};
 use switchyard_trace::trace::Fingerprint;
-use switchyard_world::expect::{claims, metric_value};
+use switchyard_world::expect::{check_expectations, metric_value};
 use switchyard_world::world::World;
 
 fn run_to_end(scenario: &Scenario) -> World {
     let mut world = World::new(scenario).expect("built-in scenarios are sound");
-    let until = world.until();
+    let until = world.end_time();
     world.run(until, &mut Fingerprint::default());
     world
 }
@@ -25,7 +25,7 @@ fn builtin_scenarios_are_valid_and_meet_their_expectations() {
         assert_eq!(key_of(&parsed), Some(*key));
         assert_eq!(Scenario::parse(&parsed.to_yaml()).as_ref(), Ok(&parsed), "{key} reads back");
         let world = run_to_end(&parsed);
-        let unmet: Vec<_> = claims(&parsed, &world.view(), &world)
+        let unmet: Vec<_> = check_expectations(&parsed, &world.view(), &world)
             .into_iter()
             .filter(|claim| !claim.is_met())
             .collect();
@@ -70,7 +70,8 @@ fn every_metric_allowed_in_expectations_has_a_value() {
         assert!(metric_value(&view, &name).is_some(), "{name}");
         let claim = format!("expect:\n  {name}: {{min: 0}}\n");
         let (_, playground_yaml) = SCENARIOS[0];
-let text = playground_yaml.split("expect:").next().expect("a text has a beginning").to_owned()
+        let text =
+            playground_yaml.split("expect:").next().expect("a text has a beginning").to_owned()
                 + &claim;
         assert!(Scenario::parse(&text).is_ok(), "{name}");
     }

@@ -16,7 +16,7 @@ fn run(key: &str, until_secs: u64) -> Session {
     session
 }
 
-/*>>find_event*/ fn find(session: &Session, from_secs: u64, predicate: impl Fn(&Event) -> bool) -> Seq {
+fn find_event(session: &Session, from_secs: u64, predicate: impl Fn(&Event) -> bool) -> Seq {
     let mut events = session.trace().iter().filter(|event| event.at >= Time(from_secs * 1_000_000));
     events.find(|event| predicate(event)).unwrap().seq
 }
@@ -28,7 +28,8 @@ fn kinds<'a>(session: &'a Session, chain: &Chain) -> Vec<&'a EventKind> {
 #[test]
 fn a_placed_task_leads_back_to_its_arrival() {
     let session = run("playground", 12);
-    let placed = find(&session, 9, |event| matches!(event.kind, EventKind::TaskAssigned { .. }));
+    let placed =
+        find_event(&session, 9, |event| matches!(event.kind, EventKind::TaskAssigned { .. }));
     let chain = chain(&session, placed).unwrap();
     let kinds = kinds(&session, &chain);
     let EventKind::TaskAssigned { task, .. } = *kinds[0] else { panic!() };
@@ -44,12 +45,12 @@ fn task_submitted_by_the_user_leads_back_to_the_user_input() {
     let mut session = run("playground", 5);
     let class = session.scenario().workload[0].class.clone();
     let submit = Submit { class, count: 1, work: Duration::from_secs(1), ..Submit::default() };
-    let first = session.act(Input::Submit(submit)).unwrap();
+    let first = session.apply_input(Input::Submit(submit)).unwrap();
     session.seek(Time(8_000_000));
     let EventKind::TaskArrived { task, .. } = session.trace().get(first).unwrap().kind else {
         panic!()
     };
-    let started = find(
+    let started = find_event(
         &session,
         5,
         |event| matches!(event.kind, EventKind::TaskStarted { task: t, .. } if t == task),
@@ -62,9 +63,9 @@ fn task_submitted_by_the_user_leads_back_to_the_user_input() {
 #[test]
 fn an_election_leads_back_to_the_crash_of_the_leader() {
     let mut session = run("leader-crash", 4);
-    let crash = session.act(Input::Crash("leader".to_owned())).unwrap();
+    let crash = session.apply_input(Input::Crash("leader".to_owned())).unwrap();
     session.seek(Time(8_000_000));
-    let elected = find(
+    let elected = find_event(
         &session,
         4,
         |event| matches!(&event.kind, EventKind::Consensus { note } if matches!(**note, Why::BecameLeader { .. })),
@@ -101,7 +102,7 @@ fn a_lost_vote_leads_back_to_the_script() {
     let count = session.trace().iter().filter(|event| is_lost(event)).count();
     assert!(count > 0, "no vote is lost");
     // A refused vote leads back to the candidate, and from there to the script that made it one.
-    let refused = find(
+    let refused = find_event(
         &session,
         0,
         |event| matches!(&event.kind, EventKind::Consensus { note } if matches!(**note, Why::Voted { granted: false, .. })),
@@ -113,7 +114,8 @@ fn a_lost_vote_leads_back_to_the_script() {
 fn node_declared_dead_leads_back_to_its_crash() {
     for (key, until) in [("playground", 12), ("crash-and-recovery", 14)] {
         let session = run(key, until);
-        let down = find(&session, 0, |event| matches!(event.kind, EventKind::NodeDown { .. }));
+        let down =
+            find_event(&session, 0, |event| matches!(event.kind, EventKind::NodeDown { .. }));
         let chain = chain(&session, down).unwrap();
         assert!(
             matches!(kinds(&session, &chain)[1], EventKind::NodeCrashed { .. }),
@@ -168,12 +170,12 @@ fn cone_contains_causes_and_its_past_mirrors_the_future() {
     for event in trace.iter().step_by(41) {
         let event_cone = cone(trace, event.seq, all.clone()).unwrap();
         if let Some(cause) = event.cause.and_then(|cause| trace.get(cause)) {
-            assert!(event_cone.has_past(cause), "{} of {}", cause.seq, event.seq);
+            assert!(event_cone.past_contains(cause), "{} of {}", cause.seq, event.seq);
         }
         for (site, last) in &event_cone.past {
             let earlier_cone = cone(trace, *last, all.clone()).unwrap();
             assert!(
-                earlier_cone.has_future(event, trace),
+                earlier_cone.future_contains(event, trace),
                 "{} at {site:?} leads to {}",
                 last,
                 event.seq
@@ -183,7 +185,9 @@ fn cone_contains_causes_and_its_past_mirrors_the_future() {
                 .find(|later| later.site == *site && later.seq < event.seq);
             let lost = |later: &Event| matches!(later.kind, EventKind::MessageDropped { .. });
             if let Some(after) = after.filter(|after| !lost(after)) {
-                assert!(!cone(trace, after.seq, all.clone()).unwrap().has_future(event, trace));
+                assert!(
+                    !cone(trace, after.seq, all.clone()).unwrap().future_contains(event, trace)
+                );
                 seen += 1;
             }
         }

@@ -6,7 +6,9 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId};
 use switchyard_scenario::Scenario;
 use switchyard_session::session::Session;
-use switchyard_trace::trace::{Event, EventKind, Exit, Fingerprint, StopReason, Trace, Verdict};
+use switchyard_trace::trace::{
+    CandidateVerdict, Event, EventKind, ExitReason, Fingerprint, StopReason, Trace,
+};
 use switchyard_world::view::{ContainerStatus, View};
 use switchyard_world::world::World;
 
@@ -23,7 +25,7 @@ fn run(text: &str) -> (World, Trace) {
 }
 
 /// Returns the time in seconds at which each service first started.
-/*>>first_start_times*/ fn starts(world: &World, trace: &Trace) -> BTreeMap<String, f64> {
+fn first_start_times(world: &World, trace: &Trace) -> BTreeMap<String, f64> {
     let mut starts = BTreeMap::new();
     for event in trace.iter() {
         if let EventKind::ContainerStarted { container, .. } = event.kind {
@@ -35,7 +37,7 @@ fn run(text: &str) -> (World, Trace) {
     starts
 }
 
-/*>>event_times*/ fn times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
+fn event_times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64> {
     trace
         .iter()
         .filter(|event| predicate(&event.kind))
@@ -60,7 +62,7 @@ fn services_start_when_their_dependency_conditions_are_met() {
     // The image of `db` is pulled in 3 s. It serves 4 s later, which the health check at that time
     // detects. `seed` takes 3 s from the start of `db`. The images of `api` and `web` are pulled in
     // 2 s and 1 s.
-    let starts = starts(&world, &trace);
+    let starts = first_start_times(&world, &trace);
     let expected = [("api", 9.0), ("db", 3.0), ("seed", 3.0), ("web", 10.0)];
     assert_eq!(starts, expected.map(|(name, at)| (name.to_owned(), at)).into());
     let view = world.view();
@@ -80,10 +82,16 @@ fn a_service_waits_for_ever_for_one_that_is_never_healthy() {
     assert!(!view.services[1].opened);
     assert!(!view.services[1].depends_on[0].met);
     assert!(view.services[1].depends_on[1].met);
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerHealthy { .. })), [0.0; 0]);
+    assert_eq!(
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerHealthy { .. })),
+        [0.0; 0]
+    );
     assert!(
-        times(&trace, |kind| matches!(kind, EventKind::HealthCheckFailed { failures: 0, .. }))
-            .len()
+        event_times(&trace, |kind| matches!(
+            kind,
+            EventKind::HealthCheckFailed { failures: 0, .. }
+        ))
+        .len()
             > 10
     );
 }
@@ -104,9 +112,10 @@ fn everything_is_stopped_in_reverse_and_started_again() {
     let names: Vec<_> = stopped.iter().map(|(_, name)| name.as_str()).collect();
     assert_eq!(names, ["web-1", "api-1", "seed-1", "db-1"]);
     assert!(stopped.iter().all(|(at, _)| *at == 20.0), "only the last takes time to end");
-    let removals = times(&trace, |kind| matches!(kind, EventKind::ContainerRemoved { .. }));
+    let removals = event_times(&trace, |kind| matches!(kind, EventKind::ContainerRemoved { .. }));
     assert_eq!(removals, [20.0, 20.0, 20.0, 22.0]);
-    let start_times = times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. }));
+    let start_times =
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. }));
     assert_eq!(start_times[4..], [40.0, 40.0, 44.0, 44.0], "the images are there already");
     assert_eq!(world.view().container_tally.ready, 3);
 }
@@ -156,8 +165,8 @@ services:
         .collect();
     assert_eq!(counts, [(0, 0, 1, 0), (0, 0, 1, 2), (0, 1, 0, 1), (0, 0, 1, 0), (0, 0, 0, 0)]);
     // The job fails at 2 s, waits for 10 s, and then needs 5 s.
-    let done = times(&trace, |kind| {
-        matches!(kind, EventKind::ContainerExited { exit: Exit::Completed, .. })
+    let done = event_times(&trace, |kind| {
+        matches!(kind, EventKind::ContainerExited { exit: ExitReason::Completed, .. })
     });
     assert_eq!(done, [17.0]);
     assert_eq!(world.view().workers[0].used, [0.0; 3], "nothing is held by what is over");
@@ -178,17 +187,23 @@ services:
     // The check at 5 s passes, and more follow every 5 s. The container hangs at 21 s, so the
     // checks at 25, 32 and 39 s each time out after 2 s.
     assert_eq!(
-        times(&trace, |kind| matches!(kind, EventKind::HealthCheckFailed { .. })),
+        event_times(&trace, |kind| matches!(kind, EventKind::HealthCheckFailed { .. })),
         [27.0, 34.0, 41.0]
     );
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. })), [41.0]);
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. })), [42.0]);
     assert_eq!(
-        times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })),
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. })),
+        [41.0]
+    );
+    assert_eq!(
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. })),
+        [42.0]
+    );
+    assert_eq!(
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })),
         [0.0, 52.0]
     );
     assert_eq!(
-        times(&trace, |kind| matches!(kind, EventKind::ContainerHealthy { .. })),
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerHealthy { .. })),
         [5.0, 57.0]
     );
     assert_eq!(world.view().containers[0].status, ContainerStatus::Ready);
@@ -206,7 +221,10 @@ services: [{{name: web, start: 20s, health: {{interval: 5s, retries: 3, start_pe
         )
     };
     let (without_grace, trace) = run(&text("0s"));
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. }))[0], 15.0);
+    assert_eq!(
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. }))[0],
+        15.0
+    );
     assert!(without_grace.view().services[0].time_to_ready.is_none());
     let (with_grace, _) = run(&text("20s"));
     assert_eq!(with_grace.view().services[0].time_to_ready, Some(20.0));
@@ -214,7 +232,7 @@ services: [{{name: web, start: 20s, health: {{interval: 5s, retries: 3, start_pe
 
 /// Runs a scenario and returns the first service's maximum number of containers and minimum number
 /// of ready ones from `from` seconds on, and the final view.
-/*>>max_containers_and_min_ready*/ fn extremes(text: &str, from: f64) -> (u16, u16, View) {
+fn max_containers_and_min_ready(text: &str, from: f64) -> (u16, u16, View) {
     let mut world = World::new(&scenario(text)).unwrap();
     let mut max_containers = 0;
     let mut min_ready = u16::MAX;
@@ -239,7 +257,7 @@ script: [{at: 10s, update: {service: web, image: web:2}}]
 
 #[test]
 fn a_rolling_update_keeps_its_bounds() {
-    let (max_containers, min_ready, view) = extremes(ROLLING, 10.0);
+    let (max_containers, min_ready, view) = max_containers_and_min_ready(ROLLING, 10.0);
     assert_eq!(max_containers, 13, "25 % of 10: three more at most, two fewer at least");
     assert_eq!(min_ready, 8, "25 % of 10: three more at most, two fewer at least");
     let web = &view.services[0];
@@ -259,7 +277,7 @@ fn a_rolling_update_can_do_without_surge_or_without_a_gap() {
         ("surge: 100%, unavailable: 0", (20, 10)),
     ] {
         let text = ROLLING.replace("health:", &format!("update: {{{update}}}, health:"));
-        let (max_containers, min_ready, view) = extremes(&text, 10.0);
+        let (max_containers, min_ready, view) = max_containers_and_min_ready(&text, 10.0);
         assert_eq!((max_containers, min_ready), expected, "{update}");
         assert_eq!(view.services[0].ready, 10, "{update}");
         assert_eq!(view.services[0].updated, 10, "{update}");
@@ -270,7 +288,7 @@ fn a_rolling_update_can_do_without_surge_or_without_a_gap() {
 fn failing_update_stalls_and_can_be_rolled_back() {
     let failing =
         ROLLING.replace("image: web:2}}]", "image: web:2, fails: {after: {fixed: 1s}}}}]");
-    let (_, min_ready, view) = extremes(&failing, 10.0);
+    let (_, min_ready, view) = max_containers_and_min_ready(&failing, 10.0);
     assert_eq!(min_ready, 8, "the old ones go on");
     assert_eq!(view.services[0].ready, 8, "the old ones go on");
     assert_eq!(
@@ -279,7 +297,7 @@ fn failing_update_stalls_and_can_be_rolled_back() {
     );
     let rolled_back =
         failing.replace("}}}}]", "}}}}, {at: 30s, update: {service: web, image: web:1}}]");
-    let (_, min_ready, view) = extremes(&rolled_back, 10.0);
+    let (_, min_ready, view) = max_containers_and_min_ready(&rolled_back, 10.0);
     assert_eq!(min_ready, 8);
     assert_eq!(view.services[0].ready, 10);
     assert_eq!(view.services[0].version, 2);
@@ -355,7 +373,11 @@ script: [{at: 10s, remove_node: full}]
     assert_eq!(big.status, ContainerStatus::Pending);
     assert_eq!(
         big.ruled_out,
-        [(Verdict::TooSmall, 1), (Verdict::Tainted, 1), (Verdict::Unmatched, 1)]
+        [
+            (CandidateVerdict::TooSmall, 1),
+            (CandidateVerdict::Tainted, 1),
+            (CandidateVerdict::Unmatched, 1)
+        ]
     );
     let first = trace
         .iter()
@@ -364,7 +386,12 @@ script: [{at: 10s, remove_node: full}]
     let verdicts: Vec<_> = trace.candidates(first.seq).map(|candidate| candidate.verdict).collect();
     assert_eq!(
         verdicts,
-        [Verdict::TooSmall, Verdict::NoRoom, Verdict::Tainted, Verdict::Unmatched]
+        [
+            CandidateVerdict::TooSmall,
+            CandidateVerdict::NoRoom,
+            CandidateVerdict::Tainted,
+            CandidateVerdict::Unmatched
+        ]
     );
     let filler = view.containers.iter().find(|container| container.name == "filler-1").unwrap();
     assert_eq!(filler.status, ContainerStatus::Pending, "its node is gone");
@@ -398,7 +425,8 @@ script: [{at: 10s, crash: w1}, {at: 30s, restart: w1}]
     let view = world.view();
     assert_eq!(view.services[0].ready, 6);
     assert_eq!(view.services[1].completed, 1);
-    let displaced = times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
+    let displaced =
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerDisplaced { .. }));
     assert!((2..=3).contains(&displaced.len()));
     assert!(displaced.iter().all(|at| (14.0..=16.0).contains(at)));
     assert_eq!(view.container_tally.displaced, displaced.len() as u64);
@@ -424,7 +452,10 @@ script: [{at: 10s, pause: w1}, {at: 30s, resume: w1}]
     assert_eq!(view.services[0].ready, 2);
     assert_eq!(view.services[0].containers, 2);
     assert_eq!(
-        times(&trace, |kind| matches!(kind, EventKind::ContainerExited { exit: Exit::Told, .. })),
+        event_times(&trace, |kind| matches!(
+            kind,
+            EventKind::ContainerExited { exit: ExitReason::Told, .. }
+        )),
         [30.001]
     );
     assert_eq!(view.workers[0].used, [0.0; 3]);
@@ -445,9 +476,12 @@ fn a_drain_moves_containers_as_far_as_the_budget_allows() {
     assert_eq!(view.services[0].ready, 3);
     assert_eq!(view.container_tally.evicted, 1);
     assert_eq!(view.container_tally.blocked, 0);
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::NodeDrained { .. })), [10.0]);
+    assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::NodeDrained { .. })), [10.0]);
     assert!(view.containers.iter().all(|container| container.node != Some(NodeId(0))));
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::NodeUncordoned { .. })), [40.0]);
+    assert_eq!(
+        event_times(&trace, |kind| matches!(kind, EventKind::NodeUncordoned { .. })),
+        [40.0]
+    );
     assert!(!view.workers[0].cordoned);
 }
 
@@ -469,7 +503,7 @@ fn a_drain_is_blocked_when_nothing_may_be_taken_away() {
         "67 % of 3 is 3, and that is told once"
     );
     assert_eq!(world.view().container_tally.evicted, 0);
-    assert!(times(&trace, |kind| matches!(kind, EventKind::NodeDrained { .. })).is_empty());
+    assert!(event_times(&trace, |kind| matches!(kind, EventKind::NodeDrained { .. })).is_empty());
 }
 
 #[test]
@@ -479,7 +513,7 @@ fn a_drain_goes_on_as_containers_become_ready_elsewhere() {
         .replace("count: 3", "count: 2")
         .replace("40s", "50s");
     let (world, trace) = run(&text);
-    let evicted = times(&trace, |kind| {
+    let evicted = event_times(&trace, |kind| {
         matches!(kind, EventKind::ContainerStopping { reason: StopReason::Evicted, .. })
     });
     assert_eq!(evicted, [10.0, 12.0], "one at a time: the next when the one before is ready again");
@@ -513,9 +547,9 @@ nodes: [{cpu: 8}]
 until: 100s
 services: [{name: batch, kind: job, work: 2s, replicas: 5, parallelism: 2}]
 ");
-    let done = times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. }));
+    let done = event_times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. }));
     assert_eq!(done, [2.0, 2.0, 4.0, 4.0, 6.0]);
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ServiceSettled { .. })), [6.0]);
+    assert_eq!(event_times(&trace, |kind| matches!(kind, EventKind::ServiceSettled { .. })), [6.0]);
     assert_eq!(world.view().services[0].time_to_ready, Some(6.0));
 }
 
@@ -528,7 +562,10 @@ services: [{name: batch, kind: job, work: 10s}]
 script: [{at: 2s, slow: {node: w1, factor: 0.5}}, {at: 4s, pause: w1}, {at: 9s, resume: w1}]
 ");
     // 2 s of work by 2 s, 1 s more by 4 s, nothing until 9 s, and then 7 s at half the speed.
-    assert_eq!(times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. })), [23.0]);
+    assert_eq!(
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerExited { .. })),
+        [23.0]
+    );
 }
 
 #[test]
@@ -540,7 +577,7 @@ until: 100s
 services: [{name: a, image: {name: big, size: 50}, replicas: 2, requests: {cpu: 1}}, {name: b, image: {name: big, size: 50}}]
 ");
     assert_eq!(
-        times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })),
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })),
         [0.0, 5.0, 5.0]
     );
 }
@@ -563,7 +600,7 @@ fn an_update_goes_on_when_its_leader_crashes() {
             "script: [{{at: 10s, update: {{service: web, image: web:2}}}}, {{at: {at}, crash: leader}}, {{at: 25s, crash: w2}}]\n"
         );
         let text = format!("{RAFT_SCENARIO}{script}");
-        let (max_containers, min_ready, view) = extremes(&text, 11.0);
+        let (max_containers, min_ready, view) = max_containers_and_min_ready(&text, 11.0);
         assert!(max_containers <= 13, "{at}: {max_containers}");
         assert!(min_ready >= 8 - 3, "{at}: {min_ready}, and those of the lost node");
         let web = &view.services[0];
@@ -577,7 +614,8 @@ fn an_update_goes_on_when_its_leader_crashes() {
     }
 }
 
-/// Injects seven kinds of random faults for 20 s. Once they are repaired, the cluster soon reaches the desired state.
+/// Injects seven kinds of random faults for 20 s. Once they are repaired, the cluster soon reaches
+/// the desired state.
 #[test]
 fn containers_converge_to_the_desired_state_after_random_faults() {
     let mut seen: BTreeMap<&str, u32> = BTreeMap::new();
@@ -608,7 +646,7 @@ script:
             let on_worker =
                 view.containers.iter().filter(|container| container.node == Some(worker.id));
             let held: f64 = on_worker
-                .filter(|container| !container.status.is_over())
+                .filter(|container| !container.status.is_terminal())
                 .map(|container| container.demand[0])
                 .sum();
             assert_eq!(worker.used[0], held, "seed {seed}: what runs is what is recorded");
@@ -640,7 +678,7 @@ script: [{at: 10s, crash: w1}, {at: 20s, restart: w1}]
 ");
     assert_eq!(world.view().services[0].ready, 2);
     assert_eq!(
-        times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })),
+        event_times(&trace, |kind| matches!(kind, EventKind::ContainerStarted { .. })),
         [0.0, 0.0, 20.0, 20.0]
     );
 }
@@ -673,7 +711,7 @@ fn a_session_goes_back_over_an_update() {
     session.seek(Time(11_000_000));
     assert_eq!(session.view(), before);
     session
-        .act(switchyard_scenario::Input::Scale { service: "web".to_owned(), replicas: 4 })
+        .apply_input(switchyard_scenario::Input::Scale { service: "web".to_owned(), replicas: 4 })
         .unwrap();
     session.seek(Time(60_000_000));
     assert_eq!(session.view().services[0].ready, 4);
@@ -689,7 +727,7 @@ fn inputs_that_make_no_sense_are_refused() {
     let mut refused = |input: &str| {
         let step: switchyard_scenario::Step =
             scenario(&format!("{STACK}script: [{{at: 1s, {input}}}]\n")).script.remove(0);
-        session.act(step.input).unwrap_err().0
+        session.apply_input(step.input).unwrap_err().0
     };
     assert_eq!(
         refused("update: {service: seed, image: x}"),

@@ -1,18 +1,18 @@
 //! Tests of the replicated control plane: no task is lost and none is done twice, however leaders
 //! fail.
 
-use crate::world::{run, scenario};
+use crate::world::{parse_scenario, run_traced};
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::raft::Why;
-use switchyard_scenario::{All, ChangeWay, Impair, Input, Step};
+use switchyard_scenario::{All, Impair, Input, MembershipMethod, Step};
 use switchyard_session::session::Session;
 use switchyard_trace::trace::{DropReason, Event, EventKind, Fingerprint, Trace};
 use switchyard_world::world::World;
 
-/*>>SCENARIO_TEMPLATE*/ const LOAD: &str = "
+const SCENARIO_TEMPLATE: &str = "
 version: 1
 control: {raft: {nodes: NODES, snapshot_entries: 30}}
 nodes: [{count: 4}]
@@ -22,12 +22,12 @@ until: 60s
 workload: [{arrivals: {deterministic: {every: 100ms}}, service: {fixed: 300ms}, limit: 50}]
 ";
 
-/*>>scenario_yaml*/ fn load(nodes: u8, script: &str) -> String {
-    format!("{}{script}", LOAD.replace("NODES", &nodes.to_string()))
+fn scenario_yaml(nodes: u8, script: &str) -> String {
+    format!("{}{script}", SCENARIO_TEMPLATE.replace("NODES", &nodes.to_string()))
 }
 
 /// Asserts that no task was completed twice, and returns the number of completed tasks.
-/*>>count_unique_completions*/ fn done_once(trace: &Trace) -> usize {
+fn count_unique_completions(trace: &Trace) -> usize {
     let mut done: BTreeMap<TaskId, u32> = BTreeMap::new();
     for event in trace.iter() {
         if let EventKind::TaskCompleted { task, .. } = event.kind {
@@ -41,8 +41,8 @@ workload: [{arrivals: {deterministic: {every: 100ms}}, service: {fixed: 300ms}, 
 #[test]
 fn a_cluster_elects_a_leader_and_does_the_work() {
     for nodes in [1, 3, 5] {
-        let (world, trace) = run(&load(nodes, ""));
-        assert_eq!(done_once(&trace), 50, "{nodes} nodes");
+        let (world, trace) = run_traced(&scenario_yaml(nodes, ""));
+        assert_eq!(count_unique_completions(&trace), 50, "{nodes} nodes");
         let view = world.view();
         assert_eq!(view.control.iter().filter(|node| node.serving).count(), 1);
     }
@@ -51,17 +51,17 @@ fn a_cluster_elects_a_leader_and_does_the_work() {
 #[test]
 fn a_leader_that_crashes_under_load_costs_nothing_but_time() {
     for crashed in ["n1", "n2", "n3"] {
-        let (_, trace) = run(&load(
+        let (_, trace) = run_traced(&scenario_yaml(
             3,
             &format!("script: [{{at: 2s, crash: {crashed}}}, {{at: 10s, restart: {crashed}}}]\n"),
         ));
-        assert_eq!(done_once(&trace), 50, "{crashed}");
+        assert_eq!(count_unique_completions(&trace), 50, "{crashed}");
     }
 }
 
 #[test]
 fn recording_changes_nothing() {
-    let scenario = scenario(&load(
+    let scenario = parse_scenario(&scenario_yaml(
         3,
         "script: [{at: 2s, crash: n1}, {at: 4s, restart: n1}, {at: 5s, crash: n2}]\n",
     ));
@@ -73,8 +73,9 @@ fn recording_changes_nothing() {
     assert_eq!(untraced.steps(), traced.steps());
 }
 
-/// Returns a script that injects random node, network, clock and disk faults and membership changes for ten seconds, and then repairs them all.
-/*>>random_fault_script*/ fn faults(seed: u64, nodes: u8) -> Vec<Step> {
+/// Returns a script that injects random node, network, clock and disk faults and membership changes
+/// for ten seconds, and then repairs them all.
+fn random_fault_script(seed: u64, nodes: u8) -> Vec<Step> {
     let mut rng = Rng::stream(seed, "faults");
     let control = |rng: &mut Rng| format!("n{}", rng.below(nodes.into()) + 1);
     let worker = |rng: &mut Rng| format!("w{}", rng.below(4) + 1);
@@ -103,8 +104,8 @@ fn recording_changes_nothing() {
             15..=16 => Input::Heal(All::All),
             17 => Input::Isolate(control(&mut rng)),
             18..=19 => {
-                let loss = rng.unit() / 2.0;
-                let duplicate = rng.unit();
+                let loss = rng.next_f64() / 2.0;
+                let duplicate = rng.next_f64();
                 let from = control(&mut rng);
                 let to = control(&mut rng);
                 Input::Impair(Impair {
@@ -115,7 +116,7 @@ fn recording_changes_nothing() {
                     delay: Duration(rng.below(300_000)),
                 })
             }
-            20 => Input::Drift { node: control(&mut rng), rate: 0.5 + rng.unit() },
+            20 => Input::Drift { node: control(&mut rng), rate: 0.5 + rng.next_f64() },
             21 => Input::SlowDisk { node: control(&mut rng), sync: Duration(rng.below(60_000)) },
             22 => Input::FillDisk(control(&mut rng)),
             23 => Input::FreeDisk(control(&mut rng)),
@@ -123,11 +124,11 @@ fn recording_changes_nothing() {
             25 => Input::SplitVote(All::All),
             26 => Input::SetReplicas {
                 voters: vec!["n1".into(), "n2".into(), "n4".into()],
-                way: ChangeWay::Single,
+                way: MembershipMethod::Single,
             },
             _ => {
                 let voters = (1..=1 + rng.below(5)).map(|number| format!("n{number}")).collect();
-                Input::SetReplicas { voters, way: ChangeWay::Joint }
+                Input::SetReplicas { voters, way: MembershipMethod::Joint }
             }
         };
         steps.push(Step { at, input });
@@ -136,7 +137,7 @@ fn recording_changes_nothing() {
     let all_voters = (1..=5).map(|number| format!("n{number}"));
     steps.push(Step {
         at: repair_time,
-        input: Input::SetReplicas { voters: all_voters.collect(), way: ChangeWay::Joint },
+        input: Input::SetReplicas { voters: all_voters.collect(), way: MembershipMethod::Joint },
     });
     steps.push(Step { at: repair_time, input: Input::Heal(All::All) });
     let controls = (1..=5).map(|number| format!("n{number}"));
@@ -159,17 +160,17 @@ fn recording_changes_nothing() {
 /// counts of notable events. `extra_task_keys` is YAML that is added to the task source.
 fn run_with_faults(seed: u64, binding: &str, extra_task_keys: &str) -> BTreeMap<&'static str, u64> {
     let nodes = if seed.is_multiple_of(2) { 3 } else { 5 };
-    let text = load(nodes, "")
+    let text = scenario_yaml(nodes, "")
         .replace("balance: round_robin", &format!("balance: round_robin, binding: {binding}"));
     let text = text.replace("limit: 50", &format!("limit: 50{extra_task_keys}"));
-    let mut scenario = scenario(&text);
+    let mut scenario = parse_scenario(&text);
     scenario.seed = seed;
-    scenario.script = faults(seed, nodes);
+    scenario.script = random_fault_script(seed, nodes);
     let mut world = World::new(&scenario).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);
     let reproduction = || format!("seed {seed}, to see it paste:\n{}", scenario.to_yaml());
-    assert_eq!(done_once(&trace), 50, "{} {:?}", reproduction(), world.tally());
+    assert_eq!(count_unique_completions(&trace), 50, "{} {:?}", reproduction(), world.tally());
     let mut seen = BTreeMap::new();
     for event in trace.iter() {
         let label = match &event.kind {
@@ -238,10 +239,10 @@ fn tasks_with_io_are_not_lost_under_time_sharing_policies() {
 /// run from the exported scenario.
 #[test]
 fn a_session_goes_back_over_an_election() {
-    let mut session = Session::new(scenario(&load(3, ""))).unwrap();
+    let mut session = Session::new(parse_scenario(&scenario_yaml(3, ""))).unwrap();
     session.seek(Time(2_000_000));
     let before = session.view();
-    session.act(Input::Crash("leader".to_owned())).unwrap();
+    session.apply_input(Input::Crash("leader".to_owned())).unwrap();
     session.seek(Time(4_000_000));
     let after = session.view();
     assert_eq!(after.control.iter().filter(|node| node.serving).count(), 1, "another leads");
@@ -259,12 +260,12 @@ fn a_session_goes_back_over_an_election() {
 #[test]
 fn messages_are_held_dropped_and_delivered_by_the_event_that_sent_them() {
     let text = "version: 1\ncontrol: {raft: {nodes: 3}}\nnodes: []\nnetwork: {latency: {fixed: 20ms}}\nuntil: 2s\n";
-    let mut session = Session::new(scenario(text)).unwrap();
+    let mut session = Session::new(parse_scenario(text)).unwrap();
     while session.view().messages.is_empty() {
         session.step().unwrap();
     }
     let held = session.view().messages[0].id;
-    session.act(Input::Hold(held.0)).unwrap();
+    session.apply_input(Input::Hold(held.0)).unwrap();
     session.seek(Time(session.now().0 + 100_000));
     assert!(
         session
@@ -273,14 +274,14 @@ fn messages_are_held_dropped_and_delivered_by_the_event_that_sent_them() {
             .iter()
             .any(|message| message.id == held && message.due == Time::NEVER)
     );
-    session.act(Input::Drop(held.0)).unwrap();
-    session.act(Input::Deliver(held.0)).unwrap();
+    session.apply_input(Input::Drop(held.0)).unwrap();
+    session.apply_input(Input::Deliver(held.0)).unwrap();
     let dropped = session.trace().iter().find_map(|event| match event.kind {
         EventKind::MessageDropped { message, reason, .. } if message == held => Some(reason),
         _ => None,
     });
     assert_eq!(dropped, Some(DropReason::Taken));
-    assert!(session.act(Input::Deliver(held.0)).is_err(), "it is gone");
+    assert!(session.apply_input(Input::Deliver(held.0)).is_err(), "it is gone");
 }
 
 /// Runs create millions of events, so `Event` must stay small whatever details a protocol attaches.
@@ -314,8 +315,8 @@ fn mean_wait_is_independent_of_which_follower_is_down() {
     let wait = |down| {
         let text = with_crashed_follower(down, 0, [5, 15], 20)
             .replace(", election_timeout_min: 500ms, election_timeout_max: 1s", "");
-        let (world, _) = run(&text);
-world.metrics().all.wait.mean
+        let (world, _) = run_traced(&text);
+        world.metrics().all.wait.mean
     };
     let waits = ["n2", "n3"].map(wait);
     assert!((waits[0] / waits[1] - 1.0).abs() < 0.1, "{waits:?}");
@@ -328,7 +329,7 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
     for seed in 0..4 {
         for latency in [[1, 3], [5, 15], [10, 60]] {
             for down in ["n2", "n3"] {
-                let (_, trace) = run(&with_crashed_follower(down, seed, latency, 8));
+                let (_, trace) = run_traced(&with_crashed_follower(down, seed, latency, 8));
                 let mut done = BTreeMap::new();
                 let mut reports = 0;
                 for event in trace.iter() {
@@ -339,8 +340,8 @@ fn while_a_majority_is_up_no_report_is_recorded_late() {
                         EventKind::TaskCompleted { task, attempt, .. } => {
                             let delay = event.at.since(done[&(task, attempt)]);
                             // The timeout, plus three round trips.
-let [_, max_latency] = latency;
-let max_delay = Duration::from_millis(500 + 3 * 2 * max_latency);
+                            let [_, max_latency] = latency;
+                            let max_delay = Duration::from_millis(500 + 3 * 2 * max_latency);
                             assert!(
                                 delay <= max_delay,
                                 "seed {seed}, {latency:?}, {down} down: {task} is {delay} late"
@@ -361,8 +362,10 @@ let max_delay = Duration::from_millis(500 + 3 * 2 * max_latency);
 #[test]
 fn the_gateway_does_not_go_on_asking_a_node_that_is_down() {
     let mean = |down| {
-        let (_, trace) = run(&with_crashed_follower(down, 3, [50, 110], 20)
-            .replace("election_timeout_min", "heartbeat: 200ms, election_timeout_min"));
+        let (_, trace) = run_traced(
+            &with_crashed_follower(down, 3, [50, 110], 20)
+                .replace("election_timeout_min", "heartbeat: 200ms, election_timeout_min"),
+        );
         let mut arrived = BTreeMap::new();
         let mut waits = Vec::new();
         for event in trace.iter() {

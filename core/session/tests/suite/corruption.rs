@@ -4,7 +4,7 @@ use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_session::builtin;
 use switchyard_trace::trace::{DiskEvent, Event, EventKind, Fingerprint, Invariant, Trace};
-use switchyard_world::view::{DiskFigures, Health, View};
+use switchyard_world::view::{DiskMetrics, Health, View};
 use switchyard_world::world::World;
 
 struct Run {
@@ -41,7 +41,7 @@ script: [{{at: 1ms, timeout: n1}}, {{at: {}}}]
         )))
     }
 
-    fn disks(&self) -> DiskFigures {
+    fn disks(&self) -> DiskMetrics {
         self.view.metrics.disks.unwrap()
     }
 
@@ -49,7 +49,7 @@ script: [{{at: 1ms, timeout: n1}}, {{at: {}}}]
         self.view.broken.map(|violation| violation.invariant)
     }
 
-    /*>>first_disk_event*/ fn first(&self, predicate: fn(DiskEvent) -> bool) -> Option<&Event> {
+    fn first_disk_event(&self, predicate: fn(DiskEvent) -> bool) -> Option<&Event> {
         self.trace.iter().find(
             |event| matches!(event.kind, EventKind::Disk(disk_event) if predicate(disk_event)),
         )
@@ -100,7 +100,7 @@ fn a_node_that_truncates_elects_a_leader_without_committed_entries() {
 fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
     let run = Run::built_in("corrupt-disk", &[]);
     let repaired = run
-        .first(
+        .first_disk_event(
             |disk_event| matches!(disk_event, DiskEvent::EntryRepaired { from, .. } if from.0 == 0),
         )
         .unwrap();
@@ -115,7 +115,7 @@ fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
 
 /// Crashes and restarts all three nodes, corrupting the entry that is `offsets[i]` before the end
 /// of node i's log.
-/*>>run_with_all_logs_corrupted*/ fn all_damaged(offsets: [u32; 3]) -> Run {
+fn run_with_all_logs_corrupted(offsets: [u32; 3]) -> Run {
     let steps = (1..).zip(offsets).flat_map(|(node, offset)| {
         [
             format!("2.18s, crash: n{node}"),
@@ -129,14 +129,14 @@ fn a_repair_waits_for_the_only_intact_copy_and_takes_a_round_trip() {
 
 #[test]
 fn nodes_that_are_all_damaged_repair_each_other() {
-    let run = all_damaged([3, 6, 9]);
+    let run = run_with_all_logs_corrupted([3, 6, 9]);
     assert!(run.has_recovered(20), "{:?}", run.disks());
     assert!(run.disks().repaired == 3, "{:?}", run.disks());
 }
 
 #[test]
 fn without_an_intact_copy_the_nodes_wait() {
-    let run = all_damaged([1_000; 3]);
+    let run = run_with_all_logs_corrupted([1_000; 3]);
     assert_eq!(run.violated_invariant(), None);
     assert_eq!(run.disks().down, 3);
     assert_eq!(run.disks().repaired, 0);
@@ -156,7 +156,8 @@ fn uncommitted_corrupted_entry_is_truncated_after_the_leader_confirms() {
         &[&steps[..], &["2s, corrupt_disk: {node: n1}", "3s, restart: n1"]].concat(),
     );
     assert!(
-        run.first(|disk_event| matches!(disk_event, DiskEvent::EntryUncommitted { .. })).is_some()
+        run.first_disk_event(|disk_event| matches!(disk_event, DiskEvent::EntryUncommitted { .. }))
+            .is_some()
     );
     assert!(run.has_recovered(20), "{:?}", run.disks());
     assert!(run.disks().truncated == 1, "{:?}", run.disks());
@@ -167,7 +168,8 @@ fn an_entry_that_the_peers_have_compacted_comes_with_a_snapshot() {
     let steps = ["500ms, crash: n3", "600ms, corrupt_disk: {node: n3}", "5s, restart: n3"];
     let run = Run::scripted(", snapshot_entries: 20", &steps);
     assert!(
-        run.first(|disk_event| matches!(disk_event, DiskEvent::SnapshotFetched { .. })).is_some()
+        run.first_disk_event(|disk_event| matches!(disk_event, DiskEvent::SnapshotFetched { .. }))
+            .is_some()
     );
     assert!(run.has_recovered(20), "{:?}", run.disks());
     assert!(run.disks().repaired == 1, "{:?}", run.disks());
@@ -183,7 +185,8 @@ fn a_snapshot_of_its_own_replaces_a_corrupted_entry_before_it_is_read() {
     ];
     let run = Run::scripted("", &steps);
     assert!(
-        run.first(|disk_event| matches!(disk_event, DiskEvent::ChecksumFailed { .. })).is_none()
+        run.first_disk_event(|disk_event| matches!(disk_event, DiskEvent::ChecksumFailed { .. }))
+            .is_none()
     );
     assert!(run.has_recovered(20));
     assert!(run.disks().corrupted == 1);
@@ -296,7 +299,7 @@ fn a_checkpoint_in_the_middle_of_a_repair_goes_on_like_the_run() {
     });
     assert!(copy == original);
     let (original_view, _) = original;
-assert!(original_view == Run::built_in("corrupt-disk", &[]).view);
+    assert!(original_view == Run::built_in("corrupt-disk", &[]).view);
 }
 
 #[test]

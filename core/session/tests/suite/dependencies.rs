@@ -29,7 +29,7 @@ fn run(header: &str, tasks: &str) -> (World, Trace) {
 }
 
 /// Returns the first start time and the completion time of each task in seconds, keyed by its name.
-/*>>start_and_end_times*/ fn times(world: &World, trace: &Trace) -> BTreeMap<String, (f64, f64)> {
+fn start_and_end_times(world: &World, trace: &Trace) -> BTreeMap<String, (f64, f64)> {
     let mut times = BTreeMap::new();
     for event in trace.iter() {
         match event.kind {
@@ -38,7 +38,7 @@ fn run(header: &str, tasks: &str) -> (World, Trace) {
             }
             EventKind::TaskCompleted { task, .. } => {
                 let (_, end) = times.get_mut(&world.task_name(task)).unwrap();
-*end = event.at.as_secs_f64();
+                *end = event.at.as_secs_f64();
             }
             _ => {}
         }
@@ -51,14 +51,14 @@ fn task_starts_when_its_last_dependency_completes() {
     for binding in ["early", "late"] {
         let (world, trace) =
             run(&format!("nodes: [{{count: 2}}]\npolicies: {{binding: {binding}}}"), DIAMOND);
-        let times = times(&world, &trace);
+        let times = start_and_end_times(&world, &trace);
         assert_eq!(times["fetch"], (0.0, 1.0));
         assert_eq!(times["left"], (1.0, 4.0), "{binding}");
         assert_eq!(times["right"], (1.0, 3.0), "{binding}");
         assert_eq!(times["report"], (4.0, 5.0));
         let released = |event: &&Event| matches!(event.kind, EventKind::TaskReleased { .. });
         assert_eq!(trace.iter().filter(released).count(), 3);
-        let graph = world.graph();
+        let graph = world.dependency_graph();
         assert_eq!(graph.iter().map(|vertex| vertex.level).collect::<Vec<_>>(), [2, 1, 1, 0]);
         assert_eq!(
             graph.iter().map(|vertex| vertex.critical).collect::<Vec<_>>(),
@@ -102,12 +102,12 @@ fn graph_progress_reports_each_task_state_at_any_time() {
 #[test]
 fn another_node_fetches_the_output_first() {
     let (world, trace) = run("nodes: [{count: 2}]\nnetwork: {bandwidth: 12}", DIAMOND);
-    let times = times(&world, &trace);
+    let times = start_and_end_times(&world, &trace);
     // One of `left` and `right` runs on the same node as `fetch`. The other waits 0.5 s to transfer
     // 6 units at 12 per second.
     let (_, left_end) = times["left"];
-let (_, right_end) = times["right"];
-let mut work_starts = [left_end - 3.0, right_end - 2.0];
+    let (_, right_end) = times["right"];
+    let mut work_starts = [left_end - 3.0, right_end - 2.0];
     work_starts.sort_by(f64::total_cmp);
     assert_eq!(work_starts, [1.0, 1.5]);
 }
@@ -167,16 +167,13 @@ fn the_order_holds_however_leaders_and_workers_fail() {
         let (world, trace) = run(&header, &format!("\n    tasks:\n{tasks}"));
         assert_eq!(world.tally().completed, 40, "seed {seed}");
         assert_eq!(world.violation(), None, "seed {seed}");
-        let times = times(&world, &trace);
-        for vertex in world.graph() {
+        let times = start_and_end_times(&world, &trace);
+        for vertex in world.dependency_graph() {
             for dependency in vertex.after {
                 let dependency = format!("t{dependency}");
                 let (_, dependency_end) = times[&dependency];
-let (start, _) = times[&vertex.name];
-assert!(dependency_end <= start,
-                    "seed {seed}: {} and {dependency}",
-                    vertex.name
-                );
+                let (start, _) = times[&vertex.name];
+                assert!(dependency_end <= start, "seed {seed}: {} and {dependency}", vertex.name);
             }
         }
     }

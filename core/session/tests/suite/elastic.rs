@@ -7,7 +7,7 @@ mod nodes;
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_session::builtin;
-use switchyard_trace::trace::{Adjustment, Incident, Trace};
+use switchyard_trace::trace::{ResilienceEvent, ScalingEvent, Trace};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
 
@@ -41,9 +41,9 @@ impl Run {
     }
 
     /// Returns the scaling and data movement events, with their times in whole seconds.
-    fn adjustments(&self) -> impl Iterator<Item = (u64, Adjustment)> {
-        self.trace.iter().filter_map(|event| match event.kind.incident()? {
-            Incident::Elastic(adjustment) => Some((event.at.0 / 1_000_000, adjustment)),
+    fn adjustments(&self) -> impl Iterator<Item = (u64, ScalingEvent)> {
+        self.trace.iter().filter_map(|event| match event.kind.resilience_event()? {
+            ResilienceEvent::Elastic(adjustment) => Some((event.at.0 / 1_000_000, adjustment)),
             _ => None,
         })
     }

@@ -6,14 +6,15 @@
 use proptest::prelude::*;
 use switchyard_scenario::{Step, from_text};
 use switchyard_session::exercise::{
-    Assignment, EXERCISES, Exercise, Refused, RuleViolation, code, exercise, of_scenario, verify,
+    Assignment, CodeError, EXERCISES, Exercise, RuleViolation, code, exercise, find_by_scenario,
+    verify,
 };
 
 fn inputs(text: &str) -> Vec<Step> {
     from_text(text).expect("a solution is a list of inputs")
 }
 
-/*>>exercise_and_solution*/ fn solved(key: &str) -> (Exercise, Vec<Step>) {
+fn exercise_and_solution(key: &str) -> (Exercise, Vec<Step>) {
     let file = format!("{}/../../tests/solutions/{key}.yaml", env!("CARGO_MANIFEST_DIR"));
     (
         exercise(key).expect("it is in the table"),
@@ -24,7 +25,7 @@ fn inputs(text: &str) -> Vec<Step> {
 #[test]
 fn every_exercise_is_solvable_but_not_without_inputs() {
     for &(key, _) in EXERCISES {
-        let (exercise, inputs) = solved(key);
+        let (exercise, inputs) = exercise_and_solution(key);
         let grade = exercise.grade(&inputs).unwrap();
         assert!(grade.is_solved(&exercise), "{key}: {grade:?}");
         let idle = exercise.grade(&[]).unwrap();
@@ -35,7 +36,7 @@ fn every_exercise_is_solvable_but_not_without_inputs() {
 #[test]
 fn code_is_short_and_contains_the_inputs() {
     for &(key, _) in EXERCISES {
-        let (exercise, inputs) = solved(key);
+        let (exercise, inputs) = exercise_and_solution(key);
         let text = code(&exercise, &inputs).unwrap();
         assert!(text.len() <= 180, "{key}: {} characters", text.len());
         let checked = verify(&text).unwrap();
@@ -46,22 +47,22 @@ fn code_is_short_and_contains_the_inputs() {
 
 #[test]
 fn nothing_but_a_solution_has_a_code() {
-    let (exercise, inputs) = solved("partition");
-    assert!(matches!(code(&exercise, &inputs[..1]), Err(Refused::Unsolved(_))), "never mended");
+    let (exercise, inputs) = exercise_and_solution("partition");
+    assert!(matches!(code(&exercise, &inputs[..1]), Err(CodeError::Unsolved(_))), "never mended");
     let submit = r#"[{"at": "1s", "submit": {"class": "tasks", "work": "1s"}}]"#;
     let refusal = |text: &str| code(&exercise, &from_text::<Vec<Step>>(text).unwrap()).unwrap_err();
-    assert_eq!(refusal(submit), Refused::Foul(RuleViolation::MayNot("submit".to_owned())));
+    assert_eq!(refusal(submit), CodeError::Foul(RuleViolation::MayNot("submit".to_owned())));
     let many = format!("[{}]", [r#"{"at": "1s", "pause": "n1"}"#; 3].join(","));
-    assert_eq!(refusal(&many), Refused::Foul(RuleViolation::TooMany(2)));
+    assert_eq!(refusal(&many), CodeError::Foul(RuleViolation::TooMany(2)));
     assert!(matches!(
         refusal(r#"[{"at": "1s", "pause": "n9"}]"#),
-        Refused::Foul(RuleViolation::Wrong(_))
+        CodeError::Foul(RuleViolation::Wrong(_))
     ));
 }
 
 #[test]
 fn refused_code_has_a_reason() {
-    let (exercise, inputs) = solved("election");
+    let (exercise, inputs) = exercise_and_solution("election");
     let good = code(&exercise, &inputs).unwrap();
     let cases = [
         (String::new(), "is no code"),
@@ -80,10 +81,12 @@ fn refused_code_has_a_reason() {
 #[test]
 fn exercise_is_found_from_its_scenario() {
     for &(key, _) in EXERCISES {
-        let found = of_scenario(&exercise(key).unwrap().scenario).map(|exercise| exercise.key);
+        let found = find_by_scenario(&exercise(key).unwrap().scenario).map(|exercise| exercise.key);
         assert_eq!(found, Some(key));
     }
-    assert!(of_scenario(&switchyard_session::builtin::scenario("playground").unwrap()).is_none());
+    assert!(
+        find_by_scenario(&switchyard_session::builtin::scenario("playground").unwrap()).is_none()
+    );
 }
 
 const CUSTOM_EXERCISE: &str = "task: Crash the leader.\nscenario: first-election\nset: [until=5s]\nmay: [crash]\ninputs_max: 1\nend: [{when: control.offices = 2, say: Two leaders}]\n";
@@ -91,7 +94,8 @@ const CUSTOM_EXERCISE: &str = "task: Crash the leader.\nscenario: first-election
 #[test]
 fn custom_exercise_codes_stay_valid_in_links_and_after_rewording() {
     let custom = Assignment::parse(CUSTOM_EXERCISE).unwrap();
-    let crash = |node: u8| custom.code(&inputs(&format!("[{{at: 2s, crash: n{node}}}]"))).ok();
+    let crash =
+        |node: u8| custom.completion_code(&inputs(&format!("[{{at: 2s, crash: n{node}}}]"))).ok();
     let codes: Vec<_> = (1..=5).filter_map(crash).collect();
     assert_eq!(codes.len(), 1, "only the leader's crash leads to an election");
     // The name and link of this exercise are stored formats, and must stay valid in all later
@@ -106,14 +110,14 @@ fn custom_exercise_codes_stay_valid_in_links_and_after_rewording() {
         assert!(Assignment::parse(&equivalent).unwrap().verify(&codes[0]).is_ok(), "{equivalent}");
     }
     let harder = Assignment::parse(&CUSTOM_EXERCISE.replace("= 2", "= 3")).unwrap();
-    assert!(matches!(harder.verify(&codes[0]), Err(Refused::Unknown(_))));
+    assert!(matches!(harder.verify(&codes[0]), Err(CodeError::Unknown(_))));
     assert!(verify(&codes[0]).is_err());
 }
 
 #[test]
 fn the_run_answers_a_prediction() {
     let text = "task: Who is first?\nscenario: convoy-fcfs\nset: [until=40s]\nat: 25s\nchoices: [task P3 finished, task P2 finished]\n";
-    let (choice, time) = Assignment::parse(text).unwrap().answer().unwrap();
+    let (choice, time) = Assignment::parse(text).unwrap().correct_choice().unwrap();
     assert_eq!(choice, 1);
     assert_eq!(time.to_string().as_str(), "27s");
     assert!(Assignment::is_file(text));
@@ -141,7 +145,7 @@ fn invalid_exercise_has_a_reason() {
 proptest! {
     #[test]
     fn a_mutated_code_is_refused(index in 0_usize..400, replacement in "[ -~]") {
-        let (exercise, inputs) = solved("packing");
+        let (exercise, inputs) = exercise_and_solution("packing");
         let good = code(&exercise, &inputs).unwrap();
         let index = index % good.len();
         let mut bad = good.clone();

@@ -6,7 +6,7 @@ use switchyard_base::clock::Time;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_scenario::Scenario;
 use switchyard_session::session::Session;
-use switchyard_trace::trace::{CandidateId, EventKind, StopReason, Trace, Verdict};
+use switchyard_trace::trace::{CandidateId, CandidateVerdict, EventKind, StopReason, Trace};
 use switchyard_world::view::{ContainerStatus, FunnelView};
 use switchyard_world::world::World;
 
@@ -47,7 +47,7 @@ fn funnels(world: &World, trace: &Trace, name: &str) -> Vec<FunnelView> {
         container_of(&event.kind)
             .is_some_and(|container| world.container_name(container).as_deref() == Some(name))
     });
-    decisions.map(|event| world.funnel(event.seq).unwrap()).collect()
+    decisions.map(|event| world.placement_explanation(event.seq).unwrap()).collect()
 }
 
 const ZONES: &str = "
@@ -102,7 +102,10 @@ fn containers_that_avoid_each_other_are_one_to_a_node_and_the_rest_wait() {
     );
     let view = world.view();
     let waiting = view.containers.iter().find(|container| container.name == "db-4").unwrap();
-    assert_eq!(waiting.ruled_out, [(Verdict::TooClose, 3), (Verdict::Tainted, 1)]);
+    assert_eq!(
+        waiting.ruled_out,
+        [(CandidateVerdict::TooClose, 3), (CandidateVerdict::Tainted, 1)]
+    );
 }
 
 #[test]
@@ -155,7 +158,7 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
     let mut seen = 0;
     for event in trace.iter() {
         let EventKind::ContainerPlaced { node, why: reason, .. } = event.kind else { continue };
-        let funnel = world.funnel(event.seq).unwrap();
+        let funnel = world.placement_explanation(event.seq).unwrap();
         assert_eq!(funnel.chosen, Some(node));
         assert_eq!(funnel.looked_at, reason.among);
         let totals = funnel.nodes.iter().filter_map(|candidate| match &candidate.outcome {
@@ -180,7 +183,7 @@ fn the_winner_has_the_largest_total_and_the_total_is_the_sum_of_its_parts() {
         let first = trace.candidates(event.seq).next().unwrap();
         assert_eq!(first.who, CandidateId::Node(node));
         assert_eq!(first.score, max_total);
-        assert_eq!(first.verdict, Verdict::Chosen);
+        assert_eq!(first.verdict, CandidateVerdict::Chosen);
         seen += 1;
     }
     assert_eq!(seen, 8);
@@ -268,7 +271,7 @@ fn task_placed_by_kube_policy_has_a_funnel() {
     let mut seen = 0;
     for event in trace.iter() {
         let EventKind::TaskAssigned { node, .. } = event.kind else { continue };
-        let funnel = world.funnel(event.seq).unwrap();
+        let funnel = world.placement_explanation(event.seq).unwrap();
         let chosen = trace.candidates(event.seq).next().unwrap();
         assert_eq!(funnel.chosen, Some(node), "{}", event.seq);
         assert_eq!(funnel.score, chosen.score, "{}", event.seq);
@@ -289,7 +292,7 @@ policies: {binding: late, place: kube}
     session.seek(Time(1_000_000));
     let named =
         |name: &str| (0..4).map(TaskId).find(|task| session.task_name(*task) == name).unwrap();
-    let third = session.prospect(named("third")).unwrap();
+    let third = session.preview_placement(named("third")).unwrap();
     assert_eq!(third.chosen, None);
     assert_eq!(third.looked_at, 2);
     let Outcome::Rejected(reasons) = &third.nodes[1].outcome else {
@@ -303,10 +306,10 @@ policies: {binding: late, place: kube}
     };
     assert_eq!(reasons[0].reason, expected);
     // The next in the queue would fit, and waits for its turn.
-    assert_eq!(session.prospect(named("fourth")).unwrap().chosen, Some(NodeId(1)));
-    assert_eq!(session.prospect(TaskId(0)), None, "it runs");
+    assert_eq!(session.preview_placement(named("fourth")).unwrap().chosen, Some(NodeId(1)));
+    assert_eq!(session.preview_placement(TaskId(0)), None, "it runs");
     session.seek(Time::NEVER);
-    assert_eq!(session.prospect(TaskId(2)), None, "it is done");
+    assert_eq!(session.preview_placement(TaskId(2)), None, "it is done");
 }
 
 #[test]
@@ -316,8 +319,8 @@ fn only_the_last_thousand_funnels_are_kept() {
         trace.iter().filter(|event| matches!(event.kind, EventKind::TaskAssigned { .. }));
     let assigned: Vec<_> = assigned.map(|event| event.seq).collect();
     assert!(assigned.len() > 1_100);
-    assert!(world.funnels().eq(assigned[assigned.len() - 1_000..].iter().copied()));
-    assert!(world.funnel(assigned[0]).is_none());
+    assert!(world.explainable_placements().eq(assigned[assigned.len() - 1_000..].iter().copied()));
+    assert!(world.placement_explanation(assigned[0]).is_none());
 }
 
 #[test]
@@ -358,7 +361,10 @@ script: [{{at: 5s, crash: {crashed}}}, {{at: 10s, scale: {{service: web, replica
         assert!((3..=4).contains(&east), "{placed:?}");
         for event in trace.iter() {
             let EventKind::ContainerPlaced { node, .. } = event.kind else { continue };
-            assert_eq!(world.funnel(event.seq).and_then(|funnel| funnel.chosen), Some(node));
+            assert_eq!(
+                world.placement_explanation(event.seq).and_then(|funnel| funnel.chosen),
+                Some(node)
+            );
         }
     }
     assert_eq!(changes, 1, "one of the three led");

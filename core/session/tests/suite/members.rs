@@ -3,11 +3,11 @@
 use switchyard_base::clock::{Duration, Time};
 use switchyard_consensus::raft::{ReadRule, Why};
 use switchyard_consensus::{Refusal, Role};
-use switchyard_scenario::{Input, ReadWay, Scenario};
+use switchyard_scenario::{ControlReadMode, Input, Scenario};
 use switchyard_session::session::Session;
 use switchyard_trace::trace::{Event, EventKind};
 
-/*>>raft_session*/ fn session(control: &str) -> Session {
+fn raft_session(control: &str) -> Session {
     let text = format!(
         "version: 1
 control: {{raft: {{nodes: 3{control}}}}}
@@ -24,22 +24,22 @@ script: [{{at: 1ms, timeout: n1}}]
     session
 }
 
-/*>>act_and_run_one_second*/ fn act(session: &mut Session, input: Input) -> Vec<Event> {
+fn act_and_run_one_second(session: &mut Session, input: Input) -> Vec<Event> {
     let from = session.view().next;
-    session.act(input).unwrap();
+    session.apply_input(input).unwrap();
     session.seek(session.now() + Duration::SECOND);
     session.trace().since(from).cloned().collect()
 }
 
 /// Returns the numbers of the voters and of the learners, according to the leader.
-/*>>voters_and_learners*/ fn members(session: &Session) -> [Vec<u8>; 2] {
+fn voters_and_learners(session: &Session) -> [Vec<u8>; 2] {
     let view = session.view();
     let leader = view.control.iter().find(|node| node.serving).unwrap();
     let members = leader.replica.membership;
     [members.voters, members.learners].map(|set| set.iter().map(|id| id.0 + 1).collect())
 }
 
-/*>>first_refusal*/ fn refused(events: &[Event]) -> Option<Refusal> {
+fn first_refusal(events: &[Event]) -> Option<Refusal> {
     events.iter().find_map(|event| match &event.kind {
         EventKind::Consensus { note } => match **note {
             Why::RequestRefused { reason } => Some(reason),
@@ -51,17 +51,17 @@ script: [{{at: 1ms, timeout: n1}}]
 
 #[test]
 fn learner_can_be_promoted_and_the_leader_removed() {
-    let mut session = session("");
-    act(&mut session, Input::AddLearner("n4".into()));
-    assert_eq!(members(&session), [vec![1, 2, 3], vec![4]]);
+    let mut session = raft_session("");
+    act_and_run_one_second(&mut session, Input::AddLearner("n4".into()));
+    assert_eq!(voters_and_learners(&session), [vec![1, 2, 3], vec![4]]);
     let view = session.view();
     let learner = &view.control[3];
     assert!(learner.replica.last_index.0 > 10, "it has the log and no vote");
     assert!(learner.election.is_none(), "it has the log and no vote");
-    act(&mut session, Input::Promote("n4".into()));
-    assert_eq!(members(&session), [vec![1, 2, 3, 4], vec![]]);
-    act(&mut session, Input::RemoveMember("leader".into()));
-    assert_eq!(members(&session), [vec![2, 3, 4], vec![]]);
+    act_and_run_one_second(&mut session, Input::Promote("n4".into()));
+    assert_eq!(voters_and_learners(&session), [vec![1, 2, 3, 4], vec![]]);
+    act_and_run_one_second(&mut session, Input::RemoveMember("leader".into()));
+    assert_eq!(voters_and_learners(&session), [vec![2, 3, 4], vec![]]);
     let view = session.view();
     assert!(view.control[0].replica.role == Role::Follower);
     assert!(view.control_tally.offices == 2);
@@ -72,47 +72,54 @@ fn learner_can_be_promoted_and_the_leader_removed() {
 
 #[test]
 fn concurrent_or_premature_membership_changes_are_refused() {
-    let mut session = session("");
-    session.act(Input::AddLearner("n4".into())).unwrap();
-    let events = act(&mut session, Input::AddLearner("n5".into()));
-    assert_eq!(refused(&events), Some(Refusal::ChangeInProgress));
-    assert_eq!(members(&session), [vec![1, 2, 3], vec![4]]);
-    let events = act(&mut session, Input::AddLearner("n5".into()));
-    assert_eq!(refused(&events), None);
+    let mut session = raft_session("");
+    session.apply_input(Input::AddLearner("n4".into())).unwrap();
+    let events = act_and_run_one_second(&mut session, Input::AddLearner("n5".into()));
+    assert_eq!(first_refusal(&events), Some(Refusal::ChangeInProgress));
+    assert_eq!(voters_and_learners(&session), [vec![1, 2, 3], vec![4]]);
+    let events = act_and_run_one_second(&mut session, Input::AddLearner("n5".into()));
+    assert_eq!(first_refusal(&events), None);
     // A learner that cannot keep up gets no vote.
-    act(&mut session, Input::Isolate("n5".into()));
+    act_and_run_one_second(&mut session, Input::Isolate("n5".into()));
     for _ in 0..8 {
-        act(&mut session, Input::Read("n1".into()));
+        act_and_run_one_second(&mut session, Input::Read("n1".into()));
     }
-    let events = act(&mut session, Input::Promote("n5".into()));
-    assert_eq!(refused(&events), Some(Refusal::NotCaughtUp));
-    assert_eq!(members(&session), [vec![1, 2, 3], vec![4, 5]]);
+    let events = act_and_run_one_second(&mut session, Input::Promote("n5".into()));
+    assert_eq!(first_refusal(&events), Some(Refusal::NotCaughtUp));
+    assert_eq!(voters_and_learners(&session), [vec![1, 2, 3], vec![4, 5]]);
 }
 
 #[test]
 fn invalid_membership_and_read_inputs_are_rejected() {
-    let mut session = session("");
+    let mut session = raft_session("");
     for (input, expected) in [
         (Input::AddLearner("n1".into()), "is a member already"),
         (Input::AddLearner("n99".into()), "is no control node"),
         (Input::Promote("n2".into()), "votes already"),
         (Input::Promote("n4".into()), "there is no control node"),
         (Input::RemoveMember("n4".into()), "there is no control node"),
-        (Input::ReadAs { node: "n1".into(), way: ReadWay::Lease }, "there are no leases"),
+        (Input::ReadAs { node: "n1".into(), way: ControlReadMode::Lease }, "there are no leases"),
     ] {
-        let message = session.allows(&input).unwrap_err().0;
+        let message = session.check_input(&input).unwrap_err().0;
         assert!(message.contains(expected), "{message}");
     }
-    act(&mut session, Input::RemoveMember("n3".into()));
-    let message = session.allows(&Input::RemoveMember("n3".into())).unwrap_err().0;
+    act_and_run_one_second(&mut session, Input::RemoveMember("n3".into()));
+    let message = session.check_input(&Input::RemoveMember("n3".into())).unwrap_err().0;
     assert_eq!(message, "n3 is no member");
-    act(&mut session, Input::Crash("n1".into()));
-    assert_eq!(session.allows(&Input::Promote("n3".into())).unwrap_err().0, "there is no leader");
+    act_and_run_one_second(&mut session, Input::Crash("n1".into()));
+    assert_eq!(
+        session.check_input(&Input::Promote("n3".into())).unwrap_err().0,
+        "there is no leader"
+    );
 }
 
 /// Performs a read, and returns the rule that confirmed it and whether the answer was stale.
-fn read(session: &mut Session, node: &str, mode: ReadWay) -> (Option<ReadRule>, Option<bool>) {
-    let events = act(session, Input::ReadAs { node: node.into(), way: mode });
+fn read(
+    session: &mut Session,
+    node: &str,
+    mode: ControlReadMode,
+) -> (Option<ReadRule>, Option<bool>) {
+    let events = act_and_run_one_second(session, Input::ReadAs { node: node.into(), way: mode });
     let rule = events.iter().find_map(|event| match &event.kind {
         EventKind::Consensus { note } => match **note {
             Why::ReadConfirmed { rule, .. } => Some(rule),
@@ -129,18 +136,24 @@ fn read(session: &mut Session, node: &str, mode: ReadWay) -> (Option<ReadRule>, 
 
 #[test]
 fn read_uses_the_requested_mode() {
-    let mut session = session(", reads: lease, check_quorum: false");
-    assert_eq!(read(&mut session, "n1", ReadWay::Lease), (Some(ReadRule::Lease), Some(false)));
+    let mut session = raft_session(", reads: lease, check_quorum: false");
     assert_eq!(
-        read(&mut session, "n1", ReadWay::ReadIndex),
+        read(&mut session, "n1", ControlReadMode::Lease),
+        (Some(ReadRule::Lease), Some(false))
+    );
+    assert_eq!(
+        read(&mut session, "n1", ControlReadMode::ReadIndex),
         (Some(ReadRule::QuorumAnswered), Some(false))
     );
     assert_eq!(
-        read(&mut session, "n2", ReadWay::ReadIndex),
+        read(&mut session, "n2", ControlReadMode::ReadIndex),
         (Some(ReadRule::QuorumAnswered), Some(false))
     );
-    assert_eq!(read(&mut session, "n2", ReadWay::Lease), (Some(ReadRule::Lease), Some(false)));
-    act(
+    assert_eq!(
+        read(&mut session, "n2", ControlReadMode::Lease),
+        (Some(ReadRule::Lease), Some(false))
+    );
+    act_and_run_one_second(
         &mut session,
         Input::Partition(vec![
             vec!["n1".into()],
@@ -148,9 +161,12 @@ fn read_uses_the_requested_mode() {
         ]),
     );
     // The isolated leader has neither a quorum nor a lease, and a local read returns stale data.
-    assert_eq!(read(&mut session, "n1", ReadWay::ReadIndex), (None, None));
-    assert_eq!(read(&mut session, "n1", ReadWay::Lease), (None, None));
-    assert_eq!(read(&mut session, "n1", ReadWay::Stale), (Some(ReadRule::Local), Some(true)));
+    assert_eq!(read(&mut session, "n1", ControlReadMode::ReadIndex), (None, None));
+    assert_eq!(read(&mut session, "n1", ControlReadMode::Lease), (None, None));
+    assert_eq!(
+        read(&mut session, "n1", ControlReadMode::Stale),
+        (Some(ReadRule::Local), Some(true))
+    );
     let leader_count =
         session.view().control.iter().filter(|node| node.replica.role == Role::Leader).count();
     assert_eq!(leader_count, 2, "it still believes to lead");

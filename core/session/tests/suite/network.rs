@@ -1,7 +1,7 @@
 //! Tests of network faults and slow receivers. Faults work on every link between two sites, and all
 //! message buffers are bounded.
 
-use crate::world::scenario;
+use crate::world::parse_scenario;
 use std::collections::BTreeMap;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ReplicaId, Seq};
@@ -12,13 +12,13 @@ use switchyard_world::view::Health;
 use switchyard_world::world::World;
 
 fn run(text: &str) -> (World, Trace) {
-    let mut world = World::new(&scenario(text)).unwrap();
+    let mut world = World::new(&parse_scenario(text)).unwrap();
     let mut trace = Trace::new(2_000_000);
     world.run(Time::NEVER, &mut trace);
     (world, trace)
 }
 
-/*>>drop_events*/ fn dropped(trace: &Trace, expected: DropReason) -> Vec<&Event> {
+fn drop_events(trace: &Trace, expected: DropReason) -> Vec<&Event> {
     let dropped = |event: &&Event| matches!(event.kind, EventKind::MessageDropped { reason, .. } if reason == expected);
     trace.iter().filter(dropped).collect()
 }
@@ -38,7 +38,8 @@ fn max_in_flight(trace: &Trace, from: Site, to: Site) -> usize {
             }
             _ => {}
         }
-        // Subtract the message that overflows a full link, which is traced as sent and then dropped.
+        // Subtract the message that overflows a full link, which is traced as sent and then
+        // dropped.
         max = max.max(in_flight.len().saturating_sub(1));
     }
     max
@@ -96,7 +97,7 @@ fn full_inbox_drops_messages() {
     let text = THREE_REPLICAS.replace("nodes: 3}", "nodes: 3, heartbeat: 1ms}");
     let (world, trace) = run(&format!("{text}  - {{at: 1s, pause: n2}}\n"));
     assert_eq!(world.view().control[1].unread, 1_024);
-    let full = dropped(&trace, DropReason::Full);
+    let full = drop_events(&trace, DropReason::Full);
     assert!(full.len() > 5_000, "{}", full.len());
     assert!(full.iter().all(|event| event.site == Site::Control(ReplicaId(1))), "{}", full.len());
     let (world, _) = run(&format!("{text}  - {{at: 1s, pause: n2}}\n  - {{at: 9s, resume: n2}}\n"));
@@ -128,7 +129,7 @@ fn link_holds_a_bounded_number_of_messages() {
     let n1 = Site::Control(ReplicaId(0));
     let n2 = Site::Control(ReplicaId(1));
     assert_eq!(max_in_flight(&trace, n1, n2), 1_024);
-    assert!(dropped(&trace, DropReason::Full).iter().all(|event| event.site == n1));
+    assert!(drop_events(&trace, DropReason::Full).iter().all(|event| event.site == n1));
     // The limit also applies to a worker's heartbeats.
     let (_, trace) = run("version: 1
 nodes: [{count: 1}]
@@ -160,7 +161,7 @@ fn isolated_worker_is_declared_dead_and_rejoins() {
     assert!(down.at > Time(1_300_000), "{}", down.at);
     assert!(down.at < Time(1_600_000), "{}", down.at);
     assert!(up.at >= Time(3_000_000), "{}", up.at);
-    assert!(!dropped(&trace, DropReason::Cut).is_empty());
+    assert!(!drop_events(&trace, DropReason::Cut).is_empty());
     assert!(world.tally().requeued > 0);
 }
 
@@ -172,9 +173,10 @@ fn run_ends_even_if_a_link_stays_cut() {
         for detect in [", detect: {heartbeat: 100ms, timeout: 450ms}", ""] {
             let text = TWO_WORKERS.replace(", detect: {heartbeat: 100ms, timeout: 450ms}", detect);
             let mut world =
-                World::new(&scenario(&format!("{text}script: [{{at: 1s, {cut}}}]\n"))).unwrap();
+                World::new(&parse_scenario(&format!("{text}script: [{{at: 1s, {cut}}}]\n")))
+                    .unwrap();
             assert!(
-                world.run_some(Time::NEVER, 200_000, &mut ()),
+                world.run_with_step_limit(Time::NEVER, 200_000, &mut ()),
                 "{cut}{detect} goes on for ever"
             );
         }
@@ -185,7 +187,7 @@ fn run_ends_even_if_a_link_stays_cut() {
 #[test]
 fn messages_of_every_kind_are_held_dropped_and_delivered() {
     let text = format!("{TWO_WORKERS}network: {{latency: {{fixed: 20ms}}}}\n");
-    let mut session = Session::new(scenario(&text)).unwrap();
+    let mut session = Session::new(parse_scenario(&text)).unwrap();
     session.seek(Time(210_000));
     let find_in_flight = |session: &Session, kind: MessageKind| {
         session
@@ -196,21 +198,21 @@ fn messages_of_every_kind_are_held_dropped_and_delivered() {
             .map(|message| message.id)
     };
     let submit = find_in_flight(&session, MessageKind::Submit).unwrap();
-    session.act(Input::Drop(submit.0)).unwrap();
+    session.apply_input(Input::Drop(submit.0)).unwrap();
     session.seek(Time(230_000));
     let order = find_in_flight(&session, MessageKind::Order);
     assert_eq!(order, None, "the second task's submission was lost");
     session.seek(Time(425_000));
     let retransmission = find_in_flight(&session, MessageKind::Submit).unwrap();
     assert!(retransmission > submit);
-    assert!(session.act(Input::Drop(submit.0)).is_err(), "that try is over");
-    session.act(Input::Hold(retransmission.0)).unwrap();
+    assert!(session.apply_input(Input::Drop(submit.0)).is_err(), "that try is over");
+    session.apply_input(Input::Hold(retransmission.0)).unwrap();
     session.seek(Time(2_050_000));
     let held =
         session.view().messages.into_iter().find(|message| message.id == retransmission).unwrap();
     assert_eq!(held.due, Time::NEVER);
     assert_eq!(session.view().tally.submitting, 1);
-    session.act(Input::Deliver(retransmission.0)).unwrap();
+    session.apply_input(Input::Deliver(retransmission.0)).unwrap();
     session.seek(Time(2_050_001));
     assert_eq!(session.view().tally.submitting, 0);
     session.seek(Time(20_000_000));
@@ -235,11 +237,11 @@ script:
     let (world, trace) = run(text);
     assert_eq!(world.tally().completed, 40);
     assert_eq!(world.violation(), None);
-    let duplicates = dropped(&trace, DropReason::Duplicate);
+    let duplicates = drop_events(&trace, DropReason::Duplicate);
     assert!(duplicates.len() > 10, "{}", duplicates.len());
     for site in [Site::Gateway, Site::Worker(switchyard_base::ids::NodeId(0))] {
         assert!(
-            dropped(&trace, DropReason::Lost).iter().any(|event| event.site == site),
+            drop_events(&trace, DropReason::Lost).iter().any(|event| event.site == site),
             "nothing lost at {site:?}"
         );
     }
@@ -261,26 +263,26 @@ script:
 
 #[test]
 fn errors_name_unknown_sites() {
-    let mut world = World::new(&scenario(TWO_WORKERS)).unwrap();
+    let mut world = World::new(&parse_scenario(TWO_WORKERS)).unwrap();
     world.run(Time(1), &mut ());
     let impair = |from: &str| {
         Input::Impair(Impair { from: from.to_owned(), to: "w1".to_owned(), ..Impair::default() })
     };
     for name in ["control", "gateway", "w2", "client/tasks"] {
-        assert_eq!(world.allows(&impair(name)), Ok(()), "{name}");
+        assert_eq!(world.validate_input(&impair(name)), Ok(()), "{name}");
     }
     let all =
         Input::Impair(Impair { from: "all".to_owned(), to: "all".to_owned(), ..Impair::default() });
-    assert!(world.allows(&impair("all")).is_ok());
-    assert!(world.allows(&all).is_err());
+    assert!(world.validate_input(&impair("all")).is_ok());
+    assert!(world.validate_input(&all).is_err());
     for name in ["n1", "client/other", "w3"] {
-        assert!(world.allows(&impair(name)).unwrap_err().contains(name), "{name}");
+        assert!(world.validate_input(&impair(name)).unwrap_err().contains(name), "{name}");
     }
     for (slow, expected) in [
         (Slow { node: "w1".into(), factor: None, delay: Some(Duration::SECOND) }, "worker"),
         (Slow { node: "n1".into(), factor: None, delay: Some(Duration::SECOND) }, "no node"),
     ] {
-        assert!(world.allows(&Input::Slow(slow)).unwrap_err().contains(expected));
+        assert!(world.validate_input(&Input::Slow(slow)).unwrap_err().contains(expected));
     }
     for (step, path) in [
         ("slow: {node: w1}", "script.0.slow.factor"),

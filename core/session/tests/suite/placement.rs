@@ -5,11 +5,13 @@ use switchyard_base::clock::Time;
 use switchyard_base::policy::Family;
 use switchyard_policies::place::Place;
 use switchyard_scenario::Scenario;
-use switchyard_trace::trace::{CandidateId, DecisionReason, EventKind, Rule, Trace, Verdict};
+use switchyard_trace::trace::{
+    CandidateId, CandidateVerdict, DecisionReason, EventKind, Rule, Trace,
+};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
 
-/*>>placement_policy_keys*/ fn keys() -> impl Iterator<Item = &'static str> {
+fn placement_policy_keys() -> impl Iterator<Item = &'static str> {
     Place::TABLE.iter().map(|entry| entry.key)
 }
 
@@ -45,7 +47,7 @@ faults: {{random: {{crash: 0.2}}, until: 30s, length: 3s}}
 
 #[test]
 fn every_task_is_done_and_no_node_overfull_under_every_rule() {
-    for policy in keys() {
+    for policy in placement_policy_keys() {
         for seed in 0..4 {
             let scenario = Scenario::parse(&busy_scenario(policy, seed)).unwrap();
             let mut world = World::new(&scenario).unwrap();
@@ -83,10 +85,10 @@ fn decision_records_feasible_nodes_and_their_scores() {
         seen += 1;
         let candidates: Vec<_> = trace.candidates(event.seq).collect();
         assert_eq!(candidates[0].who, CandidateId::Node(node));
-        assert_eq!(candidates[0].verdict, Verdict::Chosen);
+        assert_eq!(candidates[0].verdict, CandidateVerdict::Chosen);
         for other in &candidates[1..] {
             match other.verdict {
-                Verdict::Passed => assert!(
+                CandidateVerdict::Passed => assert!(
                     other.score >= candidates[0].score,
                     "the least is left on the chosen one"
                 ),
@@ -100,7 +102,7 @@ fn decision_records_feasible_nodes_and_their_scores() {
 
 /// Runs `policy` and returns how many decisions reported a bound, and how many of those were proved
 /// optimal.
-/*>>count_bounded_and_proved_decisions*/ fn bounds(policy: &str) -> (u32, u32) {
+fn count_bounded_and_proved_decisions(policy: &str) -> (u32, u32) {
     let scenario = switchyard_session::builtin::scenario("widths-linear-relaxation").unwrap();
     let text = serde_json::to_string(&scenario).unwrap().replace("linear_relaxation", policy);
     let (_, trace) = run(&text);
@@ -117,12 +119,12 @@ fn decision_records_feasible_nodes_and_their_scores() {
         let chosen = candidates[0];
         let bound = candidates[1];
         assert_eq!(chosen.who, CandidateId::Node(node), "{policy}");
-        assert_eq!(chosen.verdict, Verdict::Chosen, "{policy}");
+        assert_eq!(chosen.verdict, CandidateVerdict::Chosen, "{policy}");
         assert_eq!(bound.who, CandidateId::Bound, "{policy}");
         let reached = chosen.score == bound.score;
         assert_eq!(
             bound.verdict,
-            if reached { Verdict::Proved } else { Verdict::Unproved },
+            if reached { CandidateVerdict::Proved } else { CandidateVerdict::Unproved },
             "{policy}"
         );
         let within = if policy == "knapsack" {
@@ -140,11 +142,11 @@ fn decision_records_feasible_nodes_and_their_scores() {
 #[test]
 fn optimising_policies_report_a_bound_and_whether_it_is_reached() {
     for policy in ["knapsack", "vector_packing", "generalized_assignment", "min_cost"] {
-        let (seen, proved) = bounds(policy);
+        let (seen, proved) = count_bounded_and_proved_decisions(policy);
         assert!(seen > 100, "{policy}: {proved} of {seen} proved");
         assert!(proved == seen, "{policy}: {proved} of {seen} proved");
     }
-    let (seen, proved) = bounds("linear_relaxation");
+    let (seen, proved) = count_bounded_and_proved_decisions("linear_relaxation");
     assert!(proved > 10, "linear_relaxation: {proved} of {seen} proved");
     assert!(proved < seen, "linear_relaxation: {proved} of {seen} proved");
 }

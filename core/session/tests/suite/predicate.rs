@@ -4,10 +4,10 @@
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
 use switchyard_session::builtin;
-use switchyard_session::session::{Advanced, Hit, Session, Watch};
+use switchyard_session::session::{AdvanceOutcome, BreakpointHit, Session, Watch};
 use switchyard_trace::predicate::{EventCategories, EventCategory, Predicate};
 use switchyard_trace::trace::{EventKind, Fingerprint};
-use switchyard_world::expect::claims;
+use switchyard_world::expect::check_expectations;
 use switchyard_world::view::TaskStatus;
 use switchyard_world::world::World;
 
@@ -118,7 +118,7 @@ fn names_are_checked_against_the_scenario() {
         "tally.completed > 3",
         "\"w1\" slow",
     ] {
-        assert_eq!(parse(good).check(&scenario.names()), Ok(()), "{good}");
+        assert_eq!(parse(good).check_names(&scenario.condition_names()), Ok(()), "{good}");
     }
     for (text, at, expected) in [
         ("two leaders or queue of w9 > 1", 25, "there is no worker \"w9\": expected one of w1, w2"),
@@ -128,25 +128,25 @@ fn names_are_checked_against_the_scenario() {
         ("task seven finished", 6, "there is no task \"seven\""),
         ("tally.compleet > 1", 1, "did you mean \"tally.completed\""),
     ] {
-        let error = parse(text).check(&scenario.names()).unwrap_err();
+        let error = parse(text).check_names(&scenario.condition_names()).unwrap_err();
         assert!(error.at == at, "{text}: {error}");
         assert!(error.message.contains(expected), "{text}: {error}");
     }
 }
 
 /// Runs `session` until the predicate `text` becomes true, and returns the hit.
-/*>>run_until_predicate*/ fn stop(session: &mut Session, text: &str) -> Option<Hit> {
+fn run_until_predicate(session: &mut Session, text: &str) -> Option<BreakpointHit> {
     match session.advance_until(Time::NEVER, u64::MAX, &mut Watch::new([parse(text)])) {
-        Advanced::Stopped(hit) => Some(hit),
-        Advanced::Arrived => None,
-        Advanced::Paused => panic!("there was no limit"),
+        AdvanceOutcome::Stopped(hit) => Some(hit),
+        AdvanceOutcome::Arrived => None,
+        AdvanceOutcome::Paused => panic!("there was no limit"),
     }
 }
 
 #[test]
 fn a_run_stops_at_exactly_the_event() {
     let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
-    let hit = stop(&mut session, "task T7 finished").unwrap();
+    let hit = run_until_predicate(&mut session, "task T7 finished").unwrap();
     let event = session.trace().get(hit.event).unwrap();
     assert!(
         matches!(event.kind, EventKind::TaskCompleted { task, .. } if task.0 == 6),
@@ -170,17 +170,17 @@ fn a_run_stops_at_exactly_the_event() {
     // The predicate stays true, so it does not trigger again.
     session.step();
     assert_eq!(session.view().next, end);
-    assert_eq!(stop(&mut session, "task T7 finished"), None);
+    assert_eq!(run_until_predicate(&mut session, "task T7 finished"), None);
 
     session.seek(Time::ZERO);
-    stop(&mut session, "queue of w3 > 0").unwrap();
+    run_until_predicate(&mut session, "queue of w3 > 0").unwrap();
     assert_eq!(session.view().workers[2].queue.length, 1);
     session.step_back();
     assert_eq!(session.view().workers[2].queue.length, 0);
 
     session.seek(Time::ZERO);
     for nth in 1..=2 {
-        let hit = stop(&mut session, "on leader change").unwrap();
+        let hit = run_until_predicate(&mut session, "on leader change").unwrap();
         assert!(
             EventCategory::LeaderChange.matches(session.trace().get(hit.event).unwrap()),
             "leader change {nth}"
@@ -196,7 +196,7 @@ fn a_run_stops_at_exactly_the_event() {
 #[test]
 fn two_leaders_predicate_detects_a_stale_leader() {
     let mut session = Session::new(builtin::scenario("stale-leader").unwrap()).unwrap();
-    stop(&mut session, "two leaders").expect("the scenario is about that");
+    run_until_predicate(&mut session, "two leaders").expect("the scenario is about that");
     let leader_count = |session: &Session| {
         let nodes = session.view().control;
         nodes.iter().filter(|node| node.replica.role == switchyard_consensus::Role::Leader).count()
@@ -209,12 +209,12 @@ fn two_leaders_predicate_detects_a_stale_leader() {
 #[test]
 fn breakpoint_hits_the_same_event_after_rewinding() {
     let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
-    let first = stop(&mut session, "on crash").unwrap();
+    let first = run_until_predicate(&mut session, "on crash").unwrap();
     let view = session.view();
     let hash = session.fingerprint();
     session.seek(Time(60_000_000));
     session.seek(Time::ZERO);
-    assert_eq!(stop(&mut session, "on crash"), Some(first));
+    assert_eq!(run_until_predicate(&mut session, "on crash"), Some(first));
     assert_eq!(session.view(), view);
     assert_eq!(session.fingerprint(), hash);
 }
@@ -236,12 +236,12 @@ fn previous_and_next_events_of_a_category_are_found() {
             .filter(|event| kind.matches(event))
             .map(|event| event.seq)
             .collect();
-        let last = session.last_known(kind).unwrap();
-        session.visit(last);
+        let last = session.previous_event(kind).unwrap();
+        session.seek_to_event(last);
         assert!(session.view().next > last);
         assert!(session.now() <= Time(30_000_000));
         assert!(expected.contains(&last));
-        let next = session.next_known(kind);
+        let next = session.next_simulated_event(kind);
         assert_eq!(
             next,
             expected.iter().copied().find(|seq| *seq >= session.view().next),
@@ -249,14 +249,14 @@ fn previous_and_next_events_of_a_category_are_found() {
             kind.name()
         );
         if let Some(next) = next {
-            session.visit(next);
+            session.seek_to_event(next);
             assert!(session.view().next > next);
             session.step_back();
             assert!(session.view().next <= next);
         }
     }
     session.seek(Time::ZERO);
-    assert_eq!(session.last_known(EventCategory::Completion), None);
+    assert_eq!(session.previous_event(EventCategory::Completion), None);
 }
 
 #[test]
@@ -277,7 +277,7 @@ workload: [{tasks: [{name: A, work: 1s}, {work: 2s}]}]"
         assert_eq!(Scenario::parse(&scenario.to_yaml()).as_ref(), Ok(&scenario), "{expect}");
         let mut world = World::new(&scenario).unwrap();
         world.run(Time::NEVER, &mut ());
-        claims(&scenario, &world.view(), &world)
+        check_expectations(&scenario, &world.view(), &world)
     };
     let all = "{one leader: true, two leaders: false, leaders: 1, tally.completed: 2, queue of w1: {max: 0},
         task A finished: true, 'queue of w2 > 3': false, finished on w1: {min: 1}, makespan: {min: 2, max: 4}}";

@@ -6,17 +6,17 @@ use switchyard_base::policy::Family as _;
 use switchyard_consensus::{Consensus, ControlPolicy, Reason as _, profile};
 use switchyard_scenario::Scenario;
 use switchyard_session::builtin;
-use switchyard_session::race::{lanes, of_protocols};
-use switchyard_trace::trace::{Candidate, Event, EventKind, Invariant, Sink};
+use switchyard_session::race::{lanes, settings_from_protocols};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Invariant, Sink};
 use switchyard_world::expect;
-use switchyard_world::view::{ProbeFigures, View};
+use switchyard_world::view::{ProbeMetrics, View};
 use switchyard_world::world::World;
 
-/*>>protocol_keys*/ fn keys() -> impl Iterator<Item = &'static str> {
+fn protocol_keys() -> impl Iterator<Item = &'static str> {
     Consensus::TABLE[1..].iter().map(|entry| entry.key)
 }
 
-/*>>scenario_yaml*/ fn text(control: &str, rest: &str, script: &str) -> String {
+fn scenario_yaml(control: &str, rest: &str, script: &str) -> String {
     format!(
         "version: 1\nuntil: 3s\nnodes: []\nnetwork: {{latency: {{fixed: 5ms}}}}\ncontrol: {control}\n{rest}\nscript: [{{at: 0s, timeout: n1}}, {script}]"
     )
@@ -26,7 +26,7 @@ use switchyard_world::world::World;
 struct Events(Vec<EventKind>);
 
 impl Sink for Events {
-    fn emit(&mut self, event: Event, _: &[Candidate]) {
+    fn emit(&mut self, event: Event, _: &[DecisionCandidate]) {
         self.0.push(event.kind);
     }
 }
@@ -39,31 +39,33 @@ fn run(scenario: &Scenario) -> (View, Vec<EventKind>) {
 }
 
 fn run_with_probe(control: &str, script: &str) -> (View, Vec<EventKind>) {
-    run(&Scenario::parse(&text(control, "compare: {}", script)).unwrap())
+    run(&Scenario::parse(&scenario_yaml(control, "compare: {}", script)).unwrap())
 }
 
-fn probe_metrics(control: &str, script: &str) -> ProbeFigures {
+fn probe_metrics(control: &str, script: &str) -> ProbeMetrics {
     run_with_probe(control, script).0.metrics.probe.unwrap()
 }
 
 fn final_view_per_protocol(key: &str) -> Vec<View> {
     let scenario = builtin::scenario(key).unwrap();
-    lanes(&scenario, &of_protocols(&scenario))
+    lanes(&scenario, &settings_from_protocols(&scenario))
         .unwrap()
         .iter()
         .map(|lane| run(&lane.scenario).0)
         .collect()
 }
 
-/*>>meets_expectations*/ fn meets_its_claims(scenario: &Scenario) -> bool {
+fn meets_expectations(scenario: &Scenario) -> bool {
     let mut world = World::new(scenario).unwrap();
     world.run(Time::NEVER, &mut ());
-    expect::claims(scenario, &world.view(), &world).iter().all(expect::Claim::is_met)
+    expect::check_expectations(scenario, &world.view(), &world)
+        .iter()
+        .all(expect::ExpectationResult::is_met)
 }
 
 #[test]
 fn each_mistake_example_fails_only_with_its_mistake() {
-    for key in keys() {
+    for key in protocol_keys() {
         for rule in profile(key).unwrap().mistakes {
             let scenario = Scenario::parse(rule.example).unwrap();
             let view = run(&scenario).0;
@@ -79,7 +81,7 @@ fn each_mistake_example_fails_only_with_its_mistake() {
                     rule.key
                 ),
                 None => assert!(
-                    meets_its_claims(&scenario) && !meets_its_claims(&corrected),
+                    meets_expectations(&scenario) && !meets_expectations(&corrected),
                     "{}",
                     rule.key
                 ),
@@ -95,7 +97,7 @@ fn the_scheduler_finishes_every_task_once_under_each_protocol() {
     let scenario = scenario
         .with(&[("until", "60s"), ("script", "[{at: 6s, crash: leader}, {at: 9s, crash: w1}]")])
         .unwrap();
-    for key in keys() {
+    for key in protocol_keys() {
         let view = run(&scenario.with_protocols(&[ControlPolicy::new(key).unwrap()])).0;
         assert_eq!(view.tally.arrived, 94, "{key}");
         assert_eq!(view.tally.completed, 94, "{key}");
@@ -120,7 +122,7 @@ fn cost_per_command_matches_the_protocol_comparison_table() {
         } else {
             "heartbeat: 5s, election_timeout_min: 20s, election_timeout_max: 40s"
         };
-        let text = text(
+        let text = scenario_yaml(
             &format!("{{{key}: {{nodes: 5, snapshot_entries: 0, {long_timers}}}}}"),
             "compare: {probe: 40ms}",
             "",
@@ -171,7 +173,8 @@ fn a_leader_in_the_minority_is_not_taken_for_its_successor() {
         let failover = view.metrics.probe.unwrap().failover.unwrap();
         assert!(failover.phases[0].is_some(), "{failover:?}");
         assert!(failover.phases.is_sorted(), "{failover:?}");
-        // `phases[2]` is the time at which the new leader is elected. The bound allows for its no-op, its announcement, the wait for the next write, and that write's two round trips.
+        // `phases[2]` is the time at which the new leader is elected. The bound allows for its
+        // no-op, its announcement, the wait for the next write, and that write's two round trips.
         assert!(
             failover.answered.unwrap().since(failover.phases[2].unwrap()).0 < 55_000,
             "{failover:?}"
@@ -234,7 +237,7 @@ fn restarted_zab_follower_joins_the_current_epoch() {
 
 #[test]
 fn a_node_that_missed_a_compaction_catches_up() {
-    for key in keys() {
+    for key in protocol_keys() {
         let view = run_with_probe(
             &format!("{{{key}: {{snapshot_entries: 10}}}}"),
             "{at: 1s, crash: n2}, {at: 2s, restart: n2}",
@@ -248,7 +251,7 @@ fn a_node_that_missed_a_compaction_catches_up() {
 
 #[test]
 fn a_leader_that_is_cut_off_answers_only_stale_reads() {
-    for key in keys() {
+    for key in protocol_keys() {
         let answers = |at: &str, mode: &str| {
             let script = format!(
                 "{{at: 1s, partition: [[n1], [others]]}}, {{at: {at}, read_as: {{node: n1, way: {mode}}}}}"
@@ -307,7 +310,7 @@ fn input_unsupported_by_a_compared_protocol_is_rejected_with_its_line() {
         ("raft", "compare: {with: [vr]}", "{at: 1s, remove_member: n2}", "unsupported"),
         ("raft", "compare: {with: [{vr: {nodes: 2}}]}", "{at: 1s, crash: n3}", "n3"),
     ] {
-        let error = Scenario::parse(&text(control, rest, script)).unwrap_err();
+        let error = Scenario::parse(&scenario_yaml(control, rest, script)).unwrap_err();
         assert!(error.message.contains(message), "{error}");
         assert!(error.line == 7, "{error}");
     }

@@ -16,17 +16,17 @@ use switchyard_policies::queue::{Queue, QueuePolicy};
 use switchyard_scenario::{Policies, Scenario};
 use switchyard_session::builtin;
 use switchyard_session::race::{
-    FIGURES, LANES, Measure, Race, Setting, Sweep, Table, axis, lanes as race_lanes, loads,
-    of_policies, product, setting,
+    LANE_COUNT_RANGE, RACE_METRICS, Race, Setting, Sweep, Table, TurnaroundStatistic, combine_axes,
+    lanes as race_lanes, parse_axis, parse_loads, parse_setting, settings_from_policies,
 };
 use switchyard_trace::trace::Fingerprint;
 use switchyard_world::world::World;
 
 fn settings(axes: &[&str]) -> Vec<Setting> {
-    product(&axes.iter().map(|text| axis(text).unwrap()).collect::<Vec<_>>()).unwrap()
+    combine_axes(&axes.iter().map(|text| parse_axis(text).unwrap()).collect::<Vec<_>>()).unwrap()
 }
 
-/*>>queue_policy*/ fn queue(key: &str) -> QueuePolicy {
+fn queue_policy(key: &str) -> QueuePolicy {
     QueuePolicy::new(key).unwrap()
 }
 
@@ -44,7 +44,7 @@ fn race(scenario: &Scenario, settings: &[Setting], seeds: u32) -> Table {
 
 /// Returns the mean of a lane's metric `key` over all seeds.
 fn metric_mean(table: &Table, lane: usize, key: &str) -> f64 {
-    let index = FIGURES.iter().position(|metric| metric.key == key).unwrap();
+    let index = RACE_METRICS.iter().position(|metric| metric.key == key).unwrap();
     table.lanes[lane].figures[index].unwrap().mean
 }
 
@@ -65,13 +65,20 @@ fn every_policy() -> Vec<Vec<Setting>> {
     let balances =
         Balance::TABLE.iter().map(|entry| format!("balance={},binding=early", entry.key));
     let placements = Place::TABLE.iter().map(|entry| format!("place={},binding=late", entry.key));
-    let mut all: Vec<_> =
-        queues.chain(balances).chain(placements).map(|text| setting(&text).unwrap()).collect();
+    let mut all: Vec<_> = queues
+        .chain(balances)
+        .chain(placements)
+        .map(|text| parse_setting(&text).unwrap())
+        .collect();
     if !all.len().is_multiple_of(2) {
-        all.push(setting("as-is").unwrap());
+        all.push(parse_setting("as-is").unwrap());
     }
     // Split in pairs, so that no race has fewer than two lanes.
-    all.chunks(2).collect::<Vec<_>>().chunks(LANES.end() / 2).map(<[_]>::concat).collect()
+    all.chunks(2)
+        .collect::<Vec<_>>()
+        .chunks(LANE_COUNT_RANGE.end() / 2)
+        .map(<[_]>::concat)
+        .collect()
 }
 
 /// Returns one race whose lanes end at different times and make different random draws.
@@ -83,7 +90,7 @@ fn sample_policies() -> Vec<Vec<Setting>> {
         "balance=random,binding=early",
         "binding=late",
     ];
-    vec![lanes.map(|text| setting(text).unwrap()).to_vec()]
+    vec![lanes.map(|text| parse_setting(text).unwrap()).to_vec()]
 }
 
 #[test]
@@ -114,7 +121,7 @@ fn every_lane_is_as_if_it_ran_alone() {
                 assert_eq!(lane.fingerprint, fingerprint.value(), "{key}: {}", setting.name);
                 let metrics = world.metrics();
                 let tally = world.tally();
-                for (metric, estimate) in FIGURES.iter().zip(&lane.figures) {
+                for (metric, estimate) in RACE_METRICS.iter().zip(&lane.figures) {
                     let value = metric.measure(&world, &metrics, &tally);
                     assert_eq!(
                         estimate.map(|estimate| estimate.mean),
@@ -132,7 +139,8 @@ fn every_lane_is_as_if_it_ran_alone() {
 #[test]
 fn identical_lanes_never_diverge_and_none_is_best() {
     let scenario = builtin::scenario("bursts").unwrap();
-    let table = race(&scenario, &[setting("as-is").unwrap(), setting("as-is").unwrap()], 2);
+    let table =
+        race(&scenario, &[parse_setting("as-is").unwrap(), parse_setting("as-is").unwrap()], 2);
     let [first, second] = &table.lanes[..] else { panic!("two lanes") };
     assert_eq!(&first.figures, &second.figures);
     assert_eq!(first.fingerprint, second.fingerprint);
@@ -162,7 +170,10 @@ fn paired_comparison_shows_the_convoy_effect() {
     assert_eq!(divergence.here.as_str(), "starts P2 on cpu");
     assert_eq!(divergence.first.as_str(), "starts P1 on cpu");
     let best = |key: &str| {
-        FIGURES.iter().position(|metric| metric.key == key).map(|index| table.lanes[1].best[index])
+        RACE_METRICS
+            .iter()
+            .position(|metric| metric.key == key)
+            .map(|index| table.lanes[1].best[index])
     };
     assert_eq!(best("turnaround_mean"), Some(true));
     assert_eq!(best("completed"), Some(false));
@@ -176,9 +187,9 @@ fn policy_change_input_does_not_override_the_raced_policy() {
     let base = builtin::scenario("shortest-remaining-time").unwrap();
     let with_input =
         base.with(&[("script", "[{at: 0.000001s, set_queue: fcfs}]"), ("expect", "{}")]).unwrap();
-    let policies =
-        ["fcfs", "sjf", "srtf"].map(|key| Policies { queue: queue(key), ..base.policies.clone() });
-    for lanes in [of_policies(&policies), settings(&["queue=fcfs,sjf,srtf"])] {
+    let policies = ["fcfs", "sjf", "srtf"]
+        .map(|key| Policies { queue: queue_policy(key), ..base.policies.clone() });
+    for lanes in [settings_from_policies(&policies), settings(&["queue=fcfs,sjf,srtf"])] {
         let table = race(&with_input, &lanes, 1);
         let means = [0, 1, 2]
             .map(|lane| (metric_mean(&table, lane, "turnaround_mean") * 10.0).round() / 10.0);
@@ -212,7 +223,7 @@ fn pairing_narrows_the_confidence_interval() {
 fn lanes_with_other_tasks_are_refused() {
     let scenario = builtin::scenario("single-queue").unwrap();
     let error_message = |text: &str| {
-        let settings = [setting("as-is").unwrap(), setting(text).unwrap()];
+        let settings = [parse_setting("as-is").unwrap(), parse_setting(text).unwrap()];
         Race::new(&scenario, &settings, 1)
             .err()
             .map(|refused| refused.to_string())
@@ -231,7 +242,7 @@ fn lanes_with_other_tasks_are_refused() {
         error_message("queue=sjff").split(": expected").next(),
         Some("lane sjff: policies.queue: there is no queue policy \"sjff\"")
     );
-    let many = vec![setting("as-is").unwrap(); 7];
+    let many = vec![parse_setting("as-is").unwrap(); 7];
     for settings in [&many[..1], &many[..]] {
         let message = Race::new(&scenario, settings, 1).err().unwrap().to_string();
         assert_eq!(message, format!("a race has 2 to 6 lanes, not {}", settings.len()));
@@ -253,7 +264,7 @@ workload:
     .unwrap();
     for rho in [0.2, 0.5, 0.8] {
         let mut world =
-            World::new(&switchyard_session::race::at_load(&scenario, rho).unwrap()).unwrap();
+            World::new(&switchyard_session::race::scale_to_load(&scenario, rho).unwrap()).unwrap();
         world.run(Time::NEVER, &mut ());
         // The work done, over what could have been done: utilisation with each node counted by its
         // speed.
@@ -271,15 +282,17 @@ workload: [{arrivals: {poisson: {rate: 1}}, service: {hyperexponential: {p: 0.95
     )
     .unwrap();
     let settings = settings(&["nodes=[{speed: 2}],[{count: 2}]"]);
-    let mut sweep = Sweep::new(&scenario, &settings, loads("0.1..0.9/5").unwrap(), 4).unwrap();
+    let mut sweep =
+        Sweep::new(&scenario, &settings, parse_loads("0.1..0.9/5").unwrap(), 4).unwrap();
     while !sweep.advance(1_000).unwrap() {}
     let curves = sweep.curves();
-    assert_eq!(curves.winners(Measure::Mean), [0, 1, 1, 1, 1].map(Some), "{curves:?}");
-    let crossings = curves.crossings(Measure::Mean);
+    assert_eq!(curves.winners(TurnaroundStatistic::Mean), [0, 1, 1, 1, 1].map(Some), "{curves:?}");
+    let crossings = curves.crossings(TurnaroundStatistic::Mean);
     assert_eq!(crossings.len(), 1);
     assert!(crossings[0].clear, "{crossings:?}");
     assert!((0.1..=0.3).contains(&crossings[0].rho), "{crossings:?}");
-    // All lanes and loads use common random numbers, so sweeping the load 0.5 alone gives the same point.
+    // All lanes and loads use common random numbers, so sweeping the load 0.5 alone gives the same
+    // point.
     let again = Sweep::new(&scenario, &settings, vec![0.5], 4).map(|mut sweep| {
         while !sweep.advance(u64::MAX).unwrap() {}
         sweep.curves().points[0].clone()
@@ -307,7 +320,7 @@ fn a_sweep_needs_a_load_to_change() {
 }
 
 /// Generates a scenario with one worker and a random list of tasks.
-fn one_worker() -> impl Strategy<Value = String> {
+fn worker_harness() -> impl Strategy<Value = String> {
     let task = (0..30_000_u32, 0..9_000_u32);
     proptest::collection::vec(task, 1..25).prop_map(|tasks| {
         let mut text = "version: 1\nnodes: [{}]\nworkload:\n  - tasks:\n".to_owned();
@@ -354,7 +367,7 @@ proptest! {
     /// under FCFS is never sooner than under SJF, as both servers have done the same work at any
     /// time.
     #[test]
-    fn srpt_is_never_behind_sjf_nor_sjf_behind_fcfs(text in one_worker()) {
+    fn srpt_is_never_behind_sjf_nor_sjf_behind_fcfs(text in worker_harness()) {
         let scenario = Scenario::parse(&text).unwrap();
         let table = race(&scenario, &settings(&["queue=srtf,sjf,fcfs"]), 1);
         let [srpt, sjf, fcfs] = [0, 1, 2].map(|lane| metric_mean(&table, lane, "turnaround_mean"));
@@ -373,7 +386,7 @@ proptest! {
         let [first, second, by_hand] = indices.map(|index| Queue::TABLE[index].key);
         let plain = builtin::scenario("shortest-remaining-time").unwrap();
         let changed = plain.with(&[("script", &format!("[{{at: {millis}ms, set_queue: {by_hand}}}]"))]).unwrap();
-        let lanes = [first, second].map(|key| setting(&format!("queue={key}")).unwrap());
+        let lanes = [first, second].map(|key| parse_setting(&format!("queue={key}")).unwrap());
         let fingerprints = |scenario| race(scenario, &lanes, 1).lanes.iter().map(|lane| lane.fingerprint).collect::<Vec<_>>();
         prop_assert_eq!(fingerprints(&changed), fingerprints(&plain));
     }
@@ -393,11 +406,11 @@ proptest! {
         )).unwrap();
         let policies: Vec<_> = lanes.iter().map(|lane| {
             let (queue_key, balance_key) = keys(*lane);
-            Policies { queue: queue(queue_key), balance: BalancePolicy::new(balance_key).unwrap(), ..Policies::default() }
+            Policies { queue: queue_policy(queue_key), balance: BalancePolicy::new(balance_key).unwrap(), ..Policies::default() }
         }).collect();
         let same_queue = lanes.iter().all(|lane| lane.0 == lanes[0].0);
         let same_balance = lanes.iter().all(|lane| lane.1 == lanes[0].1);
-        for (lane, raced) in lanes.iter().zip(race_lanes(&scenario, &of_policies(&policies)).unwrap()) {
+        for (lane, raced) in lanes.iter().zip(race_lanes(&scenario, &settings_from_policies(&policies)).unwrap()) {
             let mut world = World::new(&raced.scenario).unwrap();
             world.run(Time::NEVER, &mut ());
             let view = world.view();
@@ -430,13 +443,14 @@ fn parallel_and_sequential_runs_give_the_same_results() {
     let run_parallel = |seeds| {
         Race::new(&scenario, &settings, seeds)
             .unwrap()
-            .finish(&|share| assert!(share <= 1.0))
+            .run_to_end(&|share| assert!(share <= 1.0))
             .unwrap()
     };
     assert_eq!(run_parallel(5), race(&scenario, &settings, 5));
 
-    let sweep = || Sweep::new(&scenario, &settings, loads("0.5,0.7,0.9").unwrap(), 3).unwrap();
+    let sweep =
+        || Sweep::new(&scenario, &settings, parse_loads("0.5,0.7,0.9").unwrap(), 3).unwrap();
     let mut sequential = sweep();
     while !sequential.advance(97).unwrap() {}
-    assert_eq!(sweep().finish(&|_| ()).unwrap(), sequential.curves());
+    assert_eq!(sweep().run_to_end(&|_| ()).unwrap(), sequential.curves());
 }

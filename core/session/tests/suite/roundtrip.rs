@@ -1,4 +1,5 @@
-//! Tests that any scenario survives a round trip through YAML, that scenarios and branch trees survive one through a link, and that damaged links give clear errors.
+//! Tests that any scenario survives a round trip through YAML, that scenarios and branch trees
+//! survive one through a link, and that damaged links give clear errors.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -7,22 +8,22 @@ mod containers;
 use proptest::collection::{btree_map, vec};
 use proptest::option::of;
 use proptest::prelude::*;
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::ids::Seq;
 use switchyard_base::policy::{Family, ParamKind, Policy, Stack, Value};
 use switchyard_scenario::{
-    All, Arrivals, Binding, Bounds, ChangeWay, Client, Compare, Detect, DirectedLink, Distribution,
-    FaultRates, Faults, Impair, Input, Io, Keys, Network, NodeSpec, Place, Policies, ReadWay,
-    Scenario, Slow, Source, Step, Submit, TaskSpec,
+    All, Arrivals, Binding, Bounds, Client, Compare, ControlReadMode, Detect, DirectedLink,
+    Distribution, FaultRates, Faults, GeoLocation, Impair, Input, Io, Keys, MembershipMethod,
+    Network, NodeSpec, Policies, Scenario, Slow, Source, Step, Submit, TaskSpec,
 };
 use switchyard_session::builtin;
 use switchyard_session::link::{self, Link};
-use switchyard_session::session::{Mark, Session, SharedBranch, Tree};
+use switchyard_session::session::{BranchTree, IntermediateHash, Session, SharedBranch};
 
 /// Generates durations of up to 30 years. Beyond about 60, seconds as an `f64` no longer resolve
 /// microseconds.
 fn duration() -> impl Strategy<Value = Duration> {
-    prop_oneof![0..10_000_000_u64, 0..=LONGEST / 9].prop_map(Duration)
+    prop_oneof![0..10_000_000_u64, 0..=LONGEST_MICROS / 9].prop_map(Duration)
 }
 
 fn time() -> impl Strategy<Value = Time> {
@@ -78,9 +79,9 @@ fn arrivals() -> impl Strategy<Value = Arrivals> {
     ]
 }
 
-/*>>param_value*/ fn value(kind: ParamKind) -> BoxedStrategy<Value> {
+fn param_value(kind: ParamKind) -> BoxedStrategy<Value> {
     match kind {
-        ParamKind::Duration { min, max, .. } => (min.0..=max.0.min(LONGEST / 9))
+        ParamKind::Duration { min, max, .. } => (min.0..=max.0.min(LONGEST_MICROS / 9))
             .prop_map(|micros| Value::Duration(Duration(micros)))
             .boxed(),
         ParamKind::Integer { min, max, .. } => (min..=max).prop_map(Value::Integer).boxed(),
@@ -88,7 +89,7 @@ fn arrivals() -> impl Strategy<Value = Arrivals> {
         ParamKind::Flag { .. } => any::<bool>().prop_map(Value::Flag).boxed(),
         ParamKind::Choice { options, .. } => (0..options.len()).prop_map(Value::Choice).boxed(),
         ParamKind::Durations { min, max, .. } => {
-            vec((min.0..=max.0.min(LONGEST / 9)).prop_map(Duration), 0..4)
+            vec((min.0..=max.0.min(LONGEST_MICROS / 9)).prop_map(Duration), 0..4)
                 .prop_map(Value::Durations)
                 .boxed()
         }
@@ -101,7 +102,7 @@ fn arrivals() -> impl Strategy<Value = Arrivals> {
 fn policy<F: Family>() -> impl Strategy<Value = Policy<F>> {
     (0..F::TABLE.len()).prop_flat_map(|index| {
         let entry = &F::TABLE[index];
-        let values: Vec<_> = entry.params.iter().map(|param| value(param.kind)).collect();
+        let values: Vec<_> = entry.params.iter().map(|param| param_value(param.kind)).collect();
         values.prop_map(move |values| {
             let params = entry.params.iter().zip(values);
             let policy = Policy::new(entry.key).expect("the key comes from the table");
@@ -112,7 +113,7 @@ fn policy<F: Family>() -> impl Strategy<Value = Policy<F>> {
 
 fn node() -> impl Strategy<Value = NodeSpec> {
     let attributes = (containers::labels(), vec(containers::taint(), 0..2), vec(text(), 0..2));
-    let attributes = (attributes, of(any::<u32>()), containers::extended());
+    let attributes = (attributes, of(any::<u32>()), containers::extended_resources());
     let extras = (of(real()), of(text()), attributes);
     (of(text()), any::<u16>(), [real(), real(), real()], real(), any::<u32>(), extras).prop_map(
         |(name, count, [cpu, memory, disk], speed, weight, (price, region, attributes))| {
@@ -213,8 +214,12 @@ fn step() -> impl Strategy<Value = Step> {
 }
 
 fn control_plane_input() -> impl Strategy<Value = Input> {
-    let mode = prop_oneof![Just(ChangeWay::Joint), Just(ChangeWay::Single)];
-    let read = prop_oneof![Just(ReadWay::Stale), Just(ReadWay::ReadIndex), Just(ReadWay::Lease)];
+    let mode = prop_oneof![Just(MembershipMethod::Joint), Just(MembershipMethod::Single)];
+    let read = prop_oneof![
+        Just(ControlReadMode::Stale),
+        Just(ControlReadMode::ReadIndex),
+        Just(ControlReadMode::Lease)
+    ];
     prop_oneof![
         text().prop_map(Input::Isolate),
         (text(), text(), real(), real(), duration()).prop_map(
@@ -298,7 +303,8 @@ fn policies() -> impl Strategy<Value = Policies> {
 /// Generates any `Scenario`, valid or not, since only serialisation is under test.
 fn scenario() -> impl Strategy<Value = Scenario> {
     let regions = (btree_map(text(), btree_map(text(), duration(), 1..3), 0..3), vec(text(), 0..3));
-    let location = (real(), real()).prop_map(|(latitude, longitude)| Place { latitude, longitude });
+    let location =
+        (real(), real()).prop_map(|(latitude, longitude)| GeoLocation { latitude, longitude });
     let network = (of(distribution()), real(), regions, btree_map(text(), location, 0..3));
     let network = network.prop_map(|(latency, loss, (regions, control), locations)| Network {
         bandwidth: latency.as_ref().map(|_| loss.abs()),
@@ -362,7 +368,7 @@ proptest! {
     #[test]
     fn any_scenario_reads_back(scenario in scenario()) {
         let yaml = scenario.to_yaml();
-        match Scenario::read(&yaml) {
+        match Scenario::parse_unchecked(&yaml) {
             Ok(read) => prop_assert_eq!(&read, &scenario, "{}", yaml),
             Err(error) => prop_assert!(false, "{}\n{}", error, yaml),
         }
@@ -394,7 +400,7 @@ fn links_open_what_was_shared() {
             assert_eq!(opened.fingerprint, Some(u64::MAX));
             assert_eq!(opened.lanes, vec![]);
             let lanes = vec![scenario.policies.clone(), Policies::default()];
-            let link = Link { lanes, ..Link::to(scenario.clone()) };
+            let link = Link { lanes, ..Link::from_scenario(scenario.clone()) };
             assert_eq!(link::decode(&link.encode()), Ok(link));
         }
     }
@@ -449,7 +455,7 @@ fn encode_format_1(json: &serde_json::Value) -> String {
     format!("v1.{}.{text}", text.len())
 }
 
-fn branches() -> impl Strategy<Value = Tree> {
+fn branches() -> impl Strategy<Value = BranchTree> {
     let branch_fields = (of("[^\\x00]{0,60}"), 0..usize::MAX, time(), time(), vec(time(), 0..3));
     (vec(branch_fields, 1..6), 0..usize::MAX, of(1..usize::MAX)).prop_map(
         |(all_fields, current, compared)| {
@@ -471,7 +477,7 @@ fn branches() -> impl Strategy<Value = Tree> {
             let compared = compared
                 .map(|compared| (current + compared % count) % count)
                 .filter(|compared| *compared != current);
-            Tree {
+            BranchTree {
                 branches: all_fields.into_iter().enumerate().map(branch).collect(),
                 present: current,
                 beside: compared,
@@ -489,9 +495,9 @@ proptest! {
         marks in vec((any::<u64>(), any::<u32>()), 0..8),
         view in btree_map("[a-z]{1,8}", "[^\\x00]{0,12}", 0..4),
     ) {
-        let marks = marks.into_iter().map(|(seq, hash)| Mark { seq: Seq(seq), hash }).collect();
+        let marks = marks.into_iter().map(|(seq, hash)| IntermediateHash { seq: Seq(seq), hash }).collect();
         let scenario = builtin::scenario("playground").unwrap();
-        let link = Link { tree, at, fingerprint, marks, view, ..Link::to(scenario) };
+        let link = Link { tree, at, fingerprint, marks, view, ..Link::from_scenario(scenario) };
         prop_assert_eq!(link::decode(&link.encode()), Ok(link));
     }
 
@@ -515,7 +521,7 @@ proptest! {
 #[test]
 fn invalid_branch_trees_are_refused() {
     let decode_error = |modify: &dyn Fn(&mut Link)| {
-        let mut link = Link::to(builtin::scenario("playground").unwrap());
+        let mut link = Link::from_scenario(builtin::scenario("playground").unwrap());
         let child_of =
             |parent| SharedBranch { parent: Some((parent, Time(5))), ..SharedBranch::default() };
         link.tree.branches.extend([child_of(0), child_of(1)]);
@@ -553,11 +559,11 @@ fn invalid_branch_trees_are_refused() {
 fn shared_session_has_the_same_branches_and_continues_identically() {
     let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
     session.seek(Time(4_000_000));
-    session.act(Input::Crash("w1".to_owned())).unwrap();
+    session.apply_input(Input::Crash("w1".to_owned())).unwrap();
     session.seek(Time(9_000_000));
     session.seek(Time(3_000_000));
-    session.act(Input::Crash("w2".to_owned())).unwrap();
-    session.rename(session.branch(), "the other one").unwrap();
+    session.apply_input(Input::Crash("w2".to_owned())).unwrap();
+    session.rename_branch(session.branch(), "the other one").unwrap();
     session.seek(Time(7_000_000));
     session.compare(Some(session.branches()[0].id));
     let link = Link::from_session(&session);
@@ -568,7 +574,7 @@ fn shared_session_has_the_same_branches_and_continues_identically() {
     assert_eq!(opened.branch_point(), session.branch_point());
     assert_eq!(Link::from_session(&opened), link);
     for session in [&mut session, &mut opened] {
-        session.switch(session.branches()[0].id);
+        session.switch_branch(session.branches()[0].id);
         session.seek(Time(12_000_000));
     }
     assert_eq!(opened.fingerprint(), session.fingerprint());
@@ -577,7 +583,7 @@ fn shared_session_has_the_same_branches_and_continues_identically() {
 #[test]
 fn link_that_takes_too_many_steps_to_open_is_refused() {
     let endless = "version: 1\nnodes: [{}]\nworkload: [{arrivals: {poisson: {rate: 100000}}, service: {fixed: 1us}, limit: 4000000000}]";
-    let link = Link { at: Time::NEVER, ..Link::to(Scenario::parse(endless).unwrap()) };
+    let link = Link { at: Time::NEVER, ..Link::from_scenario(Scenario::parse(endless).unwrap()) };
     let problem = link.open().err().unwrap();
     assert!(problem.to_string().contains("takes more than 5 million steps to reach"), "{problem}");
 }

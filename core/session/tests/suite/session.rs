@@ -85,11 +85,11 @@ fn any_sequence_of_moves_gives_the_state_of_a_straight_run() {
                         Input::Pause(node.clone()),
                         Input::Resume(node),
                     ];
-                    let _ = session.act(inputs[rng.below(4) as usize].clone());
+                    let _ = session.apply_input(inputs[rng.below(4) as usize].clone());
                 }
                 6 => {
                     let branches = session.branches();
-                    session.switch(branches[rng.below(branches.len() as u64) as usize].id);
+                    session.switch_branch(branches[rng.below(branches.len() as u64) as usize].id);
                 }
                 _ => assert_same_as_fresh(&mut session, &context),
             }
@@ -126,11 +126,11 @@ fn acting_in_the_past_keeps_the_old_future() {
     let old = session.branch();
     let end = session.fingerprint();
     session.seek(Time(5_000_000));
-    session.act(Input::Crash("w1".to_owned())).unwrap();
+    session.apply_input(Input::Crash("w1".to_owned())).unwrap();
     assert_ne!(session.branch(), old);
     session.seek(Time(30_000_000));
     assert_ne!(session.fingerprint(), end);
-    session.switch(old);
+    session.switch_branch(old);
     session.seek(Time(30_000_000));
     assert_eq!(session.fingerprint(), end);
 }
@@ -145,7 +145,7 @@ fn invalid_input_is_rejected_and_changes_nothing() {
         Input::Crash("w9".to_owned()),
         Input::Slow(Slow::worker("w1".to_owned(), f64::NAN)),
     ] {
-        assert!(session.act(input.clone()).is_err(), "{input:?}");
+        assert!(session.apply_input(input.clone()).is_err(), "{input:?}");
         assert_eq!(session.view(), before);
     }
 }
@@ -156,7 +156,7 @@ fn bars_are_those_of_a_straight_run_on_every_branch() {
         let mut session = Session::new(scenario).unwrap();
         session.seek(Time(40_000_000));
         session.seek(Time(13_000_000));
-        session.act(Input::Pause("w3".to_owned())).unwrap();
+        session.apply_input(Input::Pause("w3".to_owned())).unwrap();
         session.seek(Time(25_000_000));
         let mut fresh = Session::new(session.to_scenario()).unwrap();
         fresh.seek(Time(25_000_000));

@@ -6,7 +6,9 @@ use switchyard_base::rng::Rng;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{All, Input, Scenario, Submit};
 use switchyard_session::builtin::SCENARIOS;
-use switchyard_session::session::{BranchId, BranchView, Session, UNDO_MAX, UserAction, contrast};
+use switchyard_session::session::{
+    BranchId, BranchView, Session, UNDO_MAX, UserAction, diff_views,
+};
 use switchyard_trace::trace::{EventKind, Fingerprint};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
@@ -50,9 +52,9 @@ fn assert_same_as_fresh(session: &mut Session, context: &str) {
     fresh.seek(now);
     assert_eq!(fresh.fingerprint(), session.fingerprint(), "{context}");
     let [expected, actual] = [fresh.view(), session.view()];
-    assert!(expected == actual, "{context}: {:?}", contrast(&actual, &expected));
+    assert!(expected == actual, "{context}: {:?}", diff_views(&actual, &expected));
     // Each trace retains only its newest events, so compare the overlap.
-    let first = fresh.trace().first().max(session.trace().first());
+    let first = fresh.trace().first_seq().max(session.trace().first_seq());
     let mismatch = fresh
         .trace()
         .since(first)
@@ -67,7 +69,7 @@ fn assert_same_as_fresh(session: &mut Session, context: &str) {
 }
 
 /// Returns a random user input for any scenario. Many are invalid and will be rejected.
-/*>>random_input*/ fn input(rng: &mut Rng, view: &View) -> Input {
+fn random_input(rng: &mut Rng, view: &View) -> Input {
     let mut names: Vec<_> = view.workers.iter().map(|worker| worker.name.clone()).collect();
     names.extend(view.control.iter().map(|node| node.name.clone()));
     let Some(name) = names.get(rng.below(names.len().max(1) as u64) as usize).cloned() else {
@@ -87,7 +89,7 @@ fn assert_same_as_fresh(session: &mut Session, context: &str) {
 /// Returns the time in microseconds that the scenario reaches in about 2,000 steps.
 fn horizon(scenario: &Scenario) -> u64 {
     let mut world = World::new(scenario).unwrap();
-    world.run_some(Time::NEVER, 2_000, &mut Fingerprint::default());
+    world.run_with_step_limit(Time::NEVER, 2_000, &mut Fingerprint::default());
     world.now().0.clamp(1, 600_000_000)
 }
 
@@ -128,11 +130,11 @@ fn random_walk(key: &str, scenario: Scenario, seed: u64, coverage: &mut Coverage
                 false
             }
             4..7 => {
-                let input = input(&mut rng, &before.view);
-                session.act(input).is_ok()
+                let input = random_input(&mut rng, &before.view);
+                session.apply_input(input).is_ok()
             }
             7 => {
-                session.switch(random_branch);
+                session.switch_branch(random_branch);
                 random_branch != before.branch
             }
             8 => match rng.below(4) {
@@ -140,8 +142,8 @@ fn random_walk(key: &str, scenario: Scenario, seed: u64, coverage: &mut Coverage
                     session.fork();
                     true
                 }
-                1 => session.delete(random_branch).is_ok(),
-                _ => session.rename(random_branch, &format!("try {round}")).is_ok(),
+                1 => session.delete_branch(random_branch).is_ok(),
+                _ => session.rename_branch(random_branch, &format!("try {round}")).is_ok(),
             },
             9 => {
                 session.compare(Some(random_branch));
@@ -171,7 +173,7 @@ fn random_walk(key: &str, scenario: Scenario, seed: u64, coverage: &mut Coverage
     }
     assert_same_as_fresh(&mut session, &format!("{key}, seed {seed}"));
     for branch in session.branches() {
-        session.switch(branch.id);
+        session.switch_branch(branch.id);
         assert_same_as_fresh(&mut session, &format!("{key}, seed {seed}, branch {}", branch.id.0));
     }
     coverage.branches += session.branches().len() - 1;
@@ -213,26 +215,26 @@ fn random_walks_in_the_playground_match_a_fresh_run() {
 fn an_edit_of_the_scenario_is_undone_like_anything_else() {
     let mut session = Session::new(builtin("playground")).unwrap();
     session.seek(Time(5_000_000));
-    session.act(Input::Crash("w1".to_owned())).unwrap();
+    session.apply_input(Input::Crash("w1".to_owned())).unwrap();
     session.seek(Time(7_000_000));
     let old = state(&session);
-    let run = session.run();
+    let run = session.run_id();
     let revision = session.revision();
-    assert!(session.replace(Scenario::default()).is_err());
+    assert!(session.replace_scenario(Scenario::default()).is_err());
     assert_eq!(state(&session), old, "what does not run changes nothing");
-    session.replace(builtin("leader-crash")).unwrap();
+    session.replace_scenario(builtin("leader-crash")).unwrap();
     assert_eq!(session.now(), Time::ZERO);
     assert_eq!(session.branches().len(), 1);
     session.seek(Time(2_000_000));
     let new = state(&session);
     assert_eq!(session.undo(), Some(UserAction::Edited));
     assert_eq!(state(&session), old);
-    assert_eq!(session.run(), run, "what was known is still known");
+    assert_eq!(session.run_id(), run, "what was known is still known");
     assert_eq!(session.revision(), revision, "what was known is still known");
-    assert_eq!(session.redoable(), Some(&UserAction::Edited));
+    assert_eq!(session.next_redo_action(), Some(&UserAction::Edited));
     session.redo();
     assert_eq!(state(&session), new);
-    assert_ne!(session.run(), run);
+    assert_ne!(session.run_id(), run);
     session.undo();
     assert_eq!(session.undo(), Some(UserAction::Acted(Box::new(Input::Crash("w1".to_owned())))));
     assert_eq!(session.now(), Time(5_000_000));
@@ -243,7 +245,7 @@ fn an_edit_of_the_scenario_is_undone_like_anything_else() {
 fn undo_history_is_bounded() {
     let mut session = Session::new(builtin("playground")).unwrap();
     for number in 0..UNDO_MAX + 20 {
-        session.rename(BranchId(0), &format!("name {number}")).unwrap();
+        session.rename_branch(BranchId(0), &format!("name {number}")).unwrap();
     }
     let mut undone = 0;
     while session.undo().is_some() {
@@ -252,19 +254,19 @@ fn undo_history_is_bounded() {
     assert_eq!(undone, UNDO_MAX);
     assert_eq!(session.branches()[0].name.as_deref(), Some("name 19"));
     assert!(session.redo().is_some());
-    session.rename(BranchId(0), "another").unwrap();
+    session.rename_branch(BranchId(0), "another").unwrap();
     assert_eq!(session.redo(), None, "what was undone is gone when something else is done");
 }
 
 #[test]
 fn branch_names_are_validated_and_the_root_cannot_be_deleted() {
     let mut session = Session::new(builtin("playground")).unwrap();
-    session.rename(BranchId(0), "  as it was ").unwrap();
+    session.rename_branch(BranchId(0), "  as it was ").unwrap();
     assert_eq!(session.branches()[0].name.as_deref(), Some("as it was"));
-    assert!(session.rename(BranchId(0), &"x".repeat(61)).is_err());
-    assert!(session.rename(BranchId(7), "x").is_err());
-    assert!(session.delete(BranchId(0)).is_err());
-    session.rename(BranchId(0), "  ").unwrap();
+    assert!(session.rename_branch(BranchId(0), &"x".repeat(61)).is_err());
+    assert!(session.rename_branch(BranchId(7), "x").is_err());
+    assert!(session.delete_branch(BranchId(0)).is_err());
+    session.rename_branch(BranchId(0), "  ").unwrap();
     assert_eq!(session.branches()[0].name, None);
 }
 
@@ -274,16 +276,16 @@ fn children_of_a_deleted_branch_move_to_its_parent() {
     let act = |session: &mut Session, node: &str, at: u64| {
         session.seek(Time(at + 1_000_000));
         session.seek(Time(at));
-        session.act(Input::Crash(node.to_owned())).unwrap();
+        session.apply_input(Input::Crash(node.to_owned())).unwrap();
         session.branch()
     };
     let second = act(&mut session, "w1", 3_000_000);
     let third = act(&mut session, "w2", 4_000_000);
     assert_eq!(session.branches()[2].parent, Some((second, Time(4_000_000))));
-    session.delete(second).unwrap();
+    session.delete_branch(second).unwrap();
     assert_eq!(session.branch(), third);
     assert_eq!(session.branches()[1].parent, Some((BranchId(0), Time(3_000_000))));
-    session.delete(third).unwrap();
+    session.delete_branch(third).unwrap();
     assert_eq!(session.branch(), BranchId(0));
     session.undo();
     session.undo();
@@ -297,9 +299,9 @@ fn diverged_session() -> (Session, BranchId) {
     let mut session = Session::new(builtin("playground")).unwrap();
     session.seek(Time(9_000_000));
     session.seek(Time(4_000_000));
-    session.act(Input::Crash("w1".to_owned())).unwrap();
+    session.apply_input(Input::Crash("w1".to_owned())).unwrap();
     let crashed = session.branch();
-    session.switch(BranchId(0));
+    session.switch_branch(BranchId(0));
     session.compare(Some(crashed));
     (session, crashed)
 }
@@ -340,7 +342,7 @@ fn compared_branch_follows_the_current_time_and_differences_are_reported() {
         session.seek(Time(at));
         let compared = session.compared_view().unwrap();
         assert_eq!(compared.now, Time(at));
-        let differences = contrast(&session.view(), &compared);
+        let differences = diff_views(&session.view(), &compared);
         assert_eq!(differences.is_empty(), at < 4_000_001, "at {at}: {differences:?}");
         assert_eq!(
             differences.workers.iter().any(|node| node.0 == 0),
@@ -349,16 +351,16 @@ fn compared_branch_follows_the_current_time_and_differences_are_reported() {
         );
     }
     session.seek(Time(8_000_000));
-    let differences = contrast(&session.view(), &session.compared_view().unwrap());
+    let differences = diff_views(&session.view(), &session.compared_view().unwrap());
     assert!(!differences.tasks.is_empty(), "{differences:?}");
     assert!(!differences.figures.is_empty(), "{differences:?}");
     // Switching to the compared branch swaps the two sides.
     let current = session.view();
-    session.switch(crashed);
+    session.switch_branch(crashed);
     assert_eq!(session.compared_branch(), Some(BranchId(0)));
     assert_eq!(session.compared_view(), Some(current));
     assert_eq!(session.branch_point().unwrap().inputs[1], None);
-    session.delete(crashed).unwrap();
+    session.delete_branch(crashed).unwrap();
     assert_eq!(session.compared_branch(), None);
 }
 
@@ -372,10 +374,10 @@ fn identical_branches_have_no_branch_point() {
     session.compare(Some(BranchId(0)));
     assert_eq!(session.branch_point(), None);
     assert_eq!(session.differing_inputs(), Some(&[None, None]));
-    assert!(contrast(&session.view(), &session.compared_view().unwrap()).is_empty());
+    assert!(diff_views(&session.view(), &session.compared_view().unwrap()).is_empty());
     // A new input makes the branches diverge, once both are simulated that far.
     session
-        .act(Input::Submit(Submit {
+        .apply_input(Input::Submit(Submit {
             class: "web".to_owned(),
             count: 1,
             work: Duration(1),
@@ -391,7 +393,7 @@ fn identical_branches_have_no_branch_point() {
 fn a_run_in_which_a_replacement_was_crashed_opens_again() {
     let mut session = Session::new(builtin("replace-node")).unwrap();
     session.seek(Time(20_000_000));
-    session.act(Input::Crash("w4".to_owned())).unwrap();
+    session.apply_input(Input::Crash("w4".to_owned())).unwrap();
     session.seek(Time(29_000_000));
     assert_same_as_fresh(&mut session, "w4 has replaced w2");
 }

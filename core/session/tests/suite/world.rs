@@ -8,12 +8,12 @@ use switchyard_session::builtin;
 use switchyard_trace::trace::{EventKind, Fingerprint, RequeueReason, Trace};
 use switchyard_world::world::World;
 
-/*>>parse_scenario*/ pub fn scenario(text: &str) -> Scenario {
+pub fn parse_scenario(text: &str) -> Scenario {
     Scenario::parse(text).unwrap_or_else(|error| panic!("{error}\n{text}"))
 }
 
-/*>>run_traced*/ pub fn run(text: &str) -> (World, Trace) {
-    let mut world = World::new(&scenario(text)).unwrap();
+pub fn run_traced(text: &str) -> (World, Trace) {
+    let mut world = World::new(&parse_scenario(text)).unwrap();
     let mut trace = Trace::new(1_000_000);
     world.run(Time::NEVER, &mut trace);
     (world, trace)
@@ -35,7 +35,11 @@ fn gantt(trace: &Trace) -> Vec<(u32, u64, u64)> {
             | EventKind::TaskBlocked { task, .. } => {
                 let start = running.remove(&task).unwrap();
                 match bars.last_mut() {
-                    Some((last_task, _, last_end)) if *last_task == task.0 && *last_end == start => *last_end = at,
+                    Some((last_task, _, last_end))
+                        if *last_task == task.0 && *last_end == start =>
+                    {
+                        *last_end = at
+                    }
                     _ => bars.push((task.0, start, at)),
                 }
             }
@@ -85,7 +89,7 @@ fn one_worker_schedules_like_the_textbook_under_both_bindings() {
     ];
     for (queue, bars) in cases {
         for binding in ["early", "late"] {
-            let (_, trace) = run(&silberschatz(queue, binding));
+            let (_, trace) = run_traced(&silberschatz(queue, binding));
             // Under round robin, the first job's slice ends at 4 s, and it queues behind those that
             // arrived at 1, 2 and 3 s.
             let expected = bars.to_vec();
@@ -96,16 +100,18 @@ fn one_worker_schedules_like_the_textbook_under_both_bindings() {
 
 #[test]
 fn simultaneous_arrivals_are_all_queued_before_scheduling() {
-    let (_, trace) = run("
+    let (_, trace) = run_traced(
+        "
 version: 1
 nodes: [{}]
 policies: {queue: sjf}
 workload: [{tasks: [{work: 6s}, {work: 8s}, {work: 7s}, {work: 3s}]}]
-");
+",
+    );
     assert_eq!(gantt(&trace), [(3, 0, 3), (0, 3, 9), (2, 9, 16), (1, 16, 24)]);
 }
 
-/*>>RANDOM_SCENARIO*/ const RANDOM: &str = "
+const RANDOM_SCENARIO: &str = "
 version: 1
 seed: 5
 nodes: [{count: 4, cpu: 2, memory: 4}]
@@ -124,8 +130,8 @@ workload:
     priority: 2
 ";
 
-/*>>random_scenario*/ fn random(queue: &str, binding: &str) -> String {
-    RANDOM.replace("QUEUE", queue).replace("BINDING", binding)
+fn random_scenario(queue: &str, binding: &str) -> String {
+    RANDOM_SCENARIO.replace("QUEUE", queue).replace("BINDING", binding)
 }
 
 /// Adds I/O to the tasks of the scenario `text`.
@@ -156,8 +162,9 @@ const DISCIPLINES: [&str; 14] = [
 fn littles_law_holds_to_the_microsecond() {
     for queue in DISCIPLINES {
         for binding in ["early", "late"] {
-            for text in [random(queue, binding), with_io(&random(queue, binding))] {
-                let (world, _) = run(&text);
+            for text in [random_scenario(queue, binding), with_io(&random_scenario(queue, binding))]
+            {
+                let (world, _) = run_traced(&text);
                 let metrics = world.metrics();
                 let area = metrics.mean_in_system * world.now().as_secs_f64();
                 let sum = metrics.all.turnaround.mean * metrics.all.tasks as f64;
@@ -173,8 +180,9 @@ fn littles_law_holds_to_the_microsecond() {
 fn work_is_conserved() {
     for queue in DISCIPLINES {
         for binding in ["early", "late"] {
-            for text in [random(queue, binding), with_io(&random(queue, binding))] {
-                let (world, trace) = run(&text);
+            for text in [random_scenario(queue, binding), with_io(&random_scenario(queue, binding))]
+            {
+                let (world, trace) = run_traced(&text);
                 let work: u64 = trace
                     .iter()
                     .filter_map(|event| match event.kind {
@@ -198,7 +206,7 @@ fn work_is_conserved() {
     }
 }
 
-/*>>CRASH_SCENARIO*/ const CRASH: &str = "
+const CRASH_SCENARIO: &str = "
 version: 1
 nodes: [{count: 2}]
 policies: {balance: round_robin, detect: {heartbeat: 100ms, timeout: 350ms}}
@@ -212,7 +220,7 @@ script:
 
 #[test]
 fn the_tasks_of_a_lost_node_are_done_elsewhere_exactly_once() {
-    let (world, trace) = run(CRASH);
+    let (world, trace) = run_traced(CRASH_SCENARIO);
     let mut completed = vec![0; 40];
     let mut requeued = Vec::new();
     for event in trace.iter() {
@@ -238,8 +246,9 @@ fn the_tasks_of_a_lost_node_are_done_elsewhere_exactly_once() {
 /// because they were reassigned.
 #[test]
 fn node_wrongly_declared_dead_is_fenced() {
-    let text = CRASH.replace("crash: w1", "pause: w1").replace("restart: w1", "resume: w1");
-    let (world, trace) = run(&text);
+    let text =
+        CRASH_SCENARIO.replace("crash: w1", "pause: w1").replace("restart: w1", "resume: w1");
+    let (world, trace) = run_traced(&text);
     let tally = world.tally();
     assert_eq!(tally.completed, 40);
     let up = trace.iter().find(|event| matches!(event.kind, EventKind::NodeUp { .. })).unwrap();
@@ -255,24 +264,26 @@ fn lost_messages_lose_no_task() {
     for seed in 0..20 {
         let text = format!(
             "{}\nseed: {seed}\n",
-            CRASH.replace(
+            CRASH_SCENARIO.replace(
                 "network: {latency: {fixed: 5ms}}",
                 "network: {latency: {exponential: {mean: 20ms}}, loss: 0.2}"
             )
         );
-        let (world, _) = run(&text);
+        let (world, _) = run_traced(&text);
         assert_eq!(world.tally().completed, 40, "seed {seed}");
     }
 }
 
 #[test]
 fn a_slow_node_takes_longer_and_loses_nothing() {
-    let (_, trace) = run("
+    let (_, trace) = run_traced(
+        "
 version: 1
 nodes: [{}]
 workload: [{tasks: [{work: 10s}]}]
 script: [{at: 2s, slow: {node: w1, factor: 0.5}}, {at: 6s, pause: w1}, {at: 9s, resume: w1}]
-");
+",
+    );
     // 2 s at full speed, 4 s at half speed, 3 s of nothing, then the other 6 s of work at half
     // speed.
     assert_eq!(gantt(&trace), [(0, 0, 21)]);
@@ -280,7 +291,7 @@ script: [{at: 2s, slow: {node: w1, factor: 0.5}}, {at: 6s, pause: w1}, {at: 9s, 
 
 #[test]
 fn recording_changes_nothing() {
-    let scenario = scenario(&random("srtf", "late"));
+    let scenario = parse_scenario(&random_scenario("srtf", "late"));
     let mut untraced = World::new(&scenario).unwrap();
     untraced.run(Time::NEVER, &mut ());
     let mut traced = World::new(&scenario).unwrap();
@@ -291,9 +302,9 @@ fn recording_changes_nothing() {
 
 #[test]
 fn another_discipline_in_mid_run_keeps_every_task() {
-    let (world, _) = run(&format!(
+    let (world, _) = run_traced(&format!(
         "{}\nscript:\n  - {{at: 50s, set_queue: {{round_robin: {{quantum: 100ms}}}}}}\n  - {{at: 90s, set_queue: srtf}}\n  - {{at: 200s, set_balance: greedy}}\n",
-        random("fcfs", "early")
+        random_scenario("fcfs", "early")
     ));
     assert_eq!(world.tally().completed, 2_500);
     assert_eq!(world.view().queue_policy.key, "srtf");
@@ -313,7 +324,7 @@ fn every_discipline_takes_over_from_every_other() {
                 }
             }
         }
-        let (world, _) = run(&(with_io(&random("fcfs", binding)) + &script));
+        let (world, _) = run_traced(&(with_io(&random_scenario("fcfs", binding)) + &script));
         assert_eq!(world.tally().completed, 2_500, "{binding}");
         let worker = &world.view().workers[0];
         assert_eq!(worker.used, [0.0; 3]);
@@ -333,13 +344,13 @@ workload:
       - {name: B, work: 6s}
 ";
     for binding in ["early", "late"] {
-        let (world, trace) = run(&text.replace("BINDING", binding));
+        let (world, trace) = run_traced(&text.replace("BINDING", binding));
         assert_eq!(
             gantt(&trace),
             [(0, 0, 2), (1, 2, 6), (0, 6, 8), (1, 8, 10), (0, 11, 12)],
             "{binding}"
         );
-        let mut halfway = World::new(&scenario(&text.replace("BINDING", binding))).unwrap();
+        let mut halfway = World::new(&parse_scenario(&text.replace("BINDING", binding))).unwrap();
         halfway.run(Time(3_000_000), &mut ());
         let detail = halfway.task_detail(TaskId(0)).unwrap();
         assert_eq!(detail.blocked, Some(Time(5_000_000)), "{binding}");
@@ -378,7 +389,7 @@ workload:
 #[test]
 fn pending_priority_boost_does_not_prolong_a_run() {
     for binding in ["early", "late"] {
-        let (world, trace) = run(&format!(
+        let (world, trace) = run_traced(&format!(
             "
 version: 1
 nodes: [{{}}]
@@ -397,14 +408,16 @@ workload: [{{tasks: [{{work: 5s}}, {{work: 4s}}, {{arrival: 20s, work: 2s}}]}}]
 
 #[test]
 fn a_crash_in_the_middle_of_an_io_loses_the_task_to_another_node() {
-    let (world, _) = run("
+    let (world, _) = run_traced(
+        "
 version: 1
 nodes: [{count: 2}]
 policies: {balance: round_robin, detect: {heartbeat: 100ms, timeout: 350ms}}
 until: 30s
 workload: [{tasks: [{work: 5s, io: {every: 2s, length: 3s}}]}]
 script: [{at: 3s, crash: w1}]
-");
+",
+    );
     // The crash is detected 3.1 to 3.4 s after the start. The task then starts over, with 5 s of
     // work and two I/Os.
     assert_eq!(world.tally().completed, 1);
@@ -417,7 +430,7 @@ script: [{at: 3s, crash: w1}]
 #[test]
 fn containers_leave_tasks_fewer_processors_to_share() {
     for (cpu, first, second) in [(1, 6_000_000, 6_000_000), (2, 8_000_000, 8_000_000)] {
-        let (world, trace) = run(&format!(
+        let (world, trace) = run_traced(&format!(
             "
 version: 1
 nodes: [{{cpu: 2}}]
@@ -440,7 +453,7 @@ workload: [{{tasks: [{{work: 4s}}, {{work: 4s}}]}}]
 #[test]
 fn processor_sharing_slows_all_tasks_equally() {
     let finish_times = |nodes: &str, tasks: &str, script: &str| {
-        let (world, trace) = run(&format!(
+        let (world, trace) = run_traced(&format!(
             "
 version: 1
 nodes: [{nodes}]
@@ -486,12 +499,15 @@ script: [{script}]
     // No work is lost to rounding when tasks end between two microseconds.
     let thirds: Vec<_> =
         (0..7).map(|index| format!("{{arrival: {}us, work: 1s}}", index * 333_333)).collect();
-    assert_eq!(finish_times("{}", &thirds.join(", "), "").last().map(|&(_, time)| time), Some(7_000_000));
+    assert_eq!(
+        finish_times("{}", &thirds.join(", "), "").last().map(|&(_, time)| time),
+        Some(7_000_000)
+    );
 }
 
 #[test]
 fn a_full_queue_rejects() {
-    let (world, trace) = run("
+    let (world, trace) = run_traced("
 version: 1
 nodes: [{}]
 policies: {binding: late, queue_limit: 2}
@@ -508,7 +524,8 @@ workload: [{tasks: [{work: 5s}, {arrival: 1s, work: 5s}, {arrival: 1s, work: 5s}
 
 #[test]
 fn deadlines_are_missed_by_late_rejected_and_unfinished_tasks() {
-    let (world, _) = run("
+    let (world, _) = run_traced(
+        "
 version: 1
 until: 20s
 nodes: [{}]
@@ -517,7 +534,8 @@ workload:
   - deadline: 12s
     tasks: [{work: 5s}, {work: 5s}, {work: 5s}, {work: 9s, deadline: 16s}, {work: 1s}]
   - tasks: [{arrival: 19s, work: 9s}]
-");
+",
+    );
     // Two tasks are on time, one ends at 15 s instead of 12 s, one is unfinished at 16 s, and one
     // is rejected. The last has no deadline.
     assert_eq!(world.tally().rejected, 1);
@@ -527,14 +545,16 @@ workload:
 
 #[test]
 fn a_run_costs_what_its_nodes_cost_an_hour() {
-    let (world, _) = run("
+    let (world, _) = run_traced(
+        "
 version: 1
 until: 1h
 nodes: [{name: small, cpu: 2}, {name: large, cpu: 4, price: 10}]
 policies: {balance: greedy}
 workload: [{cpu: 2, tasks: [{work: 30m}]}]
 script: [{at: 30m, remove_node: large}]
-");
+",
+    );
     // The small node costs 1 per processor-hour and is busy half the time. The large node is
     // removed after half an hour.
     let metrics = world.metrics();
@@ -544,13 +564,15 @@ script: [{at: 30m, remove_node: large}]
 
 #[test]
 fn fairness_is_between_tenants_when_there_are_several() {
-    let (world, _) = run("
+    let (world, _) = run_traced(
+        "
 version: 1
 nodes: [{}]
 workload:
   - {tenant: ann, tasks: [{work: 1s}, {work: 1s}]}
   - {tenant: bob, tasks: [{arrival: 1s, work: 1s}]}
-");
+",
+    );
     // Slowdowns of 1 and 2 for one tenant, of 2 for the other: (1.5 + 2)² / 2 (1.5² + 2²).
     assert_eq!(world.metrics().fairness, 12.25 / 12.5);
     assert_eq!(world.metrics().all.fairness, 25.0 / (3.0 * 9.0));

@@ -6,11 +6,11 @@ use super::super::json_input::JsonInput;
 use super::{BalancerHarness, read_weights};
 use serde_json::Value;
 use switchyard_base::ids::NodeId;
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_policies::balance::NodeState;
-use switchyard_policies::balance::hash::{HASHES, RingHash};
-use switchyard_policies::balance::jump_hash::jump;
-use switchyard_policies::balance::ketama::POINTS;
+use switchyard_policies::balance::hash::{RING_HASH_NAMES, RingHash};
+use switchyard_policies::balance::jump_hash::jump_bucket;
+use switchyard_policies::balance::ketama::POINTS_PER_WEIGHT;
 use switchyard_policies::balance::maglev::{self, TableMember, is_prime, table_members};
 use switchyard_policies::balance::ring::POINTS_MAX;
 use switchyard_policies::balance::ring_hash;
@@ -29,35 +29,35 @@ const STEPS_MAX: u64 = 1_000_000_000;
 
 /// Computes `picks` from `servers`, `weights` (default 1 each) and `keys`.
 pub(in super::super) fn ketama(case: &JsonInput) -> Result<Answer, Problem> {
-    let servers = texts(case, "servers", 1, HOSTS_MAX)?;
-    let weights = weights(case, servers.len())?;
+    let servers = read_bounded_texts(case, "servers", 1, HOSTS_MAX)?;
+    let weights = read_optional_weights(case, servers.len())?;
     let total: u64 = weights.iter().map(|weight| u64::from(*weight)).sum();
-    if total * POINTS > POINTS_MAX {
-        let max = POINTS_MAX / POINTS;
+    if total * POINTS_PER_WEIGHT > POINTS_MAX {
+        let max = POINTS_MAX / POINTS_PER_WEIGHT;
         return Err(case.problem_at(
             "weights",
-            format!("{total} in all: expected at most {max}, {POINTS} points each"),
+            format!("{total} in all: expected at most {max}, {POINTS_PER_WEIGHT} points each"),
         ));
     }
-    picks(case, "ketama", &servers, &weights)
+    solve_key_picks(case, "ketama", &servers, &weights)
 }
 
 /// Computes `picks` from `servers`, `weights` and `keys`.
 pub(in super::super) fn modulo_hash(case: &JsonInput) -> Result<Answer, Problem> {
-    let servers = texts(case, "servers", 1, HOSTS_MAX)?;
+    let servers = read_bounded_texts(case, "servers", 1, HOSTS_MAX)?;
     case.list("weights")?;
-    let weights = weights(case, servers.len())?;
-    picks(case, "modulo_hash", &servers, &weights)
+    let weights = read_optional_weights(case, servers.len())?;
+    solve_key_picks(case, "modulo_hash", &servers, &weights)
 }
 
 /// Returns the index of each key's server.
-/*>>solve_key_picks*/ fn picks(
+fn solve_key_picks(
     case: &JsonInput,
     policy: &str,
     servers: &[&str],
     weights: &[u32],
 ) -> Result<Answer, Problem> {
-    let keys = texts(case, "keys", 0, KEYS_MAX)?;
+    let keys = read_bounded_texts(case, "keys", 0, KEYS_MAX)?;
     check_steps(case, "keys", servers.len(), keys.len() as u64)?;
     let nodes = named_nodes(servers, weights);
     let mut harness = BalancerHarness::new(policy);
@@ -72,14 +72,14 @@ pub(in super::super) fn modulo_hash(case: &JsonInput) -> Result<Answer, Problem>
 pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let hash = case.field("hash", "a text")?;
     let name = hash.as_text()?;
-    let index = HASHES.iter().position(|candidate| *candidate == name);
+    let index = RING_HASH_NAMES.iter().position(|candidate| *candidate == name);
     let function = RingHash::from_index(
-        index.ok_or_else(|| hash.mismatch(&format!("one of {}", HASHES.join(", "))))?,
+        index.ok_or_else(|| hash.mismatch(&format!("one of {}", RING_HASH_NAMES.join(", "))))?,
     );
-    let hosts = texts(case, "hosts", 1, HOSTS_MAX)?;
-    let weights = weights(case, hosts.len())?;
+    let hosts = read_bounded_texts(case, "hosts", 1, HOSTS_MAX)?;
+    let weights = read_optional_weights(case, hosts.len())?;
     let minimum = case.integer("minimum_ring_size", 1, POINTS_MAX as i64)?;
-    let maximum = case.optional("maximum_ring_size")?;
+    let maximum = case.optional_field("maximum_ring_size")?;
     let maximum = maximum.map(|input| input.as_integer(minimum, POINTS_MAX as i64)).transpose()?;
     let size = ring_hash::ring_scale(
         weights.iter().copied(),
@@ -92,14 +92,14 @@ pub(in super::super) fn ring_hash(case: &JsonInput) -> Result<Answer, Problem> {
         );
         return Err(case.problem_at("weights", message));
     }
-    let hashes = list(case, "hashes", 0, KEYS_MAX)?;
+    let hashes = read_bounded_list(case, "hashes", 0, KEYS_MAX)?;
     let hosts: Vec<_> = (0..)
         .map(NodeId)
         .zip(hosts)
         .zip(weights)
         .map(|((id, name), weight)| (id, name, weight))
         .collect();
-    let ring = ring_hash::ring(
+    let ring = ring_hash::build_ring(
         function,
         &hosts,
         minimum as u64,
@@ -129,26 +129,26 @@ pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
             .field("M", "a prime")?
             .mismatch("a prime: in others not every skip comes to every slot"));
     }
-    let members = match case.optional("offset_skip")? {
-        Some(rows) => permutations(case, &rows, slots)?,
+    let members = match case.optional_field("offset_skip")? {
+        Some(rows) => read_offsets_and_skips(case, &rows, slots)?,
         None => {
-            let hosts = texts(case, "hosts", 1, HOSTS_MAX)?;
-            let weights = weights(case, hosts.len())?;
+            let hosts = read_bounded_texts(case, "hosts", 1, HOSTS_MAX)?;
+            let weights = read_optional_weights(case, hosts.len())?;
             table_members(&hosts.into_iter().zip(weights).collect::<Vec<_>>(), slots)
         }
     };
     check_steps(case, "M", members.len(), slots)?;
-    let table = maglev::table(&members, slots).into_iter().map(number).collect();
+    let table = maglev::build_table(&members, slots).into_iter().map(number).collect();
     Ok(Answer::Record(vec![("table", Answer::List(table))]))
 }
 
-/*>>read_offsets_and_skips*/ fn permutations(
+fn read_offsets_and_skips(
     case: &JsonInput,
     rows: &JsonInput,
     slots: u64,
 ) -> Result<Vec<TableMember>, Problem> {
     let rows = check_length(case, "offset_skip", rows.items()?, 1, HOSTS_MAX)?;
-    let weights = weights(case, rows.len())?;
+    let weights = read_optional_weights(case, rows.len())?;
     let row = |(host, row): (usize, &JsonInput)| {
         let parts = row.items()?;
         let [offset, skip] = &parts[..] else { return Err(row.mismatch("[offset, skip]")) };
@@ -165,21 +165,21 @@ pub(in super::super) fn maglev(case: &JsonInput) -> Result<Answer, Problem> {
 pub(in super::super) fn jump_hash(case: &JsonInput) -> Result<Answer, Problem> {
     let key = case.field("key", "a whole number of 64 bits, as a text or a number")?.as_u64()?;
     let buckets = case.integer("buckets", 1, i64::from(i32::MAX))? as u32;
-    Ok(Answer::Record(vec![("bucket", number(jump(key, buckets) as usize))]))
+    Ok(Answer::Record(vec![("bucket", number(jump_bucket(key, buckets) as usize))]))
 }
 
 /// Computes `picks`, the name of each key's node, from `nodes` and `keys`.
 pub(in super::super) fn rendezvous(case: &JsonInput) -> Result<Answer, Problem> {
-    let names = texts(case, "nodes", 1, HOSTS_MAX)?;
-    let keys = texts(case, "keys", 0, KEYS_MAX)?;
+    let names = read_bounded_texts(case, "nodes", 1, HOSTS_MAX)?;
+    let keys = read_bounded_texts(case, "keys", 0, KEYS_MAX)?;
     // Hashing one node with one key counts as ten steps.
-check_steps(case, "keys", names.len() * 10, keys.len() as u64)?;
+    check_steps(case, "keys", names.len() * 10, keys.len() as u64)?;
     let nodes = named_nodes(&names, &vec![1; names.len()]);
     let mut harness = BalancerHarness::new("rendezvous");
     let pick = |key: &&str| {
         ((*key).to_owned(), Value::from(names[harness.pick_by_key(key, &nodes).index()]))
     };
-    let picks = keys.iter().map(pick).gather();
+    let picks = keys.iter().map(pick).collect_ordered();
     Ok(Answer::Record(vec![("picks", Answer::Verbatim(Value::Object(picks)))]))
 }
 
@@ -198,8 +198,8 @@ fn named_nodes(names: &[&str], weights: &[u32]) -> Vec<NodeState> {
 }
 
 /// Reads `count` weights, which default to 1 if the field is absent.
-/*>>read_optional_weights*/ fn weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
-    let Some(input) = case.optional("weights")? else { return Ok(vec![1; count]) };
+fn read_optional_weights(case: &JsonInput, count: usize) -> Result<Vec<u32>, Problem> {
+    let Some(input) = case.optional_field("weights")? else { return Ok(vec![1; count]) };
     let weights = input.items()?;
     if weights.len() == count {
         read_weights(case, &weights)
@@ -208,7 +208,7 @@ fn named_nodes(names: &[&str], weights: &[u32]) -> Vec<NodeState> {
     }
 }
 
-/*>>read_bounded_list*/ fn list<'a>(
+fn read_bounded_list<'a>(
     case: &JsonInput<'a>,
     key: &str,
     min: usize,
@@ -231,13 +231,13 @@ fn check_length<'a>(
     }
 }
 
-/*>>read_bounded_texts*/ fn texts<'a>(
+fn read_bounded_texts<'a>(
     case: &JsonInput<'a>,
     key: &str,
     min: usize,
     max: usize,
 ) -> Result<Vec<&'a str>, Problem> {
-    list(case, key, min, max)?.iter().map(JsonInput::as_text).collect()
+    read_bounded_list(case, key, min, max)?.iter().map(JsonInput::as_text).collect()
 }
 
 /// Checks that `hosts * times` does not exceed `STEPS_MAX`.

@@ -1,11 +1,11 @@
 //! Exercises about regions: shares of the traffic, and distances on the globe.
 
 use super::super::Problem;
-use super::super::answer::{Answer, numbers};
+use super::super::answer::{Answer, number_record};
 use super::super::json_input::JsonInput;
 use switchyard_policies::balance::geoproximity::central_angle;
-use switchyard_policies::balance::locality::{health, percents};
-use switchyard_policies::balance::priority_failover::loads;
+use switchyard_policies::balance::locality::{apportion_percentages, health_percent};
+use switchyard_policies::balance::priority_failover::loads_from_healths;
 
 /// Envoy's overprovisioning factor, in percent.
 const OVERPROVISIONING: u64 = 140;
@@ -24,9 +24,9 @@ pub(in super::super) fn priority_failover(case: &JsonInput) -> Result<Answer, Pr
     }
     let healths = levels
         .iter()
-        .map(|level| Ok(health(read_percent(level)?, HUNDRED_PERCENT, OVERPROVISIONING)))
+        .map(|level| Ok(health_percent(read_percent(level)?, HUNDRED_PERCENT, OVERPROVISIONING)))
         .collect::<Result<Vec<_>, _>>()?;
-    Ok(whole_numbers("traffic_percent", &loads(&healths)))
+    Ok(whole_numbers("traffic_percent", &loads_from_healths(&healths)))
 }
 
 /// Computes the `traffic` of regions X and Y from `x_available_percent`. Their weights are 1 and 2,
@@ -34,10 +34,10 @@ pub(in super::super) fn priority_failover(case: &JsonInput) -> Result<Answer, Pr
 pub(in super::super) fn locality_weighted(case: &JsonInput) -> Result<Answer, Problem> {
     let available = read_percent(&case.field("x_available_percent", "a number from 0 to 100")?)?;
     let shares = [
-        health(available, HUNDRED_PERCENT, OVERPROVISIONING),
-        2 * health(HUNDRED_PERCENT, HUNDRED_PERCENT, OVERPROVISIONING),
+        health_percent(available, HUNDRED_PERCENT, OVERPROVISIONING),
+        2 * health_percent(HUNDRED_PERCENT, HUNDRED_PERCENT, OVERPROVISIONING),
     ];
-    Ok(whole_numbers("traffic", &percents(&shares)))
+    Ok(whole_numbers("traffic", &apportion_percentages(&shares)))
 }
 
 /// Reads a percentage, scaled to [`HUNDRED_PERCENT`].
@@ -62,8 +62,8 @@ fn whole_numbers(key: &'static str, values: &[u64]) -> Answer {
 pub(in super::super) fn geo(case: &JsonInput) -> Result<Answer, Problem> {
     let a = read_coordinates(case, "a")?;
     let b = read_coordinates(case, "b")?;
-    let radius = case.positive("R_km")?;
-    Ok(numbers([("km", radius * central_angle(a, b))]))
+    let radius = case.positive_number("R_km")?;
+    Ok(number_record([("km", radius * central_angle(a, b))]))
 }
 
 /// Reads a latitude and a longitude in degrees.

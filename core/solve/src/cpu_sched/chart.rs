@@ -8,8 +8,8 @@
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::order::Sort as _;
-use switchyard_policies::queue::level_of;
-use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_policies::queue::level_of_key;
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 
 /// An interval during which a task runs.
 #[derive(Clone, Copy)]
@@ -29,7 +29,7 @@ pub(super) struct Chart {
     /// The task of each start, in order.
     pub start_order: Vec<TaskId>,
     /// Each task's total time in I/O, and the end of its last I/O.
-    /*>>io_total_and_end*/ pub io: Vec<(Duration, Time)>,
+    pub io_total_and_end: Vec<(Duration, Time)>,
     pub kind: ChartKind,
     /// The level that each task runs on.
     level: Vec<i64>,
@@ -54,18 +54,25 @@ impl Chart {
             remaining: vec![Duration::ZERO; tasks],
             bars: Vec::new(),
             start_order: Vec::new(),
-            io: vec![Default::default(); tasks],
+            io_total_and_end: vec![Default::default(); tasks],
             kind: ChartKind::Plain,
             level: vec![0; tasks],
             running: Vec::new(),
         }
     }
 
-    fn start(&mut self, task: TaskId, at: Time, remaining: Duration, candidates: &[Candidate]) {
+    fn start(
+        &mut self,
+        task: TaskId,
+        at: Time,
+        remaining: Duration,
+        candidates: &[DecisionCandidate],
+    ) {
         self.remaining[task.index()] = remaining;
         self.start_order.push(task);
         if self.kind == ChartKind::Levels {
-            self.level[task.index()] = Candidate::chosen_score(candidates).map_or(0, level_of);
+            self.level[task.index()] =
+                DecisionCandidate::chosen_score(candidates).map_or(0, level_of_key);
         }
         if self.kind != ChartKind::Plain {
             self.running.push((task, at));
@@ -123,7 +130,7 @@ impl Chart {
 }
 
 impl Sink for Chart {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         match event.kind {
             EventKind::TaskStarted { task, remaining, .. } => {
                 self.start(task, event.at, remaining, candidates)
@@ -133,8 +140,8 @@ impl Sink for Chart {
                 self.stop(task, event.at, remaining)
             }
             EventKind::TaskBlocked { task, remaining, until, .. } => {
-                let (io_total, _) = self.io[task.index()];
-self.io[task.index()] = (io_total + until.since(event.at), until);
+                let (io_total, _) = self.io_total_and_end[task.index()];
+                self.io_total_and_end[task.index()] = (io_total + until.since(event.at), until);
                 self.stop(task, event.at, remaining);
             }
             EventKind::TaskFinished { task, .. } => self.stop(task, event.at, Duration::ZERO),

@@ -2,7 +2,7 @@
 
 use super::Job;
 use super::chart::{Bar, Chart};
-use crate::answer::{Answer, numbers};
+use crate::answer::{Answer, number_record};
 use switchyard_base::clock::Time;
 
 /// The metrics reported for each job. Times are in ticks.
@@ -26,7 +26,12 @@ pub(super) struct AnswerFormat {
     pub time_scale: f64,
 }
 
-/*>>schedule_answer*/ pub(super) fn answer(jobs: &[Job], order: &[usize], chart: &Chart, format: AnswerFormat) -> Answer {
+pub(super) fn schedule_answer(
+    jobs: &[Job],
+    order: &[usize],
+    chart: &Chart,
+    format: AnswerFormat,
+) -> Answer {
     let bars = chart.merged_bars();
     let mut first_and_last = vec![(Time::NEVER, Time::ZERO); jobs.len()];
     for bar in &bars {
@@ -35,15 +40,16 @@ pub(super) struct AnswerFormat {
         *last = (*last).max(bar.end);
     }
     let mut io = vec![0.0; jobs.len()];
-    for (&job, &(time, until)) in order.iter().zip(&chart.io) {
+    for (&job, &(time, until)) in order.iter().zip(&chart.io_total_and_end) {
         io[job] = time.as_secs_f64();
         let (_, last) = &mut first_and_last[job];
-*last = (*last).max(until);
+        *last = (*last).max(until);
     }
     let ticks = |time: Time| time.as_secs_f64() / format.time_scale;
     let spans = jobs.iter().zip(&first_and_last).zip(io);
-    let metrics: Vec<_> =
-        spans.map(|((job, &(first, last)), io)| metrics_of(job, ticks(first), ticks(last), io)).collect();
+    let metrics: Vec<_> = spans
+        .map(|((job, &(first, last)), io)| metrics_of(job, ticks(first), ticks(last), io))
+        .collect();
     let mean = |metric: fn(&JobMetrics) -> f64| {
         metrics.iter().map(metric).sum::<f64>() / metrics.len() as f64
     };
@@ -72,7 +78,7 @@ pub(super) struct AnswerFormat {
     let end = first_and_last.iter().map(|(_, last)| *last).max().unwrap_or(Time::ZERO);
     let mut fields = vec![
         ("per_job", Answer::List(jobs.iter().zip(&metrics).map(per_job).collect())),
-        ("avg", numbers(avg.into_iter().filter(|(key, _)| is_reported(key)))),
+        ("avg", number_record(avg.into_iter().filter(|(key, _)| is_reported(key)))),
         ("trace", Answer::List(bars.iter().map(row).collect())),
         ("makespan", Answer::Number(ticks(end))),
     ];

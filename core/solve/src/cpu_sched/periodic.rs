@@ -5,21 +5,21 @@
 //! previous release, and initially by task index. Tasks in the SimSo simulator wake up in the same
 //! order.
 
-use super::bounds::check_slices;
 use super::chart::{Bar, Chart};
-use super::{JOBS_MAX, read_positive_ticks, read_ticks, run, time_answer};
+use super::size_limits::check_least_laxity_ticks;
+use super::{JOBS_MAX, read_positive_ticks, read_ticks, simulate_into_chart, time_answer};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
 use crate::scenarios;
 use std::cmp::Reverse;
 use std::collections::BinaryHeap;
-use switchyard_base::clock::{Duration, LONGEST, Time};
+use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::order::Sort as _;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{Source, TaskSpec};
 
-/*>>RELEASED_ONCE_NOTE*/ const RELEASED_ONCE: &str = "each entry of `jobs` is released only once; to repeat it under rm, dm, edf or llf, list it \
+const RELEASED_ONCE_NOTE: &str = "each entry of `jobs` is released only once; to repeat it under rm, dm, edf or llf, list it \
                              under `tasks` with `period` and `wcet`, and set `params.horizon`";
 
 struct Task {
@@ -69,10 +69,14 @@ pub(super) fn solve(
     })?;
     let lengths =
         jobs.iter().map(|job| tasks[job.task].wcet.0).fold(horizon.0, u64::saturating_add);
-    let ticks =
-        check_slices(case, policy, jobs.len() as u64, jobs.iter().map(|job| tasks[job.task].wcet))?;
+    let ticks = check_least_laxity_ticks(
+        case,
+        policy,
+        jobs.len() as u64,
+        jobs.iter().map(|job| tasks[job.task].wcet),
+    )?;
     if lengths.saturating_add(context_switch.0.saturating_mul(ticks + 2 * jobs.len() as u64))
-        > LONGEST
+        > LONGEST_MICROS
     {
         return Err(
             case.problem_at("tasks", "all jobs together would take longer than can be counted")
@@ -86,20 +90,21 @@ pub(super) fn solve(
             ..scenarios::task(job.release, wcet, None)
         }
     };
-    let source = Source { tasks: jobs.iter().map(spec).collect(), ..scenarios::source("jobs") };
-    let scenario = scenarios::scenario(1, policy.clone(), vec![source]);
+    let source =
+        Source { tasks: jobs.iter().map(spec).collect(), ..scenarios::empty_source("jobs") };
+    let scenario = scenarios::with_servers(1, policy.clone(), vec![source]);
     let mut chart = Chart::new(jobs.len());
-    run(case, scenario.into(), context_switch, &mut chart)?;
+    simulate_into_chart(case, scenario.into(), context_switch, &mut chart)?;
     Ok(answer(&tasks, &jobs, &chart.merged_bars(), horizon))
 }
 
 /// Adds a note if an entry of `jobs` has a period by which it would be released again before `end`.
 pub(super) fn note_missing_releases(case: &JsonInput, end: Time) -> Result<(), Problem> {
     for job in case.list("jobs")? {
-        let Some(period) = job.optional("period")? else { continue };
+        let Some(period) = job.optional_field("period")? else { continue };
         let arrival = Time::ZERO + read_ticks(&job.field("arrival", "a number of ticks")?)?;
         if read_positive_ticks(&period).is_ok_and(|period| period < end.since(arrival)) {
-            case.field_reads().warn(period.value(), RELEASED_ONCE);
+            case.field_reads().warn(period.value(), RELEASED_ONCE_NOTE);
             break;
         }
     }
@@ -109,10 +114,11 @@ pub(super) fn note_missing_releases(case: &JsonInput, end: Time) -> Result<(), P
 fn read_task(task: &JsonInput) -> Result<Task, Problem> {
     let period = read_positive_ticks(&task.field("period", "a number of ticks above 0")?)?;
     let wcet = read_positive_ticks(&task.field("wcet", "a number of ticks above 0")?)?;
-    let deadline =
-        task.optional("deadline")?.map_or(Ok(period), |deadline| read_positive_ticks(&deadline))?;
+    let deadline = task
+        .optional_field("deadline")?
+        .map_or(Ok(period), |deadline| read_positive_ticks(&deadline))?;
     let offset =
-        task.optional("offset")?.map_or(Ok(Duration::ZERO), |offset| read_ticks(&offset))?;
+        task.optional_field("offset")?.map_or(Ok(Duration::ZERO), |offset| read_ticks(&offset))?;
     Ok(Task { period, wcet, deadline, offset: Time(offset.0) })
 }
 

@@ -2,9 +2,9 @@
 
 // `cfg(test)` does not cross crates, and a feature for this one file would compile every crate
 // above `policies` twice.
-#[path = "../../../policies/src/queue/one_worker.rs"]
+#[path = "../../../policies/src/queue/worker_harness.rs"]
 #[allow(dead_code)]
-mod one_worker;
+mod worker_harness;
 
 use super::chart::Chart;
 use crate::scenarios;
@@ -38,7 +38,7 @@ impl Job {
     }
 }
 
-/*>>random_jobs*/ fn jobs(rng: &mut Rng, with_io: bool) -> Vec<Job> {
+fn random_jobs(rng: &mut Rng, with_io: bool) -> Vec<Job> {
     let mut jobs: Vec<_> = (0..rng.below(12) + 1)
         .map(|_| Job {
             arrival: rng.below(30),
@@ -53,7 +53,7 @@ impl Job {
 }
 
 /// Returns the `(task, start, end)` intervals that the full simulator produces.
-/*>>simulator_intervals*/ fn world(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
+fn simulator_intervals(policy: &str, binding: Binding, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
     let task = |job: &Job| TaskSpec {
         weight: Some(job.weight),
         deadline: Some(job.deadline().since(Time(job.arrival))),
@@ -61,9 +61,10 @@ impl Job {
         io: (job.io.0 > 0).then_some(Io { every: Duration(job.io.0), length: Duration(job.io.1) }),
         ..scenarios::task(Time(job.arrival), Duration(job.work), Some(job.priority))
     };
-    let tasks = Source { tasks: jobs.iter().map(task).collect(), ..scenarios::source("jobs") };
+    let tasks =
+        Source { tasks: jobs.iter().map(task).collect(), ..scenarios::empty_source("jobs") };
     let mut scenario: Scenario =
-        scenarios::scenario(1, one_worker::parse_policy(policy), vec![tasks]);
+        scenarios::with_servers(1, worker_harness::parse_policy(policy), vec![tasks]);
     scenario.policies.binding = binding;
     let mut chart = Chart::new(jobs.len());
     World::new(&scenario).expect("a good scenario").run(Time::NEVER, &mut chart);
@@ -71,16 +72,16 @@ impl Job {
 }
 
 /// Returns the `(task, start, end)` intervals that the single-worker model produces.
-/*>>model_intervals*/ fn model(policy: &str, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
+fn model_intervals(policy: &str, jobs: &[Job]) -> Vec<(TaskId, u64, u64)> {
     let item = |(id, job): (usize, &Job)| Item {
         weight: job.weight,
         deadline: job.deadline(),
         period: job.period(),
-        ..one_worker::item(id as u32, job.arrival, job.work, job.priority)
+        ..worker_harness::queue_item(id as u32, job.arrival, job.work, job.priority)
     };
     let items: Vec<_> = jobs.iter().enumerate().map(item).collect();
     let ios: Vec<_> = jobs.iter().map(|job| job.io).collect();
-    one_worker::run_with_io(&mut *one_worker::parse_policy(policy).build(), &items, &ios)
+    worker_harness::run_with_io(&mut *worker_harness::parse_policy(policy).build(), &items, &ios)
 }
 
 const POLICIES: &[&str] = &[
@@ -112,7 +113,7 @@ const POLICIES: &[&str] = &[
 ];
 
 /// Policies that are supported, or exact, only with early binding (queues at the workers).
-/*>>EARLY_BINDING_POLICIES*/ const EARLY: &[&str] = &[
+const EARLY_BINDING_POLICIES: &[&str] = &[
     r#"{"least_laxity": {"tick": "1us"}}"#,
     r#"{"least_laxity": {"tick": "2us", "hysteresis": "3us"}}"#,
     r#"{"round_robin": {"quantum": "3us", "context_switch": "1us"}}"#,
@@ -131,12 +132,12 @@ fn lottery(rng: &mut Rng) -> String {
 fn the_world_and_a_model_of_one_worker_agree() {
     let mut rng = Rng::stream(1, "jobs");
     for round in 0..200 {
-        let jobs = jobs(&mut rng, round % 2 == 1);
+        let jobs = random_jobs(&mut rng, round % 2 == 1);
         let lottery = lottery(&mut rng);
-        for policy in POLICIES.iter().chain(EARLY).copied().chain([&*lottery]) {
+        for policy in POLICIES.iter().chain(EARLY_BINDING_POLICIES).copied().chain([&*lottery]) {
             assert_eq!(
-                world(policy, Binding::Early, &jobs),
-                model(policy, &jobs),
+                simulator_intervals(policy, Binding::Early, &jobs),
+                model_intervals(policy, &jobs),
                 "{policy} {jobs:?}"
             );
         }
@@ -147,11 +148,11 @@ fn the_world_and_a_model_of_one_worker_agree() {
 fn early_and_late_binding_agree_on_one_worker() {
     let mut rng = Rng::stream(2, "jobs");
     for round in 0..200 {
-        let jobs = jobs(&mut rng, round % 2 == 1);
+        let jobs = random_jobs(&mut rng, round % 2 == 1);
         let lottery = lottery(&mut rng);
         for policy in POLICIES.iter().copied().chain([&*lottery]) {
-            let [early, late] =
-                [Binding::Early, Binding::Late].map(|binding| world(policy, binding, &jobs));
+            let [early, late] = [Binding::Early, Binding::Late]
+                .map(|binding| simulator_intervals(policy, binding, &jobs));
             assert_eq!(early, late, "{policy} {jobs:?}");
         }
     }

@@ -6,7 +6,7 @@ use super::{Job, one_or_many, read_positive_ticks, read_ticks, time_answer, with
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::{JsonInput, quote_truncated};
-use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::policy::{ParamKind, Value};
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::Io;
@@ -29,7 +29,7 @@ pub(super) fn read_timeshare_policy(
         "feedback" => feedback(new(), params)?,
         "lottery" => lottery(new(), params)?,
         "stride" => {
-            let big = match params.optional("big")? {
+            let big = match params.optional_field("big")? {
                 Some(big) => big.as_integer(1, 1_000_000_000_000)?,
                 None => 10_000,
             };
@@ -58,7 +58,9 @@ fn aliased_param<'a>(
     name: &str,
     scenario_name: &str,
 ) -> Result<Option<JsonInput<'a>>, Problem> {
-    params.optional(name)?.map_or_else(|| params.optional(scenario_name), |input| Ok(Some(input)))
+    params
+        .optional_field(name)?
+        .map_or_else(|| params.optional_field(scenario_name), |input| Ok(Some(input)))
 }
 
 fn mlfq(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Problem> {
@@ -141,7 +143,7 @@ fn feedback(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Prob
             ))
         })?,
     };
-    if let Some(input) = params.optional("growth")? {
+    if let Some(input) = params.optional_field("growth")? {
         growth = input.as_integer(1, 16)?;
     }
     if let Some(levels) = aliased_param(params, "levels", "num_queues")? {
@@ -190,7 +192,10 @@ fn lottery(policy: QueuePolicy, params: &JsonInput) -> Result<QueuePolicy, Probl
 }
 
 /// Reads a job's tickets or weight, if `policy` uses them.
-/*>>read_tickets_or_weight*/ pub(super) fn read_share(job: &JsonInput, policy: &QueuePolicy) -> Result<Option<u32>, Problem> {
+pub(super) fn read_tickets_or_weight(
+    job: &JsonInput,
+    policy: &QueuePolicy,
+) -> Result<Option<u32>, Problem> {
     let key = match policy.key() {
         "lottery" | "stride" => "tickets",
         "cfs" => "weight",
@@ -207,8 +212,9 @@ pub(super) fn read_io(
 ) -> Result<(), Problem> {
     params.mark_read(&["io_time"]);
     for (job, input) in jobs.iter_mut().zip(inputs) {
-        let every =
-            input.optional("io_every")?.map_or(Ok(Duration::ZERO), |every| read_ticks(&every))?;
+        let every = input
+            .optional_field("io_every")?
+            .map_or(Ok(Duration::ZERO), |every| read_ticks(&every))?;
         if !every.is_zero() {
             let length = read_ticks(&params.field("io_time", "a number of ticks from 0 up")?)?;
             job.io = Some(Io { every, length });
@@ -218,7 +224,7 @@ pub(super) fn read_io(
 }
 
 /// Returns how long a job occupies the processor. A lottery rounds up to whole quanta.
-/*>>processor_time*/ pub(super) fn held_time(policy: &QueuePolicy, length: Duration) -> Duration {
+pub(super) fn processor_time(policy: &QueuePolicy, length: Duration) -> Duration {
     match policy.key() {
         "lottery" => {
             let quantum = policy.keyed_values().duration("quantum").0;
@@ -228,12 +234,14 @@ pub(super) fn read_io(
     }
 }
 
-/// Returns the factor by which simulated times exceed the case's times. Under processor sharing, finish times are not whole microseconds and the rounding error grows with the number of jobs, so all times are multiplied by 1,000 if they still fit.
+/// Returns the factor by which simulated times exceed the case's times. Under processor sharing,
+/// finish times are not whole microseconds and the rounding error grows with the number of jobs, so
+/// all times are multiplied by 1,000 if they still fit.
 pub(super) fn time_scale(policy: &QueuePolicy, jobs: &[Job]) -> u64 {
     const TIME_SCALE: u64 = 1_000;
     let last = jobs.iter().map(|job| job.arrival.0).max().unwrap_or(0);
     let end = jobs.iter().map(|job| job.length.0).fold(last, u64::saturating_add);
-    let fits = policy.key() == "processor_sharing" && end <= LONGEST / TIME_SCALE;
+    let fits = policy.key() == "processor_sharing" && end <= LONGEST_MICROS / TIME_SCALE;
     if fits { TIME_SCALE } else { 1 }
 }
 

@@ -3,10 +3,10 @@
 //! asset fairness, which equalises the users' sums of shares, and competitive equilibrium from
 //! equal incomes, which maximises the product of their allocations.
 
-use super::weights;
+use super::read_user_weights;
 use crate::Problem;
 use crate::answer::Answer;
-use crate::exact::{Fraction, read_fraction, to_f64};
+use crate::fraction::{Fraction, read_fraction, to_f64};
 use crate::json_input::JsonInput;
 use num_traits::{CheckedAdd, CheckedDiv, CheckedMul, Zero};
 use std::cmp::Reverse;
@@ -23,61 +23,77 @@ struct Users {
     demands: Vec<Vec<Fraction>>,
     weights: Vec<Fraction>,
     /// The increase in each user's dominant share per task.
-    /*>>dominant_share_per_task*/ steps: Vec<Fraction>,
+    dominant_share_per_task: Vec<Fraction>,
 }
 
-/// Computes `tasks`, `dominant_shares`, `used`, `schedule_ties_lowest_index` and `first_20_picks` from `capacity`, `demands` and `weights`. An unweighted case also gets `fluid_asset_fairness_tasks` and, with exactly two users, `fluid_ceei_tasks` and `schedule_in_paper_B_first`.
+/// Computes `tasks`, `dominant_shares`, `used`, `schedule_ties_lowest_index` and `first_20_picks`
+/// from `capacity`, `demands` and `weights`. An unweighted case also gets
+/// `fluid_asset_fairness_tasks` and, with exactly two users, `fluid_ceei_tasks` and
+/// `schedule_in_paper_B_first`.
 ///
 /// The user with the smallest dominant share per weight starts its next task. A user whose next
 /// task does not fit drops out, and the others continue.
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let users = read(case)?;
-    let weighted = case.optional("weights")?.is_some();
-    let picks = users.fill(case, |user| user)?;
+    let weighted = case.optional_field("weights")?.is_some();
+    let picks = users.progressive_filling(case, |user| user)?;
     let tasks: Vec<i128> = (0..users.demands.len())
         .map(|user| picks.iter().filter(|pick| **pick == user).count() as i128)
         .collect();
-    let shares = tasks.iter().zip(&users.steps).map(|(tasks, step)| text(&(step * tasks)));
+    let shares = tasks
+        .iter()
+        .zip(&users.dominant_share_per_task)
+        .map(|(tasks, step)| fraction_answer(&(step * tasks)));
     let used = (0..users.capacity.len()).map(|resource| {
         let used = tasks.iter().zip(&users.demands).map(|(tasks, demand)| demand[resource] * tasks);
         used.fold(Fraction::zero(), |sum, used| sum + used)
     });
     // Weighted cases report usage as text. Unweighted cases report integers as numbers.
     let used = used.map(|used| {
-        if weighted || !used.is_integer() { text(&used) } else { Answer::Number(to_f64(&used)) }
+        if weighted || !used.is_integer() {
+            fraction_answer(&used)
+        } else {
+            Answer::Number(to_f64(&used))
+        }
     });
     let mut fields = vec![
         ("tasks", Answer::List(tasks.iter().map(|tasks| Answer::Number(*tasks as f64)).collect())),
         ("dominant_shares", Answer::List(shares.collect())),
         ("used", Answer::List(used.collect())),
-        ("schedule_ties_lowest_index", order(&picks)),
-        ("first_20_picks", order(&picks[..picks.len().min(20)])),
+        ("schedule_ties_lowest_index", picks_answer(&picks)),
+        ("first_20_picks", picks_answer(&picks[..picks.len().min(20)])),
     ];
     if !weighted {
         if users.demands.len() == 2 {
             fields.push((
                 "schedule_in_paper_B_first",
-                order(&users.fill(case, |user| usize::MAX - user)?),
+                picks_answer(&users.progressive_filling(case, |user| usize::MAX - user)?),
             ));
-            fields.push(("fluid_ceei_tasks", fluid(users.equal_incomes())));
+            fields.push((
+                "fluid_ceei_tasks",
+                fluid_allocation_answer(users.competitive_equilibrium()),
+            ));
         }
-        fields.push(("fluid_asset_fairness_tasks", fluid(users.equal_assets())));
+        fields.push((
+            "fluid_asset_fairness_tasks",
+            fluid_allocation_answer(users.asset_fair_allocation()),
+        ));
     }
     Ok(Answer::Record(fields))
 }
 
-/*>>fraction_answer*/ fn text(fraction: &Fraction) -> Answer {
+fn fraction_answer(fraction: &Fraction) -> Answer {
     Answer::Text(fraction.to_string())
 }
 
-/*>>picks_answer*/ fn order(picks: &[usize]) -> Answer {
+fn picks_answer(picks: &[usize]) -> Answer {
     Answer::List(picks.iter().map(|pick| Answer::Number(*pick as f64)).collect())
 }
 
 /// Formats a fluid allocation. `None`, which means overflow or an unbounded allocation, becomes
 /// `null`.
-/*>>fluid_allocation_answer*/ fn fluid(tasks: Option<Vec<Fraction>>) -> Answer {
-    tasks.map_or(Answer::Null, |tasks| Answer::List(tasks.iter().map(text).collect()))
+fn fluid_allocation_answer(tasks: Option<Vec<Fraction>>) -> Answer {
+    tasks.map_or(Answer::Null, |tasks| Answer::List(tasks.iter().map(fraction_answer).collect()))
 }
 
 fn read(case: &JsonInput) -> Result<Users, Problem> {
@@ -113,14 +129,18 @@ fn read(case: &JsonInput) -> Result<Users, Problem> {
         steps.push(shares.map(|(demand, capacity)| demand / capacity).max().unwrap_or_default());
         demands.push(demand);
     }
-    let weights = weights(case, demands.len())?;
-    Ok(Users { capacity, demands, weights, steps })
+    let weights = read_user_weights(case, demands.len())?;
+    Ok(Users { capacity, demands, weights, dominant_share_per_task: steps })
 }
 
 impl Users {
     /// Runs progressive filling and returns the user of each started task. The lowest `rank` wins
     /// ties.
-    /*>>progressive_filling*/ fn fill(&self, case: &JsonInput, rank: impl Fn(usize) -> usize) -> Result<Vec<usize>, Problem> {
+    fn progressive_filling(
+        &self,
+        case: &JsonInput,
+        rank: impl Fn(usize) -> usize,
+    ) -> Result<Vec<usize>, Problem> {
         let overflow = || case.problem("the numbers of this case have too many digits together");
         let mut remaining = self.capacity.clone();
         let next = |user: usize, share: Fraction| Reverse((share, rank(user), user));
@@ -140,8 +160,9 @@ impl Users {
                 *remaining = remaining.checked_add(&-demand).ok_or_else(overflow)?;
             }
             picks.push(user);
-            let share =
-                share.checked_add(&(self.steps[user] / self.weights[user])).ok_or_else(overflow)?;
+            let share = share
+                .checked_add(&(self.dominant_share_per_task[user] / self.weights[user]))
+                .ok_or_else(overflow)?;
             waiting.push(next(user, share));
         }
         Ok(picks)
@@ -149,7 +170,7 @@ impl Users {
 
     /// Returns each user's fractional number of tasks under asset fairness: as many as fit while
     /// all users have the same sum of resource shares.
-    /*>>asset_fair_allocation*/ fn equal_assets(&self) -> Option<Vec<Fraction>> {
+    fn asset_fair_allocation(&self) -> Option<Vec<Fraction>> {
         let assets = self.demands.iter().map(|demand| {
             let shares = demand.iter().zip(&self.capacity).filter(|(demand, _)| !demand.is_zero());
             let mut shares =
@@ -179,7 +200,7 @@ impl Users {
     /// Returns the fractional task counts of two users that maximise their product. The maximum is
     /// either the optimum for a single resource, if that is feasible, or a corner where two
     /// resources are exhausted.
-    /*>>competitive_equilibrium*/ fn equal_incomes(&self) -> Option<Vec<Fraction>> {
+    fn competitive_equilibrium(&self) -> Option<Vec<Fraction>> {
         let [a, b] = &self.demands[..] else { return None };
         // Each resource constrains the task counts `x` and `y` by `a * x + b * y <= c`.
         let lines: Vec<_> =

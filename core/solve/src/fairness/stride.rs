@@ -14,7 +14,7 @@ const CLIENTS_MAX: usize = 26;
 
 /// The constant that is divided by tickets to get a stride. Every stride below its square root
 /// results exactly from some integer number of tickets.
-/*>>STRIDE_NUMERATOR*/ const BIG: i64 = 4_000_000_000;
+const STRIDE_NUMERATOR: i64 = 4_000_000_000;
 const STRIDE_MAX: i64 = 60_000;
 
 /// The maximum number of scheduling decisions.
@@ -26,10 +26,12 @@ const PICKS_MAX: i64 = 100_000;
 pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
     let strides = read_strides(case)?;
     let picks = case
-        .optional("picks")?
+        .optional_field("picks")?
         .map_or(Ok(None), |picks| picks.as_integer(1, PICKS_MAX).map(Some))?;
     let policy = QueuePolicy::new("stride").expect("the table has it");
-    let policy = policy.with("big", Value::Integer(BIG)).with("quantum", Value::Duration(QUANTUM));
+    let policy = policy
+        .with("big", Value::Integer(STRIDE_NUMERATOR))
+        .with("quantum", Value::Duration(QUANTUM));
     let mut queue = policy.build();
     for (index, stride) in strides.iter().enumerate() {
         queue.enqueue(Time::ZERO, client(index, *stride), EnqueueReason::Arrived);
@@ -64,7 +66,7 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
 const QUANTUM: Duration = Duration(1);
 
 fn read_strides(case: &JsonInput) -> Result<Vec<i64>, Problem> {
-    let tickets = case.optional("tickets")?;
+    let tickets = case.optional_field("tickets")?;
     let inputs = match &tickets {
         Some(tickets) => tickets.items()?,
         None => case.list("strides")?,
@@ -79,8 +81,9 @@ fn read_strides(case: &JsonInput) -> Result<Vec<i64>, Problem> {
     if tickets.is_none() {
         return inputs.iter().map(|stride| stride.as_integer(1, STRIDE_MAX)).collect();
     }
-    let big =
-        case.optional("big")?.map_or(Ok(10_000), |big| big.as_integer(1, 1_000_000_000_000))?;
+    let big = case
+        .optional_field("big")?
+        .map_or(Ok(10_000), |big| big.as_integer(1, 1_000_000_000_000))?;
     let stride = |tickets: &JsonInput| {
         let stride = big / tickets.as_integer(1, big)?;
         if stride <= STRIDE_MAX {
@@ -105,7 +108,7 @@ fn client(index: usize, stride: i64) -> Item {
         left: RemainingWork::new(Duration::LONGEST),
         priority: 0,
         deadline: Time::NEVER,
-        weight: (BIG / stride) as u32,
+        weight: (STRIDE_NUMERATOR / stride) as u32,
         period: Duration::LONGEST,
         tenant: TenantId(0),
         demand: Resources::default(),

@@ -24,7 +24,7 @@ struct Queue {
 
 impl Queue {
     /// Returns the queue's share if it is independent of the other queues.
-    /*>>fixed_share*/ fn fixed(&self) -> Option<i64> {
+    fn fixed_share(&self) -> Option<i64> {
         if self.max == 0 {
             Some(0)
         } else if self.weight == 0.0 {
@@ -52,18 +52,20 @@ pub(crate) fn solve(case: &JsonInput) -> Result<Answer, Problem> {
         ));
     }
     let queues = queues.iter().map(read).collect::<Result<Vec<_>, _>>()?;
-    let fixed: i64 = queues.iter().filter_map(Queue::fixed).sum();
-    let competing: Vec<&Queue> = queues.iter().filter(|queue| queue.fixed().is_none()).collect();
-    let ratio = ratio(&competing, (total - fixed).max(0));
-    let shares = queues.iter().map(|queue| queue.fixed().unwrap_or_else(|| queue.share(ratio)));
+    let fixed: i64 = queues.iter().filter_map(Queue::fixed_share).sum();
+    let competing: Vec<&Queue> =
+        queues.iter().filter(|queue| queue.fixed_share().is_none()).collect();
+    let ratio = find_share_per_weight(&competing, (total - fixed).max(0));
+    let shares =
+        queues.iter().map(|queue| queue.fixed_share().unwrap_or_else(|| queue.share(ratio)));
     let shares = shares.map(|share| Answer::Number(share as f64)).collect();
     Ok(Answer::Record(vec![("shares", Answer::List(shares))]))
 }
 
 fn read(queue: &JsonInput) -> Result<Queue, Problem> {
-    let min = queue.optional("min")?.map_or(Ok(0), |min| min.as_integer(0, AMOUNT_MAX))?;
+    let min = queue.optional_field("min")?.map_or(Ok(0), |min| min.as_integer(0, AMOUNT_MAX))?;
     let max = queue
-        .optional("max")?
+        .optional_field("max")?
         .map_or(Ok(i64::from(i32::MAX).max(AMOUNT_MAX)), |max| max.as_integer(0, AMOUNT_MAX))?;
     let weight = queue.field("weight", "a number from 0 up")?;
     match weight.as_number()? {
@@ -72,7 +74,7 @@ fn read(queue: &JsonInput) -> Result<Queue, Problem> {
     }
 }
 
-/*>>find_share_per_weight*/ fn ratio(queues: &[&Queue], total: i64) -> f64 {
+fn find_share_per_weight(queues: &[&Queue], total: i64) -> f64 {
     let max_total = queues.iter().map(|queue| queue.max).fold(0, i64::saturating_add);
     let total = total.min(max_total);
     let used =

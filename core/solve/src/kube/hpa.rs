@@ -1,10 +1,10 @@
 //! Exercises on the horizontal pod autoscaler: the desired number of replicas for given metrics.
 
-use super::{expect_record, read, to_problem};
+use super::{read, to_problem, wrap_in_expect_field};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
-use switchyard_algorithms::kube::hpa::{self, Measured, Tolerance, Usage};
+use switchyard_algorithms::kube::hpa::{self, PodMeasurement, Tolerance, Usage};
 
 const AMOUNT_MAX: i64 = 1 << 53;
 
@@ -17,14 +17,14 @@ const AMOUNT_MAX: i64 = 1 << 53;
 /// - `per-pod value`: `target` and `values`, which are summed.
 pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
     let metric = case.field("metric", "a text")?;
-    let current = count(case, "current_replicas")?;
+    let current = read_replica_count(case, "current_replicas")?;
     let tolerance = tolerance(case)?;
     let desired = match metric.as_text()? {
         "cpu utilization" => {
             let target = case.integer("target_percent", 1, i64::from(u32::MAX))? as u32;
             let pods =
-                case.list("pods")?.iter().map(read_measured).collect::<Result<Vec<_>, _>>()?;
-            hpa::by_utilization(current, target, &pods, tolerance)
+                case.list("pods")?.iter().map(read_pod_metrics).collect::<Result<Vec<_>, _>>()?;
+            hpa::replicas_for_utilization(current, target, &pods, tolerance)
                 .map_err(|invalid| to_problem(case, &invalid))?
         }
         "pods value" => {
@@ -36,27 +36,29 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
                 }
             };
             let values = case.list("values")?.iter().map(value).collect::<Result<Vec<_>, _>>()?;
-            hpa::by_pod_value(current, target(case)?, &values, tolerance)
+            hpa::replicas_for_pod_metric(current, target(case)?, &values, tolerance)
                 .map_err(|invalid| case.problem_at("values", invalid.message))?
         }
-        "object value" => hpa::by_value(
+        "object value" => hpa::replicas_for_value(
             current,
-            count(case, "ready_replicas")?,
-            sum(case)?,
+            read_replica_count(case, "ready_replicas")?,
+            sum_of_values(case)?,
             target(case)?,
             tolerance,
         ),
-        "per-pod value" => hpa::by_value_per_pod(current, sum(case)?, target(case)?, tolerance),
+        "per-pod value" => {
+            hpa::replicas_for_average_value(current, sum_of_values(case)?, target(case)?, tolerance)
+        }
         _ => {
             return Err(metric.mismatch(
                 r#""cpu utilization", "pods value", "object value" or "per-pod value""#,
             ));
         }
     };
-    Ok(expect_record(Answer::Number(f64::from(desired))))
+    Ok(wrap_in_expect_field(Answer::Number(f64::from(desired))))
 }
 
-/*>>read_pod_metrics*/ fn read_measured(input: &JsonInput) -> Result<Measured, Problem> {
+fn read_pod_metrics(input: &JsonInput) -> Result<PodMeasurement, Problem> {
     #[derive(Clone, Copy)]
     enum State {
         Ready,
@@ -78,16 +80,16 @@ pub(crate) fn hpa(case: &JsonInput) -> Result<Answer, Problem> {
     ];
     let request = input.integer("request", 0, AMOUNT_MAX)?;
     let usage =
-        input.optional("usage")?.map(|usage| usage.as_integer(0, AMOUNT_MAX)).transpose()?;
+        input.optional_field("usage")?.map(|usage| usage.as_integer(0, AMOUNT_MAX)).transpose()?;
     let usage = match read::choice(&input.field("state", "a text")?, &states)? {
         State::Ready => Usage::Ready(usage),
         State::Unready => Usage::Unready,
         State::Ignored => Usage::Ignored,
     };
-    Ok(Measured { request, usage })
+    Ok(PodMeasurement { request, usage })
 }
 
-/*>>read_replica_count*/ fn count(case: &JsonInput, key: &str) -> Result<u32, Problem> {
+fn read_replica_count(case: &JsonInput, key: &str) -> Result<u32, Problem> {
     Ok(case.integer(key, 0, i64::from(i32::MAX))? as u32)
 }
 
@@ -95,7 +97,7 @@ fn target(case: &JsonInput) -> Result<u64, Problem> {
     Ok(case.integer("target", 1, AMOUNT_MAX)? as u64)
 }
 
-/*>>sum_of_values*/ fn sum(case: &JsonInput) -> Result<u64, Problem> {
+fn sum_of_values(case: &JsonInput) -> Result<u64, Problem> {
     let values = case.list("values")?;
     let values = values
         .iter()
@@ -109,7 +111,7 @@ fn target(case: &JsonInput) -> Result<u64, Problem> {
 }
 
 fn tolerance(case: &JsonInput) -> Result<Tolerance, Problem> {
-    let Some(input) = case.optional("tolerance")? else { return Ok(Tolerance::default()) };
+    let Some(input) = case.optional_field("tolerance")? else { return Ok(Tolerance::default()) };
     match input.as_number()? {
         tolerance if (0.0..1.0).contains(&tolerance) => {
             Ok(Tolerance { up: tolerance, down: tolerance })

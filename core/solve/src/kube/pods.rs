@@ -1,6 +1,6 @@
 //! Pod affinity and topology spread.
 
-use super::{SchedulerHarness, all_but, read, to_problem};
+use super::{SchedulerHarness, read, term_excluding_nodes, to_problem};
 use crate::Problem;
 use crate::answer::Answer;
 use crate::json_input::JsonInput;
@@ -31,14 +31,14 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
     add_nodes(&mut harness, &case.field("nodes", "an object of nodes with their labels")?)?;
     for input in case.list("existing")? {
         let terms = input
-            .optional("terms")?
-            .map(|terms| read::terms(&terms))
+            .optional_field("terms")?
+            .map(|terms| read::pod_affinity_terms(&terms))
             .transpose()?
             .unwrap_or_default();
-        harness.bind(&input, pod(read::namespace(&input)?, read::labels_of(&input)?, terms))?;
+        harness.bind(&input, pod(read::namespace(&input)?, read::labels_field(&input)?, terms))?;
     }
     let labels = read::labels(&case.field("pod_labels", "an object of labels")?)?;
-    let terms = read::terms(&case.field("pod_terms", "a list")?)?;
+    let terms = read::pod_affinity_terms(&case.field("pod_terms", "a list")?)?;
     let pod = harness.add_template(pod(read::namespace(case)?, labels, terms))?;
     Ok(if is_score {
         harness.scores(pod, Plugin::InterPodAffinity, &harness.all_nodes())
@@ -50,10 +50,14 @@ pub(crate) fn interpod_affinity(case: &JsonInput) -> Result<Answer, Problem> {
 fn pod(
     namespace: String,
     labels: switchyard_algorithms::kube::Labels,
-    terms: read::Terms,
+    terms: read::PodAffinityTerms,
 ) -> PodTemplate {
-    let read::Terms { affinity, anti_affinity, preferred_affinity, preferred_anti_affinity } =
-        terms;
+    let read::PodAffinityTerms {
+        affinity,
+        anti_affinity,
+        preferred_affinity,
+        preferred_anti_affinity,
+    } = terms;
     let base =
         PodTemplate { affinity, anti_affinity, preferred_affinity, ..PodTemplate::default() };
     PodTemplate { namespace, labels, preferred_anti_affinity, ..base }
@@ -85,11 +89,11 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
     }
     for input in case.list("pods")? {
         let namespace = read::namespace(&input)?;
-        let labels = read::labels_of(&input)?;
+        let labels = read::labels_field(&input)?;
         harness.bind(&input, PodTemplate { namespace, labels, ..PodTemplate::default() })?;
     }
     let (labels, excluded) = if is_score {
-        (case.optional("pod_labels")?, case.optional("nodes_excluded_by_affinity")?)
+        (case.optional_field("pod_labels")?, case.optional_field("nodes_excluded_by_affinity")?)
     } else {
         (
             Some(case.field("pod_labels", "an object of labels")?),
@@ -100,7 +104,7 @@ pub(crate) fn topology_spread(case: &JsonInput) -> Result<Answer, Problem> {
     let required = if excluded.is_empty() {
         None
     } else {
-        Some(vec![all_but(excluded).map_err(|invalid| to_problem(case, &invalid))?])
+        Some(vec![term_excluding_nodes(excluded).map_err(|invalid| to_problem(case, &invalid))?])
     };
     let when_unsatisfiable =
         if is_score { WhenUnsatisfiable::ScheduleAnyway } else { WhenUnsatisfiable::DoNotSchedule };
@@ -131,26 +135,26 @@ fn constraint(
     let policies = [("Honor", NodePolicy::Honor), ("Ignore", NodePolicy::Ignore)];
     let policy = |key, default| {
         input
-            .optional(key)?
+            .optional_field(key)?
             .map_or(Ok(default), |policy: JsonInput| read::choice(&policy, &policies))
     };
     let min_domains = input
-        .optional("min_domains")?
+        .optional_field("min_domains")?
         .map(|domains| domains.as_integer(1, i64::from(u32::MAX)))
         .transpose()?;
     Ok(SpreadConstraint {
         max_skew: input.integer("max_skew", 1, i64::from(u32::MAX))? as u32,
-        topology_key: read::topology(input)?,
+        topology_key: read::topology_key(input)?,
         when_unsatisfiable,
         selector: input
-            .optional("selector")?
+            .optional_field("selector")?
             .map(|selector| read::selector(&selector))
             .transpose()?,
         min_domains: min_domains.map(|domains| domains as u32),
         node_affinity_policy: policy("node_affinity_policy", NodePolicy::Honor)?,
         node_taints_policy: policy("node_taints_policy", NodePolicy::Ignore)?,
         match_label_keys: input
-            .optional("match_label_keys")?
+            .optional_field("match_label_keys")?
             .map_or_else(|| Ok(Vec::new()), |keys| read::texts(&keys))?,
         optional: false,
     })

@@ -6,7 +6,7 @@ use switchyard_algorithms::kube::{
     Container, Effect, Labels, NodeTerm, Operator, PodTerm, Quantities, Requirement, Selector,
     Taint, Toleration, TolerationOperator, Weighted,
 };
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 
 /// The maximum capacity or request of a resource.
 const QUANTITY_MAX: i64 = 1 << 53;
@@ -16,12 +16,12 @@ pub(super) fn labels(input: &JsonInput) -> Result<Labels, Problem> {
         .fields()?
         .into_iter()
         .map(|(key, value)| Ok((key, value.as_text()?.to_owned())))
-        .try_gather()
+        .try_collect_ordered()
 }
 
 /// Reads the field `labels`, which defaults to no labels.
-/*>>labels_field*/ pub(super) fn labels_of(input: &JsonInput) -> Result<Labels, Problem> {
-    input.optional("labels")?.map_or_else(|| Ok(Labels::new()), |input| labels(&input))
+pub(super) fn labels_field(input: &JsonInput) -> Result<Labels, Problem> {
+    input.optional_field("labels")?.map_or_else(|| Ok(Labels::new()), |input| labels(&input))
 }
 
 /// Reads a list of `[key, operator, values]`.
@@ -67,9 +67,9 @@ pub(super) fn taints(input: &JsonInput) -> Result<Vec<Taint>, Problem> {
 pub(super) fn tolerations(input: &JsonInput) -> Result<Vec<Toleration>, Problem> {
     use TolerationOperator::{Equal, Exists, Gt, Lt};
     let toleration = |input: &JsonInput| {
-        let operator = input.optional("operator")?;
+        let operator = input.optional_field("operator")?;
         let operators = [("Equal", Equal), ("Exists", Exists), ("Lt", Lt), ("Gt", Gt), ("", Equal)];
-        let effect = input.optional("effect")?.filter(|effect| effect.value() != "");
+        let effect = input.optional_field("effect")?.filter(|effect| effect.value() != "");
         let toleration = Toleration {
             key: text_or_empty(input, "key")?,
             operator: operator.map_or(Ok(Equal), |operator| choice(&operator, &operators))?,
@@ -86,7 +86,9 @@ pub(super) fn tolerations(input: &JsonInput) -> Result<Vec<Toleration>, Problem>
 }
 
 fn text_or_empty(input: &JsonInput, key: &str) -> Result<String, Problem> {
-    input.optional(key)?.map_or_else(|| Ok(String::new()), |text| Ok(text.as_text()?.to_owned()))
+    input
+        .optional_field(key)?
+        .map_or_else(|| Ok(String::new()), |text| Ok(text.as_text()?.to_owned()))
 }
 
 /// Reads a list of `{weight, match}`.
@@ -110,7 +112,7 @@ fn weight(input: &JsonInput) -> Result<i32, Problem> {
 
 /// A pod's affinity terms. A term is required if it is marked as such or has no weight.
 #[derive(Default)]
-/*>>PodAffinityTerms*/ pub(super) struct Terms {
+pub(super) struct PodAffinityTerms {
     pub(super) affinity: Vec<PodTerm>,
     pub(super) anti_affinity: Vec<PodTerm>,
     pub(super) preferred_affinity: Vec<Weighted<PodTerm>>,
@@ -118,22 +120,22 @@ fn weight(input: &JsonInput) -> Result<i32, Problem> {
 }
 
 /// Reads a list of `{kind, weight, match, topology}`.
-/*>>pod_affinity_terms*/ pub(super) fn terms(input: &JsonInput) -> Result<Terms, Problem> {
-    let mut terms = Terms::default();
+pub(super) fn pod_affinity_terms(input: &JsonInput) -> Result<PodAffinityTerms, Problem> {
+    let mut terms = PodAffinityTerms::default();
     for input in input.items()? {
-        let (is_anti, is_required) = kind(&input)?;
+        let (is_anti, is_required) = term_kind(&input)?;
         let selector =
-            |key| input.optional(key)?.map(|input: JsonInput| selector(&input)).transpose();
+            |key| input.optional_field(key)?.map(|input: JsonInput| selector(&input)).transpose();
         let term = PodTerm {
             selector: selector("match")?,
-            topology_key: topology(&input)?,
+            topology_key: topology_key(&input)?,
             namespaces: input
-                .optional("namespaces")?
+                .optional_field("namespaces")?
                 .map_or_else(|| Ok(Vec::new()), |input| texts(&input))?,
             namespace_selector: selector("namespace_selector")?,
             ..PodTerm::default()
         };
-        match (is_required || input.optional("weight")?.is_none(), is_anti) {
+        match (is_required || input.optional_field("weight")?.is_none(), is_anti) {
             (true, false) => terms.affinity.push(term),
             (true, true) => terms.anti_affinity.push(term),
             (false, false) => {
@@ -148,7 +150,7 @@ fn weight(input: &JsonInput) -> Result<i32, Problem> {
 }
 
 /// Reads the node label that defines the topology domains.
-/*>>topology_key*/ pub(super) fn topology(input: &JsonInput) -> Result<String, Problem> {
+pub(super) fn topology_key(input: &JsonInput) -> Result<String, Problem> {
     let topology = input.field("topology", "the name of a label")?;
     match topology.as_text()? {
         "" => Err(topology.mismatch("the name of a label")),
@@ -157,11 +159,12 @@ fn weight(input: &JsonInput) -> Result<i32, Problem> {
 }
 
 /// Returns whether a term is an anti-affinity, and whether it is marked as required.
-/*>>term_kind*/ fn kind(input: &JsonInput) -> Result<(bool, bool), Problem> {
+fn term_kind(input: &JsonInput) -> Result<(bool, bool), Problem> {
     let kind = input.field("kind", "a text")?;
     let word = kind.as_text()?.to_lowercase();
     let contains_any = |words: &[&str]| words.iter().any(|part| word.contains(part));
-    let required = input.optional("required")?.map_or(Ok(false), |required| required.as_flag())?;
+    let required =
+        input.optional_field("required")?.map_or(Ok(false), |required| required.as_flag())?;
     if contains_any(&["affinity", "anti", "required", "hard"]) {
         Ok((contains_any(&["anti"]), required || contains_any(&["required", "hard"])))
     } else {
@@ -169,10 +172,11 @@ fn weight(input: &JsonInput) -> Result<i32, Problem> {
     }
 }
 
-/// Reads the list `containers`. Without that field, `input` holds the requests of a single container, or of none if it is empty.
+/// Reads the list `containers`. Without that field, `input` holds the requests of a single
+/// container, or of none if it is empty.
 pub(super) fn containers(input: &JsonInput) -> Result<Vec<Container>, Problem> {
     let container = |requests| Container { requests, ..Container::default() };
-    if let Some(containers) = input.optional("containers")? {
+    if let Some(containers) = input.optional_field("containers")? {
         return containers.items()?.iter().map(|input| Ok(container(quantities(input)?))).collect();
     }
     let requests = quantities(input)?;
@@ -184,11 +188,11 @@ pub(super) fn quantities(input: &JsonInput) -> Result<Quantities, Problem> {
         .fields()?
         .into_iter()
         .map(|(resource, amount)| Ok((resource, amount.as_integer(0, QUANTITY_MAX)?)))
-        .try_gather()
+        .try_collect_ordered()
 }
 
 /// Reads a list of `[utilization, score]` points.
-/*>>shape_points*/ pub(super) fn points(input: &JsonInput) -> Result<Vec<(i64, i64)>, Problem> {
+pub(super) fn shape_points(input: &JsonInput) -> Result<Vec<(i64, i64)>, Problem> {
     let point = |input: &JsonInput| match &input.items()?[..] {
         [x, y] => Ok((x.as_integer(-1_000_000, 1_000_000)?, y.as_integer(-1_000_000, 1_000_000)?)),
         _ => Err(input.mismatch("[utilization, score]")),
@@ -207,13 +211,13 @@ pub(super) fn weighted_resources(input: &JsonInput) -> Result<Vec<(String, i64)>
 
 /// Reads the labels of each namespace from the optional field `namespaces`.
 pub(super) fn namespaces(input: &JsonInput) -> Result<Vec<(String, Labels)>, Problem> {
-    let Some(namespaces) = input.optional("namespaces")? else { return Ok(Vec::new()) };
+    let Some(namespaces) = input.optional_field("namespaces")? else { return Ok(Vec::new()) };
     namespaces.fields()?.into_iter().map(|(name, input)| Ok((name, labels(&input)?))).collect()
 }
 
 /// Reads a pod's namespace, or `default` if it has none.
 pub(super) fn namespace(input: &JsonInput) -> Result<String, Problem> {
     input
-        .optional("namespace")?
+        .optional_field("namespace")?
         .map_or_else(|| Ok("default".to_owned()), |name| Ok(name.as_text()?.to_owned()))
 }

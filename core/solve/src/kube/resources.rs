@@ -23,7 +23,7 @@ pub(crate) fn noderesources(case: &JsonInput) -> Result<Answer, Problem> {
         "NodeResourcesFit/MostAllocated" => Strategy::MostAllocated,
         "NodeResourcesFit/RequestedToCapacityRatio" => {
             let shape = case.field("shape", "a list")?;
-            let curve = BrokenLinear::shape(&read::points(&shape)?);
+            let curve = BrokenLinear::shape(&read::shape_points(&shape)?);
             Strategy::RequestedToCapacityRatio(
                 curve.map_err(|invalid| shape.problem(invalid.to_string()))?,
             )
@@ -79,11 +79,11 @@ pub(crate) fn preemption(case: &JsonInput) -> Result<Answer, Problem> {
         for input in pods.items()? {
             let name = input.text("name")?.to_owned();
             // A pod without a start time counts as the most recently started.
-            let start = input.optional("start_time")?;
+            let start = input.optional_field("start_time")?;
             let start = start.map_or(Ok(i64::MAX), |start| start.as_integer(i64::MIN, i64::MAX))?;
             let template = harness
                 .scheduler
-                .template(pod(&input)?)
+                .add_template(pod(&input)?)
                 .map_err(|invalid| to_problem(&input, &invalid))?;
             let pod = harness
                 .scheduler

@@ -4,12 +4,12 @@ use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::{JsonInput, quote_truncated};
 use super::amount::AmountUnit;
-use super::{DIMENSION_MAX, ITEMS_MAX, list, read_row};
+use super::{DIMENSION_MAX, ITEMS_MAX, read_bounded_list, read_row};
 use serde_json::{Map, json};
 use std::collections::BTreeMap;
 use switchyard_algorithms::optimize::heft::{Dag, Slot};
 use switchyard_algorithms::optimize::start_order::{Cycle, start_order as order};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 
 /// The maximum sum of all times, which leaves headroom in 64 bits.
 const TOTAL_TIME_MAX: u128 = 1 << 60;
@@ -25,7 +25,7 @@ const CONDITIONS: [&str; 3] =
 /// task and processor) and `edges` (`[from, to, data]`, with tasks numbered from 1). The outputs
 /// are `rank_u`, `order`, `schedule` (each task's start, finish and processor) and `makespan`.
 pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
-    let computation = list(case, "computation", ITEMS_MAX)?;
+    let computation = read_bounded_list(case, "computation", ITEMS_MAX)?;
     let times = computation.iter().map(read_row).collect::<Result<Vec<_>, _>>()?;
     let processors = times.first().map_or(0, Vec::len);
     for (row, input) in times.iter().zip(&computation) {
@@ -37,7 +37,7 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
             )));
         }
     }
-    let edges = list(case, "edges", EDGES_MAX)?;
+    let edges = read_bounded_list(case, "edges", EDGES_MAX)?;
     let edges = edges
         .iter()
         .map(|edge| edge_parts(edge, times.len()))
@@ -76,8 +76,8 @@ pub(in super::super) fn heft(case: &JsonInput) -> Result<Answer, Problem> {
             "rank_u",
             Answer::List(dag.upward_ranks().into_iter().map(|rank| unit.to_answer(rank)).collect()),
         ),
-        ("order", super::indices(&order)),
-        ("schedule", Answer::Verbatim(slots.gather::<Map<_, _>>().into())),
+        ("order", super::indices_answer(&order)),
+        ("schedule", Answer::Verbatim(slots.collect_ordered::<Map<_, _>>().into())),
         ("makespan", to_answer(schedule.makespan())),
     ]))
 }
@@ -100,7 +100,7 @@ fn edge_parts<'a>(
 /// (service → list) and `conditions` (service → service → condition). A dependency cycle is
 /// reported as an error that lists its services.
 pub(in super::super) fn start_order(case: &JsonInput) -> Result<Answer, Problem> {
-    let services = list(case, "services", ITEMS_MAX)?;
+    let services = read_bounded_list(case, "services", ITEMS_MAX)?;
     let mut names = BTreeMap::new();
     for service in &services {
         if names.insert(service.as_text()?, 0).is_some() {

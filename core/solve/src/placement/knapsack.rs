@@ -10,8 +10,8 @@ use switchyard_algorithms::optimize::{Budget, knapsack as search};
 /// and `profits`.
 pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
-    let weights = super::numbers(case, "weights", super::ITEMS_MAX)?;
-    let profits = super::numbers(case, "profits", super::ITEMS_MAX)?;
+    let weights = super::read_bounded_numbers(case, "weights", super::ITEMS_MAX)?;
+    let profits = super::read_bounded_numbers(case, "profits", super::ITEMS_MAX)?;
     if weights.len() != profits.len() {
         let message = format!(
             "expected as many as there are weights, {}, not {}",
@@ -28,8 +28,9 @@ pub(in super::super) fn knapsack(case: &JsonInput) -> Result<Answer, Problem> {
         &profit_unit.read_all(&profits)?,
         Budget::SECONDS,
     );
-    let best = found.optimum().ok_or_else(|| super::gave_up(case))?;
-    let selection = best.answer.iter().map(|&taken| super::integer(usize::from(taken))).collect();
+    let best = found.optimum().ok_or_else(|| super::budget_exhausted_error(case))?;
+    let selection =
+        best.answer.iter().map(|&taken| super::integer_answer(usize::from(taken))).collect();
     Ok(Answer::Record(vec![
         ("optimum", profit_unit.to_answer(best.value as f64)),
         ("selection", Answer::List(selection)),

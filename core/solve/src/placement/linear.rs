@@ -3,7 +3,7 @@
 use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
-use super::{DIMENSION_MAX, list, rows};
+use super::{DIMENSION_MAX, read_bounded_list, read_matrix};
 use serde_json::Value;
 use switchyard_algorithms::optimize::linear::{
     self, Illconditioned, Program, Relation, Row, Sense,
@@ -21,9 +21,9 @@ pub(in super::super) fn linear_program(case: &JsonInput) -> Result<Answer, Probl
         "min" => Sense::Minimise,
         _ => return Err(sense.mismatch(r#""max" or "min""#)),
     };
-    let objective = numbers(&list(case, "c", DIMENSION_MAX)?)?;
+    let objective = numbers(&read_bounded_list(case, "c", DIMENSION_MAX)?)?;
     let mut constraints = constraints(case, "A_ub", "b_ub", Relation::AtMost, objective.len())?;
-    if case.optional("A_eq")?.is_some() {
+    if case.optional_field("A_eq")?.is_some() {
         constraints.extend(self::constraints(
             case,
             "A_eq",
@@ -59,14 +59,14 @@ fn constraints(
     relation: Relation,
     variables: usize,
 ) -> Result<Vec<Row>, Problem> {
-    let limits = numbers(&list(case, limits_key, DIMENSION_MAX)?)?;
-    let rows = rows(case, matrix_key, limits.len(), variables)?;
+    let limits = numbers(&read_bounded_list(case, limits_key, DIMENSION_MAX)?)?;
+    let rows = read_matrix(case, matrix_key, limits.len(), variables)?;
     let rows = rows.iter().zip(limits);
     rows.map(|(row, limit)| Ok(Row { coefficients: numbers(row)?, relation, limit })).collect()
 }
 
 fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem> {
-    let Some(bounds) = case.optional("bounds")? else {
+    let Some(bounds) = case.optional_field("bounds")? else {
         return Ok(vec![(0.0, f64::INFINITY); variables]);
     };
     if let Some(text) = bounds.value().as_str() {
@@ -78,9 +78,9 @@ fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem
     let items = bounds.items()?;
     let is_end = |end: &JsonInput| end.value().is_number() || end.value().is_null();
     if items.len() == 2 && items.iter().all(is_end) {
-        return Ok(vec![pair(&bounds)?; variables]);
+        return Ok(vec![read_interval(&bounds)?; variables]);
     }
-    let pairs = items.iter().map(pair).collect::<Result<Vec<_>, _>>()?;
+    let pairs = items.iter().map(read_interval).collect::<Result<Vec<_>, _>>()?;
     if pairs.len() == variables {
         Ok(pairs)
     } else {
@@ -89,7 +89,7 @@ fn bounds(case: &JsonInput, variables: usize) -> Result<Vec<(f64, f64)>, Problem
 }
 
 /// Reads `[low, high]`, where null means unbounded.
-/*>>read_interval*/ fn pair(input: &JsonInput) -> Result<(f64, f64), Problem> {
+fn read_interval(input: &JsonInput) -> Result<(f64, f64), Problem> {
     let ends = input.items()?;
     let [low, high] = &ends[..] else { return Err(input.mismatch("[low, high]")) };
     let end = |end: &JsonInput, unbounded: f64| {

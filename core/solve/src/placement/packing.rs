@@ -4,9 +4,11 @@ use super::super::Problem;
 use super::super::answer::Answer;
 use super::super::json_input::JsonInput;
 use super::amount::AmountUnit;
-use super::{ITEMS_MAX, indices, integer, list, numbers, read_row};
+use super::{
+    ITEMS_MAX, indices_answer, integer_answer, read_bounded_list, read_bounded_numbers, read_row,
+};
 use serde_json::Value;
-use switchyard_algorithms::optimize::fit::{Fit, Order, bins, pack};
+use switchyard_algorithms::optimize::fit::{Fit, Order, bin_count, pack};
 use switchyard_algorithms::optimize::min_cost::{self, Node};
 use switchyard_algorithms::optimize::{Budget, bin_packing, vector_packing};
 
@@ -17,13 +19,13 @@ const RESOURCES_MAX: usize = 8;
 /// `items`.
 pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Problem> {
     let capacity = case.field("capacity", "a number")?;
-    let inputs = numbers(case, "items", ITEMS_MAX)?;
+    let inputs = read_bounded_numbers(case, "items", ITEMS_MAX)?;
     let unit = AmountUnit::for_amounts(inputs.iter().chain([&capacity]));
     let capacity = unit.read(&capacity)?;
     let items = unit.read_all(&inputs)?;
     let found = bin_packing::search(capacity, &items, Budget::SECONDS)
-        .map_err(|item| too_large(&inputs[item]))?;
-    let best = found.best.as_ref().ok_or_else(|| super::gave_up(case))?;
+        .map_err(|item| item_too_large_error(&inputs[item]))?;
+    let best = found.best.as_ref().ok_or_else(|| super::budget_exhausted_error(case))?;
     let items: Vec<Vec<u64>> = items.into_iter().map(|item| vec![item]).collect();
     Ok(Answer::Record(vec![
         ("optimum", Answer::Number(best.value as f64)),
@@ -49,11 +51,11 @@ pub(in super::super) fn bin_packing_1d(case: &JsonInput) -> Result<Answer, Probl
 /// Computes `optimum`, `assignment` (each item's bin) and `heuristics` from `capacity` and `items`,
 /// which have one number per resource.
 pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, Problem> {
-    let capacity = numbers(case, "capacity", RESOURCES_MAX)?;
+    let capacity = read_bounded_numbers(case, "capacity", RESOURCES_MAX)?;
     if capacity.is_empty() {
         return Err(case.problem_at("capacity", "expected at least one number"));
     }
-    let inputs = list(case, "items", ITEMS_MAX)?;
+    let inputs = read_bounded_list(case, "items", ITEMS_MAX)?;
     let demands = inputs.iter().map(read_row).collect::<Result<Vec<_>, _>>()?;
     for (item, input) in demands.iter().zip(&inputs) {
         if item.len() != capacity.len() {
@@ -77,11 +79,11 @@ pub(in super::super) fn vector_bin_packing(case: &JsonInput) -> Result<Answer, P
     let capacity = read(&capacity)?;
     let items = demands.iter().map(|item| read(item)).collect::<Result<Vec<_>, _>>()?;
     let found = vector_packing::search(&capacity, &items, Budget::SECONDS)
-        .map_err(|item| too_large(&inputs[item]))?;
-    let best = found.optimum().ok_or_else(|| super::gave_up(case))?;
+        .map_err(|item| item_too_large_error(&inputs[item]))?;
+    let best = found.optimum().ok_or_else(|| super::budget_exhausted_error(case))?;
     Ok(Answer::Record(vec![
         ("optimum", Answer::Number(best.value as f64)),
-        ("assignment", indices(&best.answer)),
+        ("assignment", indices_answer(&best.answer)),
         (
             "heuristics",
             heuristics(
@@ -105,14 +107,14 @@ fn heuristics(
     rules: &[(&'static str, Fit, Order)],
 ) -> Answer {
     let needed = |&(_, fit, order): &(_, Fit, Order)| {
-        integer(bins(
+        integer_answer(bin_count(
             &pack(items, capacity, fit, order).expect("items that are too large were found before"),
         ))
     };
     Answer::Record(rules.iter().map(|rule| (rule.0, needed(rule))).collect())
 }
 
-/*>>item_too_large_error*/ fn too_large(item: &JsonInput) -> Problem {
+fn item_too_large_error(item: &JsonInput) -> Problem {
     item.problem("this item is larger than a bin")
 }
 
@@ -120,8 +122,8 @@ fn heuristics(
 /// `cost`), `items` (`cpu`, `mem`) and `anti_affinity_pairs`. The cost and the assignment are null
 /// if the case is infeasible.
 pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answer, Problem> {
-    let node_inputs = list(case, "nodes", min_cost::NODES_MAX)?;
-    let item_inputs = list(case, "items", min_cost::ITEMS_MAX)?;
+    let node_inputs = read_bounded_list(case, "nodes", min_cost::NODES_MAX)?;
+    let item_inputs = read_bounded_list(case, "items", min_cost::ITEMS_MAX)?;
     let mut capacities = vec![Vec::new(); node_inputs.len()];
     let mut items = vec![Vec::new(); item_inputs.len()];
     for resource in ["cpu", "mem"] {
@@ -147,14 +149,14 @@ pub(in super::super) fn heterogeneous_min_cost(case: &JsonInput) -> Result<Answe
         .collect::<Result<Vec<_>, _>>()?;
     let found = min_cost::search(&nodes, &items, &pairs, Budget::SECONDS);
     if !found.proved {
-        return Err(super::gave_up(case));
+        return Err(super::budget_exhausted_error(case));
     }
     let none = || Answer::Verbatim(Value::Null);
     let best = found.best.as_ref();
     Ok(Answer::Record(vec![
         ("min_cost", best.map_or_else(none, |best| unit.to_answer(best.value as f64))),
         ("feasible", Answer::Flag(best.is_some())),
-        ("assignment", best.map_or_else(none, |best| indices(&best.answer))),
+        ("assignment", best.map_or_else(none, |best| indices_answer(&best.answer))),
     ]))
 }
 

@@ -1,9 +1,10 @@
 //! The exercise `multi_paxos/vectors`: one Multi-Paxos server starts in the state `given` and
 //! handles the events in `when`.
 
-use super::paxos::proposal;
+use super::paxos::proposal_json;
 use super::{
-    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, name_of, suffix,
+    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer_from_json, command_entry,
+    command_text, log_suffix, name_of,
 };
 use serde_json::{Value, json};
 use switchyard_consensus::multi_paxos::{
@@ -20,7 +21,7 @@ const ROLES: [(&str, Role); 3] =
 const INSTANCES_MAX: u64 = 10_000;
 
 /// The context needed to parse a case.
-/*>>CaseReader*/ struct Case {
+struct CaseReader {
     servers: ServerNumbers,
     /// The highest instance number that the case may use.
     max_instance: u64,
@@ -29,7 +30,7 @@ const INSTANCES_MAX: u64 = 10_000;
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let initial = case.field("given", "an object")?;
     let compacted = Index(initial.count_or("compacted", 0)?);
-    let reader = Case {
+    let reader = CaseReader {
         servers: ServerNumbers::from_voters(case)?,
         max_instance: compacted.0 + INSTANCES_MAX,
     };
@@ -39,7 +40,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         initial.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?,
     ));
     disk.write(Write::Compact(Checkpoint { index: compacted, term: Term(0), state: () }));
-    for (index, ballot, entry) in reader.accepted(&initial)? {
+    for (index, ballot, entry) in reader.read_accepted(&initial)? {
         disk.write(Write::Accept(ballot, index, Entries::one(entry)));
     }
     let mut server = Server::<MultiPaxos<_, _>>::new(
@@ -48,43 +49,46 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         Params::default(),
         disk,
     );
-    for (index, value) in reader.instances(&initial, "chosen")? {
-        server.replica.state.learn(index, entry(value.as_text()?));
+    for (index, value) in reader.read_instances(&initial, "chosen")? {
+        server.replica.state.learn(index, command_entry(value.as_text()?));
     }
     let role = initial.choice("role", &ROLES)?;
     server.step(|replica, out| replica.assume_role(role, out));
     for event in case.events("when")? {
         match event.text("type")? {
-            "ElectionTimeout" => server.fire(Timer::Failure),
-            "HeartbeatTimeout" => server.fire(Timer::Heartbeat),
+            "ElectionTimeout" => server.fire_timer(Timer::Failure),
+            "HeartbeatTimeout" => server.fire_timer(Timer::Heartbeat),
             "ClientRequest" => server.propose(event.text("value")?, Stamp::default()),
             "Restart" => server.restart(),
             "Values" => {
                 server.effects.clear();
-                for (index, value) in reader.instances(&event, "values")? {
-                    let values = suffix(index.previous(), Entries::one(entry(value.as_text()?)));
+                for (index, value) in reader.read_instances(&event, "values")? {
+                    let values =
+                        log_suffix(index.previous(), Entries::one(command_entry(value.as_text()?)));
                     server.receive(Message::Values(values), servers.read_id_field(&event, "from")?);
                 }
             }
-            _ => server.receive(reader.message(&event)?, servers.read_id_field(&event, "from")?),
+            _ => {
+                server.receive(reader.read_message(&event)?, servers.read_id_field(&event, "from")?)
+            }
         }
     }
     let status = server.replica.status();
     let disk = &server.boot.storage;
     let chosen =
         server.replica.state.instances_from(Index::ZERO).filter(|(_, instance)| instance.chosen);
-    Ok(answer(&json!({
+    Ok(answer_from_json(&json!({
         "role": name_of(&ROLES, &status.role),
         "promised": servers.ballot_json(disk.promised),
-        "accepted": reader.proposals(disk.instances_from(Index::ZERO).map(|(index, instance)| (index, instance.ballot, instance.entry))),
-        "chosen": chosen.map(|(index, instance)| (index.to_string(), command(instance.entry))).collect::<Value>(),
+        "accepted": reader.proposals_json(disk.instances_from(Index::ZERO).map(|(index, instance)| (index, instance.ballot, instance.entry))),
+        "chosen": chosen.map(|(index, instance)| (index.to_string(), command_text(instance.entry))).collect::<Value>(),
         "commit": status.commit,
         "sends": server.sent_json(servers, |message| reader.message_json(message)),
     })))
 }
 
-impl Case {
-    /*>>read_instances*/ fn instances<'a>(
+impl CaseReader {
+    fn read_instances<'a>(
         &self,
         input: &JsonInput<'a>,
         key: &str,
@@ -99,14 +103,18 @@ impl Case {
         input.field_or(key, Vec::new(), JsonInput::fields)?.into_iter().map(instance).collect()
     }
 
-    /*>>read_accepted*/ fn accepted(&self, input: &JsonInput) -> ReadResult<Vec<Accepted<String>>> {
+    fn read_accepted(&self, input: &JsonInput) -> ReadResult<Vec<Accepted<String>>> {
         let read_proposal = |(index, fields): (Index, JsonInput)| {
-            Ok((index, self.servers.ballot(&fields, "ballot")?, entry(fields.text("value")?)))
+            Ok((
+                index,
+                self.servers.ballot(&fields, "ballot")?,
+                command_entry(fields.text("value")?),
+            ))
         };
-        self.instances(input, "accepted")?.into_iter().map(read_proposal).collect()
+        self.read_instances(input, "accepted")?.into_iter().map(read_proposal).collect()
     }
 
-    /*>>read_message*/ fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
+    fn read_message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
         let ballot = self.servers.ballot(event, "ballot");
         let instance = || {
             event.integer("instance", 1, self.max_instance as i64).map(|index| Index(index as u64))
@@ -114,11 +122,12 @@ impl Case {
         Ok(match event.text("type")? {
             "Prepare" => Message::Prepare { ballot: ballot?, first: event.index("first")? },
             "Promise" => {
-                let report = Box::new(Report { checkpoint: None, accepted: self.accepted(event)? });
+                let report =
+                    Box::new(Report { checkpoint: None, accepted: self.read_accepted(event)? });
                 Message::Promise { ballot: ballot?, report }
             }
             "Accept" => {
-                let entries = Entries::one(entry(event.text("value")?));
+                let entries = Entries::one(command_entry(event.text("value")?));
                 Message::Accept {
                     ballot: ballot?,
                     first: instance()?,
@@ -138,11 +147,12 @@ impl Case {
         })
     }
 
-    /*>>proposals_json*/ fn proposals<'a>(
+    fn proposals_json<'a>(
         &self,
         accepted: impl Iterator<Item = (Index, Ballot, &'a Entry<String>)>,
     ) -> Value {
-        let to_json = |ballot, entry| proposal(&self.servers, Some((ballot, command(entry))));
+        let to_json =
+            |ballot, entry| proposal_json(&self.servers, Some((ballot, command_text(entry))));
         accepted.map(|(index, ballot, entry)| (index.to_string(), to_json(ballot, entry))).collect()
     }
 
@@ -153,14 +163,17 @@ impl Case {
                 json!({"type": "Prepare", "ballot": ballot_json(ballot), "first": first})
             }
             Message::Promise { ballot, report } => {
-                let accepted = self.proposals(
+                let accepted = self.proposals_json(
                     report.accepted.iter().map(|(index, ballot, entry)| (*index, *ballot, entry)),
                 );
                 json!({"type": "Promise", "ballot": ballot_json(ballot), "accepted": accepted})
             }
             Message::Accept { ballot, first, entries, .. } => {
                 let accept_json = |(instance, value)| json!({"type": "Accept", "ballot": ballot_json(ballot), "instance": instance, "value": value});
-                return (first.0..).zip(entries.iter().map(command)).map(accept_json).collect();
+                return (first.0..)
+                    .zip(entries.iter().map(command_text))
+                    .map(accept_json)
+                    .collect();
             }
             Message::Accepted { ballot, first, .. } => {
                 json!({"type": "Accepted", "ballot": ballot_json(ballot), "instance": first})
@@ -171,7 +184,7 @@ impl Case {
             Message::Learn { first } => json!({"type": "Learn", "first": first}),
             Message::Values(values) => {
                 let instances = (values.previous.next().0..).map(|index| index.to_string());
-                json!({"type": "Values", "values": instances.zip(values.entries.iter().map(command)).collect::<Value>()})
+                json!({"type": "Values", "values": instances.zip(values.entries.iter().map(command_text)).collect::<Value>()})
             }
             Message::Nack { ballot, promised } => {
                 json!({"type": "Nack", "ballot": ballot_json(ballot), "promised": ballot_json(promised)})

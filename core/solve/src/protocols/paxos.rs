@@ -1,20 +1,20 @@
 //! The exercise `paxos/vectors`: one server of single-decree Paxos starts in the state `given` and
 //! handles the events in `when`.
 
-use super::{Answer, JsonInput, ReadResult, ServerNumbers, answer};
+use super::{Answer, JsonInput, ReadResult, ServerNumbers, answer_from_json};
 use serde_json::{Value, json};
 use switchyard_consensus::Ballot;
-use switchyard_consensus::group::Group;
+use switchyard_consensus::group::ReplicaGroup;
 use switchyard_consensus::paxos::decree::{Decree, Step};
 use switchyard_consensus::paxos::{Acceptor, Synod};
 
 pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::from_voters(case)?;
     let initial = case.field("given", "an object")?;
-    let group = Group { id: servers.read_id_field(case, "self")?, all: servers.all() };
+    let group = ReplicaGroup { id: servers.read_id_field(case, "self")?, all: servers.all() };
     let promised =
         initial.field_or("promised", Ballot::NONE, |ballot| servers.as_ballot(ballot))?;
-    let mut disk = Acceptor { promised, accepted: accepted(&servers, &initial)? };
+    let mut disk = Acceptor { promised, accepted: read_accepted(&servers, &initial)? };
     let mut decree = Decree::new(group, None, disk.clone());
     decree.chosen = initial.field_or("chosen", None, |value| value.as_text().map(Some))?;
     let mut sends = Vec::new();
@@ -25,7 +25,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
             "RetryTimeout" => decree.retry(&mut steps),
             "Restart" => decree = Decree::new(group, None, disk.clone()),
             _ => {
-                let message = message(&servers, &event)?;
+                let message = read_message(&servers, &event)?;
                 decree.on_message(servers.read_id_field(&event, "from")?, message, &mut steps);
             }
         }
@@ -41,13 +41,13 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         }
     }
     let promised = servers.ballot_json(disk.promised);
-    let accepted = proposal(&servers, disk.accepted);
-    Ok(answer(
+    let accepted = proposal_json(&servers, disk.accepted);
+    Ok(answer_from_json(
         &json!({"promised": promised, "accepted": accepted, "chosen": decree.chosen, "sends": sends}),
     ))
 }
 
-/*>>read_accepted*/ fn accepted<'a>(
+fn read_accepted<'a>(
     servers: &ServerNumbers,
     input: &JsonInput<'a>,
 ) -> ReadResult<Option<(Ballot, &'a str)>> {
@@ -56,11 +56,11 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     })
 }
 
-/*>>read_message*/ fn message<'a>(servers: &ServerNumbers, event: &JsonInput<'a>) -> ReadResult<Synod<&'a str>> {
+fn read_message<'a>(servers: &ServerNumbers, event: &JsonInput<'a>) -> ReadResult<Synod<&'a str>> {
     let ballot = servers.ballot(event, "ballot");
     Ok(match event.text("type")? {
         "Prepare" => Synod::Prepare { ballot: ballot? },
-        "Promise" => Synod::Promise { ballot: ballot?, accepted: accepted(servers, event)? },
+        "Promise" => Synod::Promise { ballot: ballot?, accepted: read_accepted(servers, event)? },
         "Accept" => Synod::Accept { ballot: ballot?, value: event.text("value")? },
         "Accepted" => Synod::Accepted { ballot: ballot? },
         "Chosen" => Synod::Chosen { value: event.text("value")? },
@@ -69,7 +69,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     })
 }
 
-/*>>proposal_json*/ pub(super) fn proposal(servers: &ServerNumbers, accepted: Option<(Ballot, &str)>) -> Value {
+pub(super) fn proposal_json(servers: &ServerNumbers, accepted: Option<(Ballot, &str)>) -> Value {
     accepted.map_or(
         Value::Null,
         |(ballot, value)| json!({"ballot": servers.ballot_json(ballot), "value": value}),
@@ -81,7 +81,7 @@ fn message_json(servers: &ServerNumbers, message: &Synod<&str>) -> Value {
     match *message {
         Synod::Prepare { ballot } => json!({"type": "Prepare", "ballot": ballot_json(ballot)}),
         Synod::Promise { ballot, accepted } => {
-            json!({"type": "Promise", "ballot": ballot_json(ballot), "accepted": proposal(servers, accepted)})
+            json!({"type": "Promise", "ballot": ballot_json(ballot), "accepted": proposal_json(servers, accepted)})
         }
         Synod::Accept { ballot, value } => {
             json!({"type": "Accept", "ballot": ballot_json(ballot), "value": value})

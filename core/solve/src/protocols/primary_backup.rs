@@ -1,13 +1,15 @@
 //! The exercises `primary_backup/vectors` (one server handles events) and `primary_backup/lease`
 //! (lease overlap under clock drift).
 //!
-//! Cases use clock readings, whereas a replica uses timers. `Host` therefore tracks the expiry timers and fires them as `now` advances. One millisecond of a case is represented by one microsecond of a [`Duration`].
+//! Cases use clock readings, whereas a replica uses timers. `Host` therefore tracks the expiry
+//! timers and fires them as `now` advances. One millisecond of a case is represented by one
+//! microsecond of a [`Duration`].
 
 use super::{
-    Answer, JsonInput, NUMBER_MAX, ReadResult, Server, ServerNumbers, answer, command, commands,
-    entry, journal, suffix,
+    Answer, JsonInput, NUMBER_MAX, ReadResult, Server, ServerNumbers, answer_from_json,
+    command_entry, command_text, command_texts, journal_from_entries, log_suffix,
 };
-use crate::answer::numbers;
+use crate::answer::number_record;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
@@ -25,13 +27,13 @@ pub(crate) fn lease(case: &JsonInput) -> ReadResult<Answer> {
         drift_ppm: case.integer("driftPpm", 0, DRIFT_MAX)? as u32,
         ..Params::default()
     }
-    .hold();
+    .serving_duration();
     let real_duration = |span: Duration, clock| {
         case.integer(clock, -DRIFT_MAX, NUMBER_MAX)
             .map(|ppm| span.0 as f64 * 1e6 / (1e6 + ppm as f64))
     };
     let overlap = real_duration(hold, "holderPpm")? - real_duration(lease, "servicePpm")?;
-    Ok(numbers([("holdMs", hold.0 as f64), ("overlapMs", overlap.max(0.0))]))
+    Ok(number_record([("holdMs", hold.0 as f64), ("overlapMs", overlap.max(0.0))]))
 }
 
 struct Host {
@@ -39,7 +41,7 @@ struct Host {
     server: Server<PrimaryBackup<String, ()>>,
     now: u64,
     /// The expiry time of each timer, past or future.
-    /*>>timer_expiries*/ due: BTreeMap<Timer, u64>,
+    timer_expiries: BTreeMap<Timer, u64>,
     /// Ping sequence numbers, keyed by send time.
     pings: BTreeMap<u64, u64>,
     /// The log indices of writes that await a response.
@@ -53,7 +55,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         host.step(&event)?;
         responses = host.responses();
     }
-    let Host { servers, server, due, .. } = &host;
+    let Host { servers, server, timer_expiries: due, .. } = &host;
     let (Durable { view, synced_view, .. }, _) = server.boot.storage;
     let id = server.boot.id;
     let sends = server.sent_json(servers, |message| host.message_json(message));
@@ -70,8 +72,8 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         output["lastPing"] = servers.all().iter().filter_map(last_ping).collect();
         ("service", Timer::Lease)
     } else {
-        output["log"] = json!(commands(&server.replica.log.suffix_after(Index::ZERO)));
-        output["commit"] = json!(server.replica.log.commit());
+        output["log"] = json!(command_texts(&server.replica.log.suffix_after(Index::ZERO)));
+        output["commit"] = json!(server.replica.log.commit_index());
         let non_primary_role = if view.backups.contains(id) { "backup" } else { "spare" };
         (
             if view.primary == Some(id) { "primary" } else { non_primary_role },
@@ -80,10 +82,10 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     };
     output["role"] = json!(role);
     output["leaseUntil"] = json!(due.get(&lease).unwrap_or(&0));
-    Ok(answer(&output))
+    Ok(answer_from_json(&output))
 }
 
-/*>>read_view*/ fn view(servers: &ServerNumbers, input: &JsonInput) -> ReadResult<View> {
+fn read_view(servers: &ServerNumbers, input: &JsonInput) -> ReadResult<View> {
     input.field_or("view", View::default(), |view| {
         let primary = Some(servers.read_id_field(view, "primary")?);
         let backups = servers.read_replica_set(view, "backups")?;
@@ -110,7 +112,7 @@ impl Host {
             ..Params::default()
         };
         let id = servers.read_id_field(case, "self")?;
-        let view = view(&servers, &initial)?;
+        let view = read_view(&servers, &initial)?;
         let is_service = servers.number(id) == 0;
         let is_complete = if is_service {
             initial.field_or("acked", false, JsonInput::as_flag)?
@@ -122,28 +124,32 @@ impl Host {
             synced_view: if is_complete { view.number } else { Term(0) },
             start_count: 0,
         };
-        let server =
-            Server::new(id, &servers, params, (durable, journal(initial.commands("log")?)));
+        let server = Server::new(
+            id,
+            &servers,
+            params,
+            (durable, journal_from_entries(initial.commands("log")?)),
+        );
         let mut host = Self {
             servers,
             server,
             now: 0,
-            due: BTreeMap::new(),
+            timer_expiries: BTreeMap::new(),
             pings: BTreeMap::new(),
             pending_writes: Vec::new(),
         };
         let commit = Index(initial.count_or("commit", 0)?);
         let lease_until = initial.count_or("leaseUntil", 0)?;
         if !is_service {
-            host.server.fire(Timer::Ping);
+            host.server.fire_timer(Timer::Ping);
             host.server.replica.assume_lease();
         }
-        host.server.step(|replica, out| _ = replica.log.execute(commit, out));
+        host.server.step(|replica, out| _ = replica.log.commit_up_to(commit, out));
         let replica = &mut host.server.replica;
         if view.primary == Some(id) {
-            host.pending_writes.extend(commit.next().0..=replica.log.last().0);
+            host.pending_writes.extend(commit.next().0..=replica.log.last_index().0);
         }
-        host.due.insert(
+        host.timer_expiries.insert(
             if is_service { Timer::Lease } else { Timer::Hold(replica.lease.granted_ping) },
             lease_until,
         );
@@ -152,7 +158,7 @@ impl Host {
             let id = replica_id
                 .ok_or_else(|| ping_time.problem("expected one of the servers as the key"))?;
             replica.service.alive = replica.service.alive.with(id);
-            host.due.insert(Timer::Silent(id), ping_time.as_count()? + params.lease.0);
+            host.timer_expiries.insert(Timer::Silent(id), ping_time.as_count()? + params.lease.0);
         }
         Ok(host)
     }
@@ -166,13 +172,13 @@ impl Host {
                 ..
             } = *effect
             {
-                self.due.insert(timer, now + min.0);
+                self.timer_expiries.insert(timer, now + min.0);
             }
         }
     }
 
     fn ping(&mut self, now: u64) {
-        self.server.fire(Timer::Ping);
+        self.server.fire_timer(Timer::Ping);
         self.record_timers(now);
         self.pings.insert(now, self.server.replica.lease.sent_ping);
     }
@@ -183,30 +189,31 @@ impl Host {
         // lease does not extend it.
         if kind == "View" {
             let sent = event.count("sent")?;
-            let running = self.due.get(&Timer::Hold(self.server.replica.lease.granted_ping));
+            let running =
+                self.timer_expiries.get(&Timer::Hold(self.server.replica.lease.granted_ping));
             if !self.pings.contains_key(&sent)
-                && running <= Some(&(sent + self.server.boot.params.hold().0))
+                && running <= Some(&(sent + self.server.boot.params.serving_duration().0))
             {
                 self.ping(sent);
             }
         }
         self.now = event.count_or("now", self.now)?;
-        for (timer, _) in self.due.iter().filter(|(_, due)| **due <= self.now) {
-            self.server.fire(*timer);
+        for (timer, _) in self.timer_expiries.iter().filter(|(_, due)| **due <= self.now) {
+            self.server.fire_timer(*timer);
         }
         match kind {
-            "Tick" => self.server.fire(Timer::Tick),
+            "Tick" => self.server.fire_timer(Timer::Tick),
             "PingTimeout" => self.ping(self.now),
             "Request" => self.server.propose(event.text("op")?, Stamp::default()),
             "Read" => self.server.submit(Request::Read(RequestId(0))),
             "Restart" => {
-                self.due.clear();
+                self.timer_expiries.clear();
                 self.pending_writes.clear();
                 self.server.restart();
             }
             _ => self
                 .server
-                .receive(self.message(event)?, self.servers.read_id_field(event, "from")?),
+                .receive(self.read_message(event)?, self.servers.read_id_field(event, "from")?),
         }
         self.record_timers(self.now);
         Ok(())
@@ -235,26 +242,26 @@ impl Host {
         responses
     }
 
-    /*>>read_message*/ fn message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
+    fn read_message(&self, event: &JsonInput) -> ReadResult<Message<String, ()>> {
         let number = event.count("view").map(Term);
         Ok(match event.text("type")? {
             "Ping" => Message::Ping { view: number?, ping: event.count("sent")? },
             "View" => Message::View {
-                view: view(&self.servers, event)?,
+                view: read_view(&self.servers, event)?,
                 lease: event.field_or("lease", false, JsonInput::as_flag)?,
                 ping: self.pings.get(&event.count("sent")?).copied().unwrap_or(0),
             },
             "Sync" => {
-                let log = suffix(Index::ZERO, event.commands("log")?);
+                let log = log_suffix(Index::ZERO, event.commands("log")?);
                 Message::Sync {
-                    view: view(&self.servers, event)?,
+                    view: read_view(&self.servers, event)?,
                     log,
                     commit: event.index("commit")?,
                 }
             }
             "Synced" => Message::Synced { view: number? },
             "Replicate" => {
-                let entries = Entries::one(entry(event.text("op")?));
+                let entries = Entries::one(command_entry(event.text("op")?));
                 Message::Replicate {
                     view: number?,
                     first: event.index("index")?,
@@ -284,12 +291,15 @@ impl Host {
                 json!({"type": "View", "view": self.view_json(*view), "lease": lease, "sent": ping})
             }
             Message::Sync { view, log, commit } => {
-                json!({"type": "Sync", "view": self.view_json(*view), "log": commands(log), "commit": commit})
+                json!({"type": "Sync", "view": self.view_json(*view), "log": command_texts(log), "commit": commit})
             }
             Message::Synced { view } => json!({"type": "Synced", "view": view}),
             Message::Replicate { view, first, entries, .. } => {
                 let replicate_json = |(index, op)| json!({"type": "Replicate", "view": view, "index": index, "op": op});
-                return (first.0..).zip(entries.iter().map(command)).map(replicate_json).collect();
+                return (first.0..)
+                    .zip(entries.iter().map(command_text))
+                    .map(replicate_json)
+                    .collect();
             }
             Message::Replicated { view, index } => {
                 json!({"type": "Replicated", "view": view, "index": index})

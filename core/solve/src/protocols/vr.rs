@@ -2,8 +2,8 @@
 //! client table before they reach the replica.
 
 use super::{
-    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, commands, entry,
-    name_of, suffix,
+    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer_from_json, command_entry,
+    command_text, command_texts, log_suffix, name_of,
 };
 use serde_json::{Value, json};
 use switchyard_consensus::vr::{Message, Mode, Numbers, Params, State, Storage, Timer, Vr};
@@ -34,7 +34,7 @@ impl Clients {
         let session = SessionId(index as u32);
         let serial = request as u32 + 1;
         let (_, latest_serial) = &mut self.latest[index];
-let previous_serial = *latest_serial;
+        let previous_serial = *latest_serial;
         self.executed.open(session);
         *latest_serial = previous_serial.max(serial);
         (Stamp { session, serial, unanswered: serial }, serial > previous_serial)
@@ -42,7 +42,7 @@ let previous_serial = *latest_serial;
 
     fn reply(&self, stamp: Stamp) -> Value {
         let (client, _) = &self.latest[stamp.session.0 as usize];
-json!({"type": "Reply", "client": client, "request": stamp.serial - 1})
+        json!({"type": "Reply", "client": client, "request": stamp.serial - 1})
     }
 }
 
@@ -63,7 +63,7 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     server.replica.numbers = numbers;
     server.boot.storage.0 = numbers;
     server.replica.log.append(initial.commands("log")?);
-    server.step(|replica, out| _ = replica.log.execute(commit, out));
+    server.step(|replica, out| _ = replica.log.commit_up_to(commit, out));
     let mut clients = Clients::default();
     for (name, last) in initial.field_or("clients", Vec::new(), JsonInput::fields)? {
         let (stamp, _) = clients.stamp(&name, last.count("request")?);
@@ -76,12 +76,12 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         responses = step(&mut server, &mut clients, &servers, &event)?;
     }
     let replica = &server.replica;
-    Ok(answer(&json!({
+    Ok(answer_from_json(&json!({
         "status": name_of(&MODES, &replica.mode),
         "view": replica.numbers.view,
         "lastNormalView": replica.numbers.last_normal_view,
-        "log": commands(&replica.log.suffix_after(Index::ZERO)),
-        "commit": replica.log.commit(),
+        "log": command_texts(&replica.log.suffix_after(Index::ZERO)),
+        "commit": replica.log.commit_index(),
         "sends": server.sent_json(&servers, |message| vec![message_json(message)]),
         "responds": responses,
     })))
@@ -111,14 +111,14 @@ fn step(
             }
             _ => {}
         },
-        "ViewChangeTimeout" => server.fire(Timer::Failure),
-        "HeartbeatTimeout" => server.fire(Timer::Heartbeat),
+        "ViewChangeTimeout" => server.fire_timer(Timer::Failure),
+        "HeartbeatTimeout" => server.fire_timer(Timer::Heartbeat),
         "Restart" => {
             server.boot.storage.0.starts = event.count("nonce")? + NONCE_OFFSET - 1;
             server.restart();
             *clients = Clients::default();
         }
-        _ => server.receive(message(event)?, servers.read_id_field(event, "from")?),
+        _ => server.receive(read_message(event)?, servers.read_id_field(event, "from")?),
     }
     for (_, entry) in server.applied_entries() {
         if let Payload::Command { stamp: stamp @ Stamp { serial: 1.., .. }, .. } = entry.payload {
@@ -131,16 +131,19 @@ fn step(
     Ok(responses)
 }
 
-/*>>read_message*/ fn message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
+fn read_message(event: &JsonInput) -> ReadResult<Message<String, ()>> {
     let view = event.count("view");
     let op = event.index("opNumber");
     let nonce = event.count("nonce");
     let state = |previous| {
-        Ok(State { log: suffix(previous, event.commands("log")?), commit: event.index("commit")? })
+        Ok(State {
+            log: log_suffix(previous, event.commands("log")?),
+            commit: event.index("commit")?,
+        })
     };
     Ok(match event.text("type")? {
         "Prepare" => {
-            let entries = Entries::one(entry(event.text("op")?));
+            let entries = Entries::one(command_entry(event.text("op")?));
             Message::Prepare { view: view?, first: op?, entries, commit: event.index("commit")? }
         }
         "PrepareOk" => Message::PrepareOk { view: view?, op: op? },
@@ -169,13 +172,13 @@ fn step(
 
 fn message_json(message: &Message<String, ()>) -> Value {
     let with_state = |state: Option<&State<String, ()>>, mut message: Value| {
-        message["log"] = json!(state.map(|state| commands(&state.log)));
+        message["log"] = json!(state.map(|state| command_texts(&state.log)));
         message["commit"] = json!(state.map(|state| state.commit));
         message
     };
     match message {
         Message::Prepare { view, first, entries, commit } => {
-            let op = entries.first().map(command);
+            let op = entries.first().map(command_text);
             json!({"type": "Prepare", "view": view, "op": op, "opNumber": first, "commit": commit})
         }
         Message::PrepareOk { view, op } => {

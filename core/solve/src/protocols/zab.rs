@@ -3,8 +3,8 @@
 
 use super::script::Cluster;
 use super::{
-    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer, command, entry, journal, name_of,
-    suffix,
+    Answer, JsonInput, ReadResult, Server, ServerNumbers, answer_from_json, command_entry,
+    command_text, journal_from_entries, log_suffix, name_of,
 };
 use serde_json::{Value, json};
 use switchyard_consensus::zab::{History, Message, Params, Phase, Storage, Timer, Zab, Zxid};
@@ -24,11 +24,11 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
     let servers = ServerNumbers::from_voters(case)?;
     let initial = case.field("given", "an object")?;
     let id = servers.read_id_field(case, "self")?;
-    let History { log, last } = history(&initial)?;
+    let History { log, last } = read_history(&initial)?;
     let disk = Storage {
         accepted_epoch: Term(initial.count_or("acceptedEpoch", 0)?),
         current_epoch: Term(initial.count_or("currentEpoch", 0)?),
-        history: journal(log.entries),
+        history: journal_from_entries(log.entries),
         last_zxid: last,
     };
     let mut server = Server::<Zab<_, _>>::new(id, &servers, Params::default(), disk);
@@ -50,9 +50,9 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
         match event.text("type")? {
             "ClientRequest" => {
                 let next = server.boot.storage.last_zxid.plus(server.boot.storage.current_epoch, 1);
-                server.propose(&pair(next).to_string(), Stamp::default());
+                server.propose(&zxid_json(next).to_string(), Stamp::default());
             }
-            "LeaderTimeout" => server.fire(Timer::Failure),
+            "LeaderTimeout" => server.fire_timer(Timer::Failure),
             // Fire twice, because the first quorum check may still count followers heard from in
             // earlier events.
             "FollowersTimeout" => server
@@ -61,18 +61,18 @@ pub(crate) fn solve_vector(case: &JsonInput) -> ReadResult<Answer> {
             _ => {
                 let from = servers.read_id_field(&event, "from");
                 let offered = from.as_ref().map_or(Index::ZERO, |from| offered[from.index()]);
-                server.receive(message(&event, offered)?, from?);
+                server.receive(read_message(&event, offered)?, from?);
             }
         }
         for (to, message) in server.sent_messages() {
             if let Message::NewLeader { history, .. } = message {
-                offered[to.index()] = history.log.last();
+                offered[to.index()] = history.log.last_index();
             }
         }
     }
     let status = server.replica.status();
     let disk = &server.boot.storage;
-    Ok(answer(&json!({
+    Ok(answer_from_json(&json!({
         "role": name_of(&ROLES, &status.leader.map(|leader| leader == id)),
         "phase": name_of(&PHASES, &server.replica.phase),
         "leader": status.leader.map(|leader| servers.number(leader)),
@@ -103,11 +103,14 @@ pub(crate) fn election(case: &JsonInput) -> ReadResult<Answer> {
         cluster.servers[id.index()] = Server::new(id, &servers, Params::default(), disk);
     }
     for timer in [Timer::Failure, Timer::Settle] {
-        servers.all().iter().for_each(|id| cluster.act(id, |server| server.fire(timer)));
+        servers
+            .all()
+            .iter()
+            .for_each(|id| cluster.step_server(id, |server| server.fire_timer(timer)));
         cluster.deliver_among(servers.all());
     }
     let leader = servers.all().iter().find(|id| cluster.status(*id).role == Role::Leader);
-    Ok(answer(&json!({"leader": leader.map(|id| servers.number(id))})))
+    Ok(answer_from_json(&json!({"leader": leader.map(|id| servers.number(id))})))
 }
 
 fn zxid(input: &JsonInput) -> ReadResult<Zxid> {
@@ -115,29 +118,29 @@ fn zxid(input: &JsonInput) -> ReadResult<Zxid> {
     Ok(Zxid { epoch: Term(epoch.as_count()?), counter: counter.as_count()? })
 }
 
-/*>>zxid_json*/ fn pair(zxid: Zxid) -> Value {
+fn zxid_json(zxid: Zxid) -> Value {
     json!([zxid.epoch.0, zxid.counter])
 }
 
 fn transaction(zxid: Zxid) -> Entry<String> {
-    Entry { term: zxid.epoch, ..entry(&pair(zxid).to_string()) }
+    Entry { term: zxid.epoch, ..command_entry(&zxid_json(zxid).to_string()) }
 }
 
 fn zxids<'a>(entries: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
-    entries.map(|entry| command(entry).parse().unwrap_or_default()).collect()
+    entries.map(|entry| command_text(entry).parse().unwrap_or_default()).collect()
 }
 
-/*>>read_history*/ fn history(input: &JsonInput) -> ReadResult<History<String, ()>> {
+fn read_history(input: &JsonInput) -> ReadResult<History<String, ()>> {
     let ids = input
         .field_or("history", Vec::new(), JsonInput::items)?
         .iter()
         .map(zxid)
         .collect::<ReadResult<Vec<_>>>()?;
     let last = ids.last().copied().unwrap_or_default();
-    Ok(History { log: suffix(Index::ZERO, ids.into_iter().map(transaction).collect()), last })
+    Ok(History { log: log_suffix(Index::ZERO, ids.into_iter().map(transaction).collect()), last })
 }
 
-/*>>read_message*/ fn message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>> {
+fn read_message(event: &JsonInput, offered: Index) -> ReadResult<Message<String, ()>> {
     let epoch = event.count("epoch").map(Term);
     let zxid = || zxid(&event.field("zxid", "an epoch and a counter")?);
     Ok(match event.text("type")? {
@@ -148,9 +151,9 @@ fn zxids<'a>(entries: impl Iterator<Item = &'a Entry<String>>) -> Vec<Value> {
         "AckEpoch" => Message::AckEpoch {
             epoch: epoch?,
             current_epoch: Term(event.count("currentEpoch")?),
-            history: history(event)?,
+            history: read_history(event)?,
         },
-        "NewLeader" => Message::NewLeader { epoch: epoch?, history: history(event)? },
+        "NewLeader" => Message::NewLeader { epoch: epoch?, history: read_history(event)? },
         "AckNewLeader" => Message::AckNewLeader { epoch: epoch?, last: offered },
         "CommitLeader" => Message::CommitLeader { epoch: epoch?, commit: event.index("commit")? },
         "Propose" => {
@@ -185,9 +188,11 @@ fn message_json<'a>(
             json!({"type": "CommitLeader", "epoch": epoch, "commit": commit})
         }
         Message::Propose { zxid, .. } => {
-            json!({"type": "Propose", "epoch": zxid.epoch, "zxid": pair(*zxid)})
+            json!({"type": "Propose", "epoch": zxid.epoch, "zxid": zxid_json(*zxid)})
         }
-        Message::Ack { zxid } => json!({"type": "Ack", "epoch": zxid.epoch, "zxid": pair(*zxid)}),
+        Message::Ack { zxid } => {
+            json!({"type": "Ack", "epoch": zxid.epoch, "zxid": zxid_json(*zxid)})
+        }
         Message::Commit { zxid } => {
             let commit_json =
                 |committed| json!({"type": "Commit", "epoch": zxid.epoch, "zxid": committed});

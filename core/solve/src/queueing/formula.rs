@@ -3,16 +3,16 @@
 //! where required.
 
 use super::service::ServiceDistribution;
-use super::{Class, ServiceOrder};
-use crate::answer::{Answer, numbers};
+use super::{PriorityClass, ServiceOrder};
+use crate::answer::{Answer, number_record};
 
 /// Returns the metrics of M/M/1. The time in the system is exponential with mean W = 1 / (μ − λ).
-/*>>mm1_metrics*/ pub(super) fn one_server(arrival_rate: f64, service_rate: f64) -> Answer {
+pub(super) fn mm1_metrics(arrival_rate: f64, service_rate: f64) -> Answer {
     let load = arrival_rate / service_rate;
     let time = 1.0 / (service_rate - arrival_rate);
     let wait = load * time;
     let percentile = |share: f64| time * -libm::log1p(-share);
-    numbers([
+    number_record([
         ("rho", load),
         ("L", arrival_rate * time),
         ("Lq", arrival_rate * wait),
@@ -27,14 +27,14 @@ use crate::answer::{Answer, numbers};
 
 /// Returns the metrics of M/M/c: Erlang B by recursion over the servers, Erlang C = B / (1 − ρ(1 −
 /// B)), and Wq = C / (cμ − λ).
-/*>>mmc_metrics*/ pub(super) fn many_servers(arrival_rate: f64, service_rate: f64, servers: i64) -> Answer {
+pub(super) fn mmc_metrics(arrival_rate: f64, service_rate: f64, servers: i64) -> Answer {
     let offered = arrival_rate / service_rate;
     let load = offered / servers as f64;
     let blocking = (1..=servers).fold(1.0, |b, k| offered * b / (k as f64 + offered * b));
     let waiting = blocking / (1.0 - load * (1.0 - blocking));
     let wait = waiting / (servers as f64 * service_rate - arrival_rate);
     let time = wait + 1.0 / service_rate;
-    numbers([
+    number_record([
         ("rho", load),
         ("P_wait", waiting),
         ("erlang_b", blocking),
@@ -47,7 +47,7 @@ use crate::answer::{Answer, numbers};
 
 /// Returns the metrics of M/M/1/K. The probabilities of states 0..=K have the ratio 1 : ρ : ρ² ...,
 /// and are summed from the largest to avoid overflow.
-/*>>mm1k_metrics*/ pub(super) fn bounded(arrival_rate: f64, service_rate: f64, capacity: i64) -> Answer {
+pub(super) fn mm1k_metrics(arrival_rate: f64, service_rate: f64, capacity: i64) -> Answer {
     let load = arrival_rate / service_rate;
     let ratio = load.min(1.0 / load);
     let mut weight = 1.0;
@@ -61,7 +61,7 @@ use crate::answer::{Answer, numbers};
     }
     let blocking = if load <= 1.0 { libm::pow(load, capacity as f64) } else { 1.0 } / sum;
     let mean_jobs = weighted_sum / sum;
-    numbers([
+    number_record([
         ("P_block", blocking),
         ("L", mean_jobs),
         ("W", mean_jobs / (arrival_rate * (1.0 - blocking))),
@@ -69,12 +69,12 @@ use crate::answer::{Answer, numbers};
 }
 
 /// Returns the metrics of M/M/∞. The number of busy servers is Poisson with mean λ/μ.
-/*>>mm_infinity_metrics*/ pub(super) fn unlimited(arrival_rate: f64, service_rate: f64) -> Answer {
+pub(super) fn mm_infinity_metrics(arrival_rate: f64, service_rate: f64) -> Answer {
     let load = arrival_rate / service_rate;
-    numbers([("L", load), ("W", 1.0 / service_rate), ("P0", libm::exp(-load))])
+    number_record([("L", load), ("W", 1.0 / service_rate), ("P0", libm::exp(-load))])
 }
 
-/*>>mg1_metrics*/ pub(super) fn general(
+pub(super) fn mg1_metrics(
     arrival_rate: f64,
     service: &ServiceDistribution,
     order: ServiceOrder,
@@ -87,7 +87,7 @@ use crate::answer::{Answer, numbers};
     Ok(match order {
         ServiceOrder::FirstCome => {
             let wait = wait()?;
-            numbers([
+            number_record([
                 ("rho", load),
                 ("scv", service.second_moment()? / (mean * mean) - 1.0),
                 ("Wq", wait),
@@ -97,17 +97,19 @@ use crate::answer::{Answer, numbers};
             ])
         }
         // Processor sharing depends only on the mean, even if the variance is infinite.
-        ServiceOrder::Shared => {
-            numbers([("rho", load), ("W", sharing_time), ("mean_slowdown", 1.0 / (1.0 - load))])
-        }
-        ServiceOrder::ShortestRemaining => numbers([
+        ServiceOrder::ProcessorSharing => number_record([
             ("rho", load),
-            ("W", shortest_remaining(arrival_rate, service)),
+            ("W", sharing_time),
+            ("mean_slowdown", 1.0 / (1.0 - load)),
+        ]),
+        ServiceOrder::ShortestRemaining => number_record([
+            ("rho", load),
+            ("W", srpt_mean_time(arrival_rate, service)),
             ("W_fcfs_same_load", wait()? + mean),
             ("W_ps_same_load", sharing_time),
         ]),
         ServiceOrder::ShortestJob => {
-            numbers([("rho", load), ("W", shortest_job(arrival_rate, service)?)])
+            number_record([("rho", load), ("W", sjf_mean_time(arrival_rate, service)?)])
         }
     })
 }
@@ -118,7 +120,7 @@ use crate::answer::{Answer, numbers};
 /// t² f(t) dt + x² (1 − F(x))) / 2(1 − ρ(x))² and then takes ∫₀ˣ dt / (1 − ρ(t)). The mean of the
 /// latter over all sizes is ∫ (1 − F(t)) / (1 − ρ(t)) dt. Jobs of equal size are served first come,
 /// first served.
-/*>>srpt_mean_time*/ fn shortest_remaining(arrival_rate: f64, service: &ServiceDistribution) -> f64 {
+fn srpt_mean_time(arrival_rate: f64, service: &ServiceDistribution) -> f64 {
     if let ServiceDistribution::Deterministic { mean } = *service {
         return mean + arrival_rate * mean * mean / (2.0 * (1.0 - arrival_rate * mean));
     }
@@ -134,7 +136,7 @@ use crate::answer::{Answer, numbers};
 
 /// Returns the mean time in the system under shortest job first. A job of size x waits λ E[S²] /
 /// 2(1 − ρ(x))² (Phipps 1956).
-/*>>sjf_mean_time*/ fn shortest_job(arrival_rate: f64, service: &ServiceDistribution) -> Result<f64, String> {
+fn sjf_mean_time(arrival_rate: f64, service: &ServiceDistribution) -> Result<f64, String> {
     let second_moment = service.second_moment()?;
     if let ServiceDistribution::Deterministic { mean } = *service {
         return Ok(mean + arrival_rate * second_moment / (2.0 * (1.0 - arrival_rate * mean)));
@@ -150,7 +152,11 @@ use crate::answer::{Answer, numbers};
 /// higher ones, and s' that of the higher ones alone. Without preemption, Wq = Σ λE[S²]/2 / ((1 −
 /// s')(1 − s)), summed over all classes. With preemption, the sum covers the class and the higher
 /// ones, and the service itself takes E[S] / (1 − s').
-/*>>priority_metrics*/ pub(super) fn by_class(classes: &[Class], preemptive: bool, load: f64) -> Result<Answer, String> {
+pub(super) fn priority_metrics(
+    classes: &[PriorityClass],
+    preemptive: bool,
+    load: f64,
+) -> Result<Answer, String> {
     let mut residual = Vec::new();
     for class in classes {
         residual.push(class.arrival_rate * class.service.second_moment()? / 2.0);
@@ -167,12 +173,12 @@ use crate::answer::{Answer, numbers};
         times.push((time, time - mean));
         higher_load = cumulative_load;
     }
-    Ok(class_metrics(load, &times))
+    Ok(per_class_answer(load, &times))
 }
 
 /// Builds the answer from each class's `(W, Wq)`: the load, named fields for the highest and lowest
 /// class, and lists for all classes.
-/*>>per_class_answer*/ pub(super) fn class_metrics(load: f64, times: &[(f64, f64)]) -> Answer {
+pub(super) fn per_class_answer(load: f64, times: &[(f64, f64)]) -> Answer {
     let (high_time, high_wait) = times[0];
     let (low_time, low_wait) = times[times.len() - 1];
     let list = |metric: fn(&(f64, f64)) -> f64| {

@@ -57,8 +57,10 @@ impl ServiceDistribution {
     pub fn read(input: &JsonInput) -> Result<Self, Problem> {
         let kind = input.text("kind")?;
         Ok(match kind.to_lowercase().replace([' ', '-'], "_").as_str() {
-            "deterministic" | "fixed" => Self::Deterministic { mean: input.positive("mean")? },
-            "exponential" => Self::Exponential { mean: input.positive("mean")? },
+            "deterministic" | "fixed" => {
+                Self::Deterministic { mean: input.positive_number("mean")? }
+            }
+            "exponential" => Self::Exponential { mean: input.positive_number("mean")? },
             "uniform" => read_uniform(input)?,
             "hyperexponential" => {
                 let p = input.field("p", "a probability from 0 to 1")?;
@@ -67,8 +69,8 @@ impl ServiceDistribution {
                 }
                 Self::Hyperexponential {
                     p: p.as_number()?,
-                    mean1: input.positive("mean1")?,
-                    mean2: input.positive("mean2")?,
+                    mean1: input.positive_number("mean1")?,
+                    mean2: input.positive_number("mean2")?,
                 }
             }
             "erlang" => {
@@ -76,13 +78,13 @@ impl ServiceDistribution {
                     .into_iter()
                     .find(|key| input.value().get(key).is_some());
                 let phases = input.integer(phases_key.unwrap_or("k"), 1, PHASES_MAX)?;
-                Self::Erlang { phases, mean: input.positive("mean")? }
+                Self::Erlang { phases, mean: input.positive_number("mean")? }
             }
             "lognormal" => {
                 let sigma = read_sigma(input)?;
-                let mean = match input.optional("mu")? {
+                let mean = match input.optional_field("mu")? {
                     Some(mu) => libm::exp(mu.as_number()? + sigma * sigma / 2.0),
-                    None => input.positive("mean")?,
+                    None => input.positive_number("mean")?,
                 };
                 Self::Lognormal { mean, sigma }
             }
@@ -91,7 +93,7 @@ impl ServiceDistribution {
                 if shape.as_number()? <= 1.0 {
                     return Err(shape.mismatch("a number above 1, else there is no mean"));
                 }
-                Self::Pareto { scale: input.positive("scale")?, shape: shape.as_number()? }
+                Self::Pareto { scale: input.positive_number("scale")?, shape: shape.as_number()? }
             }
             "bounded_pareto" | "truncated_pareto" => read_bounded_pareto(input)?,
             _ => {
@@ -162,7 +164,7 @@ impl ServiceDistribution {
             }
             Self::Erlang { phases, mean } => {
                 let scale = mean / phases as f64;
-                poisson(x / scale, phases - 1) / scale
+                poisson_pmf(x / scale, phases - 1) / scale
             }
             Self::Lognormal { sigma, .. } => {
                 let z = self.standardised(x, 0.0);
@@ -274,7 +276,7 @@ impl ServiceDistribution {
                     (x, x * half * slope / (cosh * cosh))
                 }
                 _ => {
-                    let width = self.width();
+                    let width = self.log_spread();
                     let x = self.min_size() + self.mean() * libm::exp(transformed * width);
                     (x, (x - self.min_size()) * slope * width)
                 }
@@ -293,13 +295,14 @@ impl ServiceDistribution {
             Self::Uniform { low, .. } | Self::BoundedPareto { low, .. } => *low,
             _ => {
                 self.min_size()
-                    + self.mean() * libm::exp(-FRAC_PI_2 * libm::sinh(SPAN) * self.width())
+                    + self.mean() * libm::exp(-FRAC_PI_2 * libm::sinh(SPAN) * self.log_spread())
             }
         }
     }
 
-    /// Returns the spread of the integration points on a natural logarithmic scale: below 1 for a narrow lognormal or Erlang distribution, and otherwise 1.
-    /*>>log_spread*/ fn width(&self) -> f64 {
+    /// Returns the spread of the integration points on a natural logarithmic scale: below 1 for a
+    /// narrow lognormal or Erlang distribution, and otherwise 1.
+    fn log_spread(&self) -> f64 {
         match *self {
             Self::Lognormal { sigma, .. } => sigma.min(1.0),
             Self::Erlang { phases, .. } => 1.0 / (phases as f64).sqrt(),
@@ -310,7 +313,7 @@ impl ServiceDistribution {
 
 fn read_uniform(input: &JsonInput) -> Result<ServiceDistribution, Problem> {
     let low = input.field("low", "a number from 0 up")?;
-    let high = input.positive("high")?;
+    let high = input.positive_number("high")?;
     match low.as_number()? {
         bound if bound < 0.0 => Err(low.mismatch("a number from 0 up")),
         bound if bound > high => Err(low.mismatch("at most high")),
@@ -324,7 +327,7 @@ fn read_uniform(input: &JsonInput) -> Result<ServiceDistribution, Problem> {
 fn read_bounded_pareto(input: &JsonInput) -> Result<ServiceDistribution, Problem> {
     let read_aliased = |names: &[&'static str]| {
         let name = names.iter().find(|name| input.value().get(name).is_some()).unwrap_or(&names[0]);
-        input.positive(name).map(|value| (*name, value))
+        input.positive_number(name).map(|value| (*name, value))
     };
     let (_, low) = read_aliased(&["low", "min", "lower", "scale", "k", "L"])?;
     let (key, high) = read_aliased(&["high", "max", "upper", "p", "H"])?;
@@ -355,11 +358,11 @@ fn bounded_moment(order: f64, low: f64, high: f64, shape: f64, x: f64) -> f64 {
 
 /// Reads `sigma`, or derives it from `scv`, the squared coefficient of variation.
 fn read_sigma(input: &JsonInput) -> Result<f64, Problem> {
-    match input.optional("scv")? {
-        Some(scv) if input.optional("sigma")?.is_none() => {
+    match input.optional_field("scv")? {
+        Some(scv) if input.optional_field("sigma")?.is_none() => {
             Ok(libm::log1p(scv.as_positive()?).sqrt())
         }
-        _ => input.positive("sigma"),
+        _ => input.positive_number("sigma"),
     }
 }
 
@@ -372,7 +375,7 @@ fn normal_cdf(z: f64) -> f64 {
 }
 
 /// Returns the probability that a Poisson variable with this `mean` equals `count`.
-/*>>poisson_pmf*/ fn poisson(mean: f64, count: i64) -> f64 {
+fn poisson_pmf(mean: f64, count: i64) -> f64 {
     if mean <= 0.0 {
         return if count == 0 { 1.0 } else { 0.0 };
     }
@@ -384,10 +387,10 @@ fn normal_cdf(z: f64) -> f64 {
 /// tail is summed.
 fn erlang_cdf(phases: i64, x: f64) -> f64 {
     if x > phases as f64 {
-        return 1.0 - (0..phases).map(|count| poisson(x, count)).sum::<f64>();
+        return 1.0 - (0..phases).map(|count| poisson_pmf(x, count)).sum::<f64>();
     }
     let mut sum = 0.0;
-    let mut term = poisson(x, phases);
+    let mut term = poisson_pmf(x, phases);
     let mut count = phases;
     while term > sum * 1e-17 {
         sum += term;

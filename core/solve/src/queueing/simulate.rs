@@ -4,10 +4,10 @@
 //! Time is scaled so that the mean job takes one second. The clock's microsecond resolution is then
 //! a millionth of a job.
 
-use super::formula::class_metrics;
+use super::formula::per_class_answer;
 use super::service::ServiceDistribution;
 use super::{ServiceOrder, Station};
-use crate::answer::{Answer, numbers};
+use crate::answer::{Answer, number_record};
 use crate::json_input::JsonInput;
 use crate::{Problem, scenarios};
 use switchyard_base::clock::{Duration, Time};
@@ -17,7 +17,7 @@ use switchyard_base::policy::Value;
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_scenario::{Arrivals, Distribution, Scenario, Source};
-use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
 /// The maximum number of jobs in one run.
@@ -36,7 +36,7 @@ pub(super) fn measure(
 ) -> Result<Answer, Problem> {
     let samples = run.integer("samples", 10, SAMPLES_MAX)? as u64;
     let seed = read_seed(&run.field("seed", "a whole number from 0 up")?)?;
-    let plan = Plan { samples, seed };
+    let plan = SimulationPlan { samples, seed };
     match station {
         Station::Markov { arrival_rate, service_rate, servers, single } => {
             if *servers > SERVERS_MAX {
@@ -53,36 +53,36 @@ pub(super) fn measure(
             let simulate = |policy| plan.run(case, &[(*arrival_rate, service)], 1, policy);
             Ok(match order {
                 ServiceOrder::FirstCome => fcfs_metrics(&simulate("fcfs")?),
-                ServiceOrder::Shared => {
+                ServiceOrder::ProcessorSharing => {
                     let meter = simulate("processor_sharing")?;
-                    numbers([
+                    number_record([
                         ("rho", meter.load()),
-                        ("W", meter.time()),
+                        ("W", meter.mean_time_in_system()),
                         ("mean_slowdown", meter.slowdown()),
                     ])
                 }
                 ServiceOrder::ShortestRemaining => {
                     let meter = simulate("srtf")?;
-                    let same_load = simulate("fcfs")?.time();
-                    numbers([
+                    let same_load = simulate("fcfs")?.mean_time_in_system();
+                    number_record([
                         ("rho", meter.load()),
-                        ("W", meter.time()),
+                        ("W", meter.mean_time_in_system()),
                         ("W_fcfs_same_load", same_load),
                     ])
                 }
                 ServiceOrder::ShortestJob => {
                     let meter = simulate("sjf")?;
-                    numbers([("rho", meter.load()), ("W", meter.time())])
+                    number_record([("rho", meter.load()), ("W", meter.mean_time_in_system())])
                 }
             })
         }
-        Station::Classes { classes, preemptive } => {
+        Station::PriorityClasses { classes, preemptive } => {
             let sources: Vec<_> =
                 classes.iter().map(|class| (class.arrival_rate, &class.service)).collect();
             let policy = if *preemptive { "priority_preemptive" } else { "priority" };
             let meter = plan.run(case, &sources, 1, policy)?;
             let times = (0..classes.len() as u16).map(|class| meter.class_means(ClassId(class)));
-            Ok(class_metrics(meter.load(), &times.collect::<Vec<_>>()))
+            Ok(per_class_answer(meter.load(), &times.collect::<Vec<_>>()))
         }
         Station::Bounded { .. } | Station::Unlimited { .. } => Err(case
             .problem_at("simulate", "this model is solved by formula alone: leave simulate out")),
@@ -96,12 +96,12 @@ fn read_seed(input: &JsonInput) -> Result<u64, Problem> {
     seed.ok_or_else(|| input.mismatch("a whole number from 0 up, at most 64 bits"))
 }
 
-/*>>SimulationPlan*/ struct Plan {
+struct SimulationPlan {
     samples: u64,
     seed: u64,
 }
 
-impl Plan {
+impl SimulationPlan {
     /// Simulates `sources`, each an arrival rate and a service distribution. The first has the
     /// highest priority.
     fn run(
@@ -129,12 +129,18 @@ impl Plan {
         let workload = workload
             .collect::<Result<Vec<_>, String>>()
             .map_err(|message| case.problem_at("params", message))?;
-        let scenario =
-            Scenario { seed: self.seed, ..scenarios::scenario(servers, queue(policy), workload) };
+        let scenario = Scenario {
+            seed: self.seed,
+            ..scenarios::with_servers(servers, queue_policy(policy), workload)
+        };
         let mut world = World::new(&scenario)
             .map_err(|problem| case.problem_at("params", problem.to_string()))?;
         let mut meter = Meter { jobs: Vec::with_capacity(self.samples as usize), scale, servers };
-        if world.run_some(Time::NEVER, self.samples.saturating_mul(STEPS_PER_JOB), &mut meter) {
+        if world.run_with_step_limit(
+            Time::NEVER,
+            self.samples.saturating_mul(STEPS_PER_JOB),
+            &mut meter,
+        ) {
             meter.without_warm_up(case)
         } else {
             Err(case.problem_at("simulate", "this takes too long to simulate"))
@@ -182,7 +188,7 @@ impl Plan {
                 let longest = length(high)?;
                 let share = 1.0 - libm::pow(low / high, shape);
                 return self.listed_source(class_index, rate, |rng| {
-                    let size = low * libm::pow(1.0 - rng.unit() * share, -1.0 / shape);
+                    let size = low * libm::pow(1.0 - rng.next_f64() * share, -1.0 / shape);
                     length(size).unwrap_or(longest)
                 });
             }
@@ -192,7 +198,7 @@ impl Plan {
             service: Some(distribution),
             limit: Some(self.samples),
             priority: Some(class_index as i32),
-            ..scenarios::source(&format!("class {}", class_index + 1))
+            ..scenarios::empty_source(&format!("class {}", class_index + 1))
         })
     }
 
@@ -213,12 +219,12 @@ impl Plan {
         });
         Ok(Source {
             tasks: tasks.collect(),
-            ..scenarios::source(&format!("class {}", class_index + 1))
+            ..scenarios::empty_source(&format!("class {}", class_index + 1))
         })
     }
 }
 
-/*>>queue_policy*/ fn queue(policy: &str) -> QueuePolicy {
+fn queue_policy(policy: &str) -> QueuePolicy {
     let new = |key| QueuePolicy::new(key).expect("the table has it");
     match policy {
         "priority_preemptive" => new("priority").with("preemptive", Value::Flag(true)),
@@ -236,7 +242,7 @@ struct Job {
 }
 
 impl Job {
-    /*>>time_in_system*/ fn time(&self) -> f64 {
+    fn time_in_system(&self) -> f64 {
         self.end.since(self.arrival).as_secs_f64()
     }
 
@@ -255,7 +261,7 @@ struct Meter {
 }
 
 impl Sink for Meter {
-    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
         match event.kind {
             EventKind::TaskArrived { class, work, .. } => {
                 self.jobs.push(Job { class, arrival: event.at, work, end: Time::ZERO });
@@ -282,22 +288,22 @@ impl Meter {
         self.jobs.iter().map(metric).sum::<f64>() / self.jobs.len() as f64
     }
 
-    /*>>mean_time_in_system*/ fn time(&self) -> f64 {
-        self.mean(Job::time) / self.scale
+    fn mean_time_in_system(&self) -> f64 {
+        self.mean(Job::time_in_system) / self.scale
     }
 
-    /*>>mean_wait*/ fn wait(&self) -> f64 {
+    fn mean_wait(&self) -> f64 {
         self.mean(Job::wait) / self.scale
     }
 
     /// Returns the mean ratio of time in the system to work, counting work as at least a
     /// microsecond.
     fn slowdown(&self) -> f64 {
-        self.mean(|job| job.time() / job.work.as_secs_f64().max(1e-6))
+        self.mean(|job| job.time_in_system() / job.work.as_secs_f64().max(1e-6))
     }
 
     /// Returns the number of arrivals per time unit, between the first and the last arrival.
-    /*>>arrival_rate*/ fn rate(&self) -> f64 {
+    fn arrival_rate(&self) -> f64 {
         let first = self.jobs[0];
         let last = self.jobs[self.jobs.len() - 1];
         (self.jobs.len() - 1) as f64 / last.arrival.since(first.arrival).as_secs_f64().max(1e-6)
@@ -305,7 +311,9 @@ impl Meter {
     }
 
     fn load(&self) -> f64 {
-        self.rate() * self.mean(|job| job.work.as_secs_f64()) / self.scale / f64::from(self.servers)
+        self.arrival_rate() * self.mean(|job| job.work.as_secs_f64())
+            / self.scale
+            / f64::from(self.servers)
     }
 
     fn share_waiting(&self) -> f64 {
@@ -317,7 +325,11 @@ impl Meter {
     fn class_means(&self, class: ClassId) -> (f64, f64) {
         let jobs: Vec<_> = self.jobs.iter().filter(|job| job.class == class).copied().collect();
         let part = Self { jobs, ..*self };
-        if part.jobs.is_empty() { (0.0, 0.0) } else { (part.time(), part.wait()) }
+        if part.jobs.is_empty() {
+            (0.0, 0.0)
+        } else {
+            (part.mean_time_in_system(), part.mean_wait())
+        }
     }
 
     fn percentile(&self, percent: u64) -> f64 {
@@ -334,9 +346,9 @@ impl Meter {
 
 /// Builds the metrics of M/M/c. `L` and `Lq` follow from Little's law over the measured jobs.
 fn markov_metrics(meter: &Meter, single: bool) -> Answer {
-    let rate = meter.rate();
-    let time = meter.time();
-    let wait = meter.wait();
+    let rate = meter.arrival_rate();
+    let time = meter.mean_time_in_system();
+    let wait = meter.mean_wait();
     let mut fields = vec![
         ("rho", meter.load()),
         ("L", rate * time),
@@ -349,16 +361,16 @@ fn markov_metrics(meter: &Meter, single: bool) -> Answer {
         let percentiles = [("W_p50", 50), ("W_p95", 95), ("W_p99", 99)];
         fields.extend(percentiles.map(|(key, percent)| (key, meter.percentile(percent))));
     }
-    numbers(fields)
+    number_record(fields)
 }
 
 fn fcfs_metrics(meter: &Meter) -> Answer {
-    let rate = meter.rate();
-    let time = meter.time();
-    let wait = meter.wait();
+    let rate = meter.arrival_rate();
+    let time = meter.mean_time_in_system();
+    let wait = meter.mean_wait();
     let work = meter.mean(|job| job.work.as_secs_f64());
     let square = meter.mean(|job| job.work.as_secs_f64() * job.work.as_secs_f64());
-    numbers([
+    number_record([
         ("rho", meter.load()),
         ("scv", square / (work * work) - 1.0),
         ("Wq", wait),

@@ -45,15 +45,15 @@ impl RaftHarness {
             "ReadIndex" => {
                 let id = RequestId(self.read_contexts.len() as u64);
                 self.read_contexts.push(
-                    event.optional("ctx")?.map(|ctx| ctx.value().clone()).unwrap_or_default(),
+                    event.optional_field("ctx")?.map(|ctx| ctx.value().clone()).unwrap_or_default(),
                 );
                 self.on_request(Request::Read(id));
             }
             "HeartbeatRoundAck" => {
                 let from = sender(event)?;
                 let round = self.rounds[from.index()];
-                let (_, match_index) = self.peer(from);
-let outcome = Appended::Accepted { match_index };
+                let (_, match_index) = self.next_and_match_index(from);
+                let outcome = Appended::Accepted { match_index };
                 self.on_message(
                     from,
                     Message::AppendEntriesReply { term: self.current_term(), round, outcome },
@@ -61,7 +61,7 @@ let outcome = Appended::Accepted { match_index };
             }
             _ => {
                 let from = sender(event)?;
-                let message = self.message(kind, from, event)?;
+                let message = self.read_message(kind, from, event)?;
                 self.on_message(from, message);
             }
         }
@@ -79,17 +79,22 @@ let outcome = Appended::Accepted { match_index };
     }
 
     /// Returns the server's `next_index` and `match_index` for a peer.
-    /*>>next_and_match_index*/ fn peer(&self, id: ReplicaId) -> (Index, Index) {
+    fn next_and_match_index(&self, id: ReplicaId) -> (Index, Index) {
         let peers = self.server.view().peers;
         let peer = peers.iter().find(|peer| peer.id == id);
         peer.map_or((Index(1), Index::ZERO), |peer| (peer.next_index, peer.match_index))
     }
 
-    /*>>read_message*/ fn message(&self, kind: &str, from: ReplicaId, event: &JsonInput) -> Result<Message, Problem> {
+    fn read_message(
+        &self,
+        kind: &str,
+        from: ReplicaId,
+        event: &JsonInput,
+    ) -> Result<Message, Problem> {
         let term_of = |key: &str| event.field(key, "a term").and_then(|input| read_term(&input));
         let index_of =
             |key: &str| event.field(key, "an index").and_then(|input| read_index(&input));
-        let flag = |key: &str| event.optional(key)?.map(|flag| flag.as_flag()).transpose();
+        let flag = |key: &str| event.optional_field(key)?.map(|flag| flag.as_flag()).transpose();
         let term = || term_of("term");
         Ok(match kind {
             "RequestVote" => Message::RequestVote {
@@ -121,17 +126,17 @@ let outcome = Appended::Accepted { match_index };
                 prev_log_index: index_of("prevLogIndex")?,
                 prev_log_term: term_of("prevLogTerm")?,
                 entries: event
-                    .optional("entries")?
+                    .optional_field("entries")?
                     .map_or(Ok(Entries::empty()), |input| read_entries(&input))?,
                 leader_commit: event
-                    .optional("leaderCommit")?
+                    .optional_field("leaderCommit")?
                     .map_or(Ok(Index::ZERO), |input| read_index(&input))?,
                 round: 0,
             },
             "AppendEntriesReply" => {
                 // A leader ignores rejections from rounds before its last backtrack, so use the
                 // latest round.
-                let outcome = self.outcome(from, event)?;
+                let outcome = self.read_append_outcome(from, event)?;
                 let round = if matches!(outcome, Appended::Rejected { .. }) {
                     self.rounds[from.index()]
                 } else {
@@ -143,7 +148,7 @@ let outcome = Appended::Accepted { match_index };
             "InstallSnapshotReply" => {
                 let snapshot = self.server.view().snapshot.map_or(Index::ZERO, |(index, _)| index);
                 let last_included_index = event
-                    .optional("lastIncludedIndex")?
+                    .optional_field("lastIncludedIndex")?
                     .map_or(Ok(snapshot), |input| read_index(&input))?;
                 let installed = flag("success")?.unwrap_or(true);
                 Message::InstallSnapshotReply {
@@ -164,23 +169,23 @@ let outcome = Appended::Accepted { match_index };
 
     /// Reads the outcome of an `AppendEntriesReply`. A reply without an index refers to the last
     /// append.
-    /*>>read_append_outcome*/ fn outcome(&self, from: ReplicaId, event: &JsonInput) -> Result<Appended, Problem> {
-        let (next, _) = self.peer(from);
+    fn read_append_outcome(&self, from: ReplicaId, event: &JsonInput) -> Result<Appended, Problem> {
+        let (next, _) = self.next_and_match_index(from);
         let sent = next.previous();
         if event.field("success", "true or false")?.as_flag()? {
             let match_index =
-                event.optional("matchIndex")?.map_or(Ok(sent), |input| read_index(&input))?;
+                event.optional_field("matchIndex")?.map_or(Ok(sent), |input| read_index(&input))?;
             return Ok(Appended::Accepted { match_index });
         }
         let prev_log_index =
-            event.optional("prevLogIndex")?.map_or(Ok(sent), |input| read_index(&input))?;
-        Ok(Appended::Rejected { prev_log_index, hint: self.hint(event)? })
+            event.optional_field("prevLogIndex")?.map_or(Ok(sent), |input| read_index(&input))?;
+        Ok(Appended::Rejected { prev_log_index, hint: self.read_rejection_hint(event)? })
     }
 
     /// Reads a rejection's hint about where the logs may agree. Implementations name this field in
     /// many ways. It is an index or an object with one, and the term may be in a sibling field. A
     /// hint without a term rules out no entry up to its index.
-    /*>>read_rejection_hint*/ fn hint(&self, event: &JsonInput) -> Result<Option<(Index, Term)>, Problem> {
+    fn read_rejection_hint(&self, event: &JsonInput) -> Result<Option<(Index, Term)>, Problem> {
         let mut fields = event.fields()?;
         fields.retain(|(_, input)| !input.value().is_null());
         let normalise = |name: &str| name.to_lowercase().replace('_', "");
@@ -195,20 +200,21 @@ let outcome = Appended::Accepted { match_index };
         let find =
             |test: &dyn Fn(&str) -> bool| fields.iter().find(|(name, _)| test(&normalise(name)));
         let explicit_hint = find(&|name| name.contains("hint") && !is_term(name));
-        let Some((name, hint)) = explicit_hint
-            .or_else(|| find(&|name| (names_first_missing(name) || names_last_shared(name)) && !is_term(name)))
-        else {
+        let Some((name, hint)) = explicit_hint.or_else(|| {
+            find(&|name| (names_first_missing(name) || names_last_shared(name)) && !is_term(name))
+        }) else {
             return Ok(None);
         };
         let (hint_index, hint_term) = if hint.value().is_object() {
             (
                 read_index(&hint.field("index", "an index")?)?,
-                hint.optional("term")?.as_ref().map(read_term),
+                hint.optional_field("term")?.as_ref().map(read_term),
             )
         } else {
             (read_index(hint)?, find(&is_term).map(|(_, input)| read_term(input)))
         };
-        let hint_index = Index(hint_index.0.saturating_sub(names_first_missing(&normalise(name)).into()));
+        let hint_index =
+            Index(hint_index.0.saturating_sub(names_first_missing(&normalise(name)).into()));
         Ok(Some((hint_index, hint_term.transpose()?.unwrap_or(self.current_term()))))
     }
 
@@ -221,7 +227,7 @@ let outcome = Appended::Accepted { match_index };
     ) -> Result<Message, Problem> {
         let last_included_index = read_index(&event.field("lastIncludedIndex", "an index")?)?;
         let optional =
-            |key: &str| event.optional(key)?.map(|list| read_replicas(&list)).transpose();
+            |key: &str| event.optional_field(key)?.map(|list| read_replicas(&list)).transpose();
         let membership = match optional("members")? {
             None => self.boot.membership,
             Some(voters) => {
@@ -230,10 +236,10 @@ let outcome = Appended::Accepted { match_index };
             }
         };
         let offset = event
-            .optional("offset")?
+            .optional_field("offset")?
             .map_or(Ok(0), |offset| offset.as_integer(0, super::NUMBER_MAX))?
             as u64;
-        let done = event.optional("done")?.map_or(Ok(true), |done| done.as_flag())?;
+        let done = event.optional_field("done")?.map_or(Ok(true), |done| done.as_flag())?;
         Ok(Message::InstallSnapshot {
             term: term_of_leader,
             last_included_index,

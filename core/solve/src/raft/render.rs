@@ -98,7 +98,7 @@ fn message(message: &Message) -> Fields {
             last_included_index,
             last_included_term,
             membership: (_, membership),
-offset,
+            offset,
             state,
             ..
         } => vec![

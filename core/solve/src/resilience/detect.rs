@@ -1,33 +1,34 @@
 //! Failure detectors.
 
 use super::{
-    Answer, JsonInput, Problem, SolveResult, list, millis, number, read_mapped_policy, record,
-    time, word,
+    Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
+    read_mapped_policy, record_answer, text_answer, time_answer,
 };
 use std::collections::BTreeMap;
-use switchyard_base::clock::{LONGEST, Time};
-use switchyard_policies::detect::gossip::Row;
-use switchyard_policies::detect::phi_accrual::{self, Accrual, FORMULAS};
+use switchyard_base::clock::{LONGEST_MICROS, Time};
+use switchyard_policies::detect::gossip::HeartbeatEntry;
+use switchyard_policies::detect::phi_accrual::{self, FORMULAS, PhiAccrual};
 use switchyard_policies::detect::swim::{self, Belief, Status};
-use switchyard_policies::detect::{Detection, Method, Monitor as _};
+use switchyard_policies::detect::{Detection, DetectionMethod, Monitor as _};
 
 /// Converts `phi` to an answer. Infinity becomes a string, because JSON has no such number.
 fn phi_value(phi: f64) -> Answer {
-    if phi == f64::INFINITY { word("Infinity") } else { Answer::Number(phi) }
+    if phi == f64::INFINITY { text_answer("Infinity") } else { Answer::Number(phi) }
 }
 
 pub(crate) fn phi(case: &JsonInput) -> SolveResult {
-    let formula = case.field("formula", "a text")?.as_one_of(FORMULAS)?;
-    let deviation = if FORMULAS[formula] == "cassandra" { 1.0 } else { case.positive("sd_ms")? };
-    let silence = case.read("t_ms", JsonInput::as_amount)?;
-    let mean = case.read("mean_ms", JsonInput::as_amount)?;
-    record([("phi", phi_value(phi_accrual::phi(formula, silence, mean, deviation)))])
+    let formula = case.field("formula", "a text")?.as_option_index(FORMULAS)?;
+    let deviation =
+        if FORMULAS[formula] == "cassandra" { 1.0 } else { case.positive_number("sd_ms")? };
+    let silence = case.read("t_ms", JsonInput::as_non_negative)?;
+    let mean = case.read("mean_ms", JsonInput::as_non_negative)?;
+    record_answer([("phi", phi_value(phi_accrual::phi(formula, silence, mean, deviation)))])
 }
 
-/*>>phi_accrual_script*/ pub(crate) fn script(case: &JsonInput) -> SolveResult {
+pub(crate) fn phi_accrual_script(case: &JsonInput) -> SolveResult {
     let names = "threshold:threshold max_sample_size:window min_std_deviation_ms:min_deviation \
         acceptable_heartbeat_pause_ms:pause first_heartbeat_estimate_ms:heartbeat";
-    let mut monitor = Accrual::new(
+    let mut monitor = PhiAccrual::new(
         read_mapped_policy::<Detection>(
             "phi_accrual",
             Some(&case.field("config", "an object")?),
@@ -41,13 +42,13 @@ pub(crate) fn phi(case: &JsonInput) -> SolveResult {
         // Each row is `[time, operation]`.
         let op = op.as_row(2)?;
         let now = op[0].advance_clock(&mut clock)?;
-        match op[1].as_one_of(&["heartbeat", "phi", "available"])? {
+        match op[1].as_option_index(&["heartbeat", "phi", "available"])? {
             0 => drop(monitor.on_heartbeat(now, now)),
             1 => values.push(phi_value(monitor.phi(now))),
             _ => values.push(Answer::Flag(monitor.suspicion(now) < 1.0)),
         }
     }
-    record([("values", Answer::List(values))])
+    record_answer([("values", Answer::List(values))])
 }
 
 pub(crate) fn chen(case: &JsonInput) -> SolveResult {
@@ -57,7 +58,7 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
         "!intervalMs:heartbeat !marginMs:margin window:window",
     )?
     .build();
-    let Method::Heartbeats(mut monitor) = detector.method else {
+    let DetectionMethod::Heartbeats(mut monitor) = detector.method else {
         unreachable!("Chen's detector reads heartbeats")
     };
     let mut clock = Time::ZERO;
@@ -67,27 +68,32 @@ pub(crate) fn chen(case: &JsonInput) -> SolveResult {
         // Each row is `[sequence number, arrival time]`.
         let row = heartbeat.as_row(2)?;
         let sent = Time(
-            row[0].as_integer(0, (LONGEST / detector.period.0) as i64)? as u64 * detector.period.0,
+            row[0].as_integer(0, (LONGEST_MICROS / detector.period.0) as i64)? as u64
+                * detector.period.0,
         );
         let now = row[1].advance_clock(&mut clock)?;
         if !monitor.on_heartbeat(sent, now) {
             return Ok(Answer::Null);
         }
         suspected.extend(
-            (suspected_from < now.0 as f64).then(|| vec![millis(suspected_from), time(now)]),
+            (suspected_from < now.0 as f64)
+                .then(|| vec![millis_answer_from_micros(suspected_from), time_answer(now)]),
         );
         suspected_from = monitor.deadline().max(now.0 as f64);
-        Ok(millis(monitor.deadline()))
+        Ok(millis_answer_from_micros(monitor.deadline()))
     })?;
     suspected.extend(
-        (suspected_from < case.read("untilMs", JsonInput::as_amount)? * 1e3)
-            .then(|| vec![millis(suspected_from), Answer::Null]),
+        (suspected_from < case.read("untilMs", JsonInput::as_non_negative)? * 1e3)
+            .then(|| vec![millis_answer_from_micros(suspected_from), Answer::Null]),
     );
-    record([("deadlinesMs", Answer::List(deadlines)), ("suspected", list(suspected, Answer::List))])
+    record_answer([
+        ("deadlinesMs", Answer::List(deadlines)),
+        ("suspected", list_answer(suspected, Answer::List)),
+    ])
 }
 
 pub(crate) fn first_detection(case: &JsonInput) -> SolveResult {
-    record([(
+    record_answer([(
         "first_detection_expected_periods",
         Answer::Number(swim::periods_to_detection(case.integer("n", 2, 1_000_000_000)? as f64)),
     )])
@@ -95,9 +101,10 @@ pub(crate) fn first_detection(case: &JsonInput) -> SolveResult {
 
 const STATUSES: [&str; 3] = ["alive", "suspect", "confirm"];
 
-/*>>read_member_state*/ fn belief(status: &JsonInput, incarnation: &JsonInput) -> Result<Belief, Problem> {
-    let status = [Status::Alive, Status::Suspect, Status::Confirm][status.as_one_of(&STATUSES)?];
-    Ok(Belief { generation: 0, incarnation: incarnation.as_quantity()?, status })
+fn read_member_state(status: &JsonInput, incarnation: &JsonInput) -> Result<Belief, Problem> {
+    let status =
+        [Status::Alive, Status::Suspect, Status::Confirm][status.as_option_index(&STATUSES)?];
+    Ok(Belief { generation: 0, incarnation: incarnation.as_small_count()?, status })
 }
 
 pub(crate) fn swim(case: &JsonInput) -> SolveResult {
@@ -105,17 +112,17 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
     let mut announcements = Vec::new();
     let mut members = BTreeMap::new();
     let mut self_belief = Belief {
-        incarnation: case.read_or("incarnation", JsonInput::as_quantity, 0)?,
+        incarnation: case.read_or("incarnation", JsonInput::as_small_count, 0)?,
         ..Belief::default()
     };
     for (name, member) in case.field("members", "an object")?.fields()? {
-        members.insert(name, member.as_row(2).and_then(|row| belief(&row[0], &row[1]))?);
+        members.insert(name, member.as_row(2).and_then(|row| read_member_state(&row[0], &row[1]))?);
     }
     for message in case.list("messages")? {
         // Each row is `[status, member, incarnation]`.
         let row = message.as_row(3)?;
         let subject = row[1].as_text()?;
-        let rumour = belief(&row[0], &row[2])?;
+        let rumour = read_member_state(&row[0], &row[2])?;
         if subject != self_name {
             let current = members.entry(subject.to_owned()).or_insert(rumour);
             *current = if rumour.overrides(*current) { rumour } else { *current };
@@ -124,22 +131,25 @@ pub(crate) fn swim(case: &JsonInput) -> SolveResult {
         {
             self_belief = answer;
             announcements.push(vec![
-                word("alive"),
-                word(self_name),
-                number(self_belief.incarnation),
+                text_answer("alive"),
+                text_answer(self_name),
+                number_answer(self_belief.incarnation),
             ]);
         }
     }
     let member_entry = |(name, belief): (String, Belief)| {
         (
             name,
-            Answer::List(vec![word(STATUSES[belief.status as usize]), number(belief.incarnation)]),
+            Answer::List(vec![
+                text_answer(STATUSES[belief.status as usize]),
+                number_answer(belief.incarnation),
+            ]),
         )
     };
-    record([
+    record_answer([
         ("members", Answer::Map(members.into_iter().map(member_entry).collect())),
-        ("incarnation", number(self_belief.incarnation)),
-        ("tells", list(announcements, Answer::List)),
+        ("incarnation", number_answer(self_belief.incarnation)),
+        ("tells", list_answer(announcements, Answer::List)),
     ])
 }
 
@@ -148,27 +158,27 @@ pub(crate) fn gossip(case: &JsonInput) -> SolveResult {
     let forget_timeout =
         case.read_or("forgetMs", JsonInput::as_millis, fail_timeout + fail_timeout)?;
     let mut clock = Time::ZERO;
-    let mut table = BTreeMap::<String, Row>::new();
+    let mut table = BTreeMap::<String, HeartbeatEntry>::new();
     let mut polls = Vec::new();
     for event in case.list("events")? {
         // Each row is `[time, "look"]` or `[time, heartbeat counters by member]`.
         let event = event.as_row(2)?;
         let now = event[0].advance_clock(&mut clock)?;
         if event[1].value() == "look" {
-            polls.push(list(
+            polls.push(list_answer(
                 table.iter().filter(|(_, row)| row.is_alive(now, fail_timeout.min(forget_timeout))),
-                |(name, _)| word(name),
+                |(name, _)| text_answer(name),
             ));
             continue;
         }
         for (name, counter) in event[1].fields()? {
             let counter = counter.as_u64()?;
-            table.entry(name).or_insert(Row { counter, renewed_at: now }).merge(
+            table.entry(name).or_insert(HeartbeatEntry { counter, renewed_at: now }).merge(
                 counter,
                 now,
                 forget_timeout,
             );
         }
     }
-    record([("alive", Answer::List(polls))])
+    record_answer([("alive", Answer::List(polls))])
 }

@@ -1,8 +1,10 @@
 //! Formulas for retry amplification, closed queueing networks and availability. Tests compare
 //! simulations against them.
 
-use super::{COUNT_MAX, JsonInput, Problem, SolveResult, list, number, record};
-use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
+use super::{
+    COUNT_MAX, JsonInput, Problem, SolveResult, list_answer, number_answer, record_answer,
+};
+use switchyard_policies::standby::markov::{AvailabilityChain, YEAR_MINUTES};
 
 /// Computes retry amplification. Layers that retry immediately call until one call succeeds, like a
 /// single layer with the product of their attempts.
@@ -11,31 +13,31 @@ pub(crate) fn amplification(case: &JsonInput) -> SolveResult {
         .map_list("attempts", |layer| Ok(layer.as_integer(1, COUNT_MAX.into())? as f64))?
         .into_iter()
         .product();
-    let p_failure = case.read("failure", JsonInput::as_share)?;
+    let p_failure = case.read("failure", JsonInput::as_proportion)?;
     let p_all_fail = libm::pow(p_failure, max_calls);
-    record([
-        ("worst", number(max_calls)),
+    record_answer([
+        ("worst", number_answer(max_calls)),
         (
             "expected",
-            number(if p_failure < 1.0 {
+            number_answer(if p_failure < 1.0 {
                 (1.0 - p_all_fail) / (1.0 - p_failure)
             } else {
                 max_calls
             }),
         ),
-        ("failure", number(p_all_fail)),
+        ("failure", number_answer(p_all_fail)),
     ])
 }
 
 /// Solves a closed network by exact mean value analysis (Reiser and Lavenberg 1980).
-/*>>closed_network*/ pub(crate) fn closed(case: &JsonInput) -> SolveResult {
+pub(crate) fn closed_network(case: &JsonInput) -> SolveResult {
     let stations = case.map_list("stations", |station| {
         Ok((
-            station.read("demand", JsonInput::as_amount)?,
+            station.read("demand", JsonInput::as_non_negative)?,
             station.read_or("delay", JsonInput::as_flag, false)?,
         ))
     })?;
-    let think = case.read_or("thinkTime", JsonInput::as_amount, 0.0)?;
+    let think = case.read_or("thinkTime", JsonInput::as_non_negative, 0.0)?;
     let mut queues = vec![0.0; stations.len()];
     let mut response = 0.0;
     let mut throughput = 0.0;
@@ -58,53 +60,59 @@ pub(crate) fn amplification(case: &JsonInput) -> SolveResult {
         .map(|(demand, _)| *demand)
         .reduce(f64::max);
     let cycle = stations.iter().map(|(demand, _)| *demand).sum::<f64>() + think;
-    record([
-        ("throughput", number(throughput)),
-        ("responseTime", number(response)),
-        ("queues", list(queues, number)),
-        ("saturation", bottleneck.map_or(super::Answer::Null, |demand| number(cycle / demand))),
+    record_answer([
+        ("throughput", number_answer(throughput)),
+        ("responseTime", number_answer(response)),
+        ("queues", list_answer(queues, number_answer)),
+        (
+            "saturation",
+            bottleneck.map_or(super::Answer::Null, |demand| number_answer(cycle / demand)),
+        ),
     ])
 }
 
-/*>>read_markov_chain*/ fn chain(case: &JsonInput, [failure, repair]: [&str; 2]) -> Result<Chain, Problem> {
-    Ok(Chain {
+fn read_markov_chain(
+    case: &JsonInput,
+    [failure, repair]: [&str; 2],
+) -> Result<AvailabilityChain, Problem> {
+    Ok(AvailabilityChain {
         needed: case.integer("needed", 1, COUNT_MAX.into())? as u32,
-        spares: case.read("spares", JsonInput::as_quantity)?,
-        failure: case.positive(failure)?,
+        spares: case.read("spares", JsonInput::as_small_count)?,
+        failure: case.positive_number(failure)?,
         spare_failure: 0.0,
-        repair: case.read(repair, JsonInput::as_amount)?,
-        crews: case.read("repairers", JsonInput::as_quantity)?,
+        repair: case.read(repair, JsonInput::as_non_negative)?,
+        crews: case.read("repairers", JsonInput::as_small_count)?,
         fails_while_down: case.read_or("failsWhileDown", JsonInput::as_flag, true)?,
     })
 }
 
-/*>>availability_with_repair*/ pub(crate) fn repair(case: &JsonInput) -> SolveResult {
-    let chain = Chain {
-        spare_failure: case.read("spareFailureRate", JsonInput::as_amount)?,
-        ..chain(case, ["failureRate", "repairRate"])?
+pub(crate) fn availability_with_repair(case: &JsonInput) -> SolveResult {
+    let chain = AvailabilityChain {
+        spare_failure: case.read("spareFailureRate", JsonInput::as_non_negative)?,
+        ..read_markov_chain(case, ["failureRate", "repairRate"])?
     };
-    let down = chain.more_down_than(chain.spares);
-    record([
-        ("availability", number(1.0 - down)),
-        ("downMinutesPerYear", number(down * YEAR_MINUTES)),
-        ("mttf", number(chain.mttf())),
+    let down = chain.probability_more_down_than(chain.spares);
+    record_answer([
+        ("availability", number_answer(1.0 - down)),
+        ("downMinutesPerYear", number_answer(down * YEAR_MINUTES)),
+        ("mttf", number_answer(chain.mttf())),
     ])
 }
 
 pub(crate) fn n_plus_m(case: &JsonInput) -> SolveResult {
-    let cold = chain(case, ["failure_rate", "repair_rate"])?;
+    let cold = read_markov_chain(case, ["failure_rate", "repair_rate"])?;
     let spare_failure =
         if case.field("hot", "true or false")?.as_flag()? { cold.failure } else { 0.0 };
-    record([("mttf", number(Chain { spare_failure, ..cold }.mttf()))])
+    record_answer([("mttf", number_answer(AvailabilityChain { spare_failure, ..cold }.mttf()))])
 }
 
 /// Computes the availability of `k` out of `n` independent units, as a Markov chain with hot spares
 /// and one repair crew per unit.
 pub(crate) fn k_of_n(case: &JsonInput) -> SolveResult {
     let units = case.integer("n", 1, COUNT_MAX.into())? as u32;
-    let up = case.read("A", JsonInput::as_share)?;
+    let up = case.read("A", JsonInput::as_proportion)?;
     let needed = case.integer("k", 1, units.into())? as u32;
-    let chain = Chain {
+    let chain = AvailabilityChain {
         needed,
         spares: units - needed,
         failure: 1.0 - up,
@@ -113,9 +121,9 @@ pub(crate) fn k_of_n(case: &JsonInput) -> SolveResult {
         crews: units,
         fails_while_down: true,
     };
-    let down = chain.more_down_than(chain.spares);
-    record([
-        ("availability", number(1.0 - down)),
-        ("downtime_minutes_per_year", number(down * YEAR_MINUTES)),
+    let down = chain.probability_more_down_than(chain.spares);
+    record_answer([
+        ("availability", number_answer(1.0 - down)),
+        ("downtime_minutes_per_year", number_answer(down * YEAR_MINUTES)),
     ])
 }

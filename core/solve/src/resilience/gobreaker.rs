@@ -5,12 +5,12 @@
 //! that begins with one, or `[second, text]`.
 
 use super::guard::try_send;
-use super::{Answer, JsonInput, Problem, SolveResult, list, record, word};
-use crate::answer::numbers;
-use switchyard_base::clock::{Duration, Time, unit};
+use super::{Answer, JsonInput, Problem, SolveResult, list_answer, record_answer, text_answer};
+use crate::answer::number_record;
+use switchyard_base::clock::{Duration, Time, seconds_per_unit};
 use switchyard_base::policy::{Policy, Value};
 use switchyard_policies::guard::consecutive_breaker::Breaker;
-use switchyard_policies::guard::{Ended, Gate as _, Guard};
+use switchyard_policies::guard::{EndedAttempt, Gate as _, Guard};
 
 /// The maximum repeat count of one entry.
 const REPEATS_MAX: u32 = 10_000;
@@ -19,7 +19,8 @@ pub(crate) fn solve(case: &JsonInput) -> SolveResult {
     let mut breaker = Breaker::new(read_policy(&case.field("config", "an object")?)?.values());
     let mut now = Time::ZERO;
     let mut states = Vec::new();
-    let key = if case.optional("calls")?.is_none() && case.optional("steps")?.is_some() {
+    let key = if case.optional_field("calls")?.is_none() && case.optional_field("steps")?.is_some()
+    {
         "steps"
     } else {
         "calls"
@@ -34,7 +35,7 @@ pub(crate) fn solve(case: &JsonInput) -> SolveResult {
         step(&mut breaker, &mut now, row[0].as_text()?).ok_or_else(expected)?;
         states.push(["closed", "half-open", "open"][breaker.state as usize]);
         let counts = breaker.counts;
-        Ok(numbers([
+        Ok(number_record([
             ("requests", counts.requests.into()),
             ("total_successes", counts.successes.into()),
             ("total_failures", counts.failures.into()),
@@ -42,11 +43,11 @@ pub(crate) fn solve(case: &JsonInput) -> SolveResult {
             ("consecutive_failures", counts.failures_in_a_row.into()),
         ]))
     })?;
-    record([("states", list(states, word)), ("counts", Answer::List(counts))])
+    record_answer([("states", list_answer(states, text_answer)), ("counts", Answer::List(counts))])
 }
 
 fn seconds(input: &JsonInput) -> Result<Duration, Problem> {
-    Ok(Duration((input.as_within(0.0, 1e9)? * 1e6).round() as u64))
+    Ok(Duration((input.as_number_within(0.0, 1e9)? * 1e6).round() as u64))
 }
 
 fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
@@ -57,7 +58,7 @@ fn read_policy(config: &JsonInput) -> Result<Policy<Guard>, Problem> {
     )?
     .with("wait", Value::Duration(config.read_or("timeout", seconds, Duration::from_secs(60))?))
     .with("interval", Value::Duration(config.read_or("interval", seconds, Duration::ZERO)?));
-    let Some(rule) = config.optional("ready_to_trip")? else { return Ok(policy) };
+    let Some(rule) = config.optional_field("ready_to_trip")? else { return Ok(policy) };
     let invalid_rule = || {
         rule.mismatch("\"consecutive failures > 5\" or \"requests >= 3 and failure ratio >= 0.6\"")
     };
@@ -94,7 +95,7 @@ fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
                 + Duration(if name == "ns" {
                     (amount / 1e3).ceil()
                 } else {
-                    (amount * unit(name)? * 1e6).round()
+                    (amount * seconds_per_unit(name)? * 1e6).round()
                 } as u64);
         }
         breaker.advance(*now);
@@ -112,7 +113,7 @@ fn step(breaker: &mut Breaker, now: &mut Time, text: &str) -> Option<()> {
     (times <= REPEATS_MAX && !outcomes.is_empty()).then_some(())?;
     for ok in outcomes.repeat(times as usize) {
         if try_send(breaker, *now, false) {
-            breaker.on_ended(&Ended { sent: *now, now: *now, ok, in_flight: 1 });
+            breaker.on_ended(&EndedAttempt { sent: *now, now: *now, ok, in_flight: 1 });
         }
     }
     Some(())

@@ -1,11 +1,14 @@
 //! Retry budgets, resilience4j's breaker, and adaptive concurrency.
 
-use super::{Answer, JsonInput, SolveResult, list, number, read_mapped_policy, record, time, word};
+use super::{
+    Answer, JsonInput, SolveResult, list_answer, number_answer, read_mapped_policy, record_answer,
+    text_answer, time_answer,
+};
 use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_policies::guard::{
-    Call, Circuit, Ended, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget,
+    Call, Circuit, EndedAttempt, Gate, Guard, Permit, envoy_budget, gradient, grpc_budget,
 };
 
 /// The maximum number of requests and retries in one case.
@@ -21,9 +24,9 @@ pub(super) fn try_send(gate: &mut dyn Gate, now: Time, retry: bool) -> bool {
     permitted
 }
 
-/*>>retry_budget*/ pub(crate) fn budget(case: &JsonInput) -> SolveResult {
+pub(crate) fn retry_budget(case: &JsonInput) -> SolveResult {
     [finagle, grpc, envoy]
-        [case.field("rule", "a text")?.as_one_of(&["finagle", "grpc", "envoy"])?](case)
+        [case.field("rule", "a text")?.as_option_index(&["finagle", "grpc", "envoy"])?](case)
 }
 
 fn finagle(case: &JsonInput) -> SolveResult {
@@ -40,13 +43,13 @@ fn finagle(case: &JsonInput) -> SolveResult {
         // Each row is `[time, operation, number of calls]`.
         let op = op.as_row(3)?;
         let now = op[0].advance_clock(&mut clock)?;
-        let retry = op[1].as_one_of(&["request", "retry"])? == 1;
+        let retry = op[1].as_option_index(&["request", "retry"])? == 1;
         let calls = op[2].as_integer(0, calls_left)?;
         calls_left -= calls;
         let sent = (0..calls).take_while(|_| try_send(&mut *gate, now, retry)).count();
         granted.extend(retry.then_some(sent as f64));
     }
-    record([("granted", list(granted, number))])
+    record_answer([("granted", list_answer(granted, number_answer))])
 }
 
 fn grpc(case: &JsonInput) -> SolveResult {
@@ -61,12 +64,15 @@ fn grpc(case: &JsonInput) -> SolveResult {
     let now = Time::ZERO;
     let mut may_retry = Vec::new();
     let tokens = case.map_list("outcomes", |outcome| {
-        let ok = outcome.as_one_of(&["ok", "fail"])? == 0;
-        gate.on_ended(&Ended { sent: now, now, ok, in_flight: 1 });
+        let ok = outcome.as_option_index(&["ok", "fail"])? == 0;
+        gate.on_ended(&EndedAttempt { sent: now, now, ok, in_flight: 1 });
         may_retry.extend((!ok).then(|| try_send(&mut gate, now, true)));
         Ok(f64::from(gate.tokens) / 1e3)
     })?;
-    record([("tokens", list(tokens, number)), ("mayRetry", list(may_retry, Answer::Flag))])
+    record_answer([
+        ("tokens", list_answer(tokens, number_answer)),
+        ("mayRetry", list_answer(may_retry, Answer::Flag)),
+    ])
 }
 
 fn envoy(case: &JsonInput) -> SolveResult {
@@ -76,16 +82,16 @@ fn envoy(case: &JsonInput) -> SolveResult {
         "budgetPercent:percent minRetryConcurrency:minimum",
     )?;
     let mut gate = envoy_budget::Budget::new(policy.values());
-    let in_flight = case.read("active", JsonInput::as_quantity)?
-        + case.read("pending", JsonInput::as_quantity)?;
+    let in_flight = case.read("active", JsonInput::as_small_count)?
+        + case.read("pending", JsonInput::as_small_count)?;
     let call = Call {
         retry: true,
         in_flight,
-        retrying: case.read("retrying", JsonInput::as_quantity)?,
+        retrying: case.read("retrying", JsonInput::as_small_count)?,
         ..Call::default()
     };
-    record([
-        ("limit", number(gate.retry_limit(in_flight))),
+    record_answer([
+        ("limit", number_answer(gate.retry_limit(in_flight))),
         ("mayRetry", Answer::Flag(gate.permit(&call) == Permit::Send)),
     ])
 }
@@ -93,22 +99,28 @@ fn envoy(case: &JsonInput) -> SolveResult {
 pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
     let names = "window:window windowSize:size minimumCalls:minimum failureRate:failure_percent slowRate:slow_percent \
         slowMs:slow waitOpenMs:wait permittedHalfOpen:trials";
-    let mut gate =
-        read_mapped_policy::<Guard>("circuit_breaker", case.optional("config")?.as_ref(), names)?
-            .build();
+    let mut gate = read_mapped_policy::<Guard>(
+        "circuit_breaker",
+        case.optional_field("config")?.as_ref(),
+        names,
+    )?
+    .build();
     let mut clock = Time::ZERO;
     let calls = case.map_list("calls", |call| {
         // Each row is `[start time, outcome]`, optionally followed by the latency.
         let call = call.as_row(2)?;
         Ok((
             call[0].advance_clock(&mut clock)?,
-            call[1].as_one_of(&["ok", "fail"])? == 0,
+            call[1].as_option_index(&["ok", "fail"])? == 0,
             call.get(2).map_or(Ok(Duration::ZERO), JsonInput::as_millis)?,
         ))
     })?;
     // Events are (time, is_start, call index), so ends sort before starts at the same time.
-    let mut events: BTreeSet<_> =
-        calls.iter().enumerate().map(|(index, &(start, ..))| (start, true, index)).gather();
+    let mut events: BTreeSet<_> = calls
+        .iter()
+        .enumerate()
+        .map(|(index, &(start, ..))| (start, true, index))
+        .collect_ordered();
     let mut permitted = Vec::new();
     let mut changes = Vec::new();
     let mut state = Circuit::Closed;
@@ -118,28 +130,34 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
             permitted.push(try_send(&mut *gate, now, false));
             events.extend(permitted[index].then_some((now + latency, false, index)));
         } else {
-            gate.on_ended(&Ended { sent, now, ok, in_flight: 1 });
+            gate.on_ended(&EndedAttempt { sent, now, ok, in_flight: 1 });
         }
         if let Some(new) = gate.circuit().filter(|new| *new != state) {
             state = new;
-            changes.push(vec![time(now), word(["closed", "half_open", "open"][state as usize])]);
+            changes.push(vec![
+                time_answer(now),
+                text_answer(["closed", "half_open", "open"][state as usize]),
+            ]);
         }
     }
-    record([("permitted", list(permitted, Answer::Flag)), ("changes", list(changes, Answer::List))])
+    record_answer([
+        ("permitted", list_answer(permitted, Answer::Flag)),
+        ("changes", list_answer(changes, Answer::List)),
+    ])
 }
 
-/*>>concurrency_limit*/ pub(crate) fn concurrency(case: &JsonInput) -> SolveResult {
+pub(crate) fn concurrency_limit(case: &JsonInput) -> SolveResult {
     let names = "!limit:initial min:min max:max timeoutMs:slow backoffRatio:backoff !minRttMs:min_rtt bufferPercent:buffer_percent";
-    let limits = if case.field("rule", "a text")?.as_one_of(&["aimd", "gradient"])? == 0 {
+    let limits = if case.field("rule", "a text")?.as_option_index(&["aimd", "gradient"])? == 0 {
         let mut gate = read_mapped_policy::<Guard>("aimd", Some(case), names)?.build();
         case.map_list("samples", |sample| {
             let now = Time::ZERO + sample.read("rttMs", JsonInput::as_millis)?;
             let ok = !sample.read_or("dropped", JsonInput::as_flag, false)?;
-            gate.on_ended(&Ended {
+            gate.on_ended(&EndedAttempt {
                 sent: Time::ZERO,
                 now,
                 ok,
-                in_flight: sample.read("inflight", JsonInput::as_quantity)?,
+                in_flight: sample.read("inflight", JsonInput::as_small_count)?,
             });
             Ok(gate.limit().unwrap_or(0))
         })
@@ -147,7 +165,7 @@ pub(crate) fn breaker(case: &JsonInput) -> SolveResult {
         let mut gate = gradient::Gradient::new(
             read_mapped_policy::<Guard>("gradient", Some(case), names)?.values(),
         );
-        case.map_list("samples", |sample| Ok(gate.adapt(sample.as_amount()? * 1e3)))
+        case.map_list("samples", |sample| Ok(gate.update_limit(sample.as_non_negative()? * 1e3)))
     };
-    record([("limits", list(limits?, number))])
+    record_answer([("limits", list_answer(limits?, number_answer))])
 }

@@ -1,20 +1,21 @@
 //! Exercises on rate limiters and active queue management.
 
 use super::{
-    Answer, JsonInput, Problem, SolveResult, list, millis, number, read_mapped_policy, record, time,
+    Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
+    read_mapped_policy, record_answer, time_answer,
 };
 use switchyard_base::clock::Time;
 use switchyard_policies::admit::{
-    Admit, Admitter as _, Arrival, Head, gcra::Gcra, red::Red, token_bucket::Bucket,
+    Admit, Admitter as _, Arrival, QueueHead, gcra::Gcra, red::Red, token_bucket::TokenBucket,
 };
 
-/*>>read_ordered_times*/ fn times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem> {
+fn read_ordered_times(case: &JsonInput, key: &str) -> Result<Vec<Time>, Problem> {
     let mut clock = Time::ZERO;
     case.map_list(key, |time| time.advance_clock(&mut clock))
 }
 
 pub(crate) fn token_bucket(case: &JsonInput) -> SolveResult {
-    let mut bucket = Bucket::new(
+    let mut bucket = TokenBucket::new(
         read_mapped_policy::<Admit>("token_bucket", Some(case), "!ratePerSec:rate !burst:burst")?
             .values(),
     );
@@ -25,16 +26,18 @@ pub(crate) fn token_bucket(case: &JsonInput) -> SolveResult {
             if arrival.value().is_array() { arrival.as_row(1)? } else { vec![arrival.clone()] };
         Ok(bucket.take(
             row[0].advance_clock(&mut clock)?,
-            row.get(1).map_or(Ok(1.0), JsonInput::as_amount)?,
+            row.get(1).map_or(Ok(1.0), JsonInput::as_non_negative)?,
         ))
     })?;
-    record([
-        ("allowed", list(&taken, |taken| Answer::Flag(taken.is_ok()))),
+    record_answer([
+        ("allowed", list_answer(&taken, |taken| Answer::Flag(taken.is_ok()))),
         (
             "waitMs",
-            list(&taken, |taken| taken.err().unwrap_or(Some(0.0)).map_or(Answer::Null, millis)),
+            list_answer(&taken, |taken| {
+                taken.err().unwrap_or(Some(0.0)).map_or(Answer::Null, millis_answer_from_micros)
+            }),
         ),
-        ("tokens", number((bucket.tokens * 1e9).round() / 1e9)),
+        ("tokens", number_answer((bucket.tokens * 1e9).round() / 1e9)),
     ])
 }
 
@@ -45,9 +48,9 @@ pub(crate) fn leaky_bucket(case: &JsonInput) -> SolveResult {
     let departure = |now| {
         bucket
             .admit(&Arrival { now, ..Arrival::default() })
-            .map_or(Answer::Null, |delay| millis(now.0 as f64 + delay))
+            .map_or(Answer::Null, |delay| millis_answer_from_micros(now.0 as f64 + delay))
     };
-    record([("leavesMs", list(times(case, "arrivals")?, departure))])
+    record_answer([("leavesMs", list_answer(read_ordered_times(case, "arrivals")?, departure))])
 }
 
 pub(crate) fn gcra(case: &JsonInput) -> SolveResult {
@@ -59,12 +62,14 @@ pub(crate) fn gcra(case: &JsonInput) -> SolveResult {
         )?
         .values(),
     );
-    let early_by: Vec<_> =
-        times(case, "arrivals")?.into_iter().map(|now| gcra.arrive(now).0 as f64).collect();
-    record([
-        ("allowed", list(&early_by, |early_by| Answer::Flag(*early_by == 0.0))),
-        ("retryAfterMs", list(early_by, millis)),
-        ("theoreticalArrivalMs", time(gcra.theoretical_arrival)),
+    let early_by: Vec<_> = read_ordered_times(case, "arrivals")?
+        .into_iter()
+        .map(|now| gcra.arrive(now).0 as f64)
+        .collect();
+    record_answer([
+        ("allowed", list_answer(&early_by, |early_by| Answer::Flag(*early_by == 0.0))),
+        ("retryAfterMs", list_answer(early_by, millis_answer_from_micros)),
+        ("theoreticalArrivalMs", time_answer(gcra.theoretical_arrival)),
     ])
 }
 
@@ -77,50 +82,53 @@ pub(crate) fn red(case: &JsonInput) -> SolveResult {
         )?
         .values(),
     );
-    let draws = case.map_list("draws", JsonInput::as_share)?;
+    let draws = case.map_list("draws", JsonInput::as_proportion)?;
     let mut drawn = 0;
     let mut averages = Vec::new();
     let dropped = case.map_list("queue", |length| {
         let arrival = Arrival {
-            queue: length.as_quantity()?,
+            queue: length.as_small_count()?,
             draw: draws.get(drawn).copied().unwrap_or(0.0),
             ..Arrival::default()
         };
         let dropped = red.admit(&arrival).is_err();
         averages.push(red.average);
-        drawn += usize::from(red.band.contains(&red.average));
+        drawn += usize::from(red.random_drop_range.contains(&red.average));
         if drawn > draws.len() {
             Err(case.problem_at("draws", "expected one for each arrival between min and max"))
         } else {
             Ok(dropped)
         }
     })?;
-    record([("averages", list(averages, number)), ("dropped", list(dropped, Answer::Flag))])
+    record_answer([
+        ("averages", list_answer(averages, number_answer)),
+        ("dropped", list_answer(dropped, Answer::Flag)),
+    ])
 }
 
 pub(crate) fn codel(case: &JsonInput) -> SolveResult {
     let mut codel =
         read_mapped_policy::<Admit>("codel", Some(case), "targetMs:target intervalMs:interval")?
             .build();
-    let arrivals = times(case, "arrivals")?;
+    let arrivals = read_ordered_times(case, "arrivals")?;
     let mut next = 0;
     let mut dropped = Vec::new();
-    let served = list(times(case, "takes")?, |now| {
+    let served = list_answer(read_ordered_times(case, "takes")?, |now| {
         let arrived = arrivals.partition_point(|at| *at <= now);
         while next < arrived {
             let head = next;
             next += 1;
-            if !codel.drops(&Head {
+            if !codel.drops(&QueueHead {
                 now,
                 queue: 0,
                 sojourn: now.since(arrivals[head]),
                 behind: arrived - next,
             }) {
-                return number(head as f64);
+                return number_answer(head as f64);
             }
             dropped.push(head as f64);
         }
         Answer::Null
     });
-    record([("served", served), ("dropped", list(dropped, number))])
+    record_answer([("served", served), ("dropped", list_answer(dropped, number_answer))])
 }

@@ -1,18 +1,24 @@
 //! Outlier ejection.
 
-use super::{Answer, JsonInput, SolveResult, list, number, read_mapped_policy, record, time, word};
+use super::{
+    Answer, JsonInput, SolveResult, list_answer, number_answer, read_mapped_policy, record_answer,
+    text_answer, time_answer,
+};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_base::policy::Value;
-use switchyard_policies::heal::{Heal, Remedy, Signal, replay, success_rate::SuccessRate};
+use switchyard_policies::heal::{Heal, Remedy, Signal, replay_signals, success_rate::SuccessRate};
 
 /// The limit on the number of ejection sweeps times the number of hosts.
 const EFFORT_MAX: u64 = 10_000_000;
 
 pub(crate) fn script(case: &JsonInput) -> SolveResult {
     let names = "consecutive5xx:errors intervalMs:interval baseEjectionMs:base maxEjectionMs:cap maxEjectionPercent:max_percent";
-    let policy =
-        read_mapped_policy::<Heal>("consecutive_errors", case.optional("config")?.as_ref(), names)?;
+    let policy = read_mapped_policy::<Heal>(
+        "consecutive_errors",
+        case.optional_field("config")?.as_ref(),
+        names,
+    )?;
     let hosts = case.integer("hosts", 1, 10_000)?;
     let until = case.read("untilMs", JsonInput::as_millis)?;
     let mut clock = Time::ZERO;
@@ -26,27 +32,31 @@ pub(crate) fn script(case: &JsonInput) -> SolveResult {
         // Each row is `[time, host, outcome]`.
         let row = answer.as_row(3)?;
         let node = NodeId(row[1].as_integer(0, hosts - 1)? as u16);
-        let ok = row[2].as_one_of(&["ok", "5xx"])? == 0;
+        let ok = row[2].as_option_index(&["ok", "5xx"])? == 0;
         Ok((
             row[0].advance_clock(&mut clock)?,
             Signal::Answer { node, ok, took: Duration::ZERO, canary: false },
         ))
     })?;
     let loads: Vec<_> = (0..hosts as u16).map(|node| (NodeId(node), 0)).collect();
-    let changes = replay(&mut *policy.build(), &loads, &signals, Time::ZERO + until)
+    let changes = replay_signals(&mut *policy.build(), &loads, &signals, Time::ZERO + until)
         .into_iter()
         .filter_map(|(at, remedy)| match remedy {
-            Remedy::Eject { node, .. } => Some(vec![time(at), number(node.0), word("eject")]),
-            Remedy::Return { node } => Some(vec![time(at), number(node.0), word("return")]),
+            Remedy::Eject { node, .. } => {
+                Some(vec![time_answer(at), number_answer(node.0), text_answer("eject")])
+            }
+            Remedy::Return { node } => {
+                Some(vec![time_answer(at), number_answer(node.0), text_answer("return")])
+            }
             _ => None,
         });
-    record([("changes", list(changes, Answer::List))])
+    record_answer([("changes", list_answer(changes, Answer::List))])
 }
 
 pub(crate) fn success_rate(case: &JsonInput) -> SolveResult {
     // As in Envoy, `stdevFactor` counts thousandths of a standard deviation.
     let deviations =
-        case.read_or("stdevFactor", |factor| factor.as_within(0.0, 1e5), 1_900.0)? / 1e3;
+        case.read_or("stdevFactor", |factor| factor.as_number_within(0.0, 1e5), 1_900.0)? / 1e3;
     let policy = read_mapped_policy::<Heal>(
         "success_rate",
         Some(case),
@@ -60,8 +70,8 @@ pub(crate) fn success_rate(case: &JsonInput) -> SolveResult {
         Ok((requests as u32, (requests - row[1].as_integer(0, requests)?) as u32))
     })?;
     let (threshold, ejected) = SuccessRate::new(policy.values()).outliers(&counts).unzip();
-    record([
-        ("threshold", threshold.map_or(Answer::Null, number)),
-        ("ejected", list(ejected.unwrap_or_default(), |host| number(host as f64))),
+    record_answer([
+        ("threshold", threshold.map_or(Answer::Null, number_answer)),
+        ("ejected", list_answer(ejected.unwrap_or_default(), |host| number_answer(host as f64))),
     ])
 }

@@ -1,11 +1,12 @@
 //! Schedules of retries, hedged copies, and a deadline along a chain.
 
 use super::{
-    Answer, JsonInput, Problem, SolveResult, list, millis, number, read_mapped_policy, record, time,
+    Answer, JsonInput, Problem, SolveResult, list_answer, millis_answer_from_micros, number_answer,
+    read_mapped_policy, record_answer, time_answer,
 };
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::policy::Value;
-use switchyard_policies::retry::{Retry, Turn};
+use switchyard_policies::retry::{PendingRetry, Retry};
 use switchyard_scenario::{
     Client, Distribution, Input, NodeSpec, Policies, Scenario, Source, Step, TaskSpec, VERSION,
 };
@@ -13,7 +14,7 @@ use switchyard_trace::trace::{EventKind, Trace};
 use switchyard_world::world::World;
 
 pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
-    let kind = case.field("policy", "a text")?.as_one_of(&[
+    let kind = case.field("policy", "a text")?.as_option_index(&[
         "fixed",
         "exponential",
         "full",
@@ -27,17 +28,17 @@ pub(crate) fn schedule(case: &JsonInput) -> SolveResult {
         "!attempts:attempts !baseMs:base capMs:cap factor:factor",
     )?;
     let is_fixed = kind == 0;
-let has_jitter = kind >= 2;
-if !is_fixed && case.optional("capMs")?.is_none() {
+    let has_jitter = kind >= 2;
+    if !is_fixed && case.optional_field("capMs")?.is_none() {
         policy = policy.with("cap", Value::Duration(Duration::LONGEST));
     }
     let schedule = policy.build();
-    let deadline = case.read_or("deadlineMs", JsonInput::as_amount, f64::INFINITY)? * 1e3;
-    let attempt_duration = |attempt: usize| match case.optional("tookMs")? {
+    let deadline = case.read_or("deadlineMs", JsonInput::as_non_negative, f64::INFINITY)? * 1e3;
+    let attempt_duration = |attempt: usize| match case.optional_field("tookMs")? {
         Some(per_attempt) if per_attempt.value().is_array() => {
-            per_attempt.as_row(attempt + 1)?[attempt].as_amount()
+            per_attempt.as_row(attempt + 1)?[attempt].as_non_negative()
         }
-        common => common.map_or(Ok(0.0), |common| common.as_amount()),
+        common => common.map_or(Ok(0.0), |common| common.as_non_negative()),
     };
     let draws = case.read_or("draws", JsonInput::items, Vec::new())?;
     let mut delays = Vec::new();
@@ -45,15 +46,15 @@ if !is_fixed && case.optional("capMs")?.is_none() {
     loop {
         let retries = delays.len();
         let now = deadline.min(starts[retries] + attempt_duration(retries)? * 1e3);
-        let draw = draws.get(retries).map_or(Ok(0.0), JsonInput::as_share)?;
+        let draw = draws.get(retries).map_or(Ok(0.0), JsonInput::as_proportion)?;
         let Some(delay) = schedule.delay(
-            Turn { retry: retries as u32 + 1, previous: delays.last().copied(), draw },
+            PendingRetry { retry: retries as u32 + 1, previous: delays.last().copied(), draw },
             deadline - now,
         ) else {
-            return record([
-                ("delaysMs", list(delays, millis)),
-                ("startsMs", list(starts, millis)),
-                ("gaveUpMs", millis(now)),
+            return record_answer([
+                ("delaysMs", list_answer(delays, millis_answer_from_micros)),
+                ("startsMs", list_answer(starts, millis_answer_from_micros)),
+                ("gaveUpMs", millis_answer_from_micros(now)),
             ]);
         };
         if has_jitter && retries >= draws.len() {
@@ -84,18 +85,21 @@ pub(crate) fn hedge(case: &JsonInput) -> SolveResult {
     let mut next = Some(Time::ZERO);
     let mut failed_at = None;
     let winner = loop {
-        let first_end = in_flight.first().map_or(Time::NEVER, |&(end, ..): &(Time, bool, usize)| end);
+        let first_end =
+            in_flight.first().map_or(Time::NEVER, |&(end, ..): &(Time, bool, usize)| end);
         if let Some(now) = failed_at.take().or(next.filter(|next| *next < first_end)) {
             let (latency, fails) = copies[sent.len()];
-in_flight.insert((now + latency, fails, sent.len()));
+            in_flight.insert((now + latency, fails, sent.len()));
             sent.push(now);
             next = schedule.hedge.filter(|_| sent.len() < copies.len()).map(|delay| now + delay);
             continue;
         }
         match in_flight.pop_first() {
             Some((now, true, _)) => {
-                let delay = schedule
-                    .delay(Turn { retry: sent.len() as u32, previous: None, draw: 0.0 }, f64::MAX);
+                let delay = schedule.delay(
+                    PendingRetry { retry: sent.len() as u32, previous: None, draw: 0.0 },
+                    f64::MAX,
+                );
                 failed_at = delay.map(|delay| now + Duration(delay as u64));
             }
             first => break first,
@@ -105,20 +109,21 @@ in_flight.insert((now + latency, fails, sent.len()));
     let wasted: Duration = losers
         .map(|copy| {
             let (latency, _) = copies[copy];
-latency.min(winner.map_or(Time::NEVER, |(end, ..)| end).since(sent[copy]))
+            latency.min(winner.map_or(Time::NEVER, |(end, ..)| end).since(sent[copy]))
         })
         .sum();
-    record([
-        ("sentMs", list(sent, time)),
-        ("answeredMs", winner.map_or(Answer::Null, |(end, ..)| time(end))),
-        ("winner", winner.map_or(Answer::Null, |(_, _, index)| number(index as f64))),
-        ("wastedMs", millis(wasted.0 as f64)),
+    record_answer([
+        ("sentMs", list_answer(sent, time_answer)),
+        ("answeredMs", winner.map_or(Answer::Null, |(end, ..)| time_answer(end))),
+        ("winner", winner.map_or(Answer::Null, |(_, _, index)| number_answer(index as f64))),
+        ("wastedMs", millis_answer_from_micros(wasted.0 as f64)),
     ])
 }
 
 /// Simulates a call chain with one service tier per hop.
 pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
-    let mut world = World::new(&chain(case)?).map_err(|problem| case.problem(problem.message))?;
+    let mut world =
+        World::new(&call_chain_scenario(case)?).map_err(|problem| case.problem(problem.message))?;
     let mut trace = Trace::new(10_000);
     world.run(Time::NEVER, &mut trace);
     let mut servers = 0;
@@ -137,24 +142,24 @@ pub(crate) fn deadline(case: &JsonInput) -> SolveResult {
         }
     }
     let clients = world.metrics().resilience.and_then(|view| view.clients).unwrap_or_default();
-    record([
+    record_answer([
         (
             "answeredMs",
             if clients.answered > 0 {
-                millis((clients.latency.max * 1e6).round())
+                millis_answer_from_micros((clients.latency.max * 1e6).round())
             } else {
                 Answer::Null
             },
         ),
-        ("workedMs", millis(worked)),
-        ("wastedMs", millis(worked * clients.wasted)),
-        ("servers", number(servers)),
+        ("workedMs", millis_answer_from_micros(worked)),
+        ("wastedMs", millis_answer_from_micros(worked * clients.wasted)),
+        ("servers", number_answer(servers)),
     ])
 }
 
 /// Builds the chain's scenario. Each hop has one worker, which is paused until the hop's queueing
 /// time has passed.
-/*>>call_chain_scenario*/ fn chain(case: &JsonInput) -> Result<Scenario, Problem> {
+fn call_chain_scenario(case: &JsonInput) -> Result<Scenario, Problem> {
     let client = Client {
         propagate: case.field("propagated", "true or false")?.as_flag()?,
         ..Client::default()

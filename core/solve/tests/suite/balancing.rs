@@ -55,7 +55,7 @@ fn nodes(count: u16) -> Vec<NodeState> {
     (0..count).map(|id| NodeState::idle(NodeId(id), format!("backend-{id}"), 1)).collect()
 }
 
-/*>>with_node_removed*/ fn without(nodes: &[NodeState], removed: usize) -> Vec<NodeState> {
+fn with_node_removed(nodes: &[NodeState], removed: usize) -> Vec<NodeState> {
     let mut nodes = nodes.to_vec();
     nodes[removed].removed = true;
     nodes[removed].up = false;
@@ -72,7 +72,7 @@ fn key_owners(policy: &str, nodes: &[NodeState]) -> Vec<usize> {
 
 /// Returns the fractions of all keys that changed node: first the moves that `is_allowed` accepts,
 /// then the others.
-/*>>moved_key_fractions*/ fn moves(
+fn moved_key_fractions(
     before: &[usize],
     after: &[usize],
     is_allowed: impl Fn(usize, usize) -> bool,
@@ -86,7 +86,7 @@ fn key_owners(policy: &str, nodes: &[NodeState]) -> Vec<usize> {
 }
 
 /// Returns whether the proportion `actual` is within 4.5 standard errors of `expected`.
-/*>>is_within_sampling_error*/ fn near(actual: f64, expected: f64, samples: f64) -> bool {
+fn is_within_sampling_error(actual: f64, expected: f64, samples: f64) -> bool {
     (actual - expected).abs() < 4.5 * (expected * (1.0 - expected) / samples).sqrt() + 1e-9
 }
 
@@ -100,12 +100,15 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
             let before = key_owners(policy, &all);
             // Jump hash can only remove the last bucket.
             let removed = usize::from(if policy == "jump_hash" { n - 1 } else { n / 2 });
-            let (forced, others) =
-                moves(&before, &key_owners(policy, &without(&all, removed)), |from, _| {
-                    from == removed
-                });
+            let (forced, others) = moved_key_fractions(
+                &before,
+                &key_owners(policy, &with_node_removed(&all, removed)),
+                |from, _| from == removed,
+            );
             let (taken, shuffled) =
-                moves(&before, &key_owners(policy, &grown), |_, to| to == usize::from(n));
+                moved_key_fractions(&before, &key_owners(policy, &grown), |_, to| {
+                    to == usize::from(n)
+                });
             assert_eq!(others, 0.0, "{policy} {n}");
             assert_eq!(shuffled, 0.0, "{policy} {n}");
             // Ring points are random too: with 160 points, a node's share deviates by about 8
@@ -114,11 +117,12 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
             let leave = 1.0 / f64::from(n);
             let join = 1.0 / f64::from(n + 1);
             assert!(
-                near(forced, leave, KEYS.into()) || (forced - leave).abs() < spread,
+                is_within_sampling_error(forced, leave, KEYS.into())
+                    || (forced - leave).abs() < spread,
                 "{policy} {n}: {forced}"
             );
             assert!(
-                near(taken, join, KEYS.into()) || (taken - join).abs() < spread,
+                is_within_sampling_error(taken, join, KEYS.into()) || (taken - join).abs() < spread,
                 "{policy} {n}: {taken}"
             );
         }
@@ -129,25 +133,30 @@ fn consistent_hashing_moves_only_the_keys_of_the_changed_node() {
 fn ring_hash_and_maglev_move_few_extra_keys_but_modulo_moves_most() {
     let all = nodes(10);
     let extra = |policy: &str, removed: usize| {
-        moves(&key_owners(policy, &all), &key_owners(policy, &without(&all, removed)), |from, _| {
-            from == removed
-        })
+        moved_key_fractions(
+            &key_owners(policy, &all),
+            &key_owners(policy, &with_node_removed(&all, removed)),
+            |from, _| from == removed,
+        )
         .1
     };
     assert!((0.0001..0.005).contains(&extra("maglev", 5)), "{}", extra("maglev", 5));
     assert!((0.01..0.15).contains(&extra("ring_hash", 5)), "{}", extra("ring_hash", 5));
-    let (moved_share, _) = moves(
+    let (moved_share, _) = moved_key_fractions(
         &key_owners("modulo_hash", &all),
-        &key_owners("modulo_hash", &without(&all, 9)),
+        &key_owners("modulo_hash", &with_node_removed(&all, 9)),
         |_, _| true,
     );
-    assert!(near(moved_share, 0.9, KEYS.into()), "{moved_share}");
+    assert!(is_within_sampling_error(moved_share, 0.9, KEYS.into()), "{moved_share}");
     // A node that is only marked down keeps its ring points, so no other key moves.
     let mut down = all.clone();
     down[5].up = false;
     down[5].eligible = false;
-    let (_, others) =
-        moves(&key_owners("ring_hash", &all), &key_owners("ring_hash", &down), |from, _| from == 5);
+    let (_, others) = moved_key_fractions(
+        &key_owners("ring_hash", &all),
+        &key_owners("ring_hash", &down),
+        |from, _| from == 5,
+    );
     assert_eq!(others, 0.0);
 }
 
@@ -161,11 +170,11 @@ fn numbers(list: &Value) -> Vec<usize> {
     list.as_array().unwrap().iter().map(|number| number.as_u64().unwrap() as usize).collect()
 }
 
-/*>>maglev_table*/ fn table(hosts: &[String], size: u64) -> Vec<usize> {
+fn maglev_table(hosts: &[String], size: u64) -> Vec<usize> {
     numbers(&answer("maglev", &json!({"hosts": hosts, "M": size}))["table"])
 }
 
-/*>>min_and_max_slots*/ fn spread(table: &[usize], hosts: usize) -> (usize, usize) {
+fn min_and_max_slots(table: &[usize], hosts: usize) -> (usize, usize) {
     let mut counts = vec![0; hosts];
     table.iter().for_each(|host| counts[*host] += 1);
     (*counts.iter().min().unwrap(), *counts.iter().max().unwrap())
@@ -183,11 +192,12 @@ fn maglev_moves_as_little_as_was_measured() {
         (1_000, 65_537, 65, 66, 549, 0.005539),
     ] {
         let hosts: Vec<_> = (0..n).map(|host| format!("backend-{host}")).collect();
-        let before = table(&hosts, size);
-        assert_eq!(spread(&before, n), (min, max));
+        let before = maglev_table(&hosts, size);
+        assert_eq!(min_and_max_slots(&before, n), (min, max));
         let mut rest = hosts.clone();
         rest.remove(removed);
-        let after = table(&rest, size).into_iter().map(|host| host + usize::from(host >= removed));
+        let after =
+            maglev_table(&rest, size).into_iter().map(|host| host + usize::from(host >= removed));
         let moved = before.iter().zip(after).filter(|(a, b)| **a != *b && **a != removed).count();
         assert!((moved as f64 / size as f64 - extra).abs() < 1e-6, "{n} {size}: {moved}");
     }
@@ -268,7 +278,7 @@ proptest! {
     #[test]
     fn maglev_tables_are_even(hosts in proptest::collection::btree_set("[a-z]{1,6}", 1..30), size in 0..4_usize) {
         let hosts: Vec<_> = hosts.into_iter().collect();
-        let (min, max) = spread(&table(&hosts, [31, 101, 1_009, 4_099][size]), hosts.len());
+        let (min, max) = min_and_max_slots(&maglev_table(&hosts, [31, 101, 1_009, 4_099][size]), hosts.len());
         prop_assert!(max - min <= 1, "{min} to {max}");
     }
 
@@ -316,7 +326,7 @@ proptest! {
 
 /// Returns the number of key moves in a run with 200 keys on five nodes. One node is removed at 60
 /// s, and a new one is added at 120 s.
-/*>>count_key_moves*/ fn moved(policy: &str) -> u64 {
+fn count_key_moves(policy: &str) -> u64 {
     let text = format!(
         "
 version: 1
@@ -418,7 +428,7 @@ script: [{{at: 20s, crash: w1}}, {{at: 35s, restart: w1}}, {{at: 40s, remove_nod
 #[test]
 fn the_world_counts_the_keys_that_move() {
     let [ketama, rendezvous, maglev, modulo, round_robin] =
-        ["ketama", "rendezvous", "maglev", "modulo_hash", "round_robin"].map(moved);
+        ["ketama", "rendezvous", "maglev", "modulo_hash", "round_robin"].map(count_key_moves);
     // About a fifth of the keys leave, and a fifth come to the new node.
     assert!((60..110).contains(&ketama), "{ketama} {rendezvous}");
     assert!((60..110).contains(&rendezvous), "{ketama} {rendezvous}");

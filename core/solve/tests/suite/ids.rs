@@ -1,10 +1,10 @@
 //! Ties go to the lower id, whose digits count as numbers.
 
-use crate::solve::answers;
+use crate::solve::solve_document;
 use serde_json::{Value, json};
 
 fn answer(kind: &str, case: &Value) -> Value {
-    answers(&json!({"kind": kind, "cases": [case]})).remove(0)
+    solve_document(&json!({"kind": kind, "cases": [case]})).remove(0)
 }
 
 #[test]

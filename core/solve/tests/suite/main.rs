@@ -12,7 +12,7 @@ mod solve_placement;
 mod solve_protocols;
 mod solve_raft;
 mod theorems;
-mod theorems_due_and_fair;
+mod theorems_deadlines_and_fairness;
 
 #[cfg(target_arch = "wasm32")]
 #[macro_use]

@@ -1,6 +1,6 @@
 //! Tests that each parameter of an exercise either takes effect or is reported in a note.
 
-use crate::solve::answers;
+use crate::solve::solve_document;
 use serde_json::{Value, json};
 use switchyard_solve::solve_with_notes;
 
@@ -12,7 +12,7 @@ fn answer(policy: &str, params: &Value, jobs: &[(u32, u32)]) -> Value {
                "weight": 1, "tickets": 1})
     };
     let jobs: Vec<_> = jobs.iter().zip(1..).map(job).collect();
-    answers(&json!({"kind": "cpu_sched/cases", "cases": [{"policy": policy, "params": params, "jobs": jobs}]}))
+    solve_document(&json!({"kind": "cpu_sched/cases", "cases": [{"policy": policy, "params": params, "jobs": jobs}]}))
         .remove(0)
 }
 
@@ -70,7 +70,7 @@ fn a_preemption_cuts_a_switch_short() {
 fn context_switch_delays_periodic_jobs() {
     let tasks = json!([{"period": 4, "wcet": 2}, {"period": 4, "wcet": 2}]);
     let case = json!({"policy": "edf", "params": {"horizon": 4, "context_switch": 1, "servers": 2}, "tasks": tasks});
-    let answer = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    let answer = solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     assert_eq!(answer["trace_start_end_task_job"], json!([[0, 2, 0, 1], [3, 4, 1, 1]]));
     assert_eq!(&answer["jobs"][1]["missed"], &json!(true));
     assert_eq!(note_paths(&answer), vec!["cases[0].params.servers"]);
@@ -92,8 +92,9 @@ fn unread_parameter_gets_a_note() {
         assert_eq!(without.get("notes"), None);
     }
     let jobs = [1, 2].map(|id| json!({"id": id, "arrival": 0, "length": 2, "io_every": 1}));
-    let answers =
-        answers(&json!({"kind": "cpu_sched/cases", "cases": [{"policy": "fcfs", "jobs": jobs}]}));
+    let answers = solve_document(
+        &json!({"kind": "cpu_sched/cases", "cases": [{"policy": "fcfs", "jobs": jobs}]}),
+    );
     assert_eq!(note_paths(&answers[0]), ["cases[0].jobs[0].io_every"]);
 }
 
@@ -113,8 +114,9 @@ fn extra_top_level_field_is_noted_outside_the_answer() {
 /// Questions from "408", China's graduate entrance examination in computer science.
 #[test]
 fn questions_of_the_408_exam_with_bursts_devices_and_levels() {
-    let solved =
-        |case: Value| answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    let solved = |case: Value| {
+        solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0)
+    };
     // 2016, question 24.
     let bursts = json!([{"io": 2, "device": "in"}, 3, {"io": 4, "device": "out"}]);
     let jobs = [1, 2, 3].map(|id| json!({"id": id, "arrival": 0, "bursts": bursts}));

@@ -16,20 +16,20 @@ const BALANCE: &str = include_str!("../../../../tests/oracles/balance.json");
 const PLACEMENT: &str = include_str!("../../../../tests/oracles/placement.json");
 const QUEUEING: &str = include_str!("../../../../tests/oracles/queueing.json");
 
-/*>>parse_documents*/ pub fn documents(text: &str) -> Vec<Value> {
+pub fn parse_documents(text: &str) -> Vec<Value> {
     serde_json::Deserializer::from_str(text)
         .into_iter()
         .map(|document| document.expect("a document"))
         .collect()
 }
 
-/*>>solve_document*/ pub fn answers(document: &Value) -> Vec<Value> {
+pub fn solve_document(document: &Value) -> Vec<Value> {
     let answers = solve(&document.to_string());
     let answers: Value = serde_json::from_str(&answers.text).expect("answers are JSON");
     answers.as_array().expect("answers are a list").clone()
 }
 
-/*>>document_cases*/ pub fn cases(document: &Value) -> &Vec<Value> {
+pub fn document_cases(document: &Value) -> &Vec<Value> {
     document["cases"].as_array().expect("cases are a list")
 }
 
@@ -73,7 +73,7 @@ fn compare(
 }
 
 /// Merges adjacent trace entries of the same job and, if present, the same level.
-/*>>merge_adjacent_entries*/ fn merge(trace: &Value) -> Value {
+fn merge_adjacent_entries(trace: &Value) -> Value {
     let mut merged: Vec<Vec<Value>> = Vec::new();
     for entry in trace.as_array().expect("a trace is a list") {
         let entry = entry.as_array().expect("an entry is a list").clone();
@@ -91,15 +91,15 @@ fn compare(
 /// Solves every case in `text` and checks its answer. A failure prints a command that reproduces
 /// it.
 fn assert_answers(text: &str, tolerance: &dyn Fn(f64) -> f64) {
-    for document in documents(text) {
-        for (case, mut actual) in cases(&document).iter().zip(answers(&document)) {
+    for document in parse_documents(text) {
+        for (case, mut actual) in document_cases(&document).iter().zip(solve_document(&document)) {
             let mut expected = case["expect"].clone();
             if actual.get("expect").is_some() {
                 actual = actual["expect"].take();
             }
             if let Some(trace) = expected.get_mut("trace") {
-                *trace = merge(trace);
-                actual["trace"] = merge(&actual["trace"]);
+                *trace = merge_adjacent_entries(trace);
+                actual["trace"] = merge_adjacent_entries(&actual["trace"]);
             }
             if let Err(difference) = compare(&expected, &actual, tolerance, "") {
                 let kind = &document["kind"];
@@ -156,15 +156,15 @@ fn formulas_give_the_published_points() {
 #[test]
 fn simulation_matches_theory_up_to_a_load_of_0_8() {
     const SAMPLES: f64 = 50_000.0;
-    let document = documents(QUEUEING).remove(0);
+    let document = parse_documents(QUEUEING).remove(0);
     let selected =
-        cases(&document).iter().filter(|case| case["expect"]["rho"].as_f64() <= Some(0.8));
+        document_cases(&document).iter().filter(|case| case["expect"]["rho"].as_f64() <= Some(0.8));
     let selected: Vec<Value> = selected.cloned().collect();
     assert!(selected.len() >= 9);
     for case in selected {
         let mut run = case.clone();
         run["simulate"] = json!({"samples": SAMPLES, "seed": 1});
-        let actual = answers(&json!({"kind": "queueing/points", "cases": [run]})).remove(0);
+        let actual = solve_document(&json!({"kind": "queueing/points", "cases": [run]})).remove(0);
         for (key, tolerance) in case["tolerance"].as_object().expect("tolerances") {
             let expected = case["expect"][key].as_f64().unwrap();
             let actual = actual["expect"][key].as_f64().unwrap_or(f64::NAN);
@@ -188,7 +188,7 @@ fn ties_at_the_end_of_a_slice_follow_the_case() {
             {"id": "P3", "arrival": 2, "length": 9}, {"id": "P4", "arrival": 3, "length": 5},
         ]);
         let case = json!({"policy": "rr", "params": params, "tie_break": tie_break, "jobs": jobs});
-        let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+        let actual = solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
         let trace = actual["trace"].as_array().cloned().unwrap_or_default();
         trace
             .iter()
@@ -228,7 +228,7 @@ fn several_servers_share_one_queue() {
     let finishes = |policy: &str| {
         let case =
             json!({"policy": policy, "params": {"servers": 2}, "tie_break": "id", "jobs": jobs});
-        let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+        let actual = solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
         let rows = actual["per_job"].as_array().unwrap_or_else(|| panic!("{actual}")).clone();
         rows.iter().map(|job| job["finish"].as_i64().unwrap()).collect::<Vec<_>>()
     };
@@ -252,7 +252,7 @@ fn invalid_input_is_reported_with_its_path() {
             Value::Null => drop(parent.as_object_mut().unwrap().remove(key)),
             value => parent[key] = value,
         }
-        let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case, valid]}));
+        let actual = solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case, valid]}));
         assert!(actual[1].get("per_job").is_some(), "the other case is solved all the same");
         let error = &actual[0]["error"];
         format!("{}: {}", error["path"].as_str().unwrap(), error["message"].as_str().unwrap())
@@ -338,7 +338,7 @@ fn error_of(valid: &Value, path: &str, value: Value) -> String {
             *parent.pointer_mut(&format!("/{key}")).expect("the case has it") = value
         }
     }
-    let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    let actual = solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     let error = &actual["error"];
     assert!(error.is_object(), "{path} is not refused: {actual}");
     let field = |key: &str| error[key].as_str().expect("a text").to_owned();
@@ -524,8 +524,9 @@ fn time_sharing_policies_report_invalid_parameters() {
         error_of(&shared, "/params/servers", json!(0))
             .starts_with("cases[0].params.servers: expected")
     );
-    let stride =
-        |case: Value| answers(&json!({"kind": "fairness/stride", "cases": [case]})).remove(0);
+    let stride = |case: Value| {
+        solve_document(&json!({"kind": "fairness/stride", "cases": [case]})).remove(0)
+    };
     for (case, expected) in [
         (json!({}), "cases[0].strides: missing: expected a list"),
         (json!({"strides": []}), "cases[0].strides: expected 1 to 26 entries, not 0"),
@@ -559,7 +560,9 @@ fn an_io_that_is_never_reached_changes_nothing() {
             "policy": "mlfq", "tie_break": "", "jobs": [{"id": 0, "arrival": 0, "length": 4, "io_every": io_every}],
             "params": {"levels": 1, "quantum": 3, "allotment": 1, "io_time": 5},
         });
-        answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0)["per_job"][0]["finish"].clone()
+        solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0)["per_job"][0]
+            ["finish"]
+            .clone()
     };
     assert_eq!(
         [json!(0), json!(4), json!(9), Value::Null].map(finish),
@@ -580,7 +583,7 @@ fn processor_sharing_on_several_servers_is_exact_to_six_decimals() {
             {"id": 6, "arrival": 0.5, "length": 1.5},
         ],
     });
-    let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    let actual = solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     let finishes: Vec<_> = actual["per_job"]
         .as_array()
         .unwrap()

@@ -1,7 +1,7 @@
 //! Edge cases of exercises: missing input, zero capacity, invalid numbers, and jobs cut off by the
 //! horizon.
 
-use crate::solve::{answers, cases, documents};
+use crate::solve::{document_cases, parse_documents, solve_document};
 use serde_json::{Value, json};
 use switchyard_solve::solve;
 
@@ -13,8 +13,9 @@ fn invalid_periodic_tasks_are_reported_with_their_path() {
         "policy": "edf", "params": {"horizon": 20}, "tie_break": "id",
         "tasks": [{"period": 5, "wcet": 2}, {"period": 10, "wcet": 3, "deadline": 8, "offset": 1}],
     });
-    let solve_case =
-        |case: &Value| answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    let solve_case = |case: &Value| {
+        solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0)
+    };
     assert_eq!(solve_case(&valid)["jobs"].as_array().map(Vec::len), Some(6));
     for (path, value, expected) in [
         (
@@ -66,7 +67,7 @@ fn a_job_that_the_horizon_cuts_is_not_finished() {
         "policy": "rm", "params": {"horizon": 7}, "tie_break": "id",
         "tasks": [{"period": 4, "wcet": 3}, {"period": 6, "wcet": 2}],
     });
-    let actual = answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    let actual = solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
     assert_eq!(
         actual["trace_start_end_task_job"],
         json!([[0, 3, 0, 1], [3, 4, 1, 1], [4, 7, 0, 2]])
@@ -84,8 +85,9 @@ fn a_job_that_the_horizon_cuts_is_not_finished() {
 
 #[test]
 fn weights_may_have_decimals_and_deadlines_may_have_passed() {
-    let solved =
-        |case: Value| answers(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0);
+    let solved = |case: Value| {
+        solve_document(&json!({"kind": "cpu_sched/cases", "cases": [case]})).remove(0)
+    };
     let jobs = json!([{"id": 0, "arrival": 0, "length": 3, "weight": 1.5}, {"id": 1, "arrival": 0, "length": 1, "weight": 0.25}]);
     let actual = solved(
         json!({"policy": "wspt", "params": {}, "tie_break": "ratio, then id", "jobs": jobs}),
@@ -101,7 +103,7 @@ fn weights_may_have_decimals_and_deadlines_may_have_passed() {
 #[test]
 fn fairness_edge_cases() {
     let solved = |kind: &str, case: Value| {
-        answers(&json!({"kind": format!("fairness/{kind}"), "cases": [case]})).remove(0)
+        solve_document(&json!({"kind": format!("fairness/{kind}"), "cases": [case]})).remove(0)
     };
     // Decimals stay exact. A resource with no capacity adds nothing to a share, and a user who
     // needs it gets no tasks.
@@ -214,12 +216,12 @@ fn fairness_edge_cases() {
 
 #[test]
 fn linear_regression_matches_certified_values() {
-    let document = documents(PREDICTION)
+    let document = parse_documents(PREDICTION)
         .into_iter()
         .find(|document| document["kind"] == json!("prediction/linear_regression"))
         .unwrap();
-    let case = &cases(&document)[0];
-    let actual = answers(&document).remove(0);
+    let case = &document_cases(&document)[0];
+    let actual = solve_document(&document).remove(0);
     for key in ["intercept", "slope", "residual_sd", "r_squared"] {
         let expected = case["expect"][key].as_f64().unwrap();
         let actual = actual[key].as_f64().unwrap();
@@ -230,7 +232,7 @@ fn linear_regression_matches_certified_values() {
 #[test]
 fn prediction_edge_cases() {
     let solved = |kind: &str, case: Value| {
-        answers(&json!({"kind": format!("prediction/{kind}"), "cases": [case]})).remove(0)
+        solve_document(&json!({"kind": format!("prediction/{kind}"), "cases": [case]})).remove(0)
     };
     let no_observations = json!({"alpha": 0, "initial": 3, "observations": []});
     assert_eq!(solved("exponential_average", no_observations), json!({"predictions": [3]}));
@@ -331,7 +333,7 @@ fn prediction_edge_cases() {
 fn a_case_needs_no_params_and_no_rule_for_ties() {
     let jobs = json!([{"id": 0, "arrival": 0, "length": 4}, {"id": 1, "arrival": 0, "length": 1}]);
     let document = json!({"kind": "cpu_sched/cases", "cases": [{"policy": "sjf", "jobs": jobs}]});
-    assert_eq!(answers(&document)[0]["per_job"][0]["finish"], 5);
+    assert_eq!(solve_document(&document)[0]["per_job"][0]["finish"], 5);
 }
 
 /// Three jobs run at a third of the speed for 3 ticks, then two at half speed for 2 ticks, then one

@@ -52,7 +52,7 @@ fn published_vectors_are_met() {
 
 /// Builds a `noderesources` case from each node's allocatable resources, the existing pods (node
 /// index and requests), and the new pod.
-/*>>node_resources_case*/ fn resources(
+fn node_resources_case(
     plugin: &str,
     nodes: &[Value],
     existing: &[(usize, Value)],
@@ -222,7 +222,7 @@ fn nodes_are_scored_by_how_full_they_would_be() {
             ]),
         ),
     ] {
-        let case = resources(plugin, nodes, existing, pod, weights);
+        let case = node_resources_case(plugin, nodes, existing, pod, weights);
         assert_expected("noderesources", &case, &by_node(expected));
     }
 }
@@ -264,8 +264,13 @@ fn a_shape_scores_nodes_by_what_is_requested_of_their_capacity() {
         (&nodes, &[], json!({"intel.com/foo": 9}), foo(), &fuller, json!([10, 10])),
         (&sizes, &[], cpu_memory(9_000, 5_000), equal_weights(), &emptier, json!([50, 50])),
     ] {
-        let mut case =
-            resources("NodeResourcesFit/RequestedToCapacityRatio", nodes, existing, pod, weights);
+        let mut case = node_resources_case(
+            "NodeResourcesFit/RequestedToCapacityRatio",
+            nodes,
+            existing,
+            pod,
+            weights,
+        );
         case["shape"] = shape.clone();
         assert_expected("noderesources", &case, &by_node(expected));
     }

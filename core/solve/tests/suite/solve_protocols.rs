@@ -26,21 +26,24 @@ fn answer(kind: &Value, case: &Value) -> Value {
         .take()
 }
 
-/*>>matches_expected*/ fn holds(expected: &Value, actual: &Value) -> bool {
+fn matches_expected(expected: &Value, actual: &Value) -> bool {
     match (expected, actual) {
         (Value::Object(expected), Value::Object(_)) => {
-            expected.iter().all(|(key, value)| holds(value, &actual[key]))
+            expected.iter().all(|(key, value)| matches_expected(value, &actual[key]))
         }
         (Value::Array(expected), Value::Array(actual)) => {
             expected.len() == actual.len()
-                && expected.iter().zip(actual).all(|(expected, actual)| holds(expected, actual))
+                && expected
+                    .iter()
+                    .zip(actual)
+                    .all(|(expected, actual)| matches_expected(expected, actual))
         }
         (Value::Number(expected), Value::Number(actual)) => expected.as_f64() == actual.as_f64(),
         _ => expected == actual,
     }
 }
 
-/*>>assert_cases_pass*/ fn check(ids: &str) {
+fn assert_cases_pass(ids: &str) {
     for (kind, mut case) in
         cases().into_iter().filter(|(_, case)| ids.split(' ').any(|id| case["id"] == id))
     {
@@ -48,13 +51,13 @@ fn answer(kind: &Value, case: &Value) -> Value {
         let answer = answer(&kind, &case);
         assert!(answer["error"].is_null(), "{}: {answer}", case["id"]);
         let is_sent = |wanted: &Value| {
-            answer["sends"].as_array().unwrap().iter().any(|sent| holds(wanted, sent))
+            answer["sends"].as_array().unwrap().iter().any(|sent| matches_expected(wanted, sent))
         };
         for (key, expected) in expectations.as_object().unwrap() {
             let is_met = match (key.as_str(), expected) {
                 ("sends", Value::Array(wanted)) => wanted.iter().all(is_sent),
                 ("sendsNot", Value::Array(unwanted)) => !unwanted.iter().any(is_sent),
-                _ => holds(expected, &answer[key]),
+                _ => matches_expected(expected, &answer[key]),
             };
             assert!(
                 is_met,
@@ -69,7 +72,7 @@ macro_rules! rules {
     ($($name:ident: $ids:literal;)+) => {
         $(#[test]
         fn $name() {
-            check($ids);
+            assert_cases_pass($ids);
         })+
 
         #[test]

@@ -15,14 +15,14 @@ fn document(kind: &str) -> Value {
 }
 
 /// Returns each case of `kind` with its answer.
-/*>>cases_with_answers*/ fn answered(kind: &str) -> Vec<(Value, Value)> {
+fn cases_with_answers(kind: &str) -> Vec<(Value, Value)> {
     let document = document(kind);
     let answers = solve(&document.to_string());
     let answers: Vec<Value> = serde_json::from_str(&answers.text).expect("answers are JSON");
     document["cases"].as_array().expect("cases are a list").iter().cloned().zip(answers).collect()
 }
 
-/*>>matches_expected*/ fn holds(expected: &Value, actual: &Value) -> bool {
+fn matches_expected(expected: &Value, actual: &Value) -> bool {
     let compared = |text: &str, number: u64| {
         let (sign, bound) = text.split_at(text.find(|c: char| c.is_ascii_digit())?);
         let bound: u64 = bound.parse().ok()?;
@@ -37,7 +37,7 @@ fn document(kind: &str) -> Value {
     match (expected, actual) {
         (Value::Object(expected), Value::Object(actual)) => expected
             .iter()
-            .all(|(key, value)| holds(value, actual.get(key).unwrap_or(&Value::Null))),
+            .all(|(key, value)| matches_expected(value, actual.get(key).unwrap_or(&Value::Null))),
         (Value::String(text), Value::Number(number)) => {
             number.as_u64().and_then(|number| compared(text, number)) == Some(true)
         }
@@ -47,19 +47,23 @@ fn document(kind: &str) -> Value {
 
 fn claim_holds(key: &str, expected: &Value, answer: &Value) -> bool {
     let sends = |wanted: &Value| {
-        answer["sends"].as_array().expect("a list").iter().any(|sent| holds(wanted, sent))
+        answer["sends"]
+            .as_array()
+            .expect("a list")
+            .iter()
+            .any(|sent| matches_expected(wanted, sent))
     };
     match (key, expected) {
         ("role", Value::Array(roles)) => roles.contains(&answer["role"]),
         ("sends", Value::Array(wanted)) => wanted.iter().all(sends),
         ("sendsNot", Value::Array(unwanted)) => !unwanted.iter().any(sends),
-        _ => holds(expected, &answer[key]),
+        _ => matches_expected(expected, &answer[key]),
     }
 }
 
 #[test]
 fn raft_matches_the_published_vectors() {
-    let cases = answered("raft/vectors");
+    let cases = cases_with_answers("raft/vectors");
     assert_eq!(cases.len(), 35);
     for (case, answer) in cases {
         for (key, expected) in case["then"].as_object().unwrap() {
@@ -75,10 +79,12 @@ fn raft_matches_the_published_vectors() {
 
 #[test]
 fn figure_7_is_repaired_and_quorums_are_counted() {
-    for (case, answer) in answered("raft/pairs") {
-        assert!(holds(&case["expect"], &answer), "{case}\n{answer}");
+    for (case, answer) in cases_with_answers("raft/pairs") {
+        assert!(matches_expected(&case["expect"], &answer), "{case}\n{answer}");
     }
-    for (case, answer) in answered("quorum/commit").into_iter().chain(answered("quorum/vote")) {
+    for (case, answer) in
+        cases_with_answers("quorum/commit").into_iter().chain(cases_with_answers("quorum/vote"))
+    {
         assert_eq!(case["want"], answer["want"], "{case}");
     }
 }
@@ -125,7 +131,7 @@ fn invalid_input_is_reported_with_its_path() {
 
 /// Returns the answer for a leader whose log follows a snapshot of 5 entries. `extra_state` and
 /// `events` are JSON fragments.
-/*>>solve_leader_case*/ fn leader(extra_state: &str, events: &str) -> Value {
+fn solve_leader_case(extra_state: &str, events: &str) -> Value {
     let case = format!(
         r#"{{"kind": "raft/vectors", "cases": [{{"self": 0, "voters": [0, 1, 2], "given": {{"term": 4, "role": "leader",
             "snapshot": {{"index": 5, "term": 2}}, "log": [2, 3], "commit": 5{extra_state}}}, "when": [{events}]}}]}}"#
@@ -134,7 +140,8 @@ fn invalid_input_is_reported_with_its_path() {
     answers[0].clone()
 }
 
-/// The Raft paper, section 7: "the leader must occasionally send snapshots to followers that lag behind [...] when the leader has already discarded the next log entry that it needs to send".
+/// The Raft paper, section 7: "the leader must occasionally send snapshots to followers that lag
+/// behind [...] when the leader has already discarded the next log entry that it needs to send".
 #[test]
 fn a_refusal_that_hints_below_the_snapshot_leads_to_the_snapshot() {
     for matched in [
@@ -146,7 +153,7 @@ fn a_refusal_that_hints_below_the_snapshot_leads_to_the_snapshot() {
     ] {
         let refusal = r#"{"type": "AppendEntriesReply", "from": 1, "term": 4, "success": false,
             "rejectHint": {"index": 2, "term": 1}}"#;
-        let answer = leader(matched, refusal);
+        let answer = solve_leader_case(matched, refusal);
         assert_eq!(answer["sends"][0]["type"], "InstallSnapshot", "{matched}: {answer}");
     }
 }
@@ -167,15 +174,20 @@ fn a_hint_counts_under_any_of_its_names_and_after_an_earlier_refusal() {
     for events in
         hints.iter().flat_map(|hint| [refusal(hint), format!("{}, {}", refusal(""), refusal(hint))])
     {
-        assert_eq!(leader("", &events)["sends"][0]["type"], "InstallSnapshot", "{events}");
+        assert_eq!(
+            solve_leader_case("", &events)["sends"][0]["type"],
+            "InstallSnapshot",
+            "{events}"
+        );
     }
-    assert_eq!(leader("", &refusal(r#", "hint": 6"#))["sends"][0]["prevLogIndex"], 6);
+    assert_eq!(solve_leader_case("", &refusal(r#", "hint": 6"#))["sends"][0]["prevLogIndex"], 6);
 }
 
-/// Ongaro's dissertation, section 3.10: "If leadership transfer does not complete after about an election timeout, the prior leader aborts the transfer and resumes accepting client requests."
+/// Ongaro's dissertation, section 3.10: "If leadership transfer does not complete after about an
+/// election timeout, the prior leader aborts the transfer and resumes accepting client requests."
 #[test]
 fn a_transfer_is_given_up_after_an_election_timeout() {
-    let length = |events: &str| leader("", events)["log"].as_array().map(Vec::len);
+    let length = |events: &str| solve_leader_case("", events)["log"].as_array().map(Vec::len);
     let transfer = r#"{"type": "TransferLeader", "to": 1}"#;
     let request = r#"{"type": "ClientRequest"}"#;
     assert_eq!(length(&format!("{transfer}, {request}")), Some(2));

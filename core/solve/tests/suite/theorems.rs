@@ -27,7 +27,7 @@ fn jobs() -> impl Strategy<Value = Value> {
 }
 
 /// Returns a copy of `jobs` with the field `key` set to `value` in each.
-/*>>with_job_field*/ fn with(jobs: &Value, key: &str, value: i64) -> Value {
+fn with_job_field(jobs: &Value, key: &str, value: i64) -> Value {
     let mut jobs = jobs.clone();
     for job in jobs.as_array_mut().into_iter().flatten() {
         job[key] = json!(value);
@@ -121,7 +121,7 @@ proptest! {
     /// Smith (1956), all weights equal.
     #[test]
     fn sjf_has_the_least_mean_turnaround_when_all_arrive_together(jobs in jobs()) {
-        let jobs = with(&jobs, "arrival", 0);
+        let jobs = with_job_field(&jobs, "arrival", 0);
         let optimum = mean_turnaround("sjf", &json!({}), &jobs);
         for (policy, params) in policies() {
             prop_assert!(optimum <= mean_turnaround(policy, &params, &jobs) + 1e-6, "{policy} {params}");
@@ -237,7 +237,7 @@ proptest! {
 
     #[test]
     fn equal_priorities_are_fcfs(jobs in jobs()) {
-        let jobs = with(&jobs, "priority", 3);
+        let jobs = with_job_field(&jobs, "priority", 3);
         let fcfs = schedule("fcfs", &json!({}), &jobs);
         prop_assert_eq!(&schedule("priority", &json!({}), &jobs), &fcfs);
         prop_assert_eq!(&schedule("priority_preemptive", &json!({}), &jobs), &fcfs);

@@ -1,8 +1,8 @@
 //! Formats the answers of `switchyard cluster` as sentences and tables.
 
 use switchyard::cluster::{
-    Explanation, Fits, Group, Move, Overview, Repack, Sentence, SetbackKind, WhatIf, amount, fill,
-    listed, span,
+    CapacityReport, Explanation, Move, NamedCount, Overview, Repack, Sentence, SetbackKind, WhatIf,
+    fill_template, format_amount, format_duration, format_name_list,
 };
 
 pub fn overview(overview: &Overview) -> String {
@@ -12,8 +12,8 @@ pub fn overview(overview: &Overview) -> String {
         let share = format!("{:.0} %", 100.0 * usage.requested as f64 / usage.allocatable as f64);
         vec![
             usage.resource.clone(),
-            amount(&usage.resource, usage.requested),
-            amount(&usage.resource, usage.allocatable),
+            format_amount(&usage.resource, usage.requested),
+            format_amount(&usage.resource, usage.allocatable),
             share,
         ]
     });
@@ -21,11 +21,14 @@ pub fn overview(overview: &Overview) -> String {
         .pending
         .iter()
         .map(|group| vec![group.pod.clone(), (1 + group.alike.len()).to_string()]);
-    fill("{0} {0|node|nodes} with {1} {1|pod|pods}; {2} pending\n", &counts)
+    fill_template("{0} {0|node|nodes} with {1} {1|pod|pods}; {2} pending\n", &counts)
         + &table(&["resource", "requested", "allocatable", "share"], usage.collect())
-        + &groups(&["zone", "nodes"], &overview.zones)
-        + &groups(&["pool", "nodes"], &overview.pools)
-        + &groups(&["node", "pods"], if overview.nodes.len() <= 20 { &overview.nodes } else { &[] })
+        + &groups_table(&["zone", "nodes"], &overview.zones)
+        + &groups_table(&["pool", "nodes"], &overview.pools)
+        + &groups_table(
+            &["node", "pods"],
+            if overview.nodes.len() <= 20 { &overview.nodes } else { &[] },
+        )
         + &table(&["pending", "pods"], pending.collect())
 }
 
@@ -68,7 +71,7 @@ pub fn explanation(explanation: &Explanation) -> String {
     });
     format!(
         "{}\n{}\n",
-        format!("{}  {}", explanation.pod, joined(&explanation.about)).trim_end(),
+        format!("{}  {}", explanation.pod, join_sentences(&explanation.about)).trim_end(),
         explanation.cause
     ) + &table(&["filter", &format!("left of {}", explanation.nodes), "ruled out"], rows.collect())
         + &table(&["each alone would help", "node", "effect"], remedies.collect())
@@ -86,17 +89,17 @@ pub fn what_if(result: &WhatIf) -> String {
             SetbackKind::Pending => "pending",
             SetbackKind::Lost => "lost",
         };
-        format!("\n{kind}: {}\n  {}\n", listed(&setback.pods), setback.cause)
+        format!("\n{kind}: {}\n  {}\n", format_name_list(&setback.pods), setback.cause)
     });
-    format!("{}\n{}", joined(&result.summary), setbacks.collect::<String>())
+    format!("{}\n{}", join_sentences(&result.summary), setbacks.collect::<String>())
         + &table(
             &["outages"],
             result.outages.iter().map(|outage| vec![outage.to_string()]).collect(),
         )
-        + &moves(result.moves.iter())
+        + &moves_table(result.moves.iter())
 }
 
-pub fn fits(fits: &Fits) -> String {
+pub fn fits(fits: &CapacityReport) -> String {
     format!(
         "{}\n{}\n",
         format!("{}  {}", fits.pod, fits.requests.join(", ")).trim_end(),
@@ -106,10 +109,12 @@ pub fn fits(fits: &Fits) -> String {
             &["stranded", "nodes"],
             fits.stranded
                 .iter()
-                .map(|stranded| vec![stranded.summary.to_string(), listed(&stranded.nodes)])
+                .map(|stranded| {
+                    vec![stranded.summary.to_string(), format_name_list(&stranded.nodes)]
+                })
                 .collect(),
         )
-        + &groups(&["node", "room for"], &fits.nodes)
+        + &groups_table(&["node", "room for"], &fits.nodes)
 }
 
 pub fn repack(repack: &Repack) -> String {
@@ -129,36 +134,36 @@ pub fn repack(repack: &Repack) -> String {
                 .map(|freed| vec![freed.node.clone(), freed.moves.len().to_string()])
                 .collect(),
         )
-        + &moves(repack.freed.iter().flat_map(|freed| &freed.moves))
+        + &moves_table(repack.freed.iter().flat_map(|freed| &freed.moves))
         + &table(&["kept", "by", "cause"], kept_node_rows.collect())
 }
 
-/*>>moves_table*/ fn moves<'a>(moves: impl Iterator<Item = &'a Move>) -> String {
+fn moves_table<'a>(moves: impl Iterator<Item = &'a Move>) -> String {
     let row = |pod_move: &Move| {
         let (from, down) = pod_move
             .from
             .clone()
-            .map_or(("-".into(), "-".into()), |from| (from, span(pod_move.down)));
+            .map_or(("-".into(), "-".into()), |from| (from, format_duration(pod_move.down)));
         vec![
             pod_move.pod.clone(),
             from,
             pod_move.to.clone(),
             down,
-            span(pod_move.ready),
-            joined(pod_move.note.as_slice()),
+            format_duration(pod_move.ready),
+            join_sentences(pod_move.note.as_slice()),
         ]
     };
     table(&["pod", "from", "to", "down at", "ready at", ""], moves.map(row).collect())
 }
 
-/*>>groups_table*/ fn groups(header: &[&str], groups: &[Group]) -> String {
+fn groups_table(header: &[&str], groups: &[NamedCount]) -> String {
     table(
         header,
         groups.iter().map(|group| vec![group.name.clone(), group.count.to_string()]).collect(),
     )
 }
 
-/*>>join_sentences*/ fn joined(sentences: &[Sentence]) -> String {
+fn join_sentences(sentences: &[Sentence]) -> String {
     sentences.iter().map(|sentence| sentence.text.as_str()).collect::<Vec<_>>().join(" ")
 }
 

@@ -1,18 +1,18 @@
 //! Graders for puzzles and for exercises that students solve by acting on a running simulation.
 //! Each has a single test: whether the exercise is solved.
 
-use super::submissions::{link_in, text};
+use super::submissions::{find_run_link, submission_text};
 use super::{Attempt, GradedWork, Grader, TestResult};
-use crate::cli::verify::explain;
+use crate::cli::verify::rejection_error;
 use anyhow::{Result, anyhow, bail, ensure};
 use switchyard::class::{Ownership, extract_codes};
-use switchyard::exercise::{self, Assignment, Refused, puzzle};
+use switchyard::exercise::{self, Assignment, CodeError, puzzle};
 use switchyard::hint;
 use switchyard::link::RunLink;
 use switchyard::scenario::RunConfig;
-use switchyard::session::Tree;
+use switchyard::session::BranchTree;
 
-/*>>TEST_NAME*/ const TEST: &str = "The exercise is solved";
+const TEST_NAME: &str = "The exercise is solved";
 /// The maximum number of completion codes replayed from one text.
 const CODES_MAX: usize = 100;
 
@@ -36,7 +36,7 @@ impl<'a> CodeGrader<'a> {
         let RunLink { link, additions, .. } = run_link;
         let exercise = self.assignment.exercise_in(&link.scenario).or_else(|| {
             // A run of an earlier version of the exercise is accepted too.
-            exercise::of_scenario(&link.scenario)
+            exercise::find_by_scenario(&link.scenario)
                 .filter(|earlier| earlier.key == self.assignment.exercise().key)
         });
         let exercise = exercise
@@ -47,10 +47,11 @@ impl<'a> CodeGrader<'a> {
             .map_err(|violation| anyhow!("{violation}"))?
             .is_solved(&exercise)
         {
-            return Ok(solved());
+            return Ok(solved_result());
         }
-        let mut replay_link = RunLink::to(RunConfig::new(link.scenario.clone(), additions.clone()));
-        replay_link.link.tree = Tree::single_branch(link.inputs().to_vec());
+        let mut replay_link =
+            RunLink::from_config(RunConfig::new(link.scenario.clone(), additions.clone()));
+        replay_link.link.tree = BranchTree::single_branch(link.inputs().to_vec());
         let url = format!("{}#{}", self.page_url, replay_link.encode());
         Ok(TestResult {
             run_link: Some(url),
@@ -62,25 +63,25 @@ impl<'a> CodeGrader<'a> {
         self.assignment
             .verify(code)
             .map(drop)
-            .map_err(|error| explain(error, self.assignment.name()))
+            .map_err(|error| rejection_error(error, self.assignment.name()))
     }
 }
 
 impl Grader for CodeGrader<'_> {
     fn test_names(&self) -> Vec<String> {
-        vec![TEST.to_owned()]
+        vec![TEST_NAME.to_owned()]
     }
 
     fn is_answer(&self, text: &str) -> bool {
-        !extract_codes(text).is_empty() || link_in(text).is_some()
+        !extract_codes(text).is_empty() || find_run_link(text).is_some()
     }
 
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
-        let text = text(attempt.file)?;
+        let text = submission_text(attempt.file)?;
         let Some((address, link)) =
-            extract_codes(&text).is_empty().then(|| link_in(&text)).flatten()
+            extract_codes(&text).is_empty().then(|| find_run_link(&text)).flatten()
         else {
-            return best_code(&text, attempt, |code| self.verify(code));
+            return grade_completion_codes(&text, attempt, |code| self.verify(code));
         };
         let result =
             self.grade_run(&link?).unwrap_or_else(|error| TestResult::failed(error.to_string()));
@@ -96,8 +97,10 @@ pub struct PuzzleGrader(pub &'static str);
 
 impl PuzzleGrader {
     fn verify(&self, code: &str) -> Result<()> {
-        match exercise::name_in(code).filter(|name| *name != self.0) {
-            Some(other) => Err(explain(Refused::Unknown(hint::short(other)), self.0)),
+        match exercise::exercise_name_in_code(code).filter(|name| *name != self.0) {
+            Some(other) => {
+                Err(rejection_error(CodeError::Unknown(hint::truncate_for_message(other)), self.0))
+            }
             None => Ok(puzzle::verify(code).map(drop)?),
         }
     }
@@ -105,7 +108,7 @@ impl PuzzleGrader {
 
 impl Grader for PuzzleGrader {
     fn test_names(&self) -> Vec<String> {
-        vec![TEST.to_owned()]
+        vec![TEST_NAME.to_owned()]
     }
 
     fn is_answer(&self, text: &str) -> bool {
@@ -113,15 +116,19 @@ impl Grader for PuzzleGrader {
     }
 
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
-        let work = best_code(&text(attempt.file)?, attempt, |code| self.verify(code))?;
+        let work = grade_completion_codes(&submission_text(attempt.file)?, attempt, |code| {
+            self.verify(code)
+        })?;
         // A puzzle has only a handful of solutions, so equal codes occur in any class and do not
         // indicate copying.
         Ok(GradedWork { duplicate_key: String::new(), ..work })
     }
 }
 
-/// Returns the result of the first completion code in `text` that passes, or else the failure of the last one. If none passes and one is damaged or has an unclear owner, returns an error instead of a score, because that code may have been right.
-/*>>grade_completion_codes*/ fn best_code(
+/// Returns the result of the first completion code in `text` that passes, or else the failure of
+/// the last one. If none passes and one is damaged or has an unclear owner, returns an error
+/// instead of a score, because that code may have been right.
+fn grade_completion_codes(
     text: &str,
     attempt: &Attempt,
     verify: impl Fn(&str) -> Result<()>,
@@ -133,9 +140,9 @@ impl Grader for PuzzleGrader {
         extract_codes(text).into_iter().partition(|code| exercise::is_intact(code));
     let mut unclear_id = None;
     for code in intact.into_iter().take(CODES_MAX) {
-        let code_student_id = exercise::student_in(&code).unwrap_or_default();
+        let code_student_id = exercise::student_id_in_code(&code).unwrap_or_default();
         let result = match verify(&code).map(|()| (attempt.ownership)(&code_student_id)) {
-            Ok(Ownership::Accepted) => solved(),
+            Ok(Ownership::Accepted) => solved_result(),
             Ok(Ownership::Classmate) => {
                 TestResult::failed(format!("the code was given to {code_student_id}"))
             }
@@ -155,10 +162,10 @@ impl Grader for PuzzleGrader {
             "the code was given to {id}, who may be a classmate: give every student the right id"
         );
     }
-    ensure!(damaged.is_empty(), Refused::Changed);
+    ensure!(damaged.is_empty(), CodeError::Changed);
     Ok(work)
 }
 
-/*>>solved_result*/ fn solved() -> TestResult {
+fn solved_result() -> TestResult {
     TestResult { passed: true, message: "solved".to_owned(), run_link: None }
 }

@@ -46,7 +46,7 @@ impl TokenSink for TextExtractor {
     }
 }
 
-/*>>extract_text*/ pub fn text(html: &str) -> String {
+pub fn extract_text(html: &str) -> String {
     let input = BufferQueue::default();
     input.push_back(html.into());
     let tokenizer = Tokenizer::new(TextExtractor::default(), Default::default());

@@ -2,17 +2,17 @@
 //! test. The tests of an unreadable submission count as errors, not as failures.
 
 use super::{GradedSubmission, Report};
-use switchyard_diagram::escaped;
+use switchyard_diagram::escape_xml;
 
 pub fn xml(report: &Report) -> String {
     let tests = report.test_names.len() * report.submissions.len();
     let failures = report.submissions.iter().map(failures).sum::<usize>();
-    let errors = report.test_names.len() * report.unread_count();
+    let errors = report.test_names.len() * report.unreadable_count();
     let suites: String = report.submissions.iter().map(|graded| suite(report, graded)).collect();
     format!(
         "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n\
          <testsuites name=\"{}\" tests=\"{tests}\" failures=\"{failures}\" errors=\"{errors}\">\n{suites}</testsuites>\n",
-        escaped(&report.exercise)
+        escape_xml(&report.exercise)
     )
 }
 
@@ -21,7 +21,7 @@ fn failures(graded: &GradedSubmission) -> usize {
 }
 
 fn suite(report: &Report, graded: &GradedSubmission) -> String {
-    let name = escaped(&graded.name);
+    let name = escape_xml(&graded.name);
     let tests = report.test_names.len();
     let failures = failures(graded);
     let errors = tests - graded.results().len();
@@ -35,20 +35,20 @@ fn suite(report: &Report, graded: &GradedSubmission) -> String {
     for (index, test) in report.test_names.iter().enumerate() {
         let result = match graded.work.as_ref().map(|work| &work.results[index]) {
             Ok(test_result) if test_result.passed => {
-                format!("<system-out>{}</system-out>", escaped(&test_result.message))
+                format!("<system-out>{}</system-out>", escape_xml(&test_result.message))
             }
             Ok(test_result) => {
                 format!(
                     "<failure message=\"{}\">{}</failure>",
-                    escaped(&test_result.message),
-                    escaped(&test_result.details())
+                    escape_xml(&test_result.message),
+                    escape_xml(&test_result.details())
                 )
             }
-            Err(reason) => format!("<error message=\"not read: {}\"/>", escaped(reason)),
+            Err(reason) => format!("<error message=\"not read: {}\"/>", escape_xml(reason)),
         };
         xml += &format!(
             "    <testcase classname=\"{name}\" name=\"{}\">{result}</testcase>\n",
-            escaped(test)
+            escape_xml(test)
         );
     }
     xml + "  </testsuite>\n"

@@ -53,7 +53,8 @@ impl Grader for ProgramGrader {
     }
 }
 
-/// Copies those `files` whose paths start with `folder` into a temporary directory, so that a program from an archive can find its modules.
+/// Copies those `files` whose paths start with `folder` into a temporary directory, so that a
+/// program from an archive can find its modules.
 fn unpack(folder: &Path, files: &[File]) -> Result<TempDir> {
     let unpacked = tempfile::tempdir()?;
     for file in files {

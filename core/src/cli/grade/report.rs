@@ -91,7 +91,7 @@ pub struct Report {
 }
 
 impl Report {
-    /*>>unreadable_count*/ pub fn unread_count(&self) -> usize {
+    pub fn unreadable_count(&self) -> usize {
         self.submissions.iter().filter(|graded| graded.work.is_err()).count()
     }
 
@@ -194,7 +194,7 @@ impl Report {
             let mut row = vec![graded.name.clone(), score, self.test_names.len().to_string()];
             row.extend(graded.results().iter().map(|result| u8::from(result.passed).to_string()));
             // The three columns before the tests are `submission`, `score` and `max_score`.
-row.resize(3 + self.test_names.len(), String::new());
+            row.resize(3 + self.test_names.len(), String::new());
             let Student { name, id, mail, moodle_participant, .. } = graded.student.clone();
             let trailing_cells = [
                 self.seed.map(|seed| seed.to_string()),
@@ -237,7 +237,7 @@ row.resize(3 + self.test_names.len(), String::new());
         let submissions: Vec<_> =
             self.submissions.iter().zip(self.duplicate_groups()).map(submission).collect();
         let document = json!({"exercise": self.exercise, "seed": self.seed, "submissions": submissions, "notes": self.notes});
-        Ok(output::json(&document)? + "\n")
+        Ok(output::to_escaped_json(&document)? + "\n")
     }
 
     /// Returns Gradescope's `results.json` for the only submission. Every text is declared as plain
@@ -270,7 +270,7 @@ row.resize(3 + self.test_names.len(), String::new());
                 format!("Not read, and not graded: {reason}. Please upload it again.").into();
             results["score"] = 0.into();
         }
-        Ok(output::json(&results)? + "\n")
+        Ok(output::to_escaped_json(&results)? + "\n")
     }
 
     fn seed_hint(&self) -> String {

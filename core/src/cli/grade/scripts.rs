@@ -1,11 +1,11 @@
 //! The grader of a coding exercise. A submission is a script, or a link to a run, from which only
 //! the script is used.
 
-use super::submissions::{is_cell, link_in, text};
+use super::submissions::{find_run_link, is_table_cell, submission_text};
 use super::{Attempt, GradedWork, Grader, TestResult};
 use anyhow::{Context as _, Result, bail, ensure};
 use switchyard::class::INVISIBLE_CHARS;
-use switchyard::exercise::{self, Coding, Judge, Judged, Test};
+use switchyard::exercise::{self, CodeExerciseRules, Judge, Test, TestVerdict};
 use switchyard::link::RunLink;
 use switchyard::script::{self, Script};
 use switchyard_office::File;
@@ -19,7 +19,7 @@ const DAMAGED_CELL_ADVICE: &str = "Moodle's tables lose line ends and the text a
 const SCRIPT_STARTS: [&str; 6] = ["//", "/*", "fn ", "private fn ", "let ", "const "];
 
 pub struct ScriptGrader<'a> {
-    coding: &'a Coding,
+    coding: &'a CodeExerciseRules,
     tests: &'a [Test],
     judge: Judge,
     /// The URL of the simulator page, used as the prefix of links to runs.
@@ -28,13 +28,13 @@ pub struct ScriptGrader<'a> {
 
 impl<'a> ScriptGrader<'a> {
     pub fn new(
-        coding: &'a Coding,
+        coding: &'a CodeExerciseRules,
         tests: &'a [Test],
         seed: u32,
         page_url: &'a str,
     ) -> Result<Self> {
         let judge = Judge::new(coding, &coding.seeds_from(seed.into()));
-        if let Some(test_index) = judge.unbounded() {
+        if let Some(test_index) = judge.first_test_without_bounds() {
             bail!(
                 "with --seed {seed}, the reference of test {} has no {}",
                 test_index + 1,
@@ -48,7 +48,7 @@ impl<'a> ScriptGrader<'a> {
     /// if there is no script that compiles.
     fn script(&self, text: &str, link: Option<RunLink>) -> Result<Script> {
         ensure!(
-            exercise::name_in(text).is_none(),
+            exercise::exercise_name_in_code(text).is_none(),
             "this is a completion code: expected a script or its link"
         );
         let role = self.coding.role();
@@ -57,13 +57,14 @@ impl<'a> ScriptGrader<'a> {
             script.with_context(|| format!("the link's run has no {} script", role.key()))
         };
         let script = link.map_or_else(|| Ok(Script::new(text)), script_from_link)?;
-        let check_compiles = |script: Script| script::sliders(role, &script).map(|_| script);
+        let check_compiles =
+            |script: Script| script::compile_sliders(role, &script).map(|_| script);
         Ok(check_compiles(script).or_else(|fault| {
             check_compiles(Script::new(&normalise_typography(text))).map_err(|_| fault)
         })?)
     }
 
-    fn test_result(&self, script: &Script, test: &Test, verdict: &Judged) -> TestResult {
+    fn test_result(&self, script: &Script, test: &Test, verdict: &TestVerdict) -> TestResult {
         let message = verdict
             .fault
             .as_ref()
@@ -72,7 +73,7 @@ impl<'a> ScriptGrader<'a> {
             format!(
                 "{}#{}",
                 self.page_url,
-                RunLink::to(self.coding.config(script, verdict.seed)).encode()
+                RunLink::from_config(self.coding.config(script, verdict.seed)).encode()
             )
         };
         TestResult {
@@ -90,26 +91,28 @@ impl Grader for ScriptGrader<'_> {
 
     fn is_submission(&self, file: &File) -> bool {
         file.has_extension(&["rhai"])
-            || !file.has_extension(&["md"]) && text(file).is_ok_and(|text| self.is_answer(&text))
+            || !file.has_extension(&["md"])
+                && submission_text(file).is_ok_and(|text| self.is_answer(&text))
     }
 
     fn is_answer(&self, text: &str) -> bool {
-        has_function(text) || link_in(text).is_some()
+        has_function(text) || find_run_link(text).is_some()
     }
 
-    fn is_cut_answer(&self, cell: &str) -> bool {
+    fn is_truncated_answer(&self, cell: &str) -> bool {
         let text = normalise_typography(cell);
         SCRIPT_STARTS.iter().any(|start| text.trim_start().starts_with(start))
     }
 
     fn grade(&self, attempt: &Attempt) -> Result<GradedWork> {
-        let text = text(attempt.file)?;
+        let text = submission_text(attempt.file)?;
         let link = if has_function(&text) {
             None
         } else {
-            link_in(&text).map(|(_, link)| link).transpose()?
+            find_run_link(&text).map(|(_, link)| link).transpose()?
         };
-        let may_be_damaged = is_cell(attempt.file) && link.is_none() && !text.trim().contains('\n');
+        let may_be_damaged =
+            is_table_cell(attempt.file) && link.is_none() && !text.trim().contains('\n');
         if may_be_damaged && normalise_typography(&text).contains("//") {
             bail!(
                 "the script is on one line, so the end of its // comment is unknown. {DAMAGED_CELL_ADVICE}"

@@ -5,10 +5,10 @@ use super::{Grader, html};
 use crate::cli::input;
 use anyhow::Result;
 use std::path::Path;
-use switchyard::class::{self, Note, Notes, Origin, Roster, RosterRow, Student};
+use switchyard::class::{self, IdentitySource, NoteKind, Notes, Roster, RosterRow, Student};
 use switchyard::link::{self, RunLink};
 use switchyard::{exercise, hint};
-use switchyard_office::{Author, File, StudentFiles, by_student};
+use switchyard_office::{Author, File, StudentFiles, group_by_student};
 
 /// The extensions of files that may be the export of a quiz or a form.
 const TABLE_EXTENSIONS: [&str; 3] = ["csv", "tsv", "xlsx"];
@@ -47,8 +47,12 @@ impl Entry {
             .chain(read_error.map(Err))
             .map(|bytes| File { path: String::new(), bytes })
             .collect();
-        let row =
-            RosterRow { student, origin, code_ids: code_ids(&files), answer_count: files.len() };
+        let row = RosterRow {
+            student,
+            origin,
+            code_ids: student_ids_in_codes(&files),
+            answer_count: files.len(),
+        };
         Self { path: None, line, row, files }
     }
 
@@ -57,12 +61,13 @@ impl Entry {
         let student = Student { name, id, moodle_participant, ..Student::default() };
         let answer_count = files
             .iter()
-            .filter(|file| text(file).is_ok_and(|text| grader.is_answer(&text)))
+            .filter(|file| submission_text(file).is_ok_and(|text| grader.is_answer(&text)))
             .count();
         // A completion code passed directly as an argument has no author, so its student ID is not
         // attributed to anyone.
-        let code_ids = if student.label().is_empty() { Vec::new() } else { code_ids(&files) };
-        let row = RosterRow { student, origin: Origin::Submission, code_ids, answer_count };
+        let code_ids =
+            if student.label().is_empty() { Vec::new() } else { student_ids_in_codes(&files) };
+        let row = RosterRow { student, origin: IdentitySource::Submission, code_ids, answer_count };
         Self { path: Some(path), line: 0, row, files }
     }
 }
@@ -96,7 +101,7 @@ pub fn read(
 }
 
 /// Returns whether `file` represents a table cell. Only cells have no path.
-/*>>is_table_cell*/ pub fn is_cell(file: &File) -> bool {
+pub fn is_table_cell(file: &File) -> bool {
     file.path.is_empty()
 }
 
@@ -107,35 +112,35 @@ fn read_entries(
     notes: &mut Notes,
 ) -> Vec<Entry> {
     if !Path::new(argument).exists()
-        && (link::is_link(argument) || exercise::name_in(argument).is_some())
+        && (link::is_link(argument) || exercise::exercise_name_in_code(argument).is_some())
     {
-        let name = hint::cut(argument, 60);
+        let name = hint::truncate_chars(argument, 60);
         let file = File { path: name.clone(), bytes: Ok(argument.into()) };
         return vec![Entry::from_files(name, Author::default(), vec![file], grader)];
     }
-    let mut files = input::read_download(argument);
+    let mut files = input::read_submission_files(argument);
     let is_plain_file = files[0].path == argument;
     if is_plain_file
-        && let Some(rows) =
-            table(&files[0], grader, notes).filter(|rows| !is_single_student || rows.len() == 1)
+        && let Some(rows) = read_table_rows(&files[0], grader, notes)
+            .filter(|rows| !is_single_student || rows.len() == 1)
     {
         return rows.into_iter().map(|attempt| Entry::from_attempt(attempt, grader)).collect();
     }
     let mut has_class_table = false;
     for file in files.iter_mut().filter(|file| is_class_table(file, grader)) {
         has_class_table = true;
-        notes.add(Note::ClassTableAsSubmission, &file.path);
+        notes.add(NoteKind::ClassTableAsSubmission, &file.path);
         file.bytes = Err("the file is a table of several students, not one submission".to_owned());
     }
     let all_files: Vec<_> = files.iter().collect();
-    let file_groups = by_student(&all_files);
+    let file_groups = group_by_student(&all_files);
     let is_one_submission = is_single_student
         || !is_plain_file && !has_class_table && is_single_student_folder(&file_groups, grader);
     if is_one_submission
         && !is_single_student
         && file_groups.iter().filter(|group| !is_companion(group)).count() > 1
     {
-        notes.add(Note::FolderAsStudent, argument);
+        notes.add(NoteKind::FolderAsStudent, argument);
     }
     let file_groups = if is_one_submission {
         vec![StudentFiles::single_student(argument, all_files)]
@@ -163,7 +168,7 @@ fn is_single_student_folder(file_groups: &[StudentFiles], grader: &dyn Grader) -
             && extension.is_some()
             && extension == Path::new(&submissions[0].path).extension()
     };
-    file_groups.iter().all(StudentFiles::is_loose)
+    file_groups.iter().all(StudentFiles::is_standalone_file)
         && (file_groups.len() == 1 || submissions.len() == 1 && !others.iter().any(is_classmate))
 }
 
@@ -172,15 +177,15 @@ fn is_companion(group: &StudentFiles) -> bool {
 }
 
 fn is_answer_cell(grader: &dyn Grader, cell: &str) -> bool {
-    grader.is_answer(cell) || grader.is_cut_answer(cell)
+    grader.is_answer(cell) || grader.is_truncated_answer(cell)
 }
 
-/*>>student_ids_in_codes*/ fn code_ids(files: &[File]) -> Vec<String> {
+fn student_ids_in_codes(files: &[File]) -> Vec<String> {
     let codes = files
         .iter()
-        .filter_map(|file| text(file).ok())
+        .filter_map(|file| submission_text(file).ok())
         .flat_map(|text| class::extract_codes(&text));
-    codes.filter_map(|code| exercise::student_in(&code)).collect()
+    codes.filter_map(|code| exercise::student_id_in_code(&code)).collect()
 }
 
 fn is_class_table(file: &File, grader: &dyn Grader) -> bool {
@@ -192,7 +197,11 @@ fn is_class_table(file: &File, grader: &dyn Grader) -> bool {
 
 /// Returns the rows of `file` if it is a table. Excel saves tab-separated tables as `.txt`; these
 /// are recognised by tabs within lines, because a script uses tabs only to indent.
-/*>>read_table_rows*/ fn table(file: &File, grader: &dyn Grader, notes: &mut Notes) -> Option<Vec<class::Attempt>> {
+fn read_table_rows(
+    file: &File,
+    grader: &dyn Grader,
+    notes: &mut Notes,
+) -> Option<Vec<class::Attempt>> {
     let text = file.decode_text().ok()?;
     let has_tabs = !file.has_extension(&["rhai"])
         && text.lines().take(5).any(|line| line.trim().contains('\t'));
@@ -211,14 +220,14 @@ fn is_class_table(file: &File, grader: &dyn Grader) -> bool {
 }
 
 /// Returns the text of `file`, with the markup removed if it is HTML.
-/*>>submission_text*/ pub fn text(file: &File) -> Result<String> {
+pub fn submission_text(file: &File) -> Result<String> {
     let text = file.decode_text()?;
-    Ok(if file.has_extension(&["html", "htm"]) { html::text(&text) } else { text })
+    Ok(if file.has_extension(&["html", "htm"]) { html::extract_text(&text) } else { text })
 }
 
 /// Finds a link to a run in `text`, which may contain other words. Returns the link as written and
 /// the result of decoding it.
-/*>>find_run_link*/ pub fn link_in(text: &str) -> Option<(&str, Result<RunLink>)> {
+pub fn find_run_link(text: &str) -> Option<(&str, Result<RunLink>)> {
     let mut addresses = text.split_whitespace().take(1_000).filter(|word| word.contains('#'));
     let run = addresses.find_map(|word| Some((word, Ok(RunLink::decode(word).ok()?))));
     run.or_else(|| {

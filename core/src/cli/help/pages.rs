@@ -1,7 +1,7 @@
 //! The subcommands grouped by task, each with its manual chapter, examples and specific exit codes.
 
 /// The parts of a subcommand's help other than its arguments.
-/*>>HelpPage*/ pub struct Page {
+pub struct HelpPage {
     pub name: &'static str,
     /// The path of the command's manual chapter on the site, without `.html`.
     pub chapter: &'static str,
@@ -11,7 +11,7 @@
     pub exit_codes: &'static [(u8, &'static str)],
 }
 
-/*>>TOP_LEVEL_EXAMPLES*/ pub const FIRST_STEPS: &[&str] = &[
+pub const TOP_LEVEL_EXAMPLES: &[&str] = &[
     "serve",
     "list scenario",
     "run convoy-fcfs",
@@ -19,7 +19,7 @@
     "help run",
 ];
 
-pub const GROUPS: &[(&str, &[Page])] = &[
+pub const GROUPS: &[(&str, &[HelpPage])] = &[
     ("Simulate and compare", &[SERVE, LIST, RUN, RACE, SWEEP, IMPORT]),
     ("Look at stored results", &[SHOW, MERGE]),
     ("Find bugs in protocols", &[HUNT, EXPLORE, FUTURES, DRAW, NODE]),
@@ -40,23 +40,23 @@ const fn page(
     name: &'static str,
     chapter: &'static str,
     examples: &'static [&'static str],
-) -> Page {
-    Page { name, chapter, examples, exit_codes: &[] }
+) -> HelpPage {
+    HelpPage { name, chapter, examples, exit_codes: &[] }
 }
 
-const SERVE: Page = page(
+const SERVE: HelpPage = page(
     "serve",
     "manual/en/install",
     &["serve", "serve leader-crash", "serve runs.db", "serve store"],
 );
 
-const LIST: Page = page(
+const LIST: HelpPage = page(
     "list",
     "manual/en/command-line",
     &["list scenario", "list scenario raft", "list queue", "list exercise"],
 );
 
-const RUN: Page = Page {
+const RUN: HelpPage = HelpPage {
     name: "run",
     chapter: "manual/en/command-line",
     examples: &[
@@ -74,7 +74,7 @@ const RUN: Page = Page {
     ],
 };
 
-const RACE: Page = page(
+const RACE: HelpPage = page(
     "race",
     "manual/en/compare",
     &[
@@ -84,7 +84,7 @@ const RACE: Page = page(
     ],
 );
 
-const SWEEP: Page = Page {
+const SWEEP: HelpPage = HelpPage {
     name: "sweep",
     chapter: "manual/en/sweep",
     examples: &[
@@ -96,13 +96,13 @@ const SWEEP: Page = Page {
     exit_codes: &[(1, "invalid input, or an expectation was unmet in a trial")],
 };
 
-const IMPORT: Page = page(
+const IMPORT: HelpPage = page(
     "import",
     "manual/en/import",
     &["import jobs.csv -o jobs.yaml", "import k8s/", "import dependencies make.dot"],
 );
 
-const SHOW: Page = page(
+const SHOW: HelpPage = page(
     "show",
     "manual/en/sqlite",
     &[
@@ -113,9 +113,9 @@ const SHOW: Page = page(
     ],
 );
 
-const MERGE: Page = page("merge", "manual/en/sweep", &["merge plan.*-of-40.db --into plan.db"]);
+const MERGE: HelpPage = page("merge", "manual/en/sweep", &["merge plan.*-of-40.db --into plan.db"]);
 
-const HUNT: Page = Page {
+const HUNT: HelpPage = HelpPage {
     name: "hunt",
     chapter: "manual/en/hunt",
     examples: &[
@@ -126,7 +126,7 @@ const HUNT: Page = Page {
     exit_codes: &[(0, "no run was found"), (3, "a run was found")],
 };
 
-const EXPLORE: Page = Page {
+const EXPLORE: HelpPage = HelpPage {
     name: "explore",
     chapter: "manual/en/searches",
     examples: &[
@@ -140,19 +140,19 @@ const EXPLORE: Page = Page {
     ],
 };
 
-const FUTURES: Page = page(
+const FUTURES: HelpPage = page(
     "futures",
     "manual/en/searches",
     &["futures zab-commit-ld-zxid", "futures bursts 'p99 above 2 s' --samples 20 -o chance.svg"],
 );
 
-const DRAW: Page = page(
+const DRAW: HelpPage = page(
     "draw",
     "manual/en/searches",
     &["draw dynamo -o dynamo.svg", "draw history.edn --consistency sequential -o history.svg"],
 );
 
-const NODE: Page = Page {
+const NODE: HelpPage = HelpPage {
     name: "node",
     chapter: "manual/en/reference-node",
     examples: &[
@@ -166,7 +166,7 @@ const NODE: Page = Page {
     ],
 };
 
-const TEST: Page = Page {
+const TEST: HelpPage = HelpPage {
     name: "test",
     chapter: "manual/en/nodes-tutorial",
     examples: &[
@@ -183,7 +183,7 @@ const TEST: Page = Page {
     ],
 };
 
-const CHECK: Page = Page {
+const CHECK: HelpPage = HelpPage {
     name: "check",
     chapter: "manual/en/history",
     examples: &[
@@ -198,7 +198,7 @@ const CHECK: Page = Page {
     ],
 };
 
-const CLUSTER: Page = Page {
+const CLUSTER: HelpPage = HelpPage {
     name: "cluster",
     chapter: "manual/en/cluster",
     examples: &[
@@ -213,14 +213,14 @@ const CLUSTER: Page = Page {
     ],
 };
 
-const SOLVE: Page = Page {
+const SOLVE: HelpPage = HelpPage {
     name: "solve",
     chapter: "manual/en/solve",
     examples: &["solve cases.json"],
     exit_codes: &[(0, "every case was solved")],
 };
 
-const HOMEWORK: Page = page(
+const HOMEWORK: HelpPage = page(
     "homework",
     "embed/guide/en/homework",
     &[
@@ -229,7 +229,7 @@ const HOMEWORK: Page = page(
     ],
 );
 
-const GRADE: Page = Page {
+const GRADE: HelpPage = HelpPage {
     name: "grade",
     chapter: "embed/guide/en/grading",
     examples: &[
@@ -244,14 +244,14 @@ const GRADE: Page = Page {
     ],
 };
 
-const CLASS: Page = Page {
+const CLASS: HelpPage = HelpPage {
     name: "class",
     chapter: "embed/guide/en/class",
     examples: &["class codes.txt", "class submissions/* --format gradebook -o grades.csv"],
     exit_codes: &[(0, "the table was made, even if some codes are invalid")],
 };
 
-const VERIFY_CODE: Page = Page {
+const VERIFY_CODE: HelpPage = HelpPage {
     name: "verify-code",
     chapter: "embed/guide/en/exercises",
     examples: &["verify-code SY1.queues.…", "verify-code SY1.own-… --exercise mine.yaml"],

@@ -7,7 +7,7 @@ use anyhow::{Context as _, Error, Result, anyhow, ensure};
 use clap::Args;
 use std::path::Path;
 use switchyard::import::table::{ColumnMap, TableError};
-use switchyard::import::{self, Contents, Format};
+use switchyard::import::{self, Format, ImportedConfig};
 use switchyard::jobs::table::{PastedTable, TimeUnit};
 use switchyard_office::TableContent;
 
@@ -31,7 +31,7 @@ impl Columns {
         self.pairs.is_empty()
     }
 
-    /*>>column_map*/ fn map(&self) -> Result<ColumnMap> {
+    fn column_map(&self) -> Result<ColumnMap> {
         let mut map = ColumnMap::default();
         self.pairs
             .iter()
@@ -42,36 +42,40 @@ impl Columns {
 
     /// Loads a scenario like [`super::scenario`]. If any `--column` was passed, `source` is read as
     /// a table.
-    /*>>load_scenario*/ pub fn scenario(&self, source: &str, overrides: &[(&str, &str)]) -> Result<LoadedScenario> {
+    pub fn load_scenario(
+        &self,
+        source: &str,
+        overrides: &[(&str, &str)],
+    ) -> Result<LoadedScenario> {
         if self.is_empty() {
             super::scenario(source, overrides)
         } else {
-            LoadedScenario::imported(self.import(None, source)?, overrides)
+            LoadedScenario::from_imported(self.import(None, source)?, overrides)
         }
     }
 
     /// Loads the scenario of one source, or combines several files and folders into one scenario.
-    /*>>load_combined_scenario*/ pub fn scenario_of_all(
+    pub fn load_combined_scenario(
         &self,
         sources: &[String],
         overrides: &[(&str, &str)],
     ) -> Result<LoadedScenario> {
         if let [source] = sources {
-            return self.scenario(source, overrides);
+            return self.load_scenario(source, overrides);
         }
         ensure!(self.is_empty(), "--column applies to a table, which is run alone");
-        LoadedScenario::imported(multi_file::import(sources)?, overrides)
+        LoadedScenario::from_imported(multi_file::import(sources)?, overrides)
     }
 
     /// Converts `file` into a scenario. The file must be a table if any `--column` was passed.
-    pub fn import(&self, format: Option<Format>, file: &str) -> Result<Contents> {
+    pub fn import(&self, format: Option<Format>, file: &str) -> Result<ImportedConfig> {
         if let Some(format) = format.filter(|_| self.is_empty()) {
             return super::import(format, file);
         }
         let not_a_table_message = || {
             format!(
                 "--column applies to a table, and {} is none",
-                switchyard::hint::short(&display_name(file))
+                switchyard::hint::truncate_for_message(&display_name(file))
             )
         };
         ensure!(
@@ -79,7 +83,7 @@ impl Columns {
             "{}: there is no such file",
             not_a_table_message()
         );
-        let map = self.map()?;
+        let map = self.column_map()?;
         let opened = TableFile::open(file, TableContent::Tasks(&map))?;
         ensure!(
             format
@@ -92,8 +96,8 @@ impl Columns {
 
     /// Returns the text of a table of jobs, rewritten if necessary so that it can be read without a
     /// column mapping.
-    /*>>read_job_table*/ pub fn jobs(&self, file: &str) -> Result<String> {
-        let map = self.map()?;
+    pub fn read_job_table(&self, file: &str) -> Result<String> {
+        let map = self.column_map()?;
         let text = TableFile::open(file, TableContent::Tasks(&map))?.into_text()?;
         let needs_mapping = || {
             import::table::ColumnChooser::from_text(&text)
@@ -103,14 +107,14 @@ impl Columns {
             return Ok(text);
         }
         let table = PastedTable::with_header(&text, &map, TimeUnit::Seconds);
-        let table = table.map_err(with_advice).with_context(|| display_name(file))?;
-        table.notes.iter().for_each(output::note);
+        let table = table.map_err(with_column_advice).with_context(|| display_name(file))?;
+        table.notes.iter().for_each(output::print_note);
         Ok(table.to_text())
     }
 }
 
 /// Converts a `TableError`, adding advice on the `--column` flag if a column is missing.
-/*>>with_column_advice*/ pub(super) fn with_advice(TableError { error, unmatched_column }: TableError) -> Error {
+pub(super) fn with_column_advice(TableError { error, unmatched_column }: TableError) -> Error {
     match unmatched_column {
         Some("length") => {
             anyhow!("{error}\nname the heading of the tasks' lengths with --column work=HEADING")

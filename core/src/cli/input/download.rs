@@ -1,17 +1,18 @@
-//! Reads students' submissions into memory from a teacher's download: a file, a folder or a zip archive.
+//! Reads students' submissions into memory from a teacher's download: a file, a folder or a zip
+//! archive.
 
-use crate::cli::output::guard::{self, Role};
+use crate::cli::output::guard::{self, FileRole};
 use anyhow::{Context as _, Result, ensure};
 use std::io::Read;
 use std::path::{MAIN_SEPARATOR, Path};
-use switchyard::import::ForeignFile;
-use switchyard_office::{ARCHIVE_MAX, File, TEXT_MAX, UnpackBudget, is_archive, unpack};
+use switchyard::import::UnsupportedFormat;
+use switchyard_office::{ARCHIVE_BYTES_MAX, File, TEXT_MAX, UnpackBudget, is_archive, unpack};
 use walkdir::WalkDir;
 
 /// Returns the files at `path`, always at least one. An unreadable file is returned with an error
 /// instead of its bytes. If the whole download is unreadable, the result is one such file named
 /// `path`.
-/*>>read_submission_files*/ pub fn read_download(path: &str) -> Vec<File> {
+pub fn read_submission_files(path: &str) -> Vec<File> {
     files(path).unwrap_or_else(|error| {
         vec![File { path: path.to_owned(), bytes: Err(format!("{error:#}")) }]
     })
@@ -24,7 +25,7 @@ fn files(path: &str) -> Result<Vec<File>> {
         let bytes =
             if path == "-" { read_bounded(super::stdin())? } else { read(Path::new(path))? };
         if !is_archive(&bytes) {
-            ForeignFile::refuse(&bytes)?;
+            UnsupportedFormat::reject_if_detected(&bytes)?;
             return Ok(vec![File { path: path.to_owned(), bytes: Ok(bytes) }]);
         }
         files = unpack(path, &bytes, &mut budget)?;
@@ -42,8 +43,8 @@ fn files(path: &str) -> Result<Vec<File>> {
         // An archive is charged by its unpacked size instead, so an oversized archive does not
         // affect the other students.
         let size = bytes.as_ref().ok().filter(|bytes| !is_archive(bytes)).map_or(0, Vec::len);
-        budget.take(1, size as u64).context("the folder is refused")?;
-        files.extend(budget.expand(File {
+        budget.charge(1, size as u64).context("the folder is refused")?;
+        files.extend(budget.unpack_if_archive(File {
             path: entry.path().to_string_lossy().replace(MAIN_SEPARATOR, "/"),
             bytes,
         }));
@@ -53,7 +54,7 @@ fn files(path: &str) -> Result<Vec<File>> {
 }
 
 fn read(path: &Path) -> Result<Vec<u8>> {
-    guard::protect(path, Role::Input);
+    guard::protect(path, FileRole::Input);
     read_bounded(std::fs::File::open(path).context("the file cannot be opened")?)
 }
 
@@ -68,7 +69,7 @@ fn read_bounded(mut source: impl Read) -> Result<Vec<u8>> {
         .context("the file cannot be read")?;
     if switchyard_office::is_zip(&bytes) {
         source
-            .take(ARCHIVE_MAX as u64)
+            .take(ARCHIVE_BYTES_MAX as u64)
             .read_to_end(&mut bytes)
             .context("the file cannot be read")?;
     }

@@ -1,7 +1,7 @@
 //! Imports folders, and several files that describe one application: Kubernetes manifests, or
 //! Compose files that override each other.
 
-use super::{bytes, display_name, open_any, read_all, read_relative};
+use super::{display_name, open_unchecked, read_all, read_bytes, read_relative};
 use anyhow::{Context as _, Result, bail, ensure};
 use std::collections::BTreeSet;
 use std::path::Path;
@@ -18,13 +18,13 @@ const COMPOSE_FILES: [&str; 4] =
 
 /// Returns the YAML and JSON files in the folder `source` and its subfolders, sorted by name and
 /// without hidden files. If `source` is not a folder, returns only `source`.
-/*>>manifest_paths*/ pub fn files(source: &str) -> Result<Vec<String>> {
+pub fn manifest_paths(source: &str) -> Result<Vec<String>> {
     let mut files = Vec::new();
-    gather(source, 0, &mut files)?;
+    collect_manifest_paths(source, 0, &mut files)?;
     Ok(files)
 }
 
-/*>>collect_manifest_paths*/ fn gather(source: &str, depth: usize, files: &mut Vec<String>) -> Result<()> {
+fn collect_manifest_paths(source: &str, depth: usize, files: &mut Vec<String>) -> Result<()> {
     if !is_folder(source) {
         files.push(source.to_owned());
         return Ok(());
@@ -38,7 +38,7 @@ const COMPOSE_FILES: [&str; 4] =
         if !name.starts_with('.')
             && if entry.is_dir() { depth < DEPTH_MAX } else { is_manifest_name(&name) }
         {
-            gather(&entry.to_string_lossy(), depth + 1, files)?;
+            collect_manifest_paths(&entry.to_string_lossy(), depth + 1, files)?;
         }
     }
     Ok(())
@@ -48,9 +48,10 @@ pub(super) fn is_folder(source: &str) -> bool {
     source != "-" && Path::new(source).is_dir()
 }
 
-/// Returns the file that represents the whole `folder`: its Compose file, or else its only YAML or JSON file.
+/// Returns the file that represents the whole `folder`: its Compose file, or else its only YAML or
+/// JSON file.
 pub(super) fn main_file(folder: &str) -> Result<Option<String>> {
-    let mut files = files(folder)?;
+    let mut files = manifest_paths(folder)?;
     let has_name = |file: &String, name| Path::new(file) == Path::new(folder).join(name);
     let compose = COMPOSE_FILES
         .iter()
@@ -121,15 +122,19 @@ fn read(sources: &[String]) -> Result<Vec<File>> {
     let mut seen_paths = BTreeSet::new();
     let mut size = 0;
     for source in sources {
-        for path in files(source)? {
+        for path in manifest_paths(source)? {
             if !seen_paths.insert(fs::canonicalize(&path).unwrap_or_else(|_| path.clone().into())) {
                 continue;
             }
             // A file in an unsupported format is an error if it was named explicitly. If it was
             // only found in a folder, it is skipped later.
-            let content =
-                if path == *source { bytes(&path)? } else { read_all(&path, open_any(&path)?)? };
-            let text = import::text(&content).with_context(|| display_name(&path))?.into_owned();
+            let content = if path == *source {
+                read_bytes(&path)?
+            } else {
+                read_all(&path, open_unchecked(&path)?)?
+            };
+            let text =
+                import::decode_file(&content).with_context(|| display_name(&path))?.into_owned();
             size += text.len();
             ensure!(
                 size <= TEXT_LIMIT,

@@ -21,7 +21,8 @@ pub fn expand_patterns(arguments: &[String]) -> Vec<String> {
 pub fn matching_files(pattern: &Path) -> Option<Vec<PathBuf>> {
     let text = pattern.to_str().filter(|text| text.contains(['*', '?']) && !pattern.exists())?;
     let options = MatchOptions { case_sensitive: !cfg!(windows), ..MatchOptions::new() };
-    // Escape `[`, because Windows has no character classes in patterns and its file names often contain brackets.
+    // Escape `[`, because Windows has no character classes in patterns and its file names often
+    // contain brackets.
     let files = glob_with(&text.replace('[', "[[]"), options).ok()?.flatten();
     // Filter hidden files here, because glob's `require_literal_leading_dot` panics on a name that
     // is not UTF-8.

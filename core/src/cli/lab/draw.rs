@@ -1,9 +1,9 @@
 //! Renders an experiment, a history or a trace as a diagram (`switchyard draw`), and an experiment
 //! as text (`switchyard run`).
 
-use super::{Source, format_output, open, without_scenarios};
+use super::{Source, adapt_help_for_experiments, format_output, open_lab_input};
 use crate::cli::provenance::Provenance;
-use crate::cli::{EXIT_NO, check, output};
+use crate::cli::{EXIT_NEGATIVE_VERDICT, check, output};
 use anyhow::{Context as _, Error, Result};
 use clap::Args;
 use serde::de::DeserializeOwned;
@@ -12,14 +12,14 @@ use std::num::NonZero;
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use switchyard::lab::LabInput;
-use switchyard_diagram::{Judged, Language, Options, Theme, View};
-use switchyard_history::{Consistency, Criterion, Question, Verdict, judge};
+use switchyard_diagram::{JudgedRecording, Language, Options, Theme, View};
+use switchyard_history::{Consistency, ConsistencyCheck, Criterion, Verdict, judge};
 
 const INPUT_HELP: &str = "A history, a trace or an experiment: a file, `-` for standard input, a link, or a name from \
     `switchyard list experiment`";
 
 #[derive(Args)]
-#[command(mut_args = |arg| without_scenarios(arg, INPUT_HELP))]
+#[command(mut_args = |arg| adapt_help_for_experiments(arg, INPUT_HELP))]
 pub struct Draw {
     #[command(flatten)]
     source: Source,
@@ -59,11 +59,11 @@ fn parse_variant<T: DeserializeOwned>(text: &str) -> Result<T, String> {
     serde_json::from_value(text.into()).map_err(|error| error.to_string())
 }
 
-fn judge_recording(subject: &LabInput, consistency: Option<Criterion>) -> Result<Judged> {
+fn judge_recording(subject: &LabInput, consistency: Option<Criterion>) -> Result<JudgedRecording> {
     let recording = subject.recording().map_err(Error::msg)?;
     let recording =
         recording.context("this is a scenario of the scheduler: the playground draws it")?;
-    Ok(Judged::with_criterion(recording, consistency)?)
+    Ok(JudgedRecording::with_criterion(recording, consistency)?)
 }
 
 impl Draw {
@@ -73,9 +73,10 @@ impl Draw {
         overrides.extend(
             shiviz_overrides.into_iter().filter_map(|(key, value)| Some((key, value.as_deref()?))),
         );
-        let judged = judge_recording(&open(&self.source.subject, &overrides)?, self.consistency)?;
+        let judged =
+            judge_recording(&open_lab_input(&self.source.subject, &overrides)?, self.consistency)?;
         if !self.source.overrides.scripts.is_empty() {
-            output::note(
+            output::print_note(
                 "--script has no effect, because a recorded history or trace has no policies",
             );
         }
@@ -98,7 +99,7 @@ impl Draw {
         let drawing =
             judged.draw(&Options { window: self.page.map(page).transpose()?, ..options.clone() });
         if drawing.window != drawing.whole && pages.len() > 1 {
-            output::note(format_args!(
+            output::print_note(format_args!(
                 "this is one page of the recording: use --page 1 to {} for the others",
                 pages.len()
             ));
@@ -128,13 +129,17 @@ pub fn report_experiment(
         header.into_iter().chain(reasons).chain(footer).filter(|line| !line.is_empty()).collect()
     })?;
     output::write(file, &text)?;
-    Ok(if caption.holds == Some(false) { ExitCode::from(EXIT_NO) } else { ExitCode::SUCCESS })
+    Ok(if caption.holds == Some(false) {
+        ExitCode::from(EXIT_NEGATIVE_VERDICT)
+    } else {
+        ExitCode::SUCCESS
+    })
 }
 
 /// Returns the verdict for the JSON output. Eventual consistency has no mismatching operation of
 /// its own, so its `misfit` field is set to the first operation that is not linearizable. The model
 /// allows that operation, but released versions have always reported it.
-fn verdict(judged: &Judged) -> Option<Verdict> {
+fn verdict(judged: &JudgedRecording) -> Option<Verdict> {
     let mut verdict = judged.verdict.clone()?;
     if let Some(history) = judged
         .recording
@@ -142,8 +147,10 @@ fn verdict(judged: &Judged) -> Option<Verdict> {
         .as_ref()
         .filter(|_| judged.consistency == Some(Consistency::EVENTUAL))
     {
-        let question =
-            Question { consistency: Consistency::Linearizable, ..Question::about(history) };
+        let question = ConsistencyCheck {
+            consistency: Consistency::Linearizable,
+            ..ConsistencyCheck::default_for(history)
+        };
         verdict.misfit = judge(history, &question).ok().and_then(|strict| strict.misfit);
     }
     Some(verdict)

@@ -1,20 +1,22 @@
 //! `switchyard explore`: model checking of a small configuration.
 
-use super::{Source, print, save, threads, without_scenarios};
+use super::{
+    Source, adapt_help_for_experiments, print_json_or_lines, reserve_threads, save_if_requested,
+};
 use crate::cli::wall_clock::Stopwatch;
-use crate::cli::{EXIT_NO, EXIT_UNKNOWN, progress};
+use crate::cli::{EXIT_NEGATIVE_VERDICT, EXIT_UNKNOWN, progress};
 use anyhow::{Error, Result, ensure};
 use clap::Args;
 use std::num::NonZero;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use switchyard::lab::{Exploration, Limits, Outcome, Progress};
+use switchyard::lab::{Exploration, Progress, PropertyOutcome, SearchLimits};
 
 const INPUT_HELP: &str = "An experiment with a `model` or a `schedule`: a file, `-` for standard input, a link, or a name from \
     `switchyard list experiment`";
 
 #[derive(Args)]
-#[command(mut_args = |arg| without_scenarios(arg, INPUT_HELP), mut_arg("until", |arg| arg.hide(true)))]
+#[command(mut_args = |arg| adapt_help_for_experiments(arg, INPUT_HELP), mut_arg("until", |arg| arg.hide(true)))]
 pub struct Explore {
     #[command(flatten)]
     source: Source,
@@ -25,7 +27,7 @@ pub struct Explore {
     #[arg(long)]
     depth: Option<u32>,
     /// The maximum number of distinct states to visit
-    #[arg(long, default_value_t = Limits::default().states)]
+    #[arg(long, default_value_t = SearchLimits::default().states)]
     states: u64,
     /// The number of threads; the result does not depend on it [default: 1 per core]
     #[arg(long)]
@@ -47,12 +49,15 @@ impl Explore {
             "only an experiment with a model or a schedule can be explored, such as two-phase-commit or \
              raft-two-campaigns: to search the runs of a scenario or a store, use switchyard hunt"
         );
-        let limits =
-            Limits { depth: self.depth, states: self.states, threads: threads(self.threads) };
+        let limits = SearchLimits {
+            depth: self.depth,
+            states: self.states,
+            threads: reserve_threads(self.threads),
+        };
         let spinner = progress::spinner();
         let stopwatch = Stopwatch::start();
         let mut show_progress = |Progress { states, depth, .. }| {
-            progress::show(&spinner, states, || format!("depth {depth}, {states} states"));
+            progress::update(&spinner, states, || format!("depth {depth}, {states} states"));
             true
         };
         let exploration = subject.explore(&limits, &mut show_progress).map_err(Error::msg)?;
@@ -60,9 +65,9 @@ impl Explore {
         let refuted =
             || exploration.properties.iter().filter(|outcome| outcome.holds == Some(false));
         if let Some(text) = refuted().find_map(|outcome| outcome.text.as_deref()) {
-            save(self.output.as_deref(), text)?;
+            save_if_requested(self.output.as_deref(), text)?;
         }
-        print(self.json, &exploration, || {
+        print_json_or_lines(self.json, &exploration, || {
             let Exploration { states, transitions, depth, .. } = exploration;
             let seconds = stopwatch.elapsed().as_secs_f64();
             let coverage = if exploration.complete { "All" } else { "The first" };
@@ -72,7 +77,7 @@ impl Explore {
             [summary].into_iter().chain(exploration.properties.iter().map(format_outcome)).collect()
         })?;
         Ok(if refuted().next().is_some() {
-            ExitCode::from(EXIT_NO)
+            ExitCode::from(EXIT_NEGATIVE_VERDICT)
         } else if exploration.properties.iter().any(|outcome| outcome.holds.is_none()) {
             ExitCode::from(EXIT_UNKNOWN)
         } else {
@@ -81,7 +86,9 @@ impl Explore {
     }
 }
 
-fn format_outcome(Outcome { name, expect, holds, steps, text }: &Outcome) -> String {
+fn format_outcome(
+    PropertyOutcome { name, expect, holds, steps, text }: &PropertyOutcome,
+) -> String {
     let sign = holds.map_or('?', |holds| if holds { '✓' } else { '✗' });
     let path = match (holds, text) {
         (Some(false), Some(_)) => format!(": violated after {steps} steps"),

@@ -1,13 +1,13 @@
 //! `switchyard futures`: finds when an outcome became inevitable, by sampling alternative
 //! continuations of a run.
 
-use super::{Source, condition, print, save};
+use super::{Source, condition_or_default, print_json_or_lines, save_if_requested};
 use anyhow::{Error, Result};
 use clap::Args;
 use std::path::PathBuf;
 use std::process::ExitCode;
 use switchyard::clock::Time;
-use switchyard_diagram::{Chance, Options, Scale, Theme, chances};
+use switchyard_diagram::{FailureEstimate, Options, Theme, TimeScale, draw_failure_probability};
 
 #[derive(Args)]
 pub struct Futures {
@@ -30,15 +30,23 @@ pub struct Futures {
 impl Futures {
     pub fn run(&self) -> Result<ExitCode> {
         let lab_input = self.source.open()?;
-        let condition = condition(self.condition.as_deref(), &lab_input);
-        let (curve, scale) = lab_input.futures(&condition, self.samples).map_err(Error::msg)?;
-        let picture =
-            chances(&curve, scale, &Options { theme: Theme::Light, ..Options::default() });
-        save(self.output.as_deref(), &picture.svg)?;
+        let condition = condition_or_default(self.condition.as_deref(), &lab_input);
+        let (curve, scale) =
+            lab_input.estimate_probabilities(&condition, self.samples).map_err(Error::msg)?;
+        let picture = draw_failure_probability(
+            &curve,
+            scale,
+            &Options { theme: Theme::Light, ..Options::default() },
+        );
+        save_if_requested(self.output.as_deref(), &picture.svg)?;
         let format_time = |at: i64| {
-            if scale == Scale::Steps { format!("step {at}") } else { Time(at as u64).to_string() }
+            if scale == TimeScale::Steps {
+                format!("step {at}")
+            } else {
+                Time(at as u64).to_string()
+            }
         };
-        let format_point = |Chance { at, hits, samples, causes }: &Chance| {
+        let format_point = |FailureEstimate { at, hits, samples, causes }: &FailureEstimate| {
             let causes: Vec<_> = causes.iter().map(|cause| cause.en.as_str()).collect();
             // Each block of the bar stands for 5 %.
             let bar = "█".repeat((hits * 20 / samples) as usize);
@@ -51,7 +59,7 @@ impl Futures {
             .trim_end()
             .to_owned()
         };
-        print(self.json, &curve, || {
+        print_json_or_lines(self.json, &curve, || {
             let first_certain =
                 curve.iter().rev().take_while(|point| point.hits == point.samples).last();
             let conclusion = first_certain.map(|point| {

@@ -1,8 +1,10 @@
 //! `switchyard hunt`: a parallel search over seeds for a run that meets a condition.
 
-use super::{Source, condition, print, save, threads};
+use super::{
+    Source, condition_or_default, print_json_or_lines, reserve_threads, save_if_requested,
+};
 use crate::cli::wall_clock::Stopwatch;
-use crate::cli::{EXIT_NO, output, progress};
+use crate::cli::{EXIT_NEGATIVE_VERDICT, output, progress};
 use anyhow::{Error, Result};
 use clap::Args;
 use std::num::NonZero;
@@ -13,7 +15,7 @@ use switchyard::clock::Duration;
 use switchyard::lab::{Catch, LabInput};
 
 /// The number of seeds that a thread claims at a time.
-/*>>SEEDS_PER_BATCH*/ const BATCH: u64 = 16;
+const SEEDS_PER_BATCH: u64 = 16;
 
 /// The number of seeds tried if no limit is passed.
 const DEFAULT_SEED_COUNT: u64 = 100_000;
@@ -54,29 +56,29 @@ impl Hunt {
     pub fn run(&self) -> Result<ExitCode> {
         let lab_input = self.source.open()?;
         let lab_input = if self.as_given { lab_input.with_fixed_parameters() } else { lab_input };
-        let condition = condition(self.condition.as_deref(), &lab_input);
+        let condition = condition_or_default(self.condition.as_deref(), &lab_input);
         let stopwatch = Stopwatch::start();
         let (counterexample, tried) =
             self.search(&lab_input, &condition, &stopwatch).map_err(Error::msg)?;
         let seconds = stopwatch.elapsed().as_secs_f64();
         let Some(found) = &counterexample else {
-            let limit = if tried < self.seeds() { ", time limit reached" } else { "" };
+            let limit = if tried < self.seed_limit() { ", time limit reached" } else { "" };
             let summary = format!(
                 "Not found in {tried} seeds, {seconds:.2} s{limit}. No run met the condition {condition:?}."
             );
             if self.json {
-                output::note(&summary);
+                output::print_note(&summary);
             }
-            print(self.json, &counterexample, || {
+            print_json_or_lines(self.json, &counterexample, || {
                 [summary]
                     .into_iter()
-                    .chain(lab_input.blind_spots().into_iter().map(|blind_spot| blind_spot.en))
+                    .chain(lab_input.search_caveats().into_iter().map(|blind_spot| blind_spot.en))
                     .collect()
             })?;
             return Ok(ExitCode::SUCCESS);
         };
-        save(self.output.as_deref(), &found.text)?;
-        print(self.json, &counterexample, || {
+        save_if_requested(self.output.as_deref(), &found.text)?;
+        print_json_or_lines(self.json, &counterexample, || {
             let Catch { seed, steps_before, steps, link, .. } = found;
             let summary = format!(
                 "Found with seed {seed} in {seconds:.2} s, and shrunk from {steps_before} steps to {steps}."
@@ -89,10 +91,10 @@ impl Hunt {
                 .chain([String::new(), format!("{page}/#{link}")])
                 .collect()
         })?;
-        Ok(ExitCode::from(EXIT_NO))
+        Ok(ExitCode::from(EXIT_NEGATIVE_VERDICT))
     }
 
-    /*>>seed_limit*/ fn seeds(&self) -> u64 {
+    fn seed_limit(&self) -> u64 {
         self.seeds.unwrap_or(if self.time_limit.is_some() {
             u64::MAX / 2
         } else {
@@ -109,19 +111,19 @@ impl Hunt {
         stopwatch: &Stopwatch,
     ) -> Result<(Option<Catch>, u64), String> {
         let next_seed = AtomicU64::new(0);
-        let seed_bound = AtomicU64::new(self.seeds());
+        let seed_bound = AtomicU64::new(self.seed_limit());
         let tried = AtomicU64::new(0);
         let bar = if self.time_limit.is_some() {
             progress::spinner()
         } else {
-            progress::bar(self.seeds())
+            progress::bar(self.seed_limit())
         };
         let has_time =
             || self.time_limit.is_none_or(|limit| stopwatch.elapsed().as_micros() < limit.0.into());
         let search_batches = || loop {
-            let first = next_seed.fetch_add(BATCH, Relaxed);
-            progress::show(&bar, first, || format!("seed {first}"));
-            let seeds = first..first.saturating_add(BATCH).min(self.seeds());
+            let first = next_seed.fetch_add(SEEDS_PER_BATCH, Relaxed);
+            progress::update(&bar, first, || format!("seed {first}"));
+            let seeds = first..first.saturating_add(SEEDS_PER_BATCH).min(self.seed_limit());
             let mut batch_size = seeds.end.saturating_sub(first);
             let mut should_continue = |count| {
                 batch_size = if has_time() { batch_size } else { batch_size.min(count) };
@@ -132,12 +134,13 @@ impl Hunt {
                 return Ok(Some(counterexample));
             }
             tried.fetch_add(batch_size, Relaxed);
-            if first.saturating_add(BATCH) >= seed_bound.load(Relaxed) || !has_time() {
+            if first.saturating_add(SEEDS_PER_BATCH) >= seed_bound.load(Relaxed) || !has_time() {
                 return Ok(None);
             }
         };
         let results: Result<Vec<_>, String> = std::thread::scope(|scope| {
-            let handles: Vec<_> = (0..threads(self.threads)).map(|_| scope.spawn(search_batches)).collect();
+            let handles: Vec<_> =
+                (0..reserve_threads(self.threads)).map(|_| scope.spawn(search_batches)).collect();
             handles
                 .into_iter()
                 .map(|handle| {

@@ -5,7 +5,7 @@
 //! snapshot, a file with a new image replaces the log by an atomic rename. An I/O error ends the
 //! node, because the state of a file is unknown after a failed sync.
 
-use super::record::Codec;
+use super::record::RecordCodec;
 use super::wire::Members;
 use super::{Replica, Storage, Write};
 use crate::cli::output;
@@ -103,14 +103,14 @@ impl Disk {
 
 struct Writer {
     file: File,
-    codec: Codec,
+    codec: RecordCodec,
     appended_bytes: usize,
 }
 
 impl Writer {
     fn replace(path: &Path, image: &Image) -> io::Result<Self> {
         let temporary = path.with_extension("tmp");
-        let mut codec = Codec::new();
+        let mut codec = RecordCodec::new();
         let mut file = File::create(&temporary)?;
         file.write_all(&codec.encode(&serde_json::to_vec(image)?))?;
         file.sync_all()?;
@@ -139,7 +139,7 @@ fn replay(path: &Path, bytes: &[u8]) -> Result<Image> {
              nodes with an empty --data-dir. Deleting only this log can lose acknowledged writes"
         )
     };
-    let mut codec = Codec::new();
+    let mut codec = RecordCodec::new();
     let mut lines = bytes.split_inclusive(|byte| *byte == b'\n');
 
     // The first record was synced before the file got its name, so a crash cannot tear it.
@@ -156,9 +156,10 @@ fn replay(path: &Path, bytes: &[u8]) -> Result<Image> {
 
     let mut offset = first.len();
     for (line_number, line) in (2..).zip(lines) {
-        let Some(json) = codec.decode(line).map_err(|error| corrupt(line_number, offset, &error))?
+        let Some(json) =
+            codec.decode(line).map_err(|error| corrupt(line_number, offset, &error))?
         else {
-            output::note(format_args!(
+            output::print_note(format_args!(
                 "{path}: dropped a torn record in line {line_number}, which begins at byte {offset}"
             ));
             break;

@@ -35,7 +35,7 @@ pub fn run(config: Config) -> Result<()> {
 
 fn run_in_real_time(mut server: Server) -> Result<()> {
     if io::stdin().is_terminal() {
-        output::note("reading Maelstrom's messages from the terminal until Ctrl-D");
+        output::print_note("reading Maelstrom's messages from the terminal until Ctrl-D");
     }
     let (sender, receiver) = mpsc::sync_channel(BATCH_MAX);
     thread::Builder::new()

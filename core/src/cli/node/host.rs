@@ -7,7 +7,7 @@
 use super::disk::Disk;
 use super::link::Link;
 use super::options::Config;
-use super::requests::{Pending, Requester, Requests};
+use super::requests::{PendingRequest, PendingRequests, Requester};
 use super::store::{Command, ErrorCode, Operation, Outcome, Store};
 use super::timers::Timers;
 use super::wire::{Envelope, Members};
@@ -18,8 +18,8 @@ use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::{
-    Alarm, Boot, Effect, Entry, Membership, Outbox, Proposal, Protocol as _, ReplicaSet, Request,
-    RequestId, Response, Role, Settings as _, Stamp,
+    Effect, Entry, Membership, Outbox, Proposal, Protocol as _, ProtocolParams as _, ReplicaSet,
+    Request, RequestId, Response, Role, Stamp, StartupConfig, TimerPurpose,
 };
 use switchyard::ids::ReplicaId;
 use switchyard::rng::Rng;
@@ -50,11 +50,11 @@ pub struct Host {
     disk: Disk,
     now: Time,
     timers: Timers,
-    requests: Requests,
+    requests: PendingRequests,
     /// The ordered link to each replica, indexed by replica ID.
     links: Vec<Link<Payload>>,
-    /*>>unsynced_writes*/ unsynced: Vec<Write>,
-    /*>>unsent_messages*/ unsent: Vec<Envelope>,
+    unsynced_writes: Vec<Write>,
+    unsent_messages: Vec<Envelope>,
 }
 
 impl Host {
@@ -63,11 +63,16 @@ impl Host {
         let node_count = members.node_ids.len();
         let protocol = config.policy.key();
         let disk = Disk::open(&config.data_dir, protocol, &members)?;
-        let membership = Membership::from_voters(ReplicaSet::first(node_count));
-        let start_config = Boot { id, params: config.params, membership, storage: disk.storage().clone() };
+        let membership = Membership::from_voters(ReplicaSet::first_n(node_count));
+        let start_config = StartupConfig {
+            id,
+            params: config.params,
+            membership,
+            storage: disk.storage().clone(),
+        };
         let mut outbox = Outbox::without_notes();
         let mut replica = Replica::start(start_config, &mut outbox);
-        if let Some(injected_bug) = config.policy.mistake() {
+        if let Some(injected_bug) = config.policy.injected_bug() {
             replica.break_rule(injected_bug);
         }
         let [_, max_election_timeout] = config.params.patience();
@@ -79,17 +84,19 @@ impl Host {
             store: Store::default(),
             now,
             timers: Timers::new(Rng::stream(seed, &members.node_id)),
-            requests: Requests::new(
+            requests: PendingRequests::new(
                 disk.start_count(),
                 Duration(max_election_timeout.0 * REQUEST_TIMEOUT_FACTOR),
             )?,
-            links: (0..node_count).map(|_| Link::new(disk.start_count(), max_election_timeout)).collect(),
-            unsynced: Vec::new(),
-            unsent: Vec::new(),
+            links: (0..node_count)
+                .map(|_| Link::new(disk.start_count(), max_election_timeout))
+                .collect(),
+            unsynced_writes: Vec::new(),
+            unsent_messages: Vec::new(),
             members,
             disk,
         };
-        host.perform(outbox);
+        host.perform_effects(outbox);
         host.fire_timers(|_| true);
         if node_count == 1 {
             // A single node has no leader to wait for.
@@ -102,17 +109,19 @@ impl Host {
         &self.members
     }
 
-    /// Advances the clock and fires the due timers, which ends expired leases. The caller does this after each input arrives and before it is handled. Only the election timer waits for [`Self::flush`], so that a heartbeat in the same batch can still reset it.
-    /*>>advance_clock*/ pub fn advance(&mut self, now: Time) {
+    /// Advances the clock and fires the due timers, which ends expired leases. The caller does this
+    /// after each input arrives and before it is handled. Only the election timer waits for
+    /// [`Self::flush`], so that a heartbeat in the same batch can still reset it.
+    pub fn advance_clock(&mut self, now: Time) {
         self.now = self.now.max(now);
-        self.fire_timers(|alarm| alarm != Alarm::Election);
+        self.fire_timers(|alarm| alarm != TimerPurpose::Election);
     }
 
     pub fn submit(&mut self, requester: Requester, operation: Operation) {
         if self.has_full_backlog() {
             return self.answer(
                 requester,
-                ErrorCode::Unavailable.because("too many entries are uncommitted"),
+                ErrorCode::Unavailable.with_message("too many entries are uncommitted"),
             );
         }
         match self.requests.insert(self.now, requester, operation.clone()) {
@@ -123,8 +132,10 @@ impl Host {
                 let command = Command { proposer: self.id, id, operation };
                 self.request(Request::Propose(Proposal { id, stamp: Stamp::default(), command }));
             }
-            Err(requester) => self
-                .answer(requester, ErrorCode::Unavailable.because("too many requests are waiting")),
+            Err(requester) => self.answer(
+                requester,
+                ErrorCode::Unavailable.with_message("too many requests are waiting"),
+            ),
         }
     }
 
@@ -163,12 +174,12 @@ impl Host {
     /// Ends a batch: fires the due timers, syncs the log, and returns the messages that may now
     /// leave.
     pub fn flush(&mut self, now: Time) -> Result<Vec<Envelope>> {
-        self.advance(now);
+        self.advance_clock(now);
         self.fire_timers(|_| true);
         while let Some(requester) = self.requests.pop_expired(self.now) {
             self.answer(
                 requester,
-                ErrorCode::Timeout.because("the request timed out, and may still take effect"),
+                ErrorCode::Timeout.with_message("the request timed out, and may still take effect"),
             );
         }
         for index in 0..self.links.len() {
@@ -176,8 +187,8 @@ impl Host {
                 self.send_datagram(ReplicaId(index as u8), "link", json!(frame));
             }
         }
-        self.disk.persist(std::mem::take(&mut self.unsynced))?;
-        Ok(std::mem::take(&mut self.unsent))
+        self.disk.persist(std::mem::take(&mut self.unsynced_writes))?;
+        Ok(std::mem::take(&mut self.unsent_messages))
     }
 
     pub fn next_deadline(&self) -> Option<Time> {
@@ -194,7 +205,7 @@ impl Host {
             && self.replica.last_proposed().since(status.commit) >= UNCOMMITTED_MAX
     }
 
-    fn fire_timers(&mut self, filter: fn(Alarm) -> bool) {
+    fn fire_timers(&mut self, filter: fn(TimerPurpose) -> bool) {
         while let Some(timer) = self.timers.pop_due(self.now, filter) {
             self.step(|replica, outbox| replica.on_timer(timer, outbox));
         }
@@ -207,14 +218,14 @@ impl Host {
     fn step(&mut self, handler: impl FnOnce(&mut Replica, &mut Outbox<Replica>)) {
         let mut outbox = Outbox::without_notes();
         handler(&mut self.replica, &mut outbox);
-        self.perform(outbox);
+        self.perform_effects(outbox);
     }
 
-    /*>>perform_effects*/ fn perform(&mut self, outbox: Outbox<Replica>) {
+    fn perform_effects(&mut self, outbox: Outbox<Replica>) {
         let mut snapshot = None;
         for effect in outbox.into_effects() {
             match effect {
-                Effect::Persist(write) => self.unsynced.push(write),
+                Effect::Persist(write) => self.unsynced_writes.push(write),
                 Effect::Send { to, message } if self.needs_ordered_links => {
                     self.send_ordered(to, Payload::Replica(message));
                 }
@@ -225,15 +236,16 @@ impl Host {
                 Effect::Restore { state, .. } => self.store = state,
                 Effect::TakeSnapshot { index } => snapshot = Some((index, self.store.clone())),
                 Effect::Respond(response) => self.on_response(response),
-                Effect::Lead { .. } => {
-                    output::note(format_args!("{} leads at {}", self.members.node_id, self.now))
-                }
+                Effect::Lead { .. } => output::print_note(format_args!(
+                    "{} leads at {}",
+                    self.members.node_id, self.now
+                )),
                 Effect::Note(_) => {}
             }
         }
         // The snapshot's write has to follow the writes of the handler that asked for it.
         if let Some((index, state)) = snapshot {
-            self.request(Request::Snapshot { index, bytes: state.bytes() as u64, state });
+            self.request(Request::Snapshot { index, bytes: state.size_bytes() as u64, state });
         }
     }
 
@@ -249,7 +261,7 @@ impl Host {
     fn on_response(&mut self, response: Response) {
         match response {
             Response::ReadAt { id, .. } => {
-                if let Some(Pending { operation: Operation::Read { key }, .. }) =
+                if let Some(PendingRequest { operation: Operation::Read { key }, .. }) =
                     self.requests.get(id)
                 {
                     self.complete(id, self.store.read(key));
@@ -257,18 +269,20 @@ impl Host {
             }
             Response::NotLeader { id, leader } => match (self.requests.get(id), leader) {
                 (
-                    Some(Pending { requester: Requester::Client(_), operation, .. }),
+                    Some(PendingRequest { requester: Requester::Client(_), operation, .. }),
                     Some(leader),
                 ) if leader != self.id => {
                     self.send_ordered(leader, Payload::Forward(id, operation.clone()));
                 }
-                _ => self.complete(id, ErrorCode::Unavailable.because("no leader is available")),
+                _ => {
+                    self.complete(id, ErrorCode::Unavailable.with_message("no leader is available"))
+                }
             },
             Response::Refused { id, reason } => {
                 self.complete(
                     id,
                     ErrorCode::Unavailable
-                        .because(format!("the leader refused the request: {reason:?}")),
+                        .with_message(format!("the leader refused the request: {reason:?}")),
                 );
             }
             Response::Proposed { .. } | Response::Transferring { .. } => {}
@@ -283,7 +297,9 @@ impl Host {
 
     fn answer(&mut self, requester: Requester, outcome: Outcome) {
         match requester {
-            Requester::Client(address) => self.unsent.push(address.reply_with_outcome(outcome)),
+            Requester::Client(address) => {
+                self.unsent_messages.push(address.reply_with_outcome(outcome))
+            }
             Requester::Peer(peer, id) => self.send_ordered(peer, Payload::Answer(id, outcome)),
         }
     }
@@ -298,7 +314,7 @@ impl Host {
         if let Some(name) = self.members.node_ids.get(to.index()) {
             let mut body = json!({"type": kind, "protocol": self.protocol});
             body["content"] = content;
-            self.unsent.push(Envelope {
+            self.unsent_messages.push(Envelope {
                 src: self.members.node_id.clone(),
                 dest: name.clone(),
                 body,

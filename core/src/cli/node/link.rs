@@ -12,10 +12,11 @@ use switchyard::clock::{Duration, Time};
 
 /// The maximum number of unacknowledged payloads. Sending another drops the oldest.
 const WINDOW: u64 = 4_096;
-/// The maximum number of times that a payload is sent. The attempts are spread evenly over the timeout.
+/// The maximum number of times that a payload is sent. The attempts are spread evenly over the
+/// timeout.
 const ATTEMPTS: u64 = 8;
 /// The start count of a peer from which no frame has arrived. Real counts begin at 1.
-/*>>UNKNOWN_START_COUNT*/ const UNKNOWN: u32 = 0;
+const UNKNOWN_START_COUNT: u32 = 0;
 
 #[derive(Clone, Serialize, Deserialize)]
 pub struct Frame<T> {
@@ -31,8 +32,8 @@ pub struct Frame<T> {
 }
 
 pub struct Link<T> {
-    /*>>local_start_count*/ local_start: u32,
-    /*>>peer_start_count*/ peer_start: u32,
+    local_start_count: u32,
+    peer_start_count: u32,
     timeout: Duration,
     next_sequence: u64,
     /// The payloads awaiting acknowledgement. Invariant: their sequence numbers are consecutive and
@@ -55,8 +56,8 @@ struct Outgoing<T> {
 impl<T: Clone> Link<T> {
     pub fn new(local_start: u32, timeout: Duration) -> Self {
         Self {
-            local_start,
-            peer_start: UNKNOWN,
+            local_start_count: local_start,
+            peer_start_count: UNKNOWN_START_COUNT,
             timeout,
             next_sequence: 0,
             unacknowledged: VecDeque::new(),
@@ -82,15 +83,15 @@ impl<T: Clone> Link<T> {
 
     /// Returns the payloads that can be delivered after this frame.
     pub fn receive(&mut self, frame: Frame<T>) -> Vec<T> {
-        if frame.sender_start < self.peer_start {
+        if frame.sender_start < self.peer_start_count {
             return Vec::new();
         }
-        if frame.sender_start > self.peer_start {
+        if frame.sender_start > self.peer_start_count {
             self.connect(frame.sender_start);
         }
         // A rejected frame is answered too, so that the peer learns this node's start count.
         self.owes_ack |= frame.data.is_some();
-        if frame.receiver_start != self.local_start {
+        if frame.receiver_start != self.local_start_count {
             return Vec::new();
         }
         while self.unacknowledged.pop_front_if(|outgoing| outgoing.sequence < frame.ack).is_some() {
@@ -117,8 +118,8 @@ impl<T: Clone> Link<T> {
             .is_some()
         {}
         let header = Frame {
-            sender_start: self.local_start,
-            receiver_start: self.peer_start,
+            sender_start: self.local_start_count,
+            receiver_start: self.peer_start_count,
             ack: self.next_expected,
             oldest: self.next_sequence - self.unacknowledged.len() as u64,
             data: None,
@@ -143,14 +144,14 @@ impl<T: Clone> Link<T> {
     }
 
     fn connect(&mut self, peer_start: u32) {
-        if self.peer_start != UNKNOWN {
+        if self.peer_start_count != UNKNOWN_START_COUNT {
             // The peer may have acted on these payloads before it crashed.
             self.unacknowledged.clear();
         }
         for outgoing in &mut self.unacknowledged {
             outgoing.send_at = Time::ZERO;
         }
-        self.peer_start = peer_start;
+        self.peer_start_count = peer_start;
         self.next_expected = 0;
         self.out_of_order.clear();
     }
@@ -178,11 +179,12 @@ mod tests {
             }
             for (index, end) in ends.iter_mut().enumerate() {
                 if now < outages_until && rng.below(200) == 0 {
-                    *end = Link::new(end.local_start + 1, TIMEOUT);
+                    *end = Link::new(end.local_start_count + 1, TIMEOUT);
                 }
                 let is_partitioned = now < outages_until && (200..700).contains(&now);
                 for frame in end.poll(Time(now)) {
-                    let copies = if is_partitioned || rng.below(10) == 0 { 0 } else { 1 + rng.below(2) };
+                    let copies =
+                        if is_partitioned || rng.below(10) == 0 { 0 } else { 1 + rng.below(2) };
                     for _ in 0..copies {
                         network
                             .entry(now + rng.below(20))

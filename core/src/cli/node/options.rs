@@ -5,7 +5,7 @@ use clap::Args;
 use clap::builder::PossibleValuesParser;
 use serde_json::{Value, json};
 use std::path::PathBuf;
-use switchyard::consensus::{AnyParams, Consensus, ControlPolicy, Settings as _};
+use switchyard::consensus::{AnyParams, Consensus, ControlPolicy, ProtocolParams as _};
 use switchyard::policy::Family as _;
 
 /// The parameters that configure the simulated host rather than the protocol, and so cannot be set

@@ -1,7 +1,10 @@
 //! The framing of the log. A record is one line: a checksum in 8 hexadecimal digits, a space, and
 //! JSON.
 //!
-//! The checksum is the CRC-32 of this record's JSON and that of all records before it, so it also detects a record that is missing or out of order. A last line without a line break is a torn write, unless it is a whole record with another byte in place of the line break. All other damage is corruption.
+//! The checksum is the CRC-32 of this record's JSON and that of all records before it, so it also
+//! detects a record that is missing or out of order. A last line without a line break is a torn
+//! write, unless it is a whole record with another byte in place of the line break. All other
+//! damage is corruption.
 
 use anyhow::{Result, ensure};
 use crc::{CRC_32_ISO_HDLC, Crc, Digest};
@@ -11,9 +14,9 @@ static CRC: Crc<u32> = Crc::<u32>::new(&CRC_32_ISO_HDLC);
 const PREFIX_BYTES: usize = 9;
 
 /// An encoder or decoder for the records of one file, which must be processed in order.
-/*>>RecordCodec*/ pub struct Codec(Digest<'static, u32>);
+pub struct RecordCodec(Digest<'static, u32>);
 
-impl Codec {
+impl RecordCodec {
     pub fn new() -> Self {
         Self(CRC.digest())
     }
@@ -49,12 +52,12 @@ mod tests {
     use super::*;
 
     fn lines() -> [Vec<u8>; 3] {
-        let mut codec = Codec::new();
+        let mut codec = RecordCodec::new();
         ["{}", "[1]", "[2,3]"].map(|json| codec.encode(json.as_bytes()))
     }
 
     fn count_records(bytes: &[u8]) -> Result<usize> {
-        let mut codec = Codec::new();
+        let mut codec = RecordCodec::new();
         bytes
             .split_inclusive(|byte| *byte == b'\n')
             .map(|line| Ok(usize::from(codec.decode(line)?.is_some())))

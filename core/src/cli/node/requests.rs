@@ -21,20 +21,20 @@ pub enum Requester {
     Peer(ReplicaId, RequestId),
 }
 
-/*>>PendingRequest*/ pub struct Pending {
+pub struct PendingRequest {
     pub requester: Requester,
     pub operation: Operation,
     deadline: Time,
 }
 
-/*>>PendingRequests*/ pub struct Requests {
+pub struct PendingRequests {
     /// The waiting requests. Invariant: the deadlines ascend with the IDs.
-    pending: BTreeMap<RequestId, Pending>,
+    pending: BTreeMap<RequestId, PendingRequest>,
     unused_ids: Range<u64>,
     timeout: Duration,
 }
 
-impl Requests {
+impl PendingRequests {
     pub fn new(start_count: u32, timeout: Duration) -> Result<Self> {
         let end = (u64::from(start_count) + 1).checked_mul(IDS_PER_START);
         let end =
@@ -54,11 +54,12 @@ impl Requests {
             return Err(requester);
         }
         let Some(id) = self.unused_ids.next().map(RequestId) else { return Err(requester) };
-        self.pending.insert(id, Pending { requester, operation, deadline: now + self.timeout });
+        self.pending
+            .insert(id, PendingRequest { requester, operation, deadline: now + self.timeout });
         Ok(id)
     }
 
-    pub fn get(&self, id: RequestId) -> Option<&Pending> {
+    pub fn get(&self, id: RequestId) -> Option<&PendingRequest> {
         self.pending.get(&id)
     }
 

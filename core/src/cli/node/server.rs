@@ -9,7 +9,7 @@ use crate::cli::output;
 use anyhow::{Error, Result, ensure};
 use serde_json::{Value, json};
 use switchyard::clock::Time;
-use switchyard::hint::cut;
+use switchyard::hint::truncate_chars;
 use switchyard::policy;
 
 /// The length to which an error message about invalid input is truncated.
@@ -29,11 +29,13 @@ impl Server {
         Self { config, seed, host: None, replies: Vec::new() }
     }
 
-    /// Handles a line of input. Invalid input gets an error reply or a note; only a failure to start the host, such as an unusable log, is returned as an error.
+    /// Handles a line of input. Invalid input gets an error reply or a note; only a failure to
+    /// start the host, such as an unusable log, is returned as an error.
     pub fn handle(&mut self, now: Time, line_number: u64, json: Result<Value>) -> Result<()> {
         let ignore = |error: Error| {
-            let reason = output::escape_controls(&cut(&error.to_string(), ERROR_CHARS_MAX));
-            output::note(format_args!("ignored line {line_number} of the input: {reason}"));
+            let reason =
+                output::escape_controls(&truncate_chars(&error.to_string(), ERROR_CHARS_MAX));
+            output::print_note(format_args!("ignored line {line_number} of the input: {reason}"));
             Ok(())
         };
         let envelope: Envelope = match json.and_then(|json| Ok(serde_json::from_value(json)?)) {
@@ -41,7 +43,7 @@ impl Server {
             Err(error) => return ignore(error),
         };
         if let Some(host) = &mut self.host {
-            host.advance(now);
+            host.advance_clock(now);
         }
         if matches!(envelope.kind(), "replica" | "link") {
             // A peer may start earlier than this node. Its messages then count as lost.
@@ -81,8 +83,10 @@ impl Server {
                 }
                 address.reply(json!({"type": "init_ok"}))
             }
-            Err(error) => address
-                .reply_with_outcome(ErrorCode::Malformed.because(cut(&error.to_string(), ERROR_CHARS_MAX))),
+            Err(error) => address.reply_with_outcome(
+                ErrorCode::Malformed
+                    .with_message(truncate_chars(&error.to_string(), ERROR_CHARS_MAX)),
+            ),
         };
         self.replies.push(reply);
         Ok(())
@@ -105,7 +109,9 @@ impl Server {
             (Some(host), Ok(operation)) => {
                 return host.submit(Requester::Client(address), operation);
             }
-            (None, Ok(_)) => ErrorCode::Unavailable.because("the node has not received init yet"),
+            (None, Ok(_)) => {
+                ErrorCode::Unavailable.with_message("the node has not received init yet")
+            }
             (_, Err(error)) => error,
         };
         self.replies.push(address.reply_with_outcome(error));

@@ -54,7 +54,7 @@ pub enum ErrorCode {
 }
 
 impl ErrorCode {
-    /*>>with_message*/ pub fn because(self, text: impl Into<String>) -> Outcome {
+    pub fn with_message(self, text: impl Into<String>) -> Outcome {
         Outcome::Error { code: self as u8, text: text.into() }
     }
 }
@@ -68,14 +68,16 @@ pub struct Store {
 }
 
 impl Store {
-    /*>>size_bytes*/ pub fn bytes(&self) -> usize {
+    pub fn size_bytes(&self) -> usize {
         self.bytes
     }
 
     pub fn read(&self, key: &str) -> Outcome {
         match self.values.get(key) {
             Some(value) => Outcome::Value(value.clone()),
-            None => ErrorCode::KeyDoesNotExist.because(format!("the key {key} does not exist")),
+            None => {
+                ErrorCode::KeyDoesNotExist.with_message(format!("the key {key} does not exist"))
+            }
         }
     }
 
@@ -85,9 +87,8 @@ impl Store {
             Operation::Write { key, value } => self.insert(key, value, Outcome::Written),
             Operation::Cas { key, from, to } => match self.read(key) {
                 Outcome::Value(value) if value == *from => self.insert(key, to, Outcome::Swapped),
-                Outcome::Value(value) => {
-                    ErrorCode::PreconditionFailed.because(format!("expected {from}, found {value}"))
-                }
+                Outcome::Value(value) => ErrorCode::PreconditionFailed
+                    .with_message(format!("expected {from}, found {value}")),
                 error => error,
             },
         }
@@ -97,8 +98,9 @@ impl Store {
         let freed = self.values.get(key).map_or(0, |old| key.len() + old.len());
         let bytes = self.bytes - freed + key.len() + value.len();
         if bytes > STORE_BYTES_MAX {
-            return ErrorCode::Abort
-                .because(format!("the store is full: it holds at most {STORE_BYTES_MAX} bytes"));
+            return ErrorCode::Abort.with_message(format!(
+                "the store is full: it holds at most {STORE_BYTES_MAX} bytes"
+            ));
         }
         self.bytes = bytes;
         self.values.insert(key.to_owned(), value.to_owned());

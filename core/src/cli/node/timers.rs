@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 use switchyard::clock::{Duration, Time};
-use switchyard::consensus::{Alarm, AnyTimer, Named as _};
+use switchyard::consensus::{AnyTimer, ProtocolTimer as _, TimerPurpose};
 use switchyard::rng::Rng;
 
 pub struct Timers {
@@ -25,7 +25,7 @@ impl Timers {
     }
 
     /// Removes and returns the earliest due timer whose kind passes the filter.
-    pub fn pop_due(&mut self, now: Time, filter: fn(Alarm) -> bool) -> Option<AnyTimer> {
+    pub fn pop_due(&mut self, now: Time, filter: fn(TimerPurpose) -> bool) -> Option<AnyTimer> {
         let due = self
             .deadlines
             .iter()

@@ -4,8 +4,8 @@ use super::store::{ErrorCode, Operation, Outcome};
 use anyhow::{Context as _, Result, ensure};
 use serde::{Deserialize, Serialize};
 use serde_json::{Value, json};
-use switchyard::consensus::CONTROL_NODES;
-use switchyard::hint::short;
+use switchyard::consensus::CONTROL_NODES_MAX;
+use switchyard::hint::truncate_for_message;
 use switchyard::ids::ReplicaId;
 
 /// The maximum length of a key or a value, as JSON.
@@ -38,29 +38,34 @@ impl Envelope {
     /// Returns the requested operation, or the error that answers the request.
     pub fn operation(&self) -> Result<Operation, Outcome> {
         match self.kind() {
-            "read" => Ok(Operation::Read { key: self.item("key")? }),
-            "write" => Ok(Operation::Write { key: self.item("key")?, value: self.item("value")? }),
-            "cas" if self.body["create_if_not_exists"] == true => Err(ErrorCode::NotSupported
-                .because("create_if_not_exists is not supported: write the key first")),
-            "cas" => Ok(Operation::Cas {
-                key: self.item("key")?,
-                from: self.item("from")?,
-                to: self.item("to")?,
+            "read" => Ok(Operation::Read { key: self.canonical_field("key")? }),
+            "write" => Ok(Operation::Write {
+                key: self.canonical_field("key")?,
+                value: self.canonical_field("value")?,
             }),
-            other => Err(ErrorCode::NotSupported
-                .because(format!("expected read, write or cas, found {:?}", short(other)))),
+            "cas" if self.body["create_if_not_exists"] == true => Err(ErrorCode::NotSupported
+                .with_message("create_if_not_exists is not supported: write the key first")),
+            "cas" => Ok(Operation::Cas {
+                key: self.canonical_field("key")?,
+                from: self.canonical_field("from")?,
+                to: self.canonical_field("to")?,
+            }),
+            other => Err(ErrorCode::NotSupported.with_message(format!(
+                "expected read, write or cas, found {:?}",
+                truncate_for_message(other)
+            ))),
         }
     }
 
-    /*>>canonical_field*/ fn item(&self, field: &str) -> Result<String, Outcome> {
+    fn canonical_field(&self, field: &str) -> Result<String, Outcome> {
         let Some(mut value) = self.body.get(field).cloned() else {
-            return Err(ErrorCode::Malformed.because(format!("the field {field} is missing")));
+            return Err(ErrorCode::Malformed.with_message(format!("the field {field} is missing")));
         };
         value.sort_all_objects();
         let text = value.to_string();
         if text.len() > ITEM_BYTES_MAX {
             return Err(ErrorCode::Malformed
-                .because(format!("the field {field} exceeds {ITEM_BYTES_MAX} bytes")));
+                .with_message(format!("the field {field} exceeds {ITEM_BYTES_MAX} bytes")));
         }
         Ok(text)
     }
@@ -106,8 +111,8 @@ impl Members {
         let mut members = Self::deserialize(body)?;
         let names = &mut members.node_ids;
         ensure!(
-            names.len() <= CONTROL_NODES as usize,
-            "expected at most {CONTROL_NODES} names in node_ids"
+            names.len() <= CONTROL_NODES_MAX as usize,
+            "expected at most {CONTROL_NODES_MAX} names in node_ids"
         );
         names.sort();
         ensure!(names.windows(2).all(|pair| pair[0] != pair[1]), "a name occurs twice in node_ids");
@@ -118,7 +123,7 @@ impl Members {
             ensure!(
                 (1..=NAME_BYTES_MAX).contains(&name.len()) && name.chars().all(is_allowed),
                 "expected a name of 1 to {NAME_BYTES_MAX} letters, digits, dots, hyphens or underscores, found {:?}",
-                short(name)
+                truncate_for_message(name)
             );
         }
         Ok(members)

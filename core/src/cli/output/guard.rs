@@ -18,11 +18,11 @@ const SQLITE_HEADER: &[u8; 16] = b"SQLite format 3\0";
 /// The suffixes of the files that SQLite keeps beside a database. They may hold its latest rows.
 const DATABASE_SUFFIXES: [&str; 3] = ["-wal", "-shm", "-journal"];
 
-static FILES: Mutex<BTreeMap<FileId, Role>> = Mutex::new(BTreeMap::new());
+static FILES: Mutex<BTreeMap<FileId, FileRole>> = Mutex::new(BTreeMap::new());
 
 /// The purpose for which a command uses a file.
 #[derive(Clone, Copy, PartialEq)]
-/*>>FileRole*/ pub enum Role {
+pub enum FileRole {
     Input,
     Database,
     Output,
@@ -42,22 +42,22 @@ pub fn declare_outputs(matches: &ArgMatches) {
     {
         refuse(&format!("{} is named for two outputs", first.display()));
     }
-    paths.into_iter().for_each(|path| protect(path, Role::Output));
+    paths.into_iter().for_each(|path| protect(path, FileRole::Output));
 }
 
 /// Records that the command uses `path` in this `role`. Exits with an error if the command also
 /// uses the file in another role, or if an output would replace any database.
-pub fn protect(path: &Path, role: Role) {
+pub fn protect(path: &Path, role: FileRole) {
     let Some(id) = FileId::new(path) else { return };
     let mut files = FILES.lock().unwrap_or_else(PoisonError::into_inner);
     let first_role = *files.entry(id).or_insert(role);
-    if first_role != role && [first_role, role].contains(&Role::Input) {
+    if first_role != role && [first_role, role].contains(&FileRole::Input) {
         refuse(&format!(
             "{} is an input of this command, and writing to it would destroy it",
             path.display()
         ));
     }
-    if first_role != role || role == Role::Output && is_part_of_database(path) {
+    if first_role != role || role == FileRole::Output && is_part_of_database(path) {
         refuse(&format!("the output would replace the database {}", path.display()));
     }
 }
@@ -68,7 +68,7 @@ fn refuse(reason: &str) -> ! {
     super::eprint_line(super::escape_controls(&format!(
         "error: {reason}: choose another output file"
     )));
-    super::remove_unfinished();
+    super::clean_up_before_exit();
     std::process::exit(1)
 }
 

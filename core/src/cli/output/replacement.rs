@@ -8,10 +8,10 @@ use std::sync::Mutex;
 use tempfile::{NamedTempFile, TempPath};
 
 /// The temporary path of the latest [`ReplacementFile`].
-/*>>LATEST_TEMP_PATH*/ static UNFINISHED: Mutex<Option<PathBuf>> = Mutex::new(None);
+static LATEST_TEMP_PATH: Mutex<Option<PathBuf>> = Mutex::new(None);
 
 /// A file that replaces its target when it is flushed, and is deleted if it is dropped before that.
-/*>>ReplacementFile*/ pub struct Replacement {
+pub struct ReplacementFile {
     file: File,
     /// The temporary path, until the file is renamed.
     temp_path: Option<TempPath>,
@@ -20,7 +20,7 @@ use tempfile::{NamedTempFile, TempPath};
     is_damaged: bool,
 }
 
-impl Replacement {
+impl ReplacementFile {
     /// Begins to replace `path`, or the file that it links to. Returns `None` if `path` has to be
     /// written in place, because it is a device, a pipe, an open descriptor or a link to nothing.
     pub fn new(path: &Path) -> io::Result<Option<Self>> {
@@ -57,7 +57,7 @@ impl Replacement {
     }
 }
 
-impl Write for Replacement {
+impl Write for ReplacementFile {
     fn write(&mut self, bytes: &[u8]) -> io::Result<usize> {
         self.file.write_all(bytes).inspect_err(|_| self.is_damaged = true).map(|()| bytes.len())
     }
@@ -81,7 +81,7 @@ impl Write for Replacement {
 
 /// Deletes the latest temporary file, for an exit at which no destructor runs.
 pub fn remove_temporary() {
-    if let Ok(Some(path)) = UNFINISHED.try_lock().as_deref() {
+    if let Ok(Some(path)) = LATEST_TEMP_PATH.try_lock().as_deref() {
         let _ = fs::remove_file(path);
     }
 }
@@ -90,7 +90,7 @@ fn create_temporary(folder: &Path) -> io::Result<(File, TempPath)> {
     let create = |path: &Path| {
         #[cfg(unix)]
         super::signal::remove_on_signal(path.as_os_str());
-        if let Ok(mut unfinished) = UNFINISHED.lock() {
+        if let Ok(mut unfinished) = LATEST_TEMP_PATH.lock() {
             *unfinished = Some(path.to_owned());
         }
         File::create_new(path)

@@ -5,7 +5,7 @@
 
 mod children;
 
-pub use children::{ProcessGroup, kill_groups, supervise};
+pub use children::{ProcessGroup, kill_all_children, kill_children_on_exit};
 
 use std::ffi::{CString, OsStr, c_char, c_int};
 use std::ptr;
@@ -13,12 +13,12 @@ use std::sync::atomic::{AtomicPtr, Ordering::SeqCst};
 
 /// The path of the file to remove on a signal, or null. The string is never freed, because a
 /// handler may read it at any time.
-/*>>FILE_TO_REMOVE*/ static FILE: AtomicPtr<c_char> = AtomicPtr::new(ptr::null_mut());
+static FILE_TO_REMOVE: AtomicPtr<c_char> = AtomicPtr::new(ptr::null_mut());
 
 /// Registers `file` for removal on a signal, replacing any file registered earlier.
 pub fn remove_on_signal(file: &OsStr) {
     let Ok(file) = CString::new(file.as_encoded_bytes()) else { return };
-    FILE.store(file.into_raw(), SeqCst);
+    FILE_TO_REMOVE.store(file.into_raw(), SeqCst);
     handle_signals();
 }
 
@@ -41,8 +41,8 @@ fn handle_signals() {
 /// Cleans up and then terminates the process with the same signal, so that an enclosing shell loop
 /// stops too.
 extern "C" fn on_signal(signal: c_int) {
-    kill_groups();
-    let file = FILE.load(SeqCst);
+    kill_all_children();
+    let file = FILE_TO_REMOVE.load(SeqCst);
     // SAFETY: a path in `FILE_TO_REMOVE` is never freed, and `sigemptyset` initialises the set.
     unsafe {
         if !file.is_null() {
@@ -53,7 +53,8 @@ extern "C" fn on_signal(signal: c_int) {
         libc::pthread_sigmask(libc::SIG_SETMASK, &raw const blocked, ptr::null_mut());
         libc::signal(signal, libc::SIG_DFL);
         libc::raise(signal);
-        // Exit explicitly, because a container's PID 1 survives signals for which it has no handler. Shells report death by a signal as 128 plus its number.
+        // Exit explicitly, because a container's PID 1 survives signals for which it has no
+        // handler. Shells report death by a signal as 128 plus its number.
         libc::_exit(128 + signal);
     }
 }

@@ -2,15 +2,15 @@
 //! database and the metrics.
 
 use crate::cli::input::SharedRun;
+use crate::cli::monitoring::Monitor;
 use crate::cli::store::StoreWriter;
-use crate::cli::watch::Monitor;
 use crate::cli::{backlog, output, progress};
 use anyhow::Result;
 use indicatif::ProgressBar;
 use std::io;
 use switchyard::clock::Time;
 use switchyard::predicate::{EventCategories, Predicate};
-use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
+use switchyard::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
 /// The number of steps between progress updates. It must be less than the number of steps for which
@@ -47,7 +47,7 @@ impl RunDriver {
                 let detail =
                     divergence.map(|divergence| format!(": {divergence}")).unwrap_or_default();
                 self.progress_bar.suspend(|| {
-                    output::note(format_args!(
+                    output::print_note(format_args!(
                         "this version runs the shared scenario differently{detail}"
                     ))
                 });
@@ -67,7 +67,7 @@ impl RunDriver {
     }
 
     fn show_progress(&self) {
-        progress::show(&self.progress_bar, self.world.now().0, || self.world.now().to_string());
+        progress::update(&self.progress_bar, self.world.now().0, || self.world.now().to_string());
     }
 
     /// Runs until the time `to`, stopping at each of the monitor's sample times on the way.
@@ -79,8 +79,8 @@ impl RunDriver {
     ) -> Result<()> {
         while let Some(sample_time) = self
             .monitor
-            .next_sample()
-            .filter(|sample_time| *sample_time < to.min(self.world.until()))
+            .wait_for_next_sample()
+            .filter(|sample_time| *sample_time < to.min(self.world.end_time()))
         {
             // If the run has no fixed end, the clock must not advance past its last step, because
             // metrics are computed over the run's duration.
@@ -90,7 +90,7 @@ impl RunDriver {
                 self.run_until(next, sink, on_pause)?;
             }
             if self.stopped
-                || (self.world.next_time().is_none() && self.world.until() == Time::NEVER)
+                || (self.world.next_time().is_none() && self.world.end_time() == Time::NEVER)
             {
                 break;
             }
@@ -119,7 +119,8 @@ impl RunDriver {
             }
         }
         while !self.stopped {
-            // Skip the sink once nobody reads the output, because formatting an event costs many times as much as simulating it.
+            // Skip the sink once nobody reads the output, because formatting an event costs many
+            // times as much as simulating it.
             let reached_target = if output::is_pipe_closed() {
                 self.advance(to, PROGRESS_STEPS, &mut ())?
             } else {
@@ -135,7 +136,8 @@ impl RunDriver {
         Ok(())
     }
 
-    /// Runs one step and evaluates the stop condition. Returns whether no steps remain up to the time `to`.
+    /// Runs one step and evaluates the stop condition. Returns whether no steps remain up to the
+    /// time `to`.
     fn step<S: Sink>(&mut self, to: Time, sink: &mut S) -> Result<bool> {
         let before = self.world.next_seq();
         let mut seen = CategorySink::default();
@@ -147,14 +149,18 @@ impl RunDriver {
 
     /// Runs at most `steps` steps. Returns whether no steps remain up to the time `to`.
     fn advance<S: Sink>(&mut self, to: Time, steps: u64, sink: &mut S) -> Result<bool> {
-        backlog::check_waiting(&self.world)?;
+        backlog::check_waiting_tasks(&self.world)?;
         let Some(store_writer) = &mut self.store_writer else {
-            return Ok(self.world.run_some(to, steps, &mut self.fingerprint.before(sink)));
+            return Ok(self.world.run_with_step_limit(
+                to,
+                steps,
+                &mut self.fingerprint.wrap_sink(sink),
+            ));
         };
-        let reached_target = self.world.run_some(
+        let reached_target = self.world.run_with_step_limit(
             to,
             steps,
-            &mut self.fingerprint.before(&mut (sink, &mut *store_writer)),
+            &mut self.fingerprint.wrap_sink(&mut (sink, &mut *store_writer)),
         );
         store_writer.flush_if_due(&self.world, self.fingerprint)?;
         Ok(reached_target)
@@ -166,7 +172,7 @@ impl RunDriver {
 struct CategorySink(EventCategories);
 
 impl Sink for CategorySink {
-    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
-        self.0 = self.0.and(EventCategories::from_event(&event));
+    fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
+        self.0 = self.0.union(EventCategories::from_event(&event));
     }
 }

@@ -5,7 +5,7 @@
 use std::path::PathBuf;
 use switchyard_serve::Reply;
 
-/*>>PAGE_NAME*/ pub const PAGE: &str = "open.html";
+pub const PAGE_NAME: &str = "open.html";
 /// The name and source of the page's script. It is served at the site's root, because it imports
 /// the site's `handover.js`.
 pub const SCRIPT: (&str, &str) = ("open.js", include_str!("open.js"));
@@ -18,12 +18,12 @@ const HTML: &str =
 pub fn reply(files: &[PathBuf], path: &str) -> Option<Reply> {
     let mut files = files.iter().filter(|file| file.is_file());
     match path {
-        PAGE => Some(Reply::text(path, HTML)),
+        PAGE_NAME => Some(Reply::text(path, HTML)),
         "open.json" => {
             let names =
                 files.filter_map(|file| file.file_name()).map(|name| name.to_string_lossy());
             Some(Reply::text(path, &names.collect::<serde_json::Value>().to_string()))
         }
-        _ => Reply::bytes(files.nth(path.strip_prefix("open/")?.parse().ok()?)?),
+        _ => Reply::from_file(files.nth(path.strip_prefix("open/")?.parse().ok()?)?),
     }
 }

@@ -11,18 +11,18 @@ use std::io::{Read as _, Seek as _, SeekFrom};
 use std::path::{Path, PathBuf};
 use switchyard_serve::Reply;
 
-/*>>PAGE_NAME*/ pub const PAGE: &str = "store.html";
-/*>>RECORDING_FILE*/ pub const RECORDING: &str = "recording.json";
-/*>>RESULTS_FILE*/ const RESULTS: &str = "results.edn";
+pub const PAGE_NAME: &str = "store.html";
+pub const RECORDING_FILE: &str = "recording.json";
+const RESULTS_FILE: &str = "results.edn";
 /// The files of a run that the table links to, besides those in [`NODE_LOGS`].
-const FILES: [&str; 5] = [RESULTS, "history.txt", "jepsen.log", "messages.svg", "script.json"];
+const FILES: [&str; 5] = [RESULTS_FILE, "history.txt", "jepsen.log", "messages.svg", "script.json"];
 const NODE_LOGS: &str = "node-logs";
 /// The maximum number of runs in the table, which lists the newest ones and the total count.
 const ROWS_MAX: usize = 500;
 /// The number of bytes read from the end of `results.edn`, enough to include both verdicts.
 const VERDICTS_LENGTH: u64 = 64;
 
-/*>>TestResultStore*/ pub struct Store(PathBuf);
+pub struct TestResultStore(PathBuf);
 
 /// One test run in the store. The field order defines the sort order.
 #[derive(PartialEq, Eq, PartialOrd, Ord)]
@@ -36,7 +36,7 @@ struct Run {
     name: String,
 }
 
-impl Store {
+impl TestResultStore {
     /// Opens the store in `folder`, or returns `None` if it contains no finished run.
     pub fn open(folder: &Path) -> Option<Self> {
         Some(Self(folder.to_owned())).filter(|store| !store.runs().is_empty())
@@ -45,7 +45,7 @@ impl Store {
     /// Returns the response for `path`, or `None` if the path does not belong to the store.
     pub fn reply(&self, path: &str) -> Option<Reply> {
         match path {
-            PAGE => Some(Reply::text(path, include_str!("store.html"))),
+            PAGE_NAME => Some(Reply::text(path, include_str!("store.html"))),
             "store.js" => Some(Reply::text(path, include_str!("store.js"))),
             "store.json" => Some(Reply::text(path, &self.table().to_string())),
             _ => {
@@ -57,14 +57,14 @@ impl Store {
                     _ => file_names(&folder).contains(&file),
                 };
                 if !is_listed {
-                    return files::reply(&[folder.join(RECORDING)], file);
+                    return files::reply(&[folder.join(RECORDING_FILE)], file);
                 }
                 let shown_as = if file == "messages.svg" { file } else { "plain.txt" };
                 // Sandbox the response, because an SVG image may contain a script.
                 Some(
-                    Reply::bytes(&folder.join(file))?
+                    Reply::from_file(&folder.join(file))?
                         .with_media_type_of(shown_as)
-                        .with("Content-Security-Policy: sandbox"),
+                        .with_header("Content-Security-Policy: sandbox"),
                 )
             }
         }
@@ -75,7 +75,10 @@ impl Store {
         let row = |Run { timestamp, workload, name, .. }: &Run| {
             let folder = self.0.join(workload).join(name);
             let files = file_names(&folder);
-            let tail = files.contains(&RESULTS).then(|| read_tail(&folder.join(RESULTS))).flatten();
+            let tail = files
+                .contains(&RESULTS_FILE)
+                .then(|| read_tail(&folder.join(RESULTS_FILE)))
+                .flatten();
             let verdict = |key| tail.as_deref().and_then(|tail| value_of(key, tail));
             json!({
                 "workload": workload, "name": name, "timestamp": timestamp, "files": files, "logs": log_names(&folder),
@@ -111,7 +114,7 @@ impl Store {
         let folder = parent.join(name);
         let is_run = has_file_type(&parent, FileType::is_dir)
             && has_file_type(&folder, FileType::is_dir)
-            && has_file_type(&folder.join(RECORDING), FileType::is_file);
+            && has_file_type(&folder.join(RECORDING_FILE), FileType::is_file);
         is_run.then_some(folder)
     }
 }
@@ -158,5 +161,5 @@ fn read_tail(results: &Path) -> Option<String> {
 /// come last in `results.edn`, after those of the individual checks.
 fn value_of<'a>(key: &str, tail: &'a str) -> Option<&'a str> {
     let (_, after_key) = tail.rsplit_once(key)?;
-after_key.trim_start_matches(':').split([',', '}']).next()
+    after_key.trim_start_matches(':').split([',', '}']).next()
 }

@@ -4,30 +4,30 @@ use super::rows::{self, RowOwner};
 use rusqlite::types::ValueRef;
 use rusqlite::{Connection, Result, TransactionBehavior, params_from_iter};
 use std::ops::Range;
-use switchyard::export::database::{Batch, Cell, Origin, Reached, Table};
+use switchyard::export::database::{Batch, Cell, RunInputs, RunStatus, Table};
 use switchyard::scenario::Additions;
 
 /// The number of rows per `INSERT` statement. SQLite opens the table only once for all of them.
 const ROWS_PER_INSERT: usize = 32;
 
 /// Inserts a new run, marked as unfinished, and returns its number.
-/*>>insert_run*/ pub fn run(db: &mut Connection, origin: &Origin, additions: &Additions) -> Result<i64> {
-    let batch = origin.batch_with(additions, &Reached::start());
+pub fn insert_run(db: &mut Connection, origin: &RunInputs, additions: &Additions) -> Result<i64> {
+    let batch = origin.batch_with(additions, &RunStatus::start());
     let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
     let run = RowOwner::Run.next_number(&transaction)?;
-    tables(&transaction, run, &batch)?;
+    insert_tables(&transaction, run, &batch)?;
     transaction.commit().map(|()| run)
 }
 
 /// Inserts `batch` and updates the run's progress from `before` to `now`. Returns `false` and
 /// writes nothing if the run was deleted meanwhile, because its number may now belong to another
 /// run.
-/*>>insert_batch*/ pub fn batch(
+pub fn insert_batch(
     db: &mut Connection,
     run: i64,
     batch: &Batch,
-    before: &Reached,
-    now: &Reached,
+    before: &RunStatus,
+    now: &RunStatus,
 ) -> Result<bool> {
     let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
     let columns = "(state, reached_us, events, fingerprint, claims_met)";
@@ -35,19 +35,19 @@ const ROWS_PER_INSERT: usize = 32;
         "UPDATE runs SET {columns} = (?, ?, ?, ?, ?) WHERE {columns} IS (?, ?, ?, ?, ?) AND run = ?"
     );
     let cells = now.cells().into_iter().chain(before.cells()).chain([run.into()]);
-    if transaction.prepare_cached(&update)?.execute(params_from_iter(cells.map(value)))? == 0 {
+    if transaction.prepare_cached(&update)?.execute(params_from_iter(cells.map(sql_value)))? == 0 {
         return Ok(false);
     }
     if batch.cells(Table::Metrics).len() > 0 {
         transaction.execute("DELETE FROM metric_rows WHERE run = ?", [run])?;
     }
-    tables(&transaction, run, batch)?;
+    insert_tables(&transaction, run, batch)?;
     transaction.commit().map(|()| true)
 }
 
-/*>>insert_tables*/ fn tables(db: &Connection, run: i64, batch: &Batch) -> Result<()> {
+fn insert_tables(db: &Connection, run: i64, batch: &Batch) -> Result<()> {
     for table in Table::all() {
-        let count = batch.cells(table).len() / table.width();
+        let count = batch.cells(table).len() / table.column_count();
         let bulk_count = count - count % ROWS_PER_INSERT;
         for (rows, rows_per_statement) in [(0..bulk_count, ROWS_PER_INSERT), (bulk_count..count, 1)]
         {
@@ -71,7 +71,7 @@ impl Rows<'_> {
     /// is bound only once; in a simple run, that applies to more than half of the task columns.
     fn insert(&self, db: &Connection, run: i64, rows_per_statement: usize) -> Result<()> {
         let first = self.rows.start;
-        let width = self.table.width();
+        let width = self.table.column_count();
         let cell = |row: usize, column: usize| self.batch.cell(self.table, row * width + column);
         let varies = |column: &usize| {
             let first = cell(first, *column);
@@ -95,14 +95,14 @@ impl Rows<'_> {
         let mut insert =
             db.prepare_cached(&format!("INSERT OR {conflict} INTO {target} VALUES {values}"))?;
         for &column in &constant {
-            insert.raw_bind_parameter(parameter(0, column), value(cell(first, column)))?;
+            insert.raw_bind_parameter(parameter(0, column), sql_value(cell(first, column)))?;
         }
         for start in self.rows.clone().step_by(rows_per_statement) {
             for row_offset in 0..rows_per_statement {
                 for &column in &varying {
                     insert.raw_bind_parameter(
                         parameter(row_offset, column),
-                        value(cell(start + row_offset, column)),
+                        sql_value(cell(start + row_offset, column)),
                     )?;
                 }
             }
@@ -112,7 +112,7 @@ impl Rows<'_> {
     }
 }
 
-/*>>sql_value*/ fn value(cell: Cell<'_>) -> ValueRef<'_> {
+fn sql_value(cell: Cell<'_>) -> ValueRef<'_> {
     match cell {
         Cell::Null => ValueRef::Null,
         Cell::Integer(number) => ValueRef::Integer(number),

@@ -96,22 +96,22 @@ impl Options {
 
     fn text(&self, db: &Connection) -> Result<String> {
         if let Some(number) = self.sweep.filter(|_| self.format != Format::Scenario) {
-            return sweep::stored::result(
+            return sweep::stored::format_result(
                 db,
                 number,
                 self.format == Format::Json,
                 self.percentiles,
             );
         }
-        let runs = runs(db, self.run)?;
+        let runs = read_runs(db, self.run)?;
         let Some(number) = self.run else {
             return match self.format {
-                Format::Text => Ok(match sweep::stored::table(db)? {
-                    sweeps if sweeps.is_empty() => list(&runs),
+                Format::Text => Ok(match sweep::stored::format_sweeps(db)? {
+                    sweeps if sweeps.is_empty() => format_runs(&runs),
                     sweeps if runs.is_empty() => sweeps,
-                    sweeps => format!("{}\n{sweeps}", list(&runs)),
+                    sweeps => format!("{}\n{sweeps}", format_runs(&runs)),
                 }),
-                Format::Json => Ok(output::json(
+                Format::Json => Ok(output::to_escaped_json(
                     &serde_json::json!({"runs": runs, "sweeps": sweep::stored::list(db)?}),
                 )? + "\n"),
                 Format::Scenario => bail!("--format scenario needs the number of a run"),
@@ -138,7 +138,7 @@ impl Options {
     }
 }
 
-/*>>read_runs*/ fn runs(db: &Connection, run_filter: Option<u32>) -> rusqlite::Result<Vec<StoredRun>> {
+fn read_runs(db: &Connection, run_filter: Option<u32>) -> rusqlite::Result<Vec<StoredRun>> {
     let mut query = db.prepare(
         "SELECT run, iif(title = '', source, title), seed, version, state, reached_us, events,
            (SELECT count(*) FROM task_rows WHERE run = runs.run), fingerprint, claims_met
@@ -164,7 +164,7 @@ impl Options {
     query.query_map([run_filter], parse_row)?.collect()
 }
 
-/*>>format_runs*/ fn list(runs: &[StoredRun]) -> String {
+fn format_runs(runs: &[StoredRun]) -> String {
     let line = |run: &StoredRun| {
         let expectations = run.claims_met.map_or("", |met| if met { "met" } else { "unmet" });
         let cells: [&dyn ToString; 8] = [
@@ -182,7 +182,7 @@ impl Options {
     if runs.is_empty() {
         "no runs\n".to_owned()
     } else {
-        output::table(
+        output::format_table(
             ["run", "state", "reached", "tasks", "seed", "expectations", "fingerprint", "title"],
             runs.iter().map(line),
         )

@@ -8,15 +8,17 @@ use std::path::{Path, PathBuf};
 use std::sync::mpsc::{self, Receiver, SyncSender};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
-use switchyard::export::database::{Batch, End, Origin, Reached, Recorder};
+use switchyard::export::database::{Batch, Recorder, RunInputs, RunResults, RunStatus};
 use switchyard::scenario::Additions;
-use switchyard::trace::{Candidate, Event, Fingerprint, Sink};
+use switchyard::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard::world::World;
 
-/// The size at which a batch is sent to the writer thread, about 3,000 tasks. It is small, because filling the first batch and writing the last do not overlap with the other thread's work.
+/// The size at which a batch is sent to the writer thread, about 3,000 tasks. It is small, because
+/// filling the first batch and writing the last do not overlap with the other thread's work.
 const BATCH_BYTES_MAX: usize = 1 << 20;
-/// The real time between updates of the stored metrics. Each update sends the batch even if it is not full.
-/*>>METRICS_INTERVAL*/ const BATCH_AGE_MAX: Duration = Duration::from_millis(500);
+/// The real time between updates of the stored metrics. Each update sends the batch even if it is
+/// not full.
+const METRICS_INTERVAL: Duration = Duration::from_millis(500);
 /// The maximum number of batches queued for the writer thread. Beyond that, the simulation blocks.
 const BACKLOG_MAX: usize = 4;
 
@@ -30,7 +32,7 @@ pub struct StoreWriter {
 }
 
 struct Writer {
-    batches: SyncSender<(Batch, Reached)>,
+    batches: SyncSender<(Batch, RunStatus)>,
     /// Written batches, returned empty for reuse. Fresh memory would cost a page fault every twelve
     /// tasks.
     recycled: Receiver<Batch>,
@@ -39,17 +41,17 @@ struct Writer {
 
 impl StoreWriter {
     /// Adds a run to the database, as unfinished.
-    pub fn begin(file: &Path, origin: &Origin, additions: &Additions) -> Result<Self> {
-        let mut db = super::create(file)?;
-        let run =
-            insert::run(&mut db, origin, additions).with_context(|| file.display().to_string())?;
-        let (batches, batch_receiver) = mpsc::sync_channel::<(Batch, Reached)>(BACKLOG_MAX);
+    pub fn begin(file: &Path, origin: &RunInputs, additions: &Additions) -> Result<Self> {
+        let mut db = super::open_or_create(file)?;
+        let run = insert::insert_run(&mut db, origin, additions)
+            .with_context(|| file.display().to_string())?;
+        let (batches, batch_receiver) = mpsc::sync_channel::<(Batch, RunStatus)>(BACKLOG_MAX);
         let (recycle_sender, recycled) = mpsc::channel();
         let write = move || {
-            let mut before = Reached::start();
+            let mut before = RunStatus::start();
             for (mut batch, progress) in batch_receiver {
                 ensure!(
-                    insert::batch(&mut db, run, &batch, &before, &progress)?,
+                    insert::insert_batch(&mut db, run, &batch, &before, &progress)?,
                     "run {run} was deleted meanwhile"
                 );
                 before = progress;
@@ -72,29 +74,35 @@ impl StoreWriter {
         })
     }
 
-    /// Sends the current batch to the writer if it is full or a metrics update is due. Must be called between simulation steps, at least once every 1,000 steps.
+    /// Sends the current batch to the writer if it is full or a metrics update is due. Must be
+    /// called between simulation steps, at least once every 1,000 steps.
     pub fn flush_if_due(&mut self, world: &World, fingerprint: Fingerprint) -> Result<()> {
-        self.recorder.gather(world);
-        let are_metrics_due = self.since_metrics.elapsed() >= BATCH_AGE_MAX;
+        self.recorder.add_pending_rows(world);
+        let are_metrics_due = self.since_metrics.elapsed() >= METRICS_INTERVAL;
         if are_metrics_due {
             self.recorder.add_metrics(world);
             self.since_metrics = Stopwatch::start();
         }
-        if are_metrics_due || self.recorder.batch.bytes() >= BATCH_BYTES_MAX {
-            self.send(Reached::from_world(world, fingerprint))?;
+        if are_metrics_due || self.recorder.batch.size_bytes() >= BATCH_BYTES_MAX {
+            self.send(RunStatus::from_world(world, fingerprint))?;
         }
         Ok(())
     }
 
     /// Writes the final rows, waits for the writer thread and returns the run's number.
-    pub fn finish(mut self, world: &World, fingerprint: Fingerprint, end: &End) -> Result<i64> {
+    pub fn finish(
+        mut self,
+        world: &World,
+        fingerprint: Fingerprint,
+        end: &RunResults,
+    ) -> Result<i64> {
         let progress = self.recorder.finish(world, fingerprint, end);
         self.send(progress)?;
         self.join()?;
         Ok(self.run)
     }
 
-    fn send(&mut self, progress: Reached) -> Result<()> {
+    fn send(&mut self, progress: RunStatus) -> Result<()> {
         let Some(writer) = &self.writer else { return Ok(()) };
         let batch = std::mem::replace(
             &mut self.recorder.batch,
@@ -114,7 +122,7 @@ impl StoreWriter {
 }
 
 impl Sink for StoreWriter {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         self.recorder.emit(event, candidates);
     }
 }

@@ -1,9 +1,9 @@
 //! The result of a sweep as SVG: for each metric, a row per setting with its mean as a dot and its
 //! interval as a line.
 
-use super::conclusion::{Comparison, Conclusion};
 use super::report;
-use switchyard::export::database::interval::{Axis, numbers, spread};
+use super::result::{Comparison, SweepResult};
+use switchyard::export::database::interval::{Axis, format_estimate, mean_and_bounds};
 use switchyard_diagram::svg::{Colour, ColourScheme, Font, Style, SvgBuilder, TextStyle};
 
 /// The height of one row. All sizes in this file are in pixels.
@@ -13,7 +13,7 @@ const MARGIN: f64 = 16.0;
 const NUMBERS_WIDTH: f64 = 190.0;
 const FONT_SIZE: f64 = 13.0;
 
-pub fn svg(conclusion: &Conclusion) -> String {
+pub fn svg(conclusion: &SweepResult) -> String {
     let name_widths = conclusion
         .design
         .settings
@@ -22,13 +22,13 @@ pub fn svg(conclusion: &Conclusion) -> String {
     let left = 2.0 * MARGIN + name_widths.fold(0.0, f64::max);
     let title = &conclusion.design.title;
     let subtitle = report::provenance_line(conclusion);
-    let mut builder = SvgBuilder::with_palette(ColourScheme::Light.paint());
+    let mut builder = SvgBuilder::with_palette(ColourScheme::Light.palette());
     builder.text(MARGIN, 28.0, TextStyle::new(16.0, Colour::Text).bold(), title);
     builder.text(MARGIN, 48.0, TextStyle::new(FONT_SIZE, Colour::Soft), &subtitle);
     let mut top = 2.0 * ROW_HEIGHT;
     for comparison in &conclusion.comparisons {
         top += 1.5 * ROW_HEIGHT;
-        builder.transformed(0.0, top, 1.0, |builder| panel(builder, comparison, left));
+        builder.transformed(0.0, top, 1.0, |builder| draw_panel(builder, comparison, left));
         top += ROW_HEIGHT * (comparison.rows.len() + 1) as f64;
     }
     let shortfall_notes = report::shortfall_notes(conclusion);
@@ -49,34 +49,39 @@ pub fn svg(conclusion: &Conclusion) -> String {
     builder.finish([width.ceil(), top + ROW_HEIGHT], Colour::Panel, "en", title, &subtitle)
 }
 
-/*>>draw_panel*/ fn panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
+fn draw_panel(builder: &mut SvgBuilder, comparison: &Comparison, left: f64) {
     let text_style = TextStyle::new(FONT_SIZE, Colour::Text);
     builder.text(MARGIN, 0.0, text_style.bold(), &report::headline(comparison));
     let Some(axis) = Axis::from_estimates(comparison.rows.iter().map(|row| row.estimate)) else {
         return;
     };
-    let x = |value: f64| left + PLOT_WIDTH * axis.share(value);
+    let x = |value: f64| left + PLOT_WIDTH * axis.relative_position(value);
     let bottom = ROW_HEIGHT * (comparison.rows.len() as f64 + 0.5);
     for (tick, label) in axis.ticks() {
         builder.line([x(*tick), 10.0, x(*tick), bottom], Style::line(Colour::Line, 1.0));
-        builder.text(x(*tick), bottom + 14.0, TextStyle::new(11.0, Colour::Soft).middle(), label);
+        builder.text(x(*tick), bottom + 14.0, TextStyle::new(11.0, Colour::Soft).centred(), label);
     }
     for (index, row) in comparison.rows.iter().enumerate() {
         let y = ROW_HEIGHT * (index + 1) as f64;
         let colour = match comparison.winner {
             Some(winner) if winner == row.setting => Colour::Good,
-            _ if row.is_barred || !row.gaps.is_empty() => Colour::Bad,
+            _ if row.leaves_work_undone || !row.gaps.is_empty() => Colour::Bad,
             _ => Colour::Class7,
         };
         builder.text(MARGIN, y + 4.0, text_style, row.setting);
-        let [mean, low, high] =
-            numbers(row.estimate).map(|value| value.filter(|value| value.is_finite()).map(x));
+        let [mean, low, high] = mean_and_bounds(row.estimate)
+            .map(|value| value.filter(|value| value.is_finite()).map(x));
         if let Some((low, high)) = low.zip(high) {
             builder.line([low, y, high, y], Style::line(colour, 2.0));
         }
         if let Some(mean) = mean {
             builder.circle(mean, y, 4.0, Style::fill(colour));
         }
-        builder.text(left + PLOT_WIDTH + MARGIN, y + 4.0, text_style, &spread(row.estimate));
+        builder.text(
+            left + PLOT_WIDTH + MARGIN,
+            y + 4.0,
+            text_style,
+            &format_estimate(row.estimate),
+        );
     }
 }

@@ -7,7 +7,7 @@ use anyhow::{Result, ensure};
 use serde_json::json;
 
 /// The maximum size of a ConfigMap that the API server accepts.
-/*>>CONFIG_MAP_BYTES_MAX*/ const CONFIG_BYTES: usize = 1 << 20;
+const CONFIG_MAP_BYTES_MAX: usize = 1 << 20;
 /// The number of retries for each part. A pod lost to a cluster disruption does not count.
 const RETRIES: u32 = 3;
 const NOBODY_UID: u32 = 65_534;
@@ -17,7 +17,7 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
     let plan = sweep.portable_plan()?;
     let key = sweep.key();
     ensure!(
-        plan.len() + sweep.scenario.len() < CONFIG_BYTES,
+        plan.len() + sweep.scenario_yaml.len() < CONFIG_MAP_BYTES_MAX,
         "the scenario is too large for a ConfigMap, which holds 1 MiB"
     );
     // A Job is immutable, so a different number of seeds or parts needs a new Job and ConfigMap.
@@ -55,7 +55,7 @@ pub fn manifest(sweep: &LoadedSweep, parts: u32, image: &str, volume: &str) -> R
         "podFailurePolicy": {"rules": [{"action": "Ignore", "onPodConditions": [{"type": "DisruptionTarget", "status": "True"}]}]},
         "template": {"spec": pod},
     });
-    let data = json!({"plan.yaml": plan, "scenario.yaml": sweep.scenario});
+    let data = json!({"plan.yaml": plan, "scenario.yaml": sweep.scenario_yaml});
     let items = [
         json!({"apiVersion": "v1", "kind": "ConfigMap", "metadata": metadata, "data": data}),
         json!({"apiVersion": "batch/v1", "kind": "Job", "metadata": metadata, "spec": job}),

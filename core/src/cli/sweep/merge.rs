@@ -1,7 +1,7 @@
 //! `switchyard merge`: combines the sweeps of several databases into one. A trial that occurs in
 //! several is counted once.
 
-use super::conclusion;
+use super::result;
 use super::trials::{self, Trials};
 use crate::cli::{input, output, store};
 use anyhow::{Context as _, Result, bail};
@@ -23,18 +23,17 @@ pub struct Options {
 pub fn merge(options: &Options) -> Result<ExitCode> {
     let expand = |part: &PathBuf| input::matching_files(part).unwrap_or_else(|| vec![part.clone()]);
     let parts: Vec<_> = options.parts.iter().flat_map(expand).collect();
-    let mut db = store::create(&options.into)?;
+    let mut db = store::open_or_create(&options.into)?;
     for part in &parts {
         merge_file(&mut db, part)?;
     }
-    for (number, design, _) in trials::sweeps(&db)? {
-        if let Some(conclusion) =
-            conclusion::from_trials(&design, &Trials::read(&db, number, &design)?)
+    for (number, design, _) in trials::read_sweeps(&db)? {
+        if let Some(conclusion) = result::from_trials(&design, &Trials::read(&db, number, &design)?)
         {
             conclusion.save(&mut db, number)?;
         }
     }
-    output::print(&super::stored::table(&db)?)?;
+    output::print_escaped(&super::stored::format_sweeps(&db)?)?;
     Ok(ExitCode::SUCCESS)
 }
 
@@ -43,12 +42,12 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
     let part = store::open(file)?;
     let mut try_merge = || -> Result<()> {
         if part.query_row("SELECT count(*) > 0 FROM runs", [], |row| row.get(0))? {
-            output::note(format_args!(
+            output::print_note(format_args!(
                 "the single runs of {} are skipped: only sweeps are merged",
                 file.display()
             ));
         }
-        for (number, mut design, scenario) in trials::sweeps(&part)? {
+        for (number, mut design, scenario) in trials::read_sweeps(&part)? {
             let incoming = Trials::read(&part, number, &design)?;
             // If the two designs differ in their number of seeds, keep the larger one.
             let existing = trials::find_sweep(db, &design, &scenario)?;
@@ -57,7 +56,7 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
                 .filter(|existing| existing.seeds >= design.seeds)
                 .unwrap_or(design);
             super::stored::note_other_versions(db, &design, &scenario)?;
-            let mut merged = Trials::load(db, &design, &scenario)?;
+            let mut merged = Trials::register_and_read(db, &design, &scenario)?;
             let mut new_trials = Vec::new();
             for (index, trial) in incoming
                 .all
@@ -70,7 +69,7 @@ pub(super) fn merge_file(db: &mut Connection, file: &Path) -> Result<()> {
                     Some(existing_trial) if existing_trial.agrees_with(&trial) => {}
                     Some(_) => {
                         let (replication, _) = merged.replication_and_setting(index);
-let seed = design.seed(replication);
+                        let seed = design.seed(replication);
                         bail!(
                             "a trial with seed {seed} has a different result here: expected parts of the same build"
                         );

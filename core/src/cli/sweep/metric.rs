@@ -3,15 +3,15 @@
 
 use anyhow::{Result, anyhow};
 use switchyard::expect;
-use switchyard::predicate::released_name;
-use switchyard::race::{Better, FIGURES, Figure, Unit, Work};
+use switchyard::predicate::canonical_metric_key;
+use switchyard::race::{BetterDirection, RACE_METRICS, RaceMetric, Unit, WorkCounts};
 use switchyard::scenario::Scenario;
 use switchyard::view::View;
 use switchyard::world::World;
 
 pub enum Metric {
     /// One of the standard metrics of `switchyard race`.
-    Standard(&'static Figure),
+    Standard(&'static RaceMetric),
     /// A metric identified by its name in `expect`.
     Expectation(String),
 }
@@ -20,9 +20,9 @@ impl Metric {
     /// Returns the metric for a stored key. Unknown keys are accepted, because the database may
     /// come from a version with more metrics.
     pub fn from_key(key: &str) -> Self {
-        let definition = FIGURES
+        let definition = RACE_METRICS
             .iter()
-            .find(|definition| definition.key == key || definition.plain_key() == key);
+            .find(|definition| definition.key == key || definition.display_key() == key);
         definition.map_or_else(|| Self::Expectation(key.to_owned()), Self::Standard)
     }
 
@@ -30,12 +30,12 @@ impl Metric {
     /// that `scenario` provides.
     pub fn parse(name: &str, scenario: &Scenario) -> Result<Self> {
         let metric = Self::from_key(name);
-        match (&metric, scenario.has_metric(&released_name(name))) {
+        match (&metric, scenario.check_metric_name(&canonical_metric_key(name))) {
             (Self::Standard(_), _) | (_, Ok(())) => Ok(metric),
             (_, Err(message)) if name.contains('.') => Err(anyhow!(message)),
             _ => {
-                let keys: Vec<_> = FIGURES.iter().map(Figure::plain_key).collect();
-                let hint = switchyard::hint::hint(name, &keys);
+                let keys: Vec<_> = RACE_METRICS.iter().map(RaceMetric::display_key).collect();
+                let hint = switchyard::hint::spelling_hint(name, &keys);
                 Err(anyhow!(
                     "there is no metric {name:?}{hint}: expected some of {}",
                     keys.join(", ")
@@ -53,12 +53,13 @@ impl Metric {
         }
     }
 
-    /*>>preferred_key*/ pub fn plain_key(&self) -> &str {
-        if let Self::Standard(definition) = self { definition.plain_key() } else { self.key() }
+    pub fn preferred_key(&self) -> &str {
+        if let Self::Standard(definition) = self { definition.display_key() } else { self.key() }
     }
 
-    /// Returns the metric's unit and which direction is better. Among the `expect` metrics, only latency, turnaround, wait, response and failover times are known to be better when lower.
-    pub fn unit_and_direction(&self) -> (Unit, Better) {
+    /// Returns the metric's unit and which direction is better. Among the `expect` metrics, only
+    /// latency, turnaround, wait, response and failover times are known to be better when lower.
+    pub fn unit_and_direction(&self) -> (Unit, BetterDirection) {
         let is_statistic = |name: &str| {
             [".latency.", ".turnaround.", ".wait.", ".response.", "control.failover."]
                 .iter()
@@ -66,23 +67,24 @@ impl Metric {
         };
         match self {
             Self::Standard(definition) => (definition.unit, definition.better),
-            Self::Expectation(name) if is_statistic(&released_name(name)) => {
-                (Unit::Seconds, Better::Less)
+            Self::Expectation(name) if is_statistic(&canonical_metric_key(name)) => {
+                (Unit::Seconds, BetterDirection::Less)
             }
-            Self::Expectation(name) if expect::unit(name) == Some(expect::Unit::Seconds) => {
-                (Unit::Seconds, Better::Neither)
+            Self::Expectation(name) if expect::metric_unit(name) == Some(expect::Unit::Seconds) => {
+                (Unit::Seconds, BetterDirection::Neither)
             }
-            Self::Expectation(_) => (Unit::Ratio, Better::Neither),
+            Self::Expectation(_) => (Unit::Ratio, BetterDirection::Neither),
         }
     }
 
     /// Returns whether the undone work in `shortfall` disqualifies a setting from winning on this
     /// metric.
-    pub fn disqualifies(&self, shortfall: Option<Work>) -> bool {
+    pub fn disqualifies(&self, shortfall: Option<WorkCounts>) -> bool {
         match self {
             Self::Standard(definition) => definition.disqualifies(shortfall),
             Self::Expectation(_) => {
-                shortfall.is_some() && matches!(self.unit_and_direction(), (_, Better::Less))
+                shortfall.is_some()
+                    && matches!(self.unit_and_direction(), (_, BetterDirection::Less))
             }
         }
     }
@@ -90,7 +92,7 @@ impl Metric {
     pub fn value(&self, view: &View, world: &World) -> Option<f64> {
         match self {
             Self::Standard(definition) => definition.measure(world, &view.metrics, &view.tally),
-            Self::Expectation(name) => expect::measured(view, world, name),
+            Self::Expectation(name) => expect::measured_value(view, world, name),
         }
     }
 }

@@ -10,7 +10,7 @@ use serde_json::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt;
 use std::path::Path;
-use switchyard::export::database::{Design, SETTINGS_MAX, Stop};
+use switchyard::export::database::{EarlyStopRule, SETTINGS_MAX, SweepDesign};
 use switchyard::race::{self, Setting};
 use switchyard::scenario::{self, RunConfig};
 
@@ -26,14 +26,14 @@ struct Plan {
     title: String,
     scenario: String,
     #[serde(default)]
-    set: Ordered<Value>,
+    set: OrderedMap<Value>,
     #[serde(default)]
-    vary: Ordered<Value>,
+    vary: OrderedMap<Value>,
     seeds: u32,
     #[serde(default, alias = "metrics")]
     figures: Vec<String>,
     #[serde(skip_serializing_if = "Option::is_none")]
-    stop: Option<Stop>,
+    stop: Option<EarlyStopRule>,
     /// The sources of script files by file name, so that the plan can be sent to another machine
     /// without them.
     #[serde(default, skip_serializing_if = "BTreeMap::is_empty")]
@@ -41,9 +41,9 @@ struct Plan {
 }
 
 pub struct LoadedSweep {
-    pub design: Design,
+    pub design: SweepDesign,
     /// The base scenario as YAML, with the plan's common overrides applied.
-    /*>>scenario_yaml*/ pub scenario: String,
+    pub scenario_yaml: String,
     /// The run configuration of each setting, in the order of `design.settings`.
     pub configs: Vec<RunConfig>,
     pub metrics: Vec<Metric>,
@@ -59,7 +59,7 @@ impl LoadedSweep {
         columns: &input::Columns,
     ) -> Result<Self> {
         let name = file.to_str().context("the plan's name is not in UTF-8")?;
-        let text = input::text(name)?;
+        let text = input::read_utf8(name)?;
         let read = || {
             Self::from_plan(
                 scenario::from_text(&text)?,
@@ -79,13 +79,13 @@ impl LoadedSweep {
         Ok(serde_json::to_string(&Plan {
             title,
             scenario,
-            set: Ordered::default(),
+            set: OrderedMap::default(),
             ..self.plan.clone()
         })? + "\n")
     }
 
     pub fn key(&self) -> String {
-        self.design.identity(&self.scenario)
+        self.design.results_hash(&self.scenario_yaml)
     }
 
     fn from_plan(
@@ -106,30 +106,33 @@ impl LoadedSweep {
             if let Some(text) = plan.scripts.get(name) {
                 return Ok(text.clone());
             }
-            let text = input::decoded_text(&folder.join(name).to_string_lossy())?;
+            let text = input::read_text_any_encoding(&folder.join(name).to_string_lossy())?;
             plan.scripts.insert(name.to_owned(), text.clone());
             Ok(text)
         };
         let mut common =
-            setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
+            build_setting(plan.set.0.iter().map(|(path, value)| (path, value))).context("set")?;
         scripts::inline_script_files(&mut common, &mut read).context("set")?;
         // The design has the scripts' texts, so an edited script starts a new sweep.
-        let mut settings = settings(&plan.vary).context("vary")?;
+        let mut settings = expand_settings(&plan.vary).context("vary")?;
         settings
             .iter_mut()
             .try_for_each(|setting| scripts::inline_script_files(setting, &mut read))
             .context("vary")?;
-        let overrides: Vec<_> =
-            script_files.iter().flat_map(ScriptFile::pairs).chain(pairs(&common)).collect();
+        let overrides: Vec<_> = script_files
+            .iter()
+            .flat_map(ScriptFile::overrides)
+            .chain(override_pairs(&common))
+            .collect();
         let input::LoadedScenario { config: base, mut notes, .. } =
-            columns.scenario(source, &overrides).context("scenario")?;
+            columns.load_scenario(source, &overrides).context("scenario")?;
         let title = [&plan.title, &base.scenario.title]
             .into_iter()
             .find(|title| !title.is_empty())
             .unwrap_or(&plan.scenario);
         let keys: Vec<_> =
             plan.figures.iter().map(|name| Metric::from_key(name).key().to_owned()).collect();
-        let design = Design {
+        let design = SweepDesign {
             title: title.clone(),
             version: env!("CARGO_PKG_VERSION").to_owned(),
             settings,
@@ -141,7 +144,7 @@ impl LoadedSweep {
         design.check().map_err(anyhow::Error::msg)?;
         let tasks: usize = base.scenario.workload.iter().map(|source| source.tasks.len()).sum();
         memory::allow_extra_bytes(
-            (design.trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES,
+            (design.max_trials() as u64 + design.settings.len() as u64 * tasks as u64) * ITEM_BYTES,
         );
         let metrics = design
             .figures
@@ -153,19 +156,19 @@ impl LoadedSweep {
         };
         let configs = design.settings.iter().map(configure).collect::<Result<Vec<_>>>()?;
         let scenarios = configs.iter().map(|config| &config.scenario);
-        notes.extend(scripts::unused_notes(script_files, scenarios.clone()));
-        notes.extend(scripts::silenced_note(scenarios));
+        notes.extend(scripts::unused_script_notes(script_files, scenarios.clone()));
+        notes.extend(scripts::suppressed_output_note(scenarios));
         let notes = notes::report_lane_notes(
             &notes,
             design.settings.iter().map(|setting| &setting.name).zip(&configs),
         );
-        Ok(Self { design, scenario: base.to_yaml(), configs, metrics, notes, plan })
+        Ok(Self { design, scenario_yaml: base.to_yaml(), configs, metrics, notes, plan })
     }
 }
 
 /// Expands the values of one varied field: either a range such as `5..9`, or a list that may
 /// contain such ranges.
-/*>>expand_values*/ fn values(spec: &Value) -> Option<Vec<Value>> {
+fn expand_values(spec: &Value) -> Option<Vec<Value>> {
     let range = |value: &Value| {
         Some(
             race::expand_range(value.as_str()?)?
@@ -186,9 +189,9 @@ impl LoadedSweep {
 }
 
 /// Returns every combination of the values in `vary`, with the last field changing fastest.
-/*>>expand_settings*/ fn settings(vary: &Ordered<Value>) -> Result<Vec<Setting>> {
+fn expand_settings(vary: &OrderedMap<Value>) -> Result<Vec<Setting>> {
     let axis = |(path, spec): &(String, Value)| {
-        values(spec)
+        expand_values(spec)
             .with_context(|| format!("{path}: expected a list of values, or a range such as 5..9"))
     };
     let axes = vary.0.iter().map(axis).collect::<Result<Vec<_>>>()?;
@@ -212,7 +215,7 @@ impl LoadedSweep {
     }
     let settings = combinations
         .into_iter()
-        .map(|overrides| setting(overrides.into_iter()))
+        .map(|overrides| build_setting(overrides.into_iter()))
         .collect::<Result<Vec<_>>>()?;
     let mut names = BTreeSet::new();
     if let Some(duplicate) = settings.iter().find(|setting| !names.insert(&setting.name)) {
@@ -223,13 +226,17 @@ impl LoadedSweep {
 
 /// Builds a setting from field paths and values, with the same path syntax and naming as
 /// `switchyard race`.
-/*>>build_setting*/ fn setting<'a>(overrides: impl Iterator<Item = (&'a String, &'a Value)>) -> Result<Setting> {
+fn build_setting<'a>(overrides: impl Iterator<Item = (&'a String, &'a Value)>) -> Result<Setting> {
     let overrides: Vec<_> = overrides.map(|(path, value)| format!("{path}={value}")).collect();
-    race::setting(&if overrides.is_empty() { "as-is".to_owned() } else { overrides.join(",") })
-        .map_err(anyhow::Error::msg)
+    race::parse_setting(&if overrides.is_empty() {
+        "as-is".to_owned()
+    } else {
+        overrides.join(",")
+    })
+    .map_err(anyhow::Error::msg)
 }
 
-/*>>override_pairs*/ fn pairs(setting: &Setting) -> Vec<(&str, &str)> {
+fn override_pairs(setting: &Setting) -> Vec<(&str, &str)> {
     setting.sets.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect()
 }
 
@@ -239,7 +246,7 @@ fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
     let mut config = if setting.sets.is_empty() {
         base.clone()
     } else {
-        base.clone().changed(&pairs(setting))?
+        base.clone().into_overridden(&override_pairs(setting))?
     };
     let scenario = &mut config.scenario;
     let mut policies = setting.clone();
@@ -253,21 +260,21 @@ fn config_for(base: &RunConfig, setting: &Setting) -> Result<RunConfig> {
 
 /// A map that preserves the order of its entries in the file.
 #[derive(Clone, Default)]
-/*>>OrderedMap*/ struct Ordered<T>(Vec<(String, T)>);
+struct OrderedMap<T>(Vec<(String, T)>);
 
-impl<T: Serialize> Serialize for Ordered<T> {
+impl<T: Serialize> Serialize for OrderedMap<T> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_map(self.0.iter().map(|(key, value)| (key, value)))
     }
 }
 
-impl<'de, T: Deserialize<'de>> Deserialize<'de> for Ordered<T> {
+impl<'de, T: Deserialize<'de>> Deserialize<'de> for OrderedMap<T> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
         deserializer.deserialize_map(Self(Vec::new()))
     }
 }
 
-impl<'de, T: Deserialize<'de>> Visitor<'de> for Ordered<T> {
+impl<'de, T: Deserialize<'de>> Visitor<'de> for OrderedMap<T> {
     type Value = Self;
 
     fn expecting(&self, f: &mut fmt::Formatter) -> fmt::Result {

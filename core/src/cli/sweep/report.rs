@@ -1,15 +1,15 @@
 //! The result of a sweep as text and as CSV.
 
-use super::conclusion::{Comparison, Conclusion, Row};
 use super::metric::Metric;
+use super::result::{Comparison, Row, SweepResult};
 use super::trials::Trials;
 use crate::cli::output;
 use anyhow::Result;
-use switchyard::export::database::interval::{numbers, spread};
+use switchyard::export::database::interval::{format_estimate, mean_and_bounds};
 use switchyard::export::text_cell;
-use switchyard::race::{Better, Estimate, Percentiles, Unit, Work};
+use switchyard::race::{BetterDirection, Estimate, Percentiles, Unit, WorkCounts};
 
-pub fn text(conclusion: &Conclusion) -> String {
+pub fn text(conclusion: &SweepResult) -> String {
     let mut text = format!("{}\n{}\n", conclusion.design.title, provenance_line(conclusion));
     for comparison in &conclusion.comparisons {
         let line = |row: &Row| {
@@ -17,16 +17,16 @@ pub fn text(conclusion: &Conclusion) -> String {
             [
                 row.setting.to_owned(),
                 row.seeds.to_string(),
-                spread(row.estimate),
-                spread(row.difference),
+                format_estimate(row.estimate),
+                format_estimate(row.difference),
                 note,
             ]
         };
-        let header = ["setting", "seeds", "mean", &format!("against {}", comparison.against), ""];
+        let header = ["setting", "seeds", "mean", &format!("against {}", comparison.baseline), ""];
         text += &format!(
             "\n{}\n{}",
             headline(comparison),
-            output::table(header, comparison.rows.iter().map(line))
+            output::format_table(header, comparison.rows.iter().map(line))
         );
         if conclusion.has_percentiles {
             text += &format!("\n{}", percentile_table(comparison));
@@ -36,9 +36,11 @@ pub fn text(conclusion: &Conclusion) -> String {
     if !notes.is_empty() {
         text += &format!("\n{}\n", notes.join("\n"));
     }
-    if conclusion.unmet > 0 {
-        text +=
-            &format!("\nThe scenario's expectations are unmet in {} trials.\n", conclusion.unmet);
+    if conclusion.unmet_trial_count > 0 {
+        text += &format!(
+            "\nThe scenario's expectations are unmet in {} trials.\n",
+            conclusion.unmet_trial_count
+        );
     }
     text + &expectation_lines(conclusion)
 }
@@ -50,7 +52,7 @@ fn row_note(row: &Row, seeds: usize) -> String {
         _ if row.gaps.infinite > 0 => {
             format!("infinite with {} of {seeds} seeds", row.gaps.infinite)
         }
-        _ if row.is_barred => "leaves work undone".to_owned(),
+        _ if row.leaves_work_undone => "leaves work undone".to_owned(),
         _ if row.fails_expectations => "fails expectations".to_owned(),
         _ if row.gaps.missing > 0 => format!("no value with {} of {seeds} seeds", row.gaps.missing),
         Some(difference) if !difference.is_significant() => "not significant".to_owned(),
@@ -61,16 +63,18 @@ fn row_note(row: &Row, seeds: usize) -> String {
 fn percentile_table(comparison: &Comparison) -> String {
     let line = |row: &Row| {
         let [median, p99, max] = Percentiles::values(row.percentiles)
-            .map(|value| spread(Estimate::from_values(value.as_slice())));
+            .map(|value| format_estimate(Estimate::from_values(value.as_slice())));
         [row.setting.to_owned(), median, p99, max]
     };
     let [median, p99, max] = Percentiles::NAMES;
-    output::table(["setting", median, p99, max], comparison.rows.iter().map(line))
+    output::format_table(["setting", median, p99, max], comparison.rows.iter().map(line))
 }
 
 /// Returns lines that list the settings that meet the expectations with every seed, and those that
 /// do so with only some.
-fn expectation_lines(Conclusion { design, seeds, met, .. }: &Conclusion) -> String {
+fn expectation_lines(
+    SweepResult { design, seeds, passing_seed_counts: met, .. }: &SweepResult,
+) -> String {
     let settings = || design.settings.iter().map(|setting| setting.name.as_str()).zip(met);
     let always: Vec<_> =
         settings().filter(|(_, met)| *met == seeds).map(|(name, _)| name).collect();
@@ -89,7 +93,7 @@ fn expectation_lines(Conclusion { design, seeds, met, .. }: &Conclusion) -> Stri
 }
 
 /// Returns a sentence for each setting that leaves too much work undone.
-pub fn shortfall_notes(conclusion: &Conclusion) -> Vec<String> {
+pub fn shortfall_notes(conclusion: &SweepResult) -> Vec<String> {
     let describe = |(setting, share): (&str, f64)| {
         format!(
             "{setting} leaves {:.1} % of its work undone, so it cannot win on times or cost.",
@@ -100,7 +104,7 @@ pub fn shortfall_notes(conclusion: &Conclusion) -> Vec<String> {
 }
 
 /// Returns a line with the seeds, the confidence level and the program version behind the result.
-pub fn provenance_line(Conclusion { design, seeds, .. }: &Conclusion) -> String {
+pub fn provenance_line(SweepResult { design, seeds, .. }: &SweepResult) -> String {
     let stopped = match design.stop.filter(|_| *seeds < design.seeds as usize) {
         Some(stop) => format!(" (enough for intervals within {} of their means)", stop.within),
         None => String::new(),
@@ -114,7 +118,9 @@ pub fn provenance_line(Conclusion { design, seeds, .. }: &Conclusion) -> String 
 pub fn headline(comparison: &Comparison) -> String {
     let unit = match comparison.unit {
         Unit::Seconds => " in seconds",
-        _ if comparison.is_reserved => " (includes the CPU requests of containers, used or not)",
+        _ if comparison.includes_reserved_cpu => {
+            " (includes the CPU requests of containers, used or not)"
+        }
         _ => "",
     };
     let verdict = match comparison.winner {
@@ -122,15 +128,17 @@ pub fn headline(comparison: &Comparison) -> String {
         None if comparison.rows.iter().all(|row| row.estimate.is_none()) => {
             ": no trial has this metric".to_owned()
         }
-        None if comparison.better == Better::Neither || comparison.rows.len() == 1 => String::new(),
+        None if comparison.better == BetterDirection::Neither || comparison.rows.len() == 1 => {
+            String::new()
+        }
         None => ": no setting is clearly best".to_owned(),
     };
-    format!("{}{unit}{verdict}", Metric::from_key(comparison.figure).plain_key())
+    format!("{}{unit}{verdict}", Metric::from_key(comparison.metric_key).preferred_key())
 }
 
 /// Returns CSV with a row for each metric and setting. If any setting leaves too much work undone,
 /// a final `undone` column holds that fraction, from 0 to 1.
-pub fn csv(conclusion: &Conclusion) -> Result<String> {
+pub fn csv(conclusion: &SweepResult) -> Result<String> {
     let mut csv = csv::Writer::from_writer(Vec::new());
     let header = "figure,setting,seeds,mean,low,high,against,difference,difference_low,difference_high,winner";
     let has_undone = conclusion.shortfalls().next().is_some();
@@ -138,9 +146,7 @@ pub fn csv(conclusion: &Conclusion) -> Result<String> {
     csv.write_record(
         header.split(',').chain(percentile_names).chain(has_undone.then_some("undone")),
     )?;
-    for Comparison { figure: metric, against: baseline, winner, rows, .. } in
-        &conclusion.comparisons
-    {
+    for Comparison { metric_key: metric, baseline, winner, rows, .. } in &conclusion.comparisons {
         for (Row { setting, seeds, estimate, percentiles, difference, .. }, shortfall) in
             rows.iter().zip(&conclusion.shortfalls)
         {
@@ -151,14 +157,14 @@ pub fn csv(conclusion: &Conclusion) -> Result<String> {
             if conclusion.has_percentiles {
                 extra.extend(Percentiles::values(*percentiles));
             }
-            extra.extend(has_undone.then(|| shortfall.map(Work::share_undone)));
+            extra.extend(has_undone.then(|| shortfall.map(WorkCounts::share_undone)));
             csv.serialize((
                 metric,
                 setting,
                 seeds,
-                numbers(*estimate),
+                mean_and_bounds(*estimate),
                 baseline,
-                numbers(*difference),
+                mean_and_bounds(*difference),
                 wins,
                 extra,
             ))?;
@@ -168,7 +174,7 @@ pub fn csv(conclusion: &Conclusion) -> Result<String> {
 }
 
 pub fn trials_csv(
-    Conclusion { design, seeds, .. }: &Conclusion,
+    SweepResult { design, seeds, .. }: &SweepResult,
     trials: &Trials,
 ) -> Result<String> {
     let mut csv = csv::WriterBuilder::new().has_headers(false).from_writer(Vec::new());

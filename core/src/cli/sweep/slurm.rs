@@ -6,13 +6,13 @@
 
 mod array;
 
-use super::conclusion::StoppingRule;
 use super::plan::LoadedSweep;
+use super::result::StoppingRule;
 use super::trials::Trials;
 use super::{Options, merge};
 use crate::cli::{memory, output};
 use anyhow::{Context as _, Result, ensure};
-use array::Submitted;
+use array::SubmittedJob;
 use rusqlite::Connection;
 use std::collections::BTreeSet;
 use std::fs;
@@ -24,12 +24,13 @@ pub(super) fn advance_job(
     db: &mut Connection,
     options: &Options,
 ) -> Result<bool> {
-    let folder = std::path::absolute(options.database().with_extension("parts"))?.join(sweep.key());
+    let folder =
+        std::path::absolute(options.database_path().with_extension("parts"))?.join(sweep.key());
     fs::create_dir_all(&folder).with_context(|| format!("{} cannot be made", folder.display()))?;
     let name = format!("switchyard-{}", sweep.key());
     let mut previous_job = None;
     if !options.dry_run {
-        previous_job = Submitted::read(&folder);
+        previous_job = SubmittedJob::read(&folder);
         let queued = array::count_queued_parts(&name, previous_job.as_ref())?;
         if queued > 0 {
             output::eprint_line(format_args!(
@@ -38,20 +39,21 @@ pub(super) fn advance_job(
             return Ok(false);
         }
         merge_parts(db, &folder)?;
-        Submitted::forget(&folder);
+        SubmittedJob::delete_record(&folder);
     }
-    let trials = Trials::load(db, &sweep.design, &sweep.scenario)?;
+    let trials = Trials::register_and_read(db, &sweep.design, &sweep.scenario_yaml)?;
     if StoppingRule::new(&sweep.design).sufficient_seeds(&trials).is_some() {
         return Ok(true);
     }
     let missing = (0..trials.all.len()).filter(|index| trials.all[*index].is_none());
     let parts: BTreeSet<_> = missing
         .map(|index| trials.replication_and_setting(index))
-.map(|(replication, _)| replication % options.parts as usize + 1)
+        .map(|(replication, _)| replication % options.parts as usize + 1)
         .collect();
-    let array = ranges(&parts);
+    let array = format_ranges(&parts);
     let partitioning = (sweep.design.seeds, options.parts);
-    if let Some(previous_job) = previous_job.filter(|previous_job| previous_job.cut == partitioning)
+    if let Some(previous_job) =
+        previous_job.filter(|previous_job| previous_job.partitioning == partitioning)
     {
         let failure_message = format!(
             "parts {array} of job {} ended unfinished: {}",
@@ -64,12 +66,12 @@ pub(super) fn advance_job(
             trials.completed_count() != previous_job.trials,
             "{failure_message}\nthe job added no trial, so only the next call submits them again"
         );
-        output::note(failure_message);
+        output::print_note(failure_message);
     }
-    output::write(Some(&folder.join("scenario.yaml")), &sweep.scenario)?;
+    output::write(Some(&folder.join("scenario.yaml")), &sweep.scenario_yaml)?;
     output::write(Some(&folder.join("plan.yaml")), &sweep.portable_plan()?)?;
     let file = folder.join("array.sh");
-    output::write(Some(&file), &script(&name, &array, options.parts, &folder)?)?;
+    output::write(Some(&file), &sbatch_script(&name, &array, options.parts, &folder)?)?;
     if options.dry_run {
         output::eprint_line(format_args!("wrote {}", file.display()));
     } else {
@@ -77,7 +79,7 @@ pub(super) fn advance_job(
         output::eprint_line(format_args!(
             "submitted parts {array} as job {job}: call this again when it has ended"
         ));
-        Submitted { job, cut: partitioning, trials: trials.completed_count() }.write(&folder)?;
+        SubmittedJob { job, partitioning, trials: trials.completed_count() }.write(&folder)?;
     }
     Ok(false)
 }
@@ -105,7 +107,7 @@ fn describe_log(folder: &Path, parts: &BTreeSet<usize>) -> String {
     }
 }
 
-/*>>sbatch_script*/ fn script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> {
+fn sbatch_script(name: &str, array: &str, parts: u32, folder: &Path) -> Result<String> {
     let limit = memory::limit_flag().map(|flag| format!(" {flag}")).unwrap_or_default();
     // Slurm expands patterns in the whole output path, including the folder, so redirect in the
     // shell if the folder has special characters. Otherwise prefer Slurm's log, which also records
@@ -131,7 +133,7 @@ exec {program} sweep plan.yaml --part "$SLURM_ARRAY_TASK_ID/{parts}" --threads "
 }
 
 /// Formats `numbers` as a list of ranges, such as `1-3,7`.
-/*>>format_ranges*/ fn ranges(numbers: &BTreeSet<usize>) -> String {
+fn format_ranges(numbers: &BTreeSet<usize>) -> String {
     let numbers: Vec<_> = numbers.iter().collect();
     let range = |run: &[&usize]| match run {
         [first, .., last] => format!("{first}-{last}"),

@@ -1,12 +1,12 @@
 //! Lists and formats the sweeps stored in a database, for `switchyard show` and `switchyard merge`.
 
 use super::trials::{self, Trials};
-use super::{conclusion, report};
+use super::{report, result};
 use crate::cli::output;
 use anyhow::{Context as _, Result};
 use rusqlite::Connection;
 use serde::Serialize;
-use switchyard::export::database::Design;
+use switchyard::export::database::SweepDesign;
 
 #[derive(Serialize)]
 pub struct StoredSweep {
@@ -20,15 +20,12 @@ pub struct StoredSweep {
 
 pub fn list(db: &Connection) -> Result<Vec<StoredSweep>> {
     let mut sweeps = Vec::new();
-    for (sweep, design, _) in trials::sweeps(db)? {
+    for (sweep, design, _) in trials::read_sweeps(db)? {
         let trials = Trials::read(db, sweep, &design)?;
-        let state = if conclusion::from_trials(&design, &trials).is_some() {
-            "finished"
-        } else {
-            "unfinished"
-        };
+        let state =
+            if result::from_trials(&design, &trials).is_some() { "finished" } else { "unfinished" };
         let trials = trials.completed_count();
-        let planned = design.trials();
+        let planned = design.max_trials();
         sweeps.push(StoredSweep {
             sweep,
             title: design.title,
@@ -42,7 +39,7 @@ pub fn list(db: &Connection) -> Result<Vec<StoredSweep>> {
 }
 
 /// Returns a text table of the sweeps in `db`, or an empty string if there are none.
-/*>>format_sweeps*/ pub fn table(db: &Connection) -> Result<String> {
+pub fn format_sweeps(db: &Connection) -> Result<String> {
     let line = |StoredSweep { sweep, title, version, state, trials, planned }| {
         let title = if version == env!("CARGO_PKG_VERSION") {
             title
@@ -53,19 +50,24 @@ pub fn list(db: &Connection) -> Result<Vec<StoredSweep>> {
     };
     Ok(match list(db)? {
         sweeps if sweeps.is_empty() => String::new(),
-        sweeps => {
-            output::table(["sweep", "state", "trials", "title"], sweeps.into_iter().map(line))
-        }
+        sweeps => output::format_table(
+            ["sweep", "state", "trials", "title"],
+            sweeps.into_iter().map(line),
+        ),
     })
 }
 
 /// Prints a note for each stored sweep that differs from `design` only in the program version. Its
 /// trials are not reused, because results may differ between versions.
-pub(super) fn note_other_versions(db: &Connection, design: &Design, scenario: &str) -> Result<()> {
-    for (number, mut other, text) in trials::sweeps(db)? {
+pub(super) fn note_other_versions(
+    db: &Connection,
+    design: &SweepDesign,
+    scenario: &str,
+) -> Result<()> {
+    for (number, mut other, text) in trials::read_sweeps(db)? {
         let version = std::mem::replace(&mut other.version, design.version.clone());
-        if version != design.version && other.identity(&text) == design.identity(scenario) {
-            output::note(output::escape_controls(&format!(
+        if version != design.version && other.results_hash(&text) == design.results_hash(scenario) {
+            output::print_note(output::escape_controls(&format!(
                 "sweep {number} is the same plan under version {version}. Its trials are kept apart from those of {}",
                 design.version
             )));
@@ -74,21 +76,25 @@ pub(super) fn note_other_versions(db: &Connection, design: &Design, scenario: &s
     Ok(())
 }
 
-/*>>format_result*/ pub fn result(
+pub fn format_result(
     db: &Connection,
     number: u32,
     as_json: bool,
     with_percentiles: bool,
 ) -> Result<String> {
-    let found = trials::sweeps(db)?.into_iter().find(|(sweep, ..)| *sweep == i64::from(number));
+    let found =
+        trials::read_sweeps(db)?.into_iter().find(|(sweep, ..)| *sweep == i64::from(number));
     let (sweep, design, _) = found.context("there is no such sweep")?;
     let trials = Trials::read(db, sweep, &design)?;
     let incomplete_message =
-        || format!("it has {} of {} trials", trials.completed_count(), design.trials());
-    let mut conclusion =
-        conclusion::from_trials(&design, &trials).with_context(incomplete_message)?;
+        || format!("it has {} of {} trials", trials.completed_count(), design.max_trials());
+    let mut conclusion = result::from_trials(&design, &trials).with_context(incomplete_message)?;
     if with_percentiles {
         conclusion.add_percentiles(&trials);
     }
-    Ok(if as_json { output::json(&conclusion)? + "\n" } else { report::text(&conclusion) })
+    Ok(if as_json {
+        output::to_escaped_json(&conclusion)? + "\n"
+    } else {
+        report::text(&conclusion)
+    })
 }

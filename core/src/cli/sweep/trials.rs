@@ -3,8 +3,8 @@
 use crate::cli::store::rows::{self, RowOwner};
 use anyhow::{Context as _, Result, ensure};
 use rusqlite::{Connection, TransactionBehavior, params};
-use switchyard::export::database::{Design, WORK_TABLES};
-use switchyard::race::Work;
+use switchyard::export::database::{SweepDesign, WORK_TABLES};
+use switchyard::race::WorkCounts;
 
 /// The result of running one setting with one seed.
 #[derive(Clone)]
@@ -16,7 +16,7 @@ pub struct Trial {
     pub values: Vec<Option<f64>>,
     /// The totals of offered and undone work, or `None` if the trial was stored by a version
     /// without the `trial_work` table.
-    pub work: Option<Work>,
+    pub work: Option<WorkCounts>,
 }
 
 impl Trial {
@@ -42,11 +42,11 @@ pub struct Trials {
 }
 
 /// Returns the number, design and scenario of each sweep in `db`.
-/*>>read_sweeps*/ pub fn sweeps(db: &Connection) -> Result<Vec<(i64, Design, String)>> {
+pub fn read_sweeps(db: &Connection) -> Result<Vec<(i64, SweepDesign, String)>> {
     let mut query = db.prepare("SELECT sweep, design, scenario FROM sweeps ORDER BY sweep")?;
     let read = |row: rusqlite::Result<(i64, String, String)>| {
         let (number, design, scenario) = row?;
-        let design: Design =
+        let design: SweepDesign =
             serde_json::from_str(&design).with_context(|| format!("sweep {number}"))?;
         design.check().map_err(anyhow::Error::msg).with_context(|| format!("sweep {number}"))?;
         Ok((number, design, scenario))
@@ -58,17 +58,22 @@ pub struct Trials {
 /// `scenario`.
 pub fn find_sweep(
     db: &Connection,
-    design: &Design,
+    design: &SweepDesign,
     scenario: &str,
-) -> Result<Option<(i64, Design)>> {
-    let identity = design.identity(scenario);
-    let found = sweeps(db)?.into_iter().find(|(_, other, text)| other.identity(text) == identity);
+) -> Result<Option<(i64, SweepDesign)>> {
+    let identity = design.results_hash(scenario);
+    let found =
+        read_sweeps(db)?.into_iter().find(|(_, other, text)| other.results_hash(text) == identity);
     Ok(found.map(|(number, design, _)| (number, design)))
 }
 
 impl Trials {
     /// Inserts the sweep into `db`, or updates its design, and returns its stored trials.
-    /*>>register_and_read*/ pub fn load(db: &mut Connection, design: &Design, scenario: &str) -> Result<Self> {
+    pub fn register_and_read(
+        db: &mut Connection,
+        design: &SweepDesign,
+        scenario: &str,
+    ) -> Result<Self> {
         let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
         let insert_target = rows::single_row_sql(&transaction, "sweeps", 4)?;
         let sweep = match find_sweep(&transaction, design, scenario)? {
@@ -83,10 +88,10 @@ impl Trials {
         Self::read(db, sweep, design)
     }
 
-    pub fn read(db: &Connection, sweep_number: i64, design: &Design) -> Result<Self> {
+    pub fn read(db: &Connection, sweep_number: i64, design: &SweepDesign) -> Result<Self> {
         let setting_count = design.settings.len();
         let metric_count = design.figures.len();
-        let mut all = vec![None; design.trials()];
+        let mut all = vec![None; design.max_trials()];
         let mut query = db.prepare(
             "SELECT replication, setting, figure, value, fingerprint, unmet
              FROM trial_rows JOIN trial_values USING (sweep, replication, setting) WHERE sweep = ? AND replication < ?",
@@ -150,7 +155,8 @@ impl Trials {
             if let Some(Some(trial)) =
                 self.all.get_mut(replication as usize * self.setting_count + usize::from(setting))
             {
-                trial.work = Some(Work::new([offered, undone, in_flight, stuck, utilisation]));
+                trial.work =
+                    Some(WorkCounts::new([offered, undone, in_flight, stuck, utilisation]));
             }
         }
         Ok(())
@@ -181,16 +187,16 @@ impl Trials {
 
     /// Returns the number of seeds, among the first `seeds`, with which `setting` meets the
     /// expectations.
-    /*>>passing_seed_count*/ pub fn met_count(&self, setting: usize, seeds: usize) -> usize {
+    pub fn passing_seed_count(&self, setting: usize, seeds: usize) -> usize {
         let trials = self.all[setting..].iter().step_by(self.setting_count).take(seeds).flatten();
         trials.filter(|trial| trial.unmet_expectations.is_none()).count()
     }
 
     /// Returns the mean work totals of `setting` over the first `seeds` seeds, skipping trials
     /// without them.
-    pub fn mean_work(&self, setting: usize, seeds: usize) -> Work {
+    pub fn mean_work(&self, setting: usize, seeds: usize) -> WorkCounts {
         let trials = self.all[setting..].iter().step_by(self.setting_count).take(seeds);
-        Work::mean(&trials.filter_map(|trial| trial.as_ref()?.work).collect::<Vec<_>>())
+        WorkCounts::mean(&trials.filter_map(|trial| trial.as_ref()?.work).collect::<Vec<_>>())
     }
 
     /// Stores `new_trials`, each paired with its index in `all`, in one transaction. A trial that
@@ -198,7 +204,7 @@ impl Trials {
     pub fn add(
         &mut self,
         db: &mut Connection,
-        design: &Design,
+        design: &SweepDesign,
         new_trials: Vec<(usize, Trial)>,
     ) -> Result<()> {
         let transaction = db.transaction_with_behavior(TransactionBehavior::Immediate)?;
@@ -240,7 +246,7 @@ impl Trials {
                 ])?;
             }
             if let Some([offered, undone, in_flight, stuck, utilisation]) =
-                trial.work.map(Work::numbers)
+                trial.work.map(WorkCounts::to_array)
             {
                 add_work.execute(params![
                     self.sweep_number,

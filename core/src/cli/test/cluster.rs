@@ -19,8 +19,8 @@ use std::path::Path;
 use std::process::Command;
 use std::time::Duration;
 use switchyard::clock::{self, Time};
-use switchyard::hint::cut;
-use switchyard::lab::workbench::{Abort, Input, Lag, Nodes, Notice, Output};
+use switchyard::hint::truncate_chars;
+use switchyard::lab::workbench::{Abort, Input, MachineLag, Nodes, Output, RunNotification};
 
 /// The approximate number of node inputs per simulated second above which virtual time is slower
 /// than real time. Inputs are counted rather than timed, so that the choice of clock does not
@@ -100,7 +100,7 @@ impl<'a> Cluster<'a> {
             input_count: 0,
             operations_start: None,
             max_lateness: Duration::ZERO,
-            cores: crate::cli::cores(),
+            cores: crate::cli::available_cores(),
             stopwatch: Stopwatch::start(),
             nodes: logs.into_iter().map(member).collect(),
             nodes_to_read: VecDeque::new(),
@@ -110,8 +110,9 @@ impl<'a> Cluster<'a> {
         }
     }
 
-    /// Returns how far the machine has lagged behind during a real-time run, or `None` in virtual time and before client operations begin. Must be called while the nodes are still running.
-    pub fn lag(&self) -> Option<Lag> {
+    /// Returns how far the machine has lagged behind during a real-time run, or `None` in virtual
+    /// time and before client operations begin. Must be called while the nodes are still running.
+    pub fn lag(&self) -> Option<MachineLag> {
         let length =
             self.stopwatch.elapsed() - self.operations_start.filter(|_| !self.is_virtual())?;
         let waits: Vec<_> = self
@@ -119,10 +120,10 @@ impl<'a> Cluster<'a> {
             .iter()
             .map(|member| member.waits_now().since(member.initial_waits))
             .collect();
-        let (total, count) = waits
-            .iter()
-            .fold((0, 0), |(total, count), wait| (total + wait.total.as_micros() as u64, count + wait.count));
-        let mut lag = Lag::default();
+        let (total, count) = waits.iter().fold((0, 0), |(total, count), wait| {
+            (total + wait.total.as_micros() as u64, count + wait.count)
+        });
+        let mut lag = MachineLag::default();
         lag.host_delay_max = clock::Duration(self.max_lateness.as_micros() as u64);
         lag.mean_wait = clock::Duration(total / count.max(1));
         lag.wait_share_max = waits
@@ -151,11 +152,11 @@ impl<'a> Cluster<'a> {
     pub fn unnoticed_exit(&mut self) -> Option<Abort> {
         let mut members = self.nodes.iter_mut().enumerate();
         members.find_map(|(node, member)| {
-            Some(Abort::new(node, member.process.as_mut()?.exit_status()?))
+            Some(Abort::new(node, member.process.as_mut()?.exit_description()?))
         })
     }
 
-    /*>>prepare_command*/ fn prepare(&mut self, now: Time, node: usize, seed: u64) {
+    fn prepare_command(&mut self, now: Time, node: usize, seed: u64) {
         let command =
             self.setup.program.command(self.setup.folder, self.is_virtual().then_some((now, seed)));
         self.nodes[node].command = Some(command);
@@ -182,7 +183,8 @@ impl<'a> Cluster<'a> {
         self.input_count += 1;
         if self.setup.clock == Clock::Auto
             && self.input_count
-                > INPUTS_PER_SECOND_MAX * (now.0 / clock::SECOND).max(INPUT_RATE_SECONDS_MIN)
+                > INPUTS_PER_SECOND_MAX
+                    * (now.0 / clock::MICROS_PER_SECOND).max(INPUT_RATE_SECONDS_MIN)
         {
             self.needs_real_time = true;
             return Err(format!(
@@ -191,15 +193,17 @@ impl<'a> Cluster<'a> {
         }
         self.nodes_to_read.extend(self.is_virtual().then_some((node, now)));
         let member = &mut self.nodes[node];
-        line.inspect(|line| member.last_input = Some(cut(line, 300)));
+        line.inspect(|line| member.last_input = Some(truncate_chars(line, 300)));
         self.last_input_at = self.stopwatch.elapsed();
         let process =
             member.process.as_mut().expect("the host tells nothing to a node that is down");
         match (line, member.uses_virtual_time) {
-            (Some(line), false) => process.write(&[line]),
+            (Some(line), false) => process.write_line(&[line]),
             // Insert `now` as the first field, in place of the line's opening brace.
-            (Some(line), true) => process.write(&[&format!("{{\"now\":{},", now.0), &line[1..]]),
-            (None, _) => process.write(&[&format!("{{\"now\":{}}}", now.0)]),
+            (Some(line), true) => {
+                process.write_line(&[&format!("{{\"now\":{},", now.0), &line[1..]])
+            }
+            (None, _) => process.write_line(&[&format!("{{\"now\":{}}}", now.0)]),
         }
     }
 
@@ -224,7 +228,7 @@ impl<'a> Cluster<'a> {
             let running =
                 self.nodes.iter_mut().enumerate().filter(|(_, member)| member.process.is_some());
             for ((node, member), ready) in running.zip(ready).filter(|(_, ready)| ready.any()) {
-                member.exchange(node, ready)?;
+                member.service_pipes(node, ready)?;
                 self.nodes_to_read.push_back((node, now));
             }
         }
@@ -240,7 +244,7 @@ impl<'a> Cluster<'a> {
                     return Err(self.abort_virtual_time(node, reason));
                 };
                 let ready = poll(member.process.iter(), timeout);
-                member.exchange(node, ready[0])?;
+                member.service_pipes(node, ready[0])?;
                 continue;
             };
             // A line with a body is an ordinary message, which the host parses. Other lines may be
@@ -251,7 +255,10 @@ impl<'a> Cluster<'a> {
             match (control["clock"].as_str(), control.get("idle")) {
                 (Some("virtual"), _) => member.uses_virtual_time = true,
                 (Some(_), _) => {
-                    let reason = cut(control["why"].as_str().unwrap_or("it gives no reason"), 200);
+                    let reason = truncate_chars(
+                        control["why"].as_str().unwrap_or("it gives no reason"),
+                        200,
+                    );
                     return Err(
                         self.abort_virtual_time(node, format!("asks for real time: {reason}"))
                     );
@@ -264,7 +271,7 @@ impl<'a> Cluster<'a> {
                     self.nodes_to_read.pop_front();
                     return Ok(Some((now, node, Output::Alarm(idle.as_u64().map(Time)))));
                 }
-                _ if runs_into_idle(&line) => {
+                _ if has_idle_message_appended(&line) => {
                     return Err(Abort::new(
                         node,
                         "printed a message without a line break and a flush after it",
@@ -292,7 +299,7 @@ impl Nodes for Cluster<'_> {
         }
         let process = self.nodes[node].process.as_ref();
         match input {
-            Input::Start(seed) => self.prepare(now, node, seed),
+            Input::Start(seed) => self.prepare_command(now, node, seed),
             Input::Line(line) => {
                 self.write(now, node, Some(line)).map_err(|reason| Abort::new(node, reason))?
             }
@@ -315,19 +322,19 @@ impl Nodes for Cluster<'_> {
         }
     }
 
-    fn notify(&mut self, notice: Notice) -> Result<(), Abort> {
+    fn notify(&mut self, notice: RunNotification) -> Result<(), Abort> {
         match notice {
-            Notice::Operating if !self.is_virtual() => {
+            RunNotification::Operating if !self.is_virtual() => {
                 self.operations_start = Some(self.stopwatch.elapsed());
                 self.nodes.iter_mut().for_each(|member| member.initial_waits = member.waits_now());
             }
-            Notice::MessageStorm(node, _) if self.setup.clock == Clock::Auto => {
+            RunNotification::MessageStorm(node, _) if self.setup.clock == Clock::Auto => {
                 return Err(
                     self.abort_virtual_time(node, "takes part in a message storm".to_owned())
                 );
             }
-            Notice::MessageStorm(_, sentence) if self.setup.progress.is_some() => {
-                output::note(sentence)
+            RunNotification::MessageStorm(_, sentence) if self.setup.progress.is_some() => {
+                output::print_note(sentence)
             }
             _ => {}
         }
@@ -336,7 +343,7 @@ impl Nodes for Cluster<'_> {
 }
 
 /// Returns whether `line` is unterminated output with the node's `idle` message appended.
-/*>>has_idle_message_appended*/ fn runs_into_idle(line: &str) -> bool {
+fn has_idle_message_appended(line: &str) -> bool {
     line.contains("{\"idle\":") && serde_json::from_str::<Value>(line).is_err()
 }
 
@@ -354,9 +361,11 @@ impl ClusterNode {
         Ok(process.lines.pop_front())
     }
 
-    /*>>service_pipes*/ fn exchange(&mut self, node: usize, ready: ReadyPipes) -> Result<(), Abort> {
-        let exchanged =
-            self.process.as_mut().map_or(Ok(()), |process| process.exchange(ready, &mut self.log));
+    fn service_pipes(&mut self, node: usize, ready: ReadyPipes) -> Result<(), Abort> {
+        let exchanged = self
+            .process
+            .as_mut()
+            .map_or(Ok(()), |process| process.service_pipes(ready, &mut self.log));
         exchanged.map_err(|reason| self.abort(node, reason))
     }
 

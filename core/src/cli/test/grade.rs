@@ -29,7 +29,7 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
     let mut runner = ProgramRunner {
         program: Program::new(program, &[])?,
         clock: Clock::Auto,
-        copies_logs: false,
+        copies_logs_to_console: false,
         progress: None,
     };
     let tests = challenge.tests();
@@ -38,7 +38,12 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
     for (seed, test) in
         (first_seed..first_seed + SEEDS).flat_map(|seed| tests.iter().map(move |test| (seed, test)))
     {
-        let outcome = runner.play((test, &Script::draw(test, seed)), None, false, &mut |_| {})?;
+        let outcome = runner.run_with_fallback(
+            (test, &Script::generate(test, seed)),
+            None,
+            false,
+            &mut |_| {},
+        )?;
         if let Some(crash) = outcome.crash {
             return Ok(Grade {
                 is_passed: false,
@@ -46,8 +51,8 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
             });
         }
         let verdict = outcome.run.judge();
-        message = [vec![verdict.sentence(Rules::Strict)], verdict.hints.clone()].concat().join(" ");
-        match verdict.reason(Rules::Strict).map_or(Holds::Yes, |reason| reason.holds) {
+        message = [vec![verdict.describe(Rules::Strict)], verdict.hints.clone()].concat().join(" ");
+        match verdict.failure_reason(Rules::Strict).map_or(Holds::Yes, |reason| reason.holds) {
             Holds::Yes => {}
             Holds::No => {
                 return Ok(Grade {
@@ -61,7 +66,7 @@ pub fn grade(program: &Path, challenge: Challenge, first_seed: u64) -> Result<Gr
     if let Some(unknown) = unknown {
         bail!(unknown);
     }
-    Ok(match runner.try_two_lines(&tests[0])? {
+    Ok(match runner.check_line_splitting(&tests[0])? {
         Some(note) => {
             Grade { is_passed: false, message: format!("Crashed: {}.", first_line(&note)) }
         }

@@ -10,7 +10,9 @@ use std::ffi::OsString;
 use std::num::NonZero;
 use std::path::PathBuf;
 use switchyard::clock::Duration;
-use switchyard::lab::workbench::{Challenge, Latency, NODES_MAX, Nemesis, Test, Topology};
+use switchyard::lab::workbench::{
+    Challenge, LatencyDistribution, NODES_MAX, Nemesis, TestSettings, Topology,
+};
 use switchyard_history::Criterion;
 use switchyard_history::workload::{self, Workload};
 
@@ -28,7 +30,7 @@ pub struct Options {
     workload: Option<Workload>,
     /// A challenge of Gossip Glomers, such as 3c, with its flags and thresholds. Other flags
     /// override its own
-    #[arg(long, value_name = "NAME", value_parser = Challenge::named)]
+    #[arg(long, value_name = "NAME", value_parser = Challenge::from_name)]
     challenge: Option<Challenge>,
     /// The number of nodes. They are named n0, n1 and so on. Without this flag there are 5, named
     /// n1 to n5
@@ -60,8 +62,8 @@ pub struct Options {
     #[arg(long, value_name = "MILLISECONDS", value_parser = parse_milliseconds, help_heading = "Network and faults")]
     latency: Option<Duration>,
     /// The distribution of latencies [default: constant]
-    #[arg(long, value_name = "NAME", value_parser = name_parser(&Latency::ALL), help_heading = "Network and faults")]
-    latency_dist: Option<Latency>,
+    #[arg(long, value_name = "NAME", value_parser = name_parser(&LatencyDistribution::ALL), help_heading = "Network and faults")]
+    latency_dist: Option<LatencyDistribution>,
     /// Kinds of faults, with commas
     #[arg(long, value_name = "NAMES", value_delimiter = ',', value_parser = name_parser(&Nemesis::ALL), help_heading = "Network and faults")]
     nemesis: Vec<Nemesis>,
@@ -150,13 +152,14 @@ enum Concurrency {
 
 impl Options {
     /// Returns the tests that must pass: those of `--challenge`, or else a single test.
-    pub fn tests(&self) -> Result<Vec<Test>> {
-        let single_test = || vec![Test::new(self.workload.unwrap_or(Workload::LinKv))];
+    pub fn tests(&self) -> Result<Vec<TestSettings>> {
+        let single_test = || vec![TestSettings::new(self.workload.unwrap_or(Workload::LinKv))];
         let mut tests = self.challenge.map_or_else(single_test, Challenge::tests);
-        let listed = self.nodes_file.as_deref().map(input::text).transpose()?.unwrap_or_default();
+        let listed =
+            self.nodes_file.as_deref().map(input::read_utf8).transpose()?.unwrap_or_default();
         let names: Vec<_> =
             listed.split_whitespace().map(str::to_owned).chain(self.nodes.clone()).collect();
-        let names = self.node_count.map_or(names, |count| Test::node_names(count as usize));
+        let names = self.node_count.map_or(names, |count| TestSettings::node_names(count as usize));
         for test in &mut tests {
             self.apply(test, &names);
             test.check().map_err(Error::msg)?;
@@ -167,7 +170,7 @@ impl Options {
 
     /// Returns a note if an argument for the tested program was probably meant as a flag, such as
     /// one with an en dash.
-    /*>>misplaced_flag_note*/ pub fn misplaced_flag(&self) -> Option<String> {
+    pub fn misplaced_flag_note(&self) -> Option<String> {
         // Unicode's hyphens and dashes, and the minus sign.
         let is_dash = |ch| ('\u{2010}'..='\u{2015}').contains(&ch) || ch == '\u{2212}';
         let is_stray = |argument: &&str| {
@@ -180,7 +183,7 @@ impl Options {
         ))
     }
 
-    fn apply(&self, test: &mut Test, names: &[String]) {
+    fn apply(&self, test: &mut TestSettings, names: &[String]) {
         fn set<T>(field: &mut T, flag_value: Option<T>) {
             flag_value.into_iter().for_each(|value| *field = value);
         }
@@ -221,8 +224,11 @@ fn name_parser<T: Copy + Send + Sync>(
 ) -> impl TypedValueParser<Value = T> {
     let names = PossibleValuesParser::new(table.iter().map(|(name, _)| *name));
     names.map(|name| {
-        let (_, value) = table.iter().find(|(candidate, _)| *candidate == name).expect("clap has checked the name");
-*value
+        let (_, value) = table
+            .iter()
+            .find(|(candidate, _)| *candidate == name)
+            .expect("clap has checked the name");
+        *value
     })
 }
 

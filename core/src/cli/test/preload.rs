@@ -14,7 +14,7 @@ const NODE: (&str, &str) = ("preload.cjs", include_str!("preload/preload.cjs"));
 const WASI: (&str, &str) = ("wasi.cjs", include_str!("preload/wasi.cjs"));
 
 /// A temporary folder that holds the Python, Node.js and WASI shims.
-/*>>VirtualTimeShims*/ pub struct Preloads(TempDir);
+pub struct VirtualTimeShims(TempDir);
 
 /// Creates a temporary folder, which is removed on drop.
 pub fn scratch_folder() -> Result<TempDir> {
@@ -22,8 +22,8 @@ pub fn scratch_folder() -> Result<TempDir> {
         .with_context(|| format!("{} cannot be written", env::temp_dir().display()))
 }
 
-impl Preloads {
-    /*>>write_to_temp_folder*/ pub fn write() -> Result<Self> {
+impl VirtualTimeShims {
+    pub fn write_to_temp_folder() -> Result<Self> {
         let folder = scratch_folder()?;
         let written = [PYTHON, NODE, WASI]
             .iter()
@@ -42,7 +42,13 @@ impl Preloads {
             value
         };
         let (shim_name, _) = NODE;
-let script = self.0.path().join(shim_name).to_string_lossy().replace('\\', "\\\\").replace('"', "\\\"");
+        let script = self
+            .0
+            .path()
+            .join(shim_name)
+            .to_string_lossy()
+            .replace('\\', "\\\\")
+            .replace('"', "\\\"");
         command
             .env("PYTHONPATH", prepend_to_env("PYTHONPATH", self.0.path().into(), ":"))
             .env("PYTHONHASHSEED", (seed as u32).to_string())
@@ -52,10 +58,10 @@ let script = self.0.path().join(shim_name).to_string_lossy().replace('\\', "\\\\
             );
     }
 
-    /*>>wasi_host_command*/ pub fn wasi_host(&self, module: &Path) -> Command {
+    pub fn wasi_host_command(&self, module: &Path) -> Command {
         let mut command = Command::new("node");
         let (shim_name, _) = WASI;
-command.arg("--no-warnings").arg(self.0.path().join(shim_name)).arg(module);
+        command.arg("--no-warnings").arg(self.0.path().join(shim_name)).arg(module);
         command
     }
 }

@@ -4,7 +4,7 @@
 #![allow(unsafe_code)] // the standard library has no `poll`, and no signals
 
 use super::log::NodeLog;
-use crate::cli::output::signal::{ProcessGroup, supervise};
+use crate::cli::output::signal::{ProcessGroup, kill_children_on_exit};
 use std::collections::VecDeque;
 use std::io::{self, Read, Write as _};
 use std::os::fd::AsRawFd;
@@ -17,7 +17,7 @@ const LINE_MAX: usize = 4_000_000;
 /// The maximum number of input bytes that a node may leave unread.
 const UNREAD_MAX: usize = 32_000_000;
 /// The maximum number of bytes per read, which is the capacity of a pipe on Linux.
-/*>>CHUNK_BYTES*/ const CHUNK: usize = 65_536;
+const CHUNK_BYTES: usize = 65_536;
 /// The time in milliseconds to wait for a process to exit after its output has ended.
 const EXIT_WAIT_MS: u32 = 2_000;
 
@@ -65,7 +65,7 @@ impl Process {
                 Ok(())
             });
         }
-        supervise();
+        kill_children_on_exit();
         let mut child = command.spawn()?;
         let group = ProcessGroup::from_leader(child.id());
         let stdin = child.stdin.take().expect("it is piped");
@@ -88,7 +88,8 @@ impl Process {
         Ok(process)
     }
 
-    /// Returns the descriptors of standard input, output and error. A closed pipe has -1, which `poll` ignores.
+    /// Returns the descriptors of standard input, output and error. A closed pipe has -1, which
+    /// `poll` ignores.
     fn descriptors(&self) -> [i32; 3] {
         let stdout = self.stdout.as_ref();
         let stderr = self.stderr.as_ref();
@@ -100,7 +101,7 @@ impl Process {
     }
 
     /// Queues the concatenated `parts` as one line, and writes as much as the pipe accepts.
-    /*>>write_line*/ pub fn write(&mut self, parts: &[&str]) -> Result<(), String> {
+    pub fn write_line(&mut self, parts: &[&str]) -> Result<(), String> {
         parts.iter().chain(&["\n"]).for_each(|part| self.unwritten.extend(part.as_bytes()));
         self.flush();
         if self.unwritten.len() > UNREAD_MAX {
@@ -123,7 +124,7 @@ impl Process {
     }
 
     /// Writes to or reads from each pipe that [`poll`] reported as ready.
-    /*>>service_pipes*/ pub fn exchange(
+    pub fn service_pipes(
         &mut self,
         ReadyPipes { stdin, stdout, stderr }: ReadyPipes,
         log: &mut NodeLog,
@@ -163,7 +164,7 @@ impl Process {
     }
 
     /// Returns a description of how the process ended, or `None` if it is still running.
-    /*>>exit_description*/ pub fn exit_status(&mut self) -> Option<String> {
+    pub fn exit_description(&mut self) -> Option<String> {
         let status = self.child.try_wait().ok()??;
         Some(
             status.code().map_or(format!("was ended by {status}"), |code| {
@@ -176,7 +177,7 @@ impl Process {
     /// exiting process closes its output before it can be reaped.
     pub fn wait_for_exit(&mut self) -> String {
         for _ in 0..EXIT_WAIT_MS {
-            if let Some(exit) = self.exit_status() {
+            if let Some(exit) = self.exit_description() {
                 return exit;
             }
             std::thread::sleep(Duration::from_millis(1));
@@ -209,7 +210,7 @@ impl Drop for Process {
 
 /// Reads once, and closes a pipe that has ended.
 fn read(pipe: &mut Option<impl Read>, consume: impl FnOnce(&[u8])) {
-    thread_local!(static BUFFER: std::cell::RefCell<Vec<u8>> = vec![0; CHUNK].into());
+    thread_local!(static BUFFER: std::cell::RefCell<Vec<u8>> = vec![0; CHUNK_BYTES].into());
     BUFFER.with_borrow_mut(|buffer| match pipe.as_mut().map(|pipe| pipe.read(buffer)) {
         Some(Ok(length @ 1..)) => consume(&buffer[..length]),
         Some(Err(error))
@@ -218,7 +219,8 @@ fn read(pipe: &mut Option<impl Read>, consume: impl FnOnce(&[u8])) {
     });
 }
 
-/// Waits until a pipe of one of the `processes` is ready, for at most `timeout` and never longer than a second. Returns the ready pipes of each process.
+/// Waits until a pipe of one of the `processes` is ready, for at most `timeout` and never longer
+/// than a second. Returns the ready pipes of each process.
 pub fn poll<'p>(
     processes: impl Iterator<Item = &'p Process>,
     timeout: Duration,

@@ -1,7 +1,7 @@
 //! The program under test: an executable file or a WASI module, with the arguments that every node
 //! gets.
 
-use super::preload::Preloads;
+use super::preload::VirtualTimeShims;
 use anyhow::{Context as _, Result, ensure};
 use std::ffi::OsString;
 use std::io::Read as _;
@@ -16,7 +16,7 @@ pub struct Program {
     path: PathBuf,
     arguments: Vec<OsString>,
     is_wasm: bool,
-    preloads: Preloads,
+    preloads: VirtualTimeShims,
 }
 
 impl Program {
@@ -24,8 +24,8 @@ impl Program {
     /// `PATH` and treated as an interpreter, whose file arguments are made absolute.
     pub fn new(path: &Path, arguments: &[OsString]) -> Result<Self> {
         let name = path.display();
-        let preloads = Preloads::write()?;
-        if let Some(interpreter) = on_path(path).filter(|_| !path.exists()) {
+        let preloads = VirtualTimeShims::write_to_temp_folder()?;
+        if let Some(interpreter) = find_on_path(path).filter(|_| !path.exists()) {
             ensure!(
                 path != "go",
                 "build the node first: GOOS=wasip1 GOARCH=wasm go build -o node.wasm, then --bin node.wasm"
@@ -50,7 +50,7 @@ impl Program {
                 && magic == *b"\0asm";
         ensure!(is_wasm || is_executable(&path), "{name} is not executable: run chmod +x on it");
         ensure!(
-            !is_wasm || on_path("node".as_ref()).is_some(),
+            !is_wasm || find_on_path("node".as_ref()).is_some(),
             "{name} is WebAssembly, which needs Node 20 or later"
         );
         Ok(Self { path, arguments: arguments.to_vec(), is_wasm, preloads })
@@ -60,7 +60,7 @@ impl Program {
     /// and a seed, the node is offered virtual time.
     pub fn command(&self, folder: &Path, virtual_time: Option<(Time, u64)>) -> Command {
         let mut command = if self.is_wasm {
-            self.preloads.wasi_host(&self.path)
+            self.preloads.wasi_host_command(&self.path)
         } else {
             Command::new(&self.path)
         };
@@ -95,7 +95,7 @@ fn is_executable(path: &Path) -> bool {
     fs::metadata(path).is_ok_and(|file| file.is_file() && file.permissions().mode() & 0o111 != 0)
 }
 
-/*>>find_on_path*/ fn on_path(name: &Path) -> Option<PathBuf> {
+fn find_on_path(name: &Path) -> Option<PathBuf> {
     let folders = env::var_os("PATH").filter(|_| name.parent() == Some("".as_ref()))?;
     std::path::absolute(
         env::split_paths(&folders)

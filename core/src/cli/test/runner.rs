@@ -13,13 +13,13 @@ use serde_json::json;
 use std::fs::File;
 use std::path::Path;
 use std::time::Duration;
-use switchyard::lab::workbench::{Abort, Run, Script, Test};
+use switchyard::lab::workbench::{Abort, Run, Script, TestSettings};
 
 pub struct ProgramRunner {
     pub program: Program,
     /// The clock mode. `Auto` changes permanently to `Real` if virtual time fails.
     pub clock: Clock,
-    /*>>copies_logs_to_console*/ pub copies_logs: bool,
+    pub copies_logs_to_console: bool,
     pub progress: Option<Progress>,
 }
 
@@ -42,9 +42,9 @@ impl ProgramRunner {
     /// time, calls `on_fallback` with the reason. If `check_determinism` is set, a second,
     /// concurrent run checks that the seed reproduces the run. The nodes' logs are written to the
     /// folder `logs`.
-    /*>>run_with_fallback*/ pub fn play(
+    pub fn run_with_fallback(
         &mut self,
-        (test, script): (&Test, &Script),
+        (test, script): (&TestSettings, &Script),
         logs: Option<&Path>,
         check_determinism: bool,
         on_fallback: &mut dyn FnMut(&str),
@@ -74,7 +74,7 @@ impl ProgramRunner {
 
     /// Returns a note if the program cannot handle two lines that arrive in one read. That happens
     /// in real time, but never in virtual time.
-    /*>>check_line_splitting*/ pub fn try_two_lines(&self, test: &Test) -> Result<Option<String>> {
+    pub fn check_line_splitting(&self, test: &TestSettings) -> Result<Option<String>> {
         if self.clock == Clock::Real || test.concurrency == 1 && test.nodes.len() == 1 {
             return Ok(None);
         }
@@ -87,10 +87,10 @@ impl ProgramRunner {
         let init = |id| json!({"src": "c0", "dest": name, "body": {"type": "init", "msg_id": id, "node_id": name, "node_ids": test.nodes}});
         let stopwatch = Stopwatch::start();
         let timeout = Duration::from_micros(test.init_timeout.0);
-        let mut is_healthy = process.write(&[&format!("{}\n{}", init(1), init(2))]).is_ok();
+        let mut is_healthy = process.write_line(&[&format!("{}\n{}", init(1), init(2))]).is_ok();
         while is_healthy && process.lines.is_empty() {
             let ready = poll([&process].into_iter(), Duration::from_millis(100))[0];
-            is_healthy = process.exchange(ready, &mut log).is_ok()
+            is_healthy = process.service_pipes(ready, &mut log).is_ok()
                 && !process.is_output_drained()
                 && stopwatch.elapsed() < timeout;
         }
@@ -106,7 +106,7 @@ impl ProgramRunner {
     /// Runs `script` once with the current clock mode, giving the nodes a fresh working folder.
     pub fn run_once(
         &self,
-        test: &Test,
+        test: &TestSettings,
         script: &Script,
         logs: Option<&Path>,
     ) -> Result<ProcessRun> {
@@ -117,7 +117,7 @@ impl ProgramRunner {
             });
             Ok(NodeLog::new(
                 file.transpose()?,
-                (self.copies_logs && logs.is_some()).then(|| name.clone()),
+                (self.copies_logs_to_console && logs.is_some()).then(|| name.clone()),
             ))
         };
         let program = &self.program;

@@ -5,7 +5,7 @@ use anyhow::{Context as _, Result};
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 use switchyard::lab::workbench::{FailureReason, Run, Verdict};
-use switchyard_diagram::{Judged, Options, Theme, View};
+use switchyard_diagram::{JudgedRecording, Options, Theme, View};
 use switchyard_history::workload::{history_edn, history_txt, results_edn};
 
 pub struct RunFolder {
@@ -67,7 +67,10 @@ impl RunFolder {
         let width = (120 * run.test.nodes.len() as u32).clamp(960, 2_400);
         let options =
             Options { view: View::Messages, theme: Theme::Light, width, ..Options::default() };
-        write("messages.svg", &Judged::new(run.excerpt(reason), None)?.draw(&options).svg)?;
+        write(
+            "messages.svg",
+            &JudgedRecording::new(run.lost_value_recording(reason), None)?.draw(&options).svg,
+        )?;
         self.link("latest");
         Ok(())
     }
@@ -92,7 +95,8 @@ fn timestamp(seconds: u64) -> String {
     loop {
         let is_leap =
             year.is_multiple_of(4) && (!year.is_multiple_of(100) || year.is_multiple_of(400));
-        let days_in_month = [31, 28 + u64::from(is_leap), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month];
+        let days_in_month =
+            [31, 28 + u64::from(is_leap), 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month];
         if days < days_in_month {
             let hour = seconds / 3_600 % 24;
             let minute = seconds / 60 % 60;

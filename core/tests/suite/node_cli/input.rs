@@ -1,15 +1,17 @@
 //! The answers to valid and invalid requests, lines and flags.
 
 use super::process::{
-    assert_contains, empty_folder, init, read, request, run_single, run_with_input,
+    assert_contains, empty_folder, init_request, read_body, request, run_single_node,
+    run_with_input,
 };
 use serde_json::json;
 
 #[test]
 fn each_request_gets_its_result_or_its_error_code() {
-    // Maelstrom's error codes: 10 not supported, 12 malformed, 20 no such key, 22 precondition failed.
+    // Maelstrom's error codes: 10 not supported, 12 malformed, 20 no such key, 22 precondition
+    // failed.
     let cases = [
-        (read(1), "code", json!(20)),
+        (read_body(1), "code", json!(20)),
         (json!({"type": "write", "key": 1, "value": null}), "type", json!("write_ok")),
         (json!({"type": "cas", "key": 1, "from": 0, "to": 1}), "code", json!(22)),
         (json!({"type": "cas", "key": "1", "from": null, "to": 1}), "code", json!(20)),
@@ -18,14 +20,14 @@ fn each_request_gets_its_result_or_its_error_code() {
             "type",
             json!("cas_ok"),
         ),
-        (read(1), "value", json!({"a": ["\n"]})),
+        (read_body(1), "value", json!({"a": ["\n"]})),
         (json!({"type": "write", "key": 1}), "code", json!(12)),
         (json!({"type": "write", "key": 1, "value": "x".repeat(1_000)}), "code", json!(12)),
         (json!({"type": "echo"}), "code", json!(10)),
-        (init(0, 1)["body"].take(), "type", json!("init_ok")),
-        (init(0, 3)["body"].take(), "code", json!(12)),
+        (init_request(0, 1)["body"].take(), "type", json!("init_ok")),
+        (init_request(0, 3)["body"].take(), "code", json!(12)),
     ];
-    let run = run_single(&empty_folder(), "", &cases.clone().map(|(body, ..)| body));
+    let run = run_single_node(&empty_folder(), "", &cases.clone().map(|(body, ..)| body));
     for (index, (body, field, expected)) in cases.into_iter().enumerate() {
         assert_eq!(run.replies[index + 1][field], expected, "{body}");
     }
@@ -51,14 +53,14 @@ fn an_invalid_init_is_answered_with_the_reason() {
 fn an_invalid_line_is_skipped_with_its_number() {
     let message = |src, body| json!({"src": src, "dest": "n0", "body": body}).to_string();
     let lines = [
-        init(0, 1).to_string(),
+        init_request(0, 1).to_string(),
         "not JSON".to_owned(),
         "x".repeat(16_000_100),
         message("c1", json!(5)),
         message("c1", json!({"type": "replica"})),
         message("n0", json!({"type": "replica", "protocol": "vr"})),
         message("n0", json!({"type": "link", "protocol": "raft", "content": []})),
-        request(0, 1, read(1)).to_string(),
+        request(0, 1, read_body(1)).to_string(),
     ];
     let run = run_with_input(&empty_folder(), "", lines.join("\n").as_bytes());
     for number in 2..lines.len() {

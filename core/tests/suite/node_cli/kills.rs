@@ -3,7 +3,8 @@
 
 use super::PROTOCOLS;
 use super::process::{
-    HANG_TIMEOUT, Process, command, destination, empty_folder, init, read, request, write,
+    HANG_TIMEOUT, Process, destination, empty_folder, init_request, node_command, read_body,
+    request, write_body,
 };
 use serde_json::Value;
 use std::path::Path;
@@ -44,7 +45,10 @@ fn kill_repeatedly(protocol: &str, node_count: usize, kills: usize) {
     for round in 0..kills {
         let mut cluster = Cluster::start(&folder, protocol, node_count);
         let first_key = keys.next().unwrap();
-        assert_eq!(cluster.call(&write(first_key, first_key))["type"], "write_ok");
+        assert_eq!(
+            cluster.request_with_retries(&write_body(first_key, first_key))["type"],
+            "write_ok"
+        );
         acknowledged.push(first_key);
         let replies_before_kill = 1 + rng.below(10) as usize;
         let mut replies = Vec::new();
@@ -53,7 +57,7 @@ fn kill_repeatedly(protocol: &str, node_count: usize, kills: usize) {
                 replies.push(cluster.next_reply());
             }
             let node = rng.below(node_count as u64) as usize;
-            cluster.nodes[node].send(&request(node, key, write(key, key)));
+            cluster.nodes[node].send(&request(node, key, write_body(key, key)));
         }
         thread::sleep(Duration::from_micros(rng.below(1_000)));
         cluster.nodes.clear();
@@ -67,7 +71,7 @@ fn kill_repeatedly(protocol: &str, node_count: usize, kills: usize) {
     let mut cluster = Cluster::start(&folder, protocol, node_count);
     for &key in &acknowledged {
         assert_eq!(
-            cluster.call(&read(key))["value"],
+            cluster.request_with_retries(&read_body(key))["value"],
             key,
             "{protocol} lost a write; see {}",
             folder.display()
@@ -100,11 +104,11 @@ impl Cluster {
     fn start(folder: &Path, protocol: &str, node_count: usize) -> Self {
         let (sender, output) = mpsc::channel();
         let mut command =
-            command(folder, &format!("--protocol {protocol} --set snapshot_entries=10"));
+            node_command(folder, &format!("--protocol {protocol} --set snapshot_entries=10"));
         let mut cluster = Self { nodes: Vec::new(), output };
         for index in 0..node_count {
             cluster.nodes.push(Process::start(&mut command, sender.clone()));
-            cluster.nodes[index].send(&init(index, node_count));
+            cluster.nodes[index].send(&init_request(index, node_count));
         }
         for _ in 0..node_count {
             assert_eq!(cluster.next_reply()["type"], "init_ok");
@@ -124,8 +128,9 @@ impl Cluster {
         panic!("no node answers");
     }
 
-    /// Sends a request, and retries after a timeout (error code 0) or while the cluster is unavailable (11).
-    /*>>request_with_retries*/ fn call(&mut self, body: &Value) -> Value {
+    /// Sends a request, and retries after a timeout (error code 0) or while the cluster is
+    /// unavailable (11).
+    fn request_with_retries(&mut self, body: &Value) -> Value {
         for _ in 0..ATTEMPTS_MAX {
             self.nodes[0].send(&request(0, 0, body.clone()));
             let reply = self.next_reply();

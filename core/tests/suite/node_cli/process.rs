@@ -10,7 +10,7 @@ use std::thread;
 use std::time::Duration;
 
 pub const PROGRAM: &str = env!("CARGO_BIN_EXE_switchyard");
-/*>>NODE_NAMES*/ pub const NAMES: [&str; 3] = ["n0", "n1", "n2"];
+pub const NODE_NAMES: [&str; 3] = ["n0", "n1", "n2"];
 /// The time without node output after which a test fails.
 pub const HANG_TIMEOUT: Duration = Duration::from_secs(120);
 
@@ -23,7 +23,7 @@ pub fn empty_folder() -> PathBuf {
     path
 }
 
-/*>>node_command*/ pub fn command(folder: &Path, flags: &str) -> Command {
+pub fn node_command(folder: &Path, flags: &str) -> Command {
     let mut command = Command::new(PROGRAM);
     command.args(["node", "--data-dir", "."]).args(flags.split_whitespace()).current_dir(folder);
     command
@@ -31,28 +31,28 @@ pub fn empty_folder() -> PathBuf {
 
 pub fn request(node: usize, id: u64, mut body: Value) -> Value {
     body["msg_id"] = id.into();
-    json!({"src": "c1", "dest": NAMES[node], "body": body})
+    json!({"src": "c1", "dest": NODE_NAMES[node], "body": body})
 }
 
-/*>>init_request*/ pub fn init(node: usize, node_count: usize) -> Value {
+pub fn init_request(node: usize, node_count: usize) -> Value {
     request(
         node,
         0,
-        json!({"type": "init", "node_id": NAMES[node], "node_ids": NAMES[..node_count]}),
+        json!({"type": "init", "node_id": NODE_NAMES[node], "node_ids": NODE_NAMES[..node_count]}),
     )
 }
 
-/*>>write_body*/ pub fn write(key: u64, value: u64) -> Value {
+pub fn write_body(key: u64, value: u64) -> Value {
     json!({"type": "write", "key": key, "value": value})
 }
 
-/*>>read_body*/ pub fn read(key: u64) -> Value {
+pub fn read_body(key: u64) -> Value {
     json!({"type": "read", "key": key})
 }
 
 /// Returns the index of the node that a message is for, or `None` if it is for a client.
 pub fn destination(message: &Value) -> Option<usize> {
-    NAMES.iter().position(|name| message["dest"] == *name)
+    NODE_NAMES.iter().position(|name| message["dest"] == *name)
 }
 
 #[track_caller]
@@ -60,22 +60,24 @@ pub fn assert_contains(text: &str, part: &str) {
     assert!(text.contains(part), "{part:?} is not in:\n{text}");
 }
 
-/*>>NodeOutput*/ pub struct Finished {
+pub struct NodeOutput {
     pub code: Option<i32>,
     /// The bodies of the replies, sorted by the ids of their requests.
     pub replies: Vec<Value>,
     pub stderr: String,
 }
 
-pub fn run_with_input(folder: &Path, flags: &str, input: &[u8]) -> Finished {
+pub fn run_with_input(folder: &Path, flags: &str, input: &[u8]) -> NodeOutput {
     fs::write(folder.join("input"), input).unwrap();
-    let output =
-        command(folder, flags).stdin(File::open(folder.join("input")).unwrap()).output().unwrap();
+    let output = node_command(folder, flags)
+        .stdin(File::open(folder.join("input")).unwrap())
+        .output()
+        .unwrap();
     let body = |line: String| serde_json::from_str::<Value>(&line).unwrap()["body"].take();
     let mut replies: Vec<_> = output.stdout.lines().map(|line| body(line.unwrap())).collect();
     replies.retain(|body| body["in_reply_to"].is_u64());
     replies.sort_by_key(|reply| reply["in_reply_to"].as_u64());
-    Finished {
+    NodeOutput {
         code: output.status.code(),
         replies,
         stderr: String::from_utf8(output.stderr).unwrap(),
@@ -83,8 +85,8 @@ pub fn run_with_input(folder: &Path, flags: &str, input: &[u8]) -> Finished {
 }
 
 /// Runs a cluster of one node. Reply 0 answers `init`, and the others answer `bodies`.
-/*>>run_single_node*/ pub fn run_single(folder: &Path, flags: &str, bodies: &[Value]) -> Finished {
-    let mut lines = vec![init(0, 1).to_string()];
+pub fn run_single_node(folder: &Path, flags: &str, bodies: &[Value]) -> NodeOutput {
+    let mut lines = vec![init_request(0, 1).to_string()];
     lines.extend((1..).zip(bodies).map(|(id, body)| request(0, id, body.clone()).to_string()));
     run_with_input(folder, flags, lines.join("\n").as_bytes())
 }

@@ -1,18 +1,18 @@
 //! Tests the outcome and timing of individual client requests, to the millisecond.
 
-use super::{built_in, final_metrics, incidents, parse, trace};
+use super::{builtin_scenario, final_metrics, parse_scenario, resilience_events, run_with_trace};
 use switchyard::causality::{Origin, chain};
 use switchyard::clock::Time;
 use switchyard::failure::Failure;
 use switchyard::race::{self, Race};
 use switchyard::scenario::Scenario;
 use switchyard::session::Session;
-use switchyard::trace::{EventKind, Incident};
+use switchyard::trace::{EventKind, ResilienceEvent};
 
 /// Returns a scenario in which `requests` requests of 100 ms each arrive at one worker
 /// simultaneously.
-/*>>burst_scenario*/ fn burst(requests: usize, policies: &str, rest: &str) -> Scenario {
-    parse(&format!(
+fn burst_scenario(requests: usize, policies: &str, rest: &str) -> Scenario {
+    parse_scenario(&format!(
         "nodes: [{{}}]\nworkload: [{{tasks: [{}]}}]\npolicies: {{{policies}}}\n{rest}",
         ["{work: 100ms}"].repeat(requests).join(", ")
     ))
@@ -21,10 +21,10 @@ use switchyard::trace::{EventKind, Incident};
 /// Runs `scenario` and describes when and how each request ended, and how much work was wasted.
 fn outcomes(scenario: &Scenario) -> String {
     let descriptions =
-        incidents(scenario).into_iter().filter_map(|(at, incident)| match incident {
-            Incident::RequestAnswered { .. } => Some(format!("{at} ok")),
-            Incident::RequestFailed { reason, .. } => Some(format!("{at} {reason:?}")),
-            Incident::WorkWasted { work, .. } => Some(format!("{work} wasted")),
+        resilience_events(scenario).into_iter().filter_map(|(at, incident)| match incident {
+            ResilienceEvent::RequestAnswered { .. } => Some(format!("{at} ok")),
+            ResilienceEvent::RequestFailed { reason, .. } => Some(format!("{at} {reason:?}")),
+            ResilienceEvent::WorkWasted { work, .. } => Some(format!("{work} wasted")),
             _ => None,
         });
     descriptions.collect::<Vec<_>>().join(", ")
@@ -90,7 +90,11 @@ fn request_outcomes_and_times_follow_the_policies() {
         ),
         (1, "", "script: [{at: 0, set_client: {timeout: 10ms}}]", "10 Timeout, 100ms wasted"),
     ] {
-        assert_eq!(outcomes(&burst(requests, policies, rest)), expected, "{policies} {rest}");
+        assert_eq!(
+            outcomes(&burst_scenario(requests, policies, rest)),
+            expected,
+            "{policies} {rest}"
+        );
     }
 }
 
@@ -100,13 +104,13 @@ fn a_hedged_copy_goes_to_another_worker_and_the_loser_is_cancelled() {
         let text = format!(
             "nodes: [{{count: 2}}]\nworkload: [{{key: a, tasks: [{{work: 1s}}]}}]\npolicies: {{retry: hedge, balance: {balance}}}"
         );
-        assert_eq!(outcomes(&parse(&text)), "1000 ok, 900ms wasted", "{balance}");
+        assert_eq!(outcomes(&parse_scenario(&text)), "1000 ok, 900ms wasted", "{balance}");
     }
 }
 
 #[test]
 fn open_breaker_is_distinguished_from_an_unreachable_server() {
-    let mut session = Session::new(built_in("breaker-or-outage", &[])).unwrap();
+    let mut session = Session::new(builtin_scenario("breaker-or-outage", &[])).unwrap();
     session.seek(Time(15_000_000));
     let failures = session.view().metrics.clients().unwrap().failures.clone();
     let events: Vec<_> = failures
@@ -136,12 +140,12 @@ fn open_breaker_is_distinguished_from_an_unreachable_server() {
 #[test]
 fn retry_policy_does_not_change_the_generated_requests() {
     let first_attempt_work = |retry| {
-        let trace = trace(&built_in("closed-loop", &[("policies.retry", retry)]));
+        let trace = run_with_trace(&builtin_scenario("closed-loop", &[("policies.retry", retry)]));
         let mut by_client = vec![Vec::new(); 12];
         for event in trace.iter() {
             if let EventKind::TaskArrived { work, .. } = event.kind
-                && let Some(Incident::RequestStarted { client, .. }) =
-                    trace.get(event.cause.unwrap()).unwrap().kind.incident()
+                && let Some(ResilienceEvent::RequestStarted { client, .. }) =
+                    trace.get(event.cause.unwrap()).unwrap().kind.resilience_event()
             {
                 by_client[client as usize].push(work);
             }
@@ -155,9 +159,9 @@ fn retry_policy_does_not_change_the_generated_requests() {
 fn the_lanes_of_every_built_in_scenario_race() {
     let with_lanes =
         switchyard::builtin::SCENARIOS.iter().filter(|(_, text)| text.contains("\nlanes:"));
-    for scenario in with_lanes.map(|(key, _)| built_in(key, &[("until", "8s")])) {
+    for scenario in with_lanes.map(|(key, _)| builtin_scenario(key, &[("until", "8s")])) {
         let settings: Vec<_> =
-            scenario.lanes.iter().map(|lane| race::setting(lane).unwrap()).collect();
+            scenario.lanes.iter().map(|lane| race::parse_setting(lane).unwrap()).collect();
         let mut race = Race::new(&scenario, &settings, 1).unwrap();
         while !race.advance(10_000).unwrap() {}
         let text = switchyard::export::race::text(&scenario, &race.table());
@@ -168,7 +172,7 @@ fn the_lanes_of_every_built_in_scenario_race() {
 #[test]
 fn a_loop_that_never_thinks_does_not_stop_the_clock() {
     let text = "until: 1s\nnodes: [{}]\nworkload: [{think: {fixed: 0}, service: {fixed: 1ms}}]\nscript: [{at: 0, crash: w1}]";
-    assert_eq!(final_metrics(&parse(text), ["failures.unreachable"]), [1_000.0]);
+    assert_eq!(final_metrics(&parse_scenario(text), ["failures.unreachable"]), [1_000.0]);
 }
 
 #[test]

@@ -1,19 +1,19 @@
 //! Tests of failure detectors in complete simulations.
 
-use super::{built_in, final_metrics, incidents, parse, trace};
+use super::{builtin_scenario, final_metrics, parse_scenario, resilience_events, run_with_trace};
 use switchyard::detect::Detection;
 use switchyard::policy::Family as _;
 use switchyard::scenario::Scenario;
-use switchyard::trace::{EventKind, Incident};
+use switchyard::trace::{EventKind, ResilienceEvent};
 
-/*>>five_worker_scenario*/ fn cluster(detect: &str, script: &str) -> Scenario {
-    parse(&format!(
+fn five_worker_scenario(detect: &str, script: &str) -> Scenario {
+    parse_scenario(&format!(
         "until: 120s\nnodes: [{{count: 5}}]\npolicies: {{detect: {detect}}}\nnetwork: {{latency: {{fixed: 5ms}}}}\nscript: [{script}]"
     ))
 }
 
-/*>>detector_transitions*/ fn verdicts(scenario: &Scenario) -> Vec<String> {
-    let trace = trace(scenario);
+fn detector_transitions(scenario: &Scenario) -> Vec<String> {
+    let trace = run_with_trace(scenario);
     let transitions = trace.iter().filter_map(|event| match event.kind {
         EventKind::NodeDown { node, .. } => Some(format!("{node} down")),
         EventKind::NodeUp { node } => Some(format!("{node} up")),
@@ -25,7 +25,7 @@ use switchyard::trace::{EventKind, Incident};
 #[test]
 fn fixed_timeout_detector_matches_its_shorthand() {
     let events = |detect| {
-        trace(&built_in("detect-timeout", &[("policies.detect", detect)]))
+        run_with_trace(&builtin_scenario("detect-timeout", &[("policies.detect", detect)]))
             .iter()
             .cloned()
             .collect::<Vec<_>>()
@@ -43,8 +43,16 @@ fn each_detector_marks_a_worker_down_and_up_again() {
             ["pause: w2", "resume: w2"],
             ["isolate: w2", "heal: all"],
         ] {
-            let scenario = cluster(entry.key, &format!("{{at: 5s, {fault}}}, {{at: 40s, {end}}}"));
-            assert_eq!(verdicts(&scenario), ["w2 down", "w2 up"], "{} {fault}", entry.key);
+            let scenario = five_worker_scenario(
+                entry.key,
+                &format!("{{at: 5s, {fault}}}, {{at: 40s, {end}}}"),
+            );
+            assert_eq!(
+                detector_transitions(&scenario),
+                ["w2 down", "w2 up"],
+                "{} {fault}",
+                entry.key
+            );
         }
     }
 }
@@ -58,7 +66,7 @@ fn any_detector_takes_over_from_any_other() {
                 to.key
             );
             assert_eq!(
-                verdicts(&cluster(from.key, &script)),
+                detector_transitions(&five_worker_scenario(from.key, &script)),
                 ["w1 down", "w2 down"],
                 "{} to {}",
                 from.key,
@@ -71,12 +79,15 @@ fn any_detector_takes_over_from_any_other() {
 #[test]
 fn swim_probes_indirectly_and_suspects_refute() {
     let script = "{at: 1s, cut: {from: w1, to: control}}";
-    assert_eq!(final_metrics(&cluster("fixed_timeout", script), ["detector.false_alarms"]), [1.0]);
-    assert_eq!(incidents(&cluster("swim", script)), []);
-    let direct_only = cluster("{swim: {indirect: 0, suspicion: 8}}", script);
-    let refuted = incidents(&direct_only)
+    assert_eq!(
+        final_metrics(&five_worker_scenario("fixed_timeout", script), ["detector.false_alarms"]),
+        [1.0]
+    );
+    assert_eq!(resilience_events(&five_worker_scenario("swim", script)), []);
+    let direct_only = five_worker_scenario("{swim: {indirect: 0, suspicion: 8}}", script);
+    let refuted = resilience_events(&direct_only)
         .iter()
-        .filter(|(_, incident)| matches!(incident, Incident::SuspicionRefuted { .. }))
+        .filter(|(_, incident)| matches!(incident, ResilienceEvent::SuspicionRefuted { .. }))
         .count();
     // Here a refutation reaches the control plane only through gossip, which may die out first.
     assert!(refuted > 20, "{refuted}");

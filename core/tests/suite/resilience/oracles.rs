@@ -1,6 +1,6 @@
 //! Checks the solver's resilience exercises against answers from independent sources.
 
-use super::solve;
+use super::solve_case;
 use serde_json::{Value, json};
 
 fn cases() -> Vec<(String, Value)> {
@@ -40,7 +40,7 @@ fn every_case_has_its_answer() {
     assert_eq!(cases().len(), 187);
     for (kind, mut case) in cases() {
         let expected_answer = case["then"].take();
-        let answer = solve(&kind, &case);
+        let answer = solve_case(&kind, &case);
         for (key, expected) in expected_answer.as_object().unwrap() {
             // The failure detection answers are published to only four decimals.
             let tolerance = if kind.starts_with("failure_detection") && key != "availability" {
@@ -87,7 +87,7 @@ fn unusual_value_anywhere_yields_an_answer_or_an_error_with_a_path() {
             {
                 let mut case = case.clone();
                 *case.pointer_mut(&pointer).unwrap() = unusual_value;
-                let error = solve(&kind, &case)["error"].take();
+                let error = solve_case(&kind, &case)["error"].take();
                 assert!(
                     error.is_null() || error["path"].as_str().unwrap().starts_with("cases[0]"),
                     "{case}: {error}"

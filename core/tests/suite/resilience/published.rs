@@ -3,11 +3,11 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
-use super::{built_in, final_metrics, parse, solve};
+use super::{builtin_scenario, final_metrics, parse_scenario, solve_case};
 use serde_json::json;
 use switchyard::race;
 use switchyard::scenario::Scenario;
-use switchyard_support::scope::cases;
+use switchyard_support::scope::quick_or_full;
 
 #[track_caller]
 fn assert_near(label: &str, actual: f64, expected: f64, relative_tolerance: f64) {
@@ -23,7 +23,7 @@ fn assert_near(label: &str, actual: f64, expected: f64, relative_tolerance: f64)
 /// seconds.
 #[test]
 fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
-    let scenario = built_in("metastable", &[("until", "116s")]);
+    let scenario = builtin_scenario("metastable", &[("until", "116s")]);
     let lanes = scenario.lanes.iter().map(String::as_str).chain([
         "retry=none",
         "client.propagate=true",
@@ -42,7 +42,7 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
     ];
     assert_eq!(lanes.clone().count(), expected.len());
     for (lane, (recovered, min_outage, max_outage)) in lanes.zip(expected) {
-        let overrides = race::setting(lane).unwrap().sets;
+        let overrides = race::parse_setting(lane).unwrap().sets;
         let scenario = scenario
             .with(&overrides.iter().map(|(path, value)| (&**path, &**value)).collect::<Vec<_>>())
             .unwrap();
@@ -57,7 +57,8 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
         let [outage, goodput] =
             [1, 2].map(|metric_index| runs.iter().map(|run| run[metric_index]).sum::<f64>() / 10.0);
         // A run has recovered if its last outage was at least 5 s ago.
-        let recovered_count = runs.iter().filter(|[time_since_outage, ..]| *time_since_outage >= 5.0).count();
+        let recovered_count =
+            runs.iter().filter(|[time_since_outage, ..]| *time_since_outage >= 5.0).count();
         println!("{lane}: {recovered_count} recovered, {outage} s of outage, goodput {goodput:.1}");
         assert!(recovered_count == recovered, "{lane}");
         assert!((f64::from(min_outage)..=f64::from(max_outage)).contains(&outage), "{lane}");
@@ -69,7 +70,7 @@ fn one_retry_sustains_the_outage_and_every_mitigation_except_jitter_ends_it() {
 fn short_stall_or_low_load_recovers_unaided() {
     for set in [("script.0.stall.for", "300ms"), ("workload.0.arrivals.poisson.rate", "40")] {
         assert!(
-            final_metrics(&built_in("metastable", &[set]), ["clients.calm"])[0] > 20.0,
+            final_metrics(&builtin_scenario("metastable", &[set]), ["clients.calm"])[0] > 20.0,
             "{set:?}"
         );
     }
@@ -77,10 +78,10 @@ fn short_stall_or_low_load_recovers_unaided() {
 
 #[test]
 fn closed_loops_meet_mean_value_analysis() {
-    for &clients in cases(&[12][..], &[1, 5, 12, 40]) {
+    for &clients in quick_or_full(&[12][..], &[1, 5, 12, 40]) {
         let case = json!({"clients": clients, "thinkTime": 1, "stations": [{"demand": 0.06}, {"demand": 0.1}]});
-        let expected = solve("queueing/closed", &case)["throughput"].as_f64().unwrap();
-        let scenario = parse(&format!(
+        let expected = solve_case("queueing/closed", &case)["throughput"].as_f64().unwrap();
+        let scenario = parse_scenario(&format!(
             "until: {:.0}s\nnodes: [{{count: 2}}]\nworkload:
   - {{clients: {clients}, think: {{exponential: {{mean: 1s}}}}, service: {{exponential: {{mean: 60ms}}}}, nodes: [w1], calls: disk}}
   - {{class: disk, service: {{exponential: {{mean: 100ms}}}}, nodes: [w2]}}",
@@ -109,7 +110,7 @@ fn hedging_at_the_p95_costs_a_twentieth_and_cuts_the_p99() {
             let workload = format!(
                 "[{{arrivals: {{poisson: {{rate: 1}}}}, service: {{{service}}}, limit: 100000}}]"
             );
-            let scenario = parse(&format!(
+            let scenario = parse_scenario(&format!(
                 "nodes: [{{count: 2, cpu: 100}}]\nworkload: {workload}\npolicies: {{retry: {retry}}}"
             ));
             final_metrics(&scenario, ["clients.latency.p99", "clients.amplification"])
@@ -123,12 +124,13 @@ fn hedging_at_the_p95_costs_a_twentieth_and_cuts_the_p99() {
 
 #[test]
 fn retry_amplification_across_layers_matches_the_formula() {
-    let scenario = parse(
+    let scenario = parse_scenario(
         "nodes: [{cpu: 100}]\nerrors: {rate: 0.5}\nworkload:
   - {arrivals: {poisson: {rate: 10}}, service: {fixed: 1ms}, limit: 30000, calls: db, retry: {fixed: {attempts: 2}}}
   - {class: db, service: {fixed: 1ms}, retry: {fixed: {attempts: 3}}}",
     );
-    // A call takes 1.75 attempts on average and fails with probability 1/8, after which it is made once more. That gives 1.75 × 1.125 attempts and (1/8)² failures per request.
+    // A call takes 1.75 attempts on average and fails with probability 1/8, after which it is made
+    // once more. That gives 1.75 × 1.125 attempts and (1/8)² failures per request.
     let [calls, failed] = final_metrics(&scenario, ["layers.db.attempts", "failures.downstream"]);
     assert_near("calls", calls / 30_000.0, 1.968_75, 0.015);
     assert_near("failed", failed / 30_000.0, 0.015_625, 0.15);
@@ -138,19 +140,21 @@ fn retry_amplification_across_layers_matches_the_formula() {
 /// Each run crashes 1 % of the members, and at least one.
 #[test]
 fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
-    for members in cases(vec![10_u64, 100], vec![10, 100, 1_000]) {
+    for members in quick_or_full(vec![10_u64, 100], vec![10, 100, 1_000]) {
         let fault_free = format!(
             "until: 20.1s\nnodes: [{{count: {}}}]\npolicies: {{detect: {{swim: {{suspicion: 100}}}}}}",
             members - 1
         );
-        let [messages, false_alarms] =
-            final_metrics(&parse(&fault_free), ["detector.messages", "detector.false_alarms"]);
+        let [messages, false_alarms] = final_metrics(
+            &parse_scenario(&fault_free),
+            ["detector.messages", "detector.false_alarms"],
+        );
         assert_eq!(messages, 2.0, "{members} members");
         assert_eq!(false_alarms, 0.0, "{members} members");
         let crashed = members.div_ceil(100);
         let script: Vec<_> =
             (1..=crashed).map(|node| format!("{{at: 1s, crash: w{node}}}")).collect();
-        let scenario = parse(&format!(
+        let scenario = parse_scenario(&format!(
             "{}\nscript: [{}]",
             fault_free.replace("20.1s", "10s"),
             script.join(", ")
@@ -162,7 +166,7 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
                     [0]
             })
             .sum();
-        let expected = solve("failure_detection/swim", &json!({"n": members}))["first_detection_expected_periods"]
+        let expected = solve_case("failure_detection/swim", &json!({"n": members}))["first_detection_expected_periods"]
             .as_f64()
             .unwrap();
         // The tolerance is three standard errors over 600 crashes.
@@ -176,7 +180,7 @@ fn swim_suspects_after_e_over_e_minus_1_periods_at_a_constant_load() {
 #[test]
 fn phi_errs_ten_times_less_for_each_step_of_its_threshold() {
     for (threshold, seconds, expected) in [(1, 4_000, 0.1), (2, 10_000, 0.01), (3, 40_000, 0.001)] {
-        let scenario = parse(&format!(
+        let scenario = parse_scenario(&format!(
             "until: {seconds}s\nnodes: [{{count: 8}}]\nnetwork: {{latency: {{lognormal: {{mean: 500ms, sigma: 0.02}}}}}}
 policies: {{detect: {{phi_accrual: {{formula: exact_normal, threshold: {threshold}, pause: 0, min_deviation: 0, window: 500}}}}}}"
         ));
@@ -210,7 +214,7 @@ fn measured_downtime_meets_the_formula() {
             "active_active",
         ),
     ] {
-        let scenario = parse(&format!(
+        let scenario = parse_scenario(&format!(
             "until: 80000d\nnodes: [{nodes}]\nredundancy: {{mttf: 60h, repair: 4h, {redundancy}}}\npolicies: {{standby: {standby}}}"
         ));
         let [measured, formula] =

@@ -1,8 +1,8 @@
 //! Tests of self-healing rules, alarms and standby nodes in complete simulations.
 
-use super::{built_in, final_metrics, incidents, parse, trace};
+use super::{builtin_scenario, final_metrics, parse_scenario, resilience_events, run_with_trace};
 use switchyard::export::alert_rules;
-use switchyard::trace::{EventKind, Incident};
+use switchyard::trace::{EventKind, ResilienceEvent};
 
 #[test]
 fn each_healing_rule_improves_its_scenario() {
@@ -16,7 +16,7 @@ fn each_healing_rule_improves_its_scenario() {
         ("canary", "all.turnaround.p99"),
     ] {
         let [[with_rule], [without_rule]] = [&[][..], &[("policies.heal", "none")]]
-            .map(|overrides| final_metrics(&built_in(key, overrides), [metric]));
+            .map(|overrides| final_metrics(&builtin_scenario(key, overrides), [metric]));
         assert!(
             with_rule < 0.7 * without_rule,
             "{key}: {with_rule} with the rule, {without_rule} without"
@@ -26,27 +26,30 @@ fn each_healing_rule_improves_its_scenario() {
 
 #[test]
 fn budgets_keep_healing_from_doing_harm() {
-    let storm = built_in(
+    let storm = builtin_scenario(
         "restart-storm",
         &[("policies.heal", "{restart: {base: 500ms, cap: 500ms, restarts: 1000}}")],
     );
     assert!(final_metrics(&storm, ["healing.restarts"])[0] > 24.0);
     let limited = |percent| {
-        built_in("half-ejected", &[("policies.heal.consecutive_errors.max_percent", percent)])
+        builtin_scenario(
+            "half-ejected",
+            &[("policies.heal.consecutive_errors.max_percent", percent)],
+        )
     };
     let [few, half, all] = ["20", "50", "100"]
         .map(|percent| final_metrics(&limited(percent), ["clients.failed", "failures.ejected"]));
     let [few_failed, _] = few;
-let [half_failed, half_ejected] = half;
-let [_, all_ejected] = all;
-assert!(4.0 * few_failed < half_failed, "{few:?} {half:?} {all:?}");
+    let [half_failed, half_ejected] = half;
+    let [_, all_ejected] = all;
+    assert!(4.0 * few_failed < half_failed, "{few:?} {half:?} {all:?}");
     assert!(half_ejected == 0.0, "{few:?} {half:?} {all:?}");
     assert!(all_ejected > 200.0, "{few:?} {half:?} {all:?}");
 }
 
 #[test]
 fn good_canary_is_promoted_after_its_trial() {
-    let trace = trace(&built_in(
+    let trace = run_with_trace(&builtin_scenario(
         "canary",
         &[("policies.balance", "round_robin"), ("script.0.set_balance", "greedy")],
     ));
@@ -56,7 +59,7 @@ fn good_canary_is_promoted_after_its_trial() {
 
 #[test]
 fn a_replacement_serves_the_layer_of_the_worker_that_it_replaces() {
-    let scenario = parse(
+    let scenario = parse_scenario(
         "until: 20s\nnodes: [{count: 2}]\nworkload: [{tasks: [{work: 2s}], nodes: [w2]}]
 policies: {detect: fixed_timeout, heal: {replace: {after: 1s}}}\nscript: [{at: 1s, crash: w2}]",
     );
@@ -81,13 +84,16 @@ fn alarms_fire_and_resolve_at_the_right_second() {
         ("latency, above: 0.005", &[1]),
         ("waiting, above: 1", &[]),
     ] {
-        let scenario = parse(&format!(
+        let scenario = parse_scenario(&format!(
             "until: 100s\nnodes: [{{}}]\nworkload: [{{arrivals: {{deterministic: {{every: 100ms}}}}, service: {{fixed: 10ms}}}}]
 policies: {{retry: {{fixed: {{attempts: 2, base: 0}}}}}}\nalarms: [{{name: a, metric: {rule}}}]
 script: [{{at: 20s, set_errors: {{rate: 1}}}}, {{at: 40s, set_errors: {{}}}}]"
         ));
-        let changes = incidents(&scenario).into_iter().filter(|(_, incident)| {
-            matches!(incident, Incident::AlarmFired { .. } | Incident::AlarmResolved { .. })
+        let changes = resilience_events(&scenario).into_iter().filter(|(_, incident)| {
+            matches!(
+                incident,
+                ResilienceEvent::AlarmFired { .. } | ResilienceEvent::AlarmResolved { .. }
+            )
         });
         assert_eq!(changes.map(|(at, _)| at / 1_000).collect::<Vec<_>>(), expected, "{rule}");
     }
@@ -95,7 +101,9 @@ script: [{{at: 20s, set_errors: {{rate: 1}}}}, {{at: 40s, set_errors: {{}}}}]"
 
 #[test]
 fn alarms_are_exported_as_prometheus_rules() {
-    let text = alert_rules::text(&built_in("alarms", &[("alarms.0.name", r#"'a: "b" #'"#)]).alarms);
+    let text = alert_rules::text(
+        &builtin_scenario("alarms", &[("alarms.0.name", r#"'a: "b" #'"#)]).alarms,
+    );
     let file: serde_json::Value = switchyard::scenario::from_text(&text).unwrap();
     let rule = |group: usize| &file["groups"][group]["rules"][0];
     assert_eq!(
@@ -113,7 +121,7 @@ fn alarms_are_exported_as_prometheus_rules() {
 
 #[test]
 fn a_spare_gets_tasks_only_after_its_takeover() {
-    let scenario = parse(
+    let scenario = parse_scenario(
         "until: 100s\nnodes: [{count: 2}]\nworkload: [{arrivals: {deterministic: {every: 1s}}, service: {fixed: 10ms}}]
 policies: {standby: {cold: {takeover: 10s, backup: 15s}}, client: {}}\nredundancy: {needed: 1, mttf: 90000d, repair: 1h}
 script: [{at: 40.5s, crash: w1}, {at: 60s, restart: w1}]",

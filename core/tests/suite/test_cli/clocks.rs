@@ -1,17 +1,19 @@
 //! Tests virtual time with programs that are unaware of it, and the fallback to real time.
 
-use super::{FIXTURES, Folder, expect};
-use switchyard_support::scope::{cases, has_program};
+use super::{FIXTURES_DIR, Folder, assert_output};
+use switchyard_support::scope::{has_program, quick_or_full};
 
 /// Asserts that the node in `file` passes in virtual time with each I/O style. A node wrongly
 /// considered idle would answer only at its next input, making the run last longer than 11 s.
 fn assert_styles_pass(file: &str, styles: &[&str]) {
     let folder = Folder::new();
     for style in styles {
-        let flags =
-            format!("-w g-set --node-count {} --time-limit 1 --strict {style}", cases(1, 3));
-        let mut command = folder.test(&format!("{FIXTURES}/{file}"), &flags);
-        expect(
+        let flags = format!(
+            "-w g-set --node-count {} --time-limit 1 --strict {style}",
+            quick_or_full(1, 3)
+        );
+        let mut command = folder.test_command(&format!("{FIXTURES_DIR}/{file}"), &flags);
+        assert_output(
             command.arg("--log-net-send"),
             0,
             &["gossip", "Valid: ", "Virtual time, seed 0: 11.0 s"],
@@ -41,19 +43,19 @@ fn a_seed_gives_the_same_history_under_faults_and_behind_a_shell() {
     let folder = Folder::new();
     let history = |seed: u64| {
         let faults = "--nemesis partition,pause,one-way,loss,duplicate --nemesis-interval 1 --latency 50 --latency-dist uniform";
-        let mut command = folder.test(
+        let mut command = folder.test_command(
             "/bin/sh",
             &format!("-w g-set --node-count 2 --time-limit 5 {faults} --seed {seed}"),
         );
-        expect(
-            command.args(["--", "-c", "\"$0/styles.py\" threads; exit", FIXTURES]),
+        assert_output(
+            command.args(["--", "-c", "\"$0/styles.py\" threads; exit", FIXTURES_DIR]),
             0,
             &["Virtual time"],
         );
-        folder.read("history.edn")
+        folder.read_latest_result("history.edn")
     };
     let first = history(1);
-    (1..cases(2, 10)).for_each(|_| assert_eq!(history(1), first));
+    (1..quick_or_full(2, 10)).for_each(|_| assert_eq!(history(1), first));
     assert_ne!(history(2), first);
 }
 
@@ -65,9 +67,11 @@ fn fallback_to_real_time_reports_its_reason() {
         (r#"{"idle":null}"#, "because 2 runs of seed 0 part at message 3: in one, at"),
         (r#"{"clock":"real","why":"it is late"}"#, "because n0 asks for real time: it is late"),
     ] {
-        let mut command = folder
-            .test(&format!("{FIXTURES}/bad.sh"), "-w unique-ids --node-count 1 --time-limit 0.1");
+        let mut command = folder.test_command(
+            &format!("{FIXTURES_DIR}/bad.sh"),
+            "-w unique-ids --node-count 1 --time-limit 0.1",
+        );
         command.arg(format!("{answer}; [ -z \"$SWITCHYARD_SEED\" ] || echo '{control}'"));
-        expect(&mut command, 0, &[reason, "Real time"]);
+        assert_output(&mut command, 0, &[reason, "Real time"]);
     }
 }

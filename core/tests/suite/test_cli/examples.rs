@@ -1,73 +1,77 @@
 //! The manual's example nodes.
 
-use super::{EXAMPLES, Folder, expect};
+use super::{EXAMPLES_DIR, Folder, assert_output};
 use std::fs;
 use std::process::Command;
-use switchyard_support::scope::{cases, has_program, is_all};
+use switchyard_support::scope::{has_program, is_full_run, quick_or_full};
 
-/*>>python_example*/ fn python(name: &str) -> String {
-    format!("{EXAMPLES}/python/{name}.py")
+fn python_example(name: &str) -> String {
+    format!("{EXAMPLES_DIR}/python/{name}.py")
 }
 
 /// Runs the first `rows` rows of the manual's table of example nodes. The time limit is shortened
 /// unless the full suite (`--all`) is running.
-/*>>check_example_table*/ fn table(rows: usize, program: impl Fn(&str) -> String) {
+fn check_example_table(rows: usize, program: impl Fn(&str) -> String) {
     let folder = Folder::new();
-    let table = fs::read_to_string(format!("{EXAMPLES}/examples.md")).unwrap();
+    let table = fs::read_to_string(format!("{EXAMPLES_DIR}/examples.md")).unwrap();
     for row in table.lines().skip(2).take(rows) {
         let cells: Vec<_> = row.split('`').skip(1).step_by(2).collect();
         let [workload, correct_node, faulty_node, flags, _, expected_reason] = cells[..] else {
             panic!("{row}")
         };
-        let flags = |limit| format!("-w {workload} {flags} {}", cases(limit, ""));
-        expect(
-            folder.test(&program(correct_node), &flags("--time-limit 1")).arg("--strict"),
+        let flags = |limit| format!("-w {workload} {flags} {}", quick_or_full(limit, ""));
+        assert_output(
+            folder.test_command(&program(correct_node), &flags("--time-limit 1")).arg("--strict"),
             0,
             &["Valid: ", "Virtual time"],
         );
-        expect(
-            &mut folder.test(&program(faulty_node), &flags("--time-limit 1.5")),
+        assert_output(
+            &mut folder.test_command(&program(faulty_node), &flags("--time-limit 1.5")),
             1,
             &["Invalid: ", expected_reason],
         );
-        assert!(folder.read("results.edn").ends_with(":valid? false}\n"));
+        assert!(folder.read_latest_result("results.edn").ends_with(":valid? false}\n"));
     }
 }
 
 #[test]
 fn in_python_right_nodes_pass_and_wrong_ones_fail_for_their_reasons() {
     if has_program("python3") {
-        table(cases(4, 10), python);
+        check_example_table(quick_or_full(4, 10), python_example);
     }
 }
 
 #[test]
 fn in_javascript_right_nodes_pass_and_wrong_ones_fail_for_their_reasons() {
     if has_program("node") {
-        table(cases(1, 10), |name| format!("{EXAMPLES}/javascript/{name}.mjs"));
+        check_example_table(quick_or_full(1, 10), |name| {
+            format!("{EXAMPLES_DIR}/javascript/{name}.mjs")
+        });
     }
 }
 
 #[test]
 fn a_node_in_rust_falls_back_to_real_time_and_passes() {
     let folder = Folder::new();
-    expect(
+    assert_output(
         Command::new("rustc")
             .args([
                 "--edition=2021",
                 "-Dwarnings",
-                &format!("{EXAMPLES}/rust/node.rs"),
+                &format!("{EXAMPLES_DIR}/rust/node.rs"),
                 "--out-dir",
             ])
             .arg(&folder.0),
         0,
         &[],
     );
-    let flags =
-        cases("-w echo --node-count 2 --time-limit 0.5", "--challenge 3c --time-limit 5 --strict");
+    let flags = quick_or_full(
+        "-w echo --node-count 2 --time-limit 0.5",
+        "--challenge 3c --time-limit 5 --strict",
+    );
     let expected =
         ["because n0 does not ask for virtual time", "Valid: ", "cannot be repeated exactly"];
-    expect(&mut folder.test("./node", flags), 0, &expected);
+    assert_output(&mut folder.test_command("./node", flags), 0, &expected);
 }
 
 #[test]
@@ -76,23 +80,23 @@ fn a_hunt_shrinks_flooding_to_1_cut_and_1_value_which_can_be_replayed_and_drawn(
         return;
     }
     let folder = Folder::new();
-    let flood = python("broadcast_flood");
-    let flags = cases("--challenge 3c --node-count 2 --time-limit 2", "--challenge 3c");
-    expect(
-        folder.test(&flood, flags).arg("--hunt=20"),
+    let flood = python_example("broadcast_flood");
+    let flags = quick_or_full("--challenge 3c --node-count 2 --time-limit 2", "--challenge 3c");
+    assert_output(
+        folder.test_command(&flood, flags).arg("--hunt=20"),
         1,
         &["Shrunk to 1 fault and 1 operation", "never learned"],
     );
-    let history = folder.read("history.edn");
-    expect(
-        folder.test(&flood, flags).arg("--replay=store/latest/script.json"),
+    let history = folder.read_latest_result("history.edn");
+    assert_output(
+        folder.test_command(&flood, flags).arg("--replay=store/latest/script.json"),
         1,
         &["never learned"],
     );
-    assert_eq!(folder.read("history.edn"), history);
-    assert!(folder.read("messages.svg").contains(" lacks 0"));
-    expect(
-        &mut folder.switchyard("draw store/latest/recording.json"),
+    assert_eq!(folder.read_latest_result("history.edn"), history);
+    assert!(folder.read_latest_result("messages.svg").contains(" lacks 0"));
+    assert_output(
+        &mut folder.command("draw store/latest/recording.json"),
         0,
         &["<svg", "never learned"],
     );
@@ -104,19 +108,23 @@ fn the_exit_code_follows_maelstrom_unless_strict_is_given() {
         return;
     }
     let folder = Folder::new();
-    let flood = python("broadcast_flood");
+    let flood = python_example("broadcast_flood");
     // Node `n0` restarts without the value, and the last read invoked goes to `n1`.
     let script = r#"{"version":1,"seed":0,"faults":[{"from":"2s","until":"3s","effect":{"kill":0}}],
         "calls":[{"at":"1s","worker":1,"operation":{"broadcast":7}}]}"#;
     fs::write(folder.0.join("kill.json"), script).unwrap();
-    let mut command = folder.test(&flood, "-w broadcast --node-count 2 --replay kill.json");
-    expect(
+    let mut command = folder.test_command(&flood, "-w broadcast --node-count 2 --replay kill.json");
+    assert_output(
         &mut command,
         0,
         &["Valid: ", "Strictly, invalid: n0 forgot 7: it got it at 1 s, and was killed at 2 s."],
     );
-    expect(command.arg("--strict"), 1, &["Invalid: n0 forgot 7", "By Maelstrom's rules, valid"]);
-    expect(&mut folder.test(&flood, "--challenge 3a --rate 0"), 2, &["Unknown: "]);
+    assert_output(
+        command.arg("--strict"),
+        1,
+        &["Invalid: n0 forgot 7", "By Maelstrom's rules, valid"],
+    );
+    assert_output(&mut folder.test_command(&flood, "--challenge 3a --rate 0"), 2, &["Unknown: "]);
 }
 
 #[test]
@@ -125,13 +133,13 @@ fn grade_takes_programs_and_a_challenge() {
         return;
     }
     let folder = Folder::new();
-    let mut command = folder.switchyard("grade 3a --seed 0");
-    expect(
-        command.args(["broadcast_flood", "echo"].map(python)),
+    let mut command = folder.command("grade 3a --seed 0");
+    assert_output(
+        command.args(["broadcast_flood", "echo"].map(python_example)),
         3,
         &["1 of 2 passed", "Crashed: n0 answered topology"],
     );
-    if is_all() {
+    if is_full_run() {
         for (challenge, node) in [
             ("2", "unique_ids"),
             ("3d", "broadcast"),
@@ -139,8 +147,8 @@ fn grade_takes_programs_and_a_challenge() {
             ("5b", "kafka"),
             ("6c", "txn_available"),
         ] {
-            expect(
-                folder.switchyard("grade --seed 0").args([challenge, &python(node)]),
+            assert_output(
+                folder.command("grade --seed 0").args([challenge, &python_example(node)]),
                 0,
                 &["1 of 1 passed"],
             );

@@ -1,7 +1,7 @@
 //! Tests `switchyard test` with misbehaving programs: each produces an error message, and none
 //! outlives the command.
 
-use super::{FIXTURES, Folder, expect};
+use super::{FIXTURES_DIR, Folder, assert_output};
 use std::fs;
 use std::process::Command;
 
@@ -10,8 +10,10 @@ const MESSAGE: &str = r#"{"src":"n0","dest":"n0","body":{}}"#;
 
 /// Returns a test command whose node runs the shell `script` on its first request.
 fn misbehaving_test(folder: &Folder, clock: &str, script: &str) -> Command {
-    let mut command = folder
-        .test(&format!("{FIXTURES}/bad.sh"), &format!("-w echo --node-count 1 --clock {clock}"));
+    let mut command = folder.test_command(
+        &format!("{FIXTURES_DIR}/bad.sh"),
+        &format!("-w echo --node-count 1 --clock {clock}"),
+    );
     command.arg(script);
     command
 }
@@ -24,9 +26,9 @@ fn a_file_that_cannot_be_run_is_named() {
         ("plain.py", "plain.py is not executable: run chmod +x"),
         ("missing.py", "missing.py cannot be found"),
         (".", "is not a file"),
-        (&format!("{FIXTURES}/no-interpreter"), "a script must name its interpreter"),
+        (&format!("{FIXTURES_DIR}/no-interpreter"), "a script must name its interpreter"),
     ] {
-        expect(&mut folder.test(program, "-w echo"), 255, &[expected]);
+        assert_output(&mut folder.test_command(program, "-w echo"), 255, &[expected]);
     }
 }
 
@@ -51,8 +53,12 @@ fn exit_or_invalid_line_is_reported_with_node_line_and_log() {
         ),
     ] {
         for clock in ["virtual", "real"] {
-            expect(&mut misbehaving_test(&folder, clock, script), 255, &[message, line, LOG]);
-            assert_eq!(folder.read("node-logs/n0.log"), "last words\n");
+            assert_output(
+                &mut misbehaving_test(&folder, clock, script),
+                255,
+                &[message, line, LOG],
+            );
+            assert_eq!(folder.read_latest_result("node-logs/n0.log"), "last words\n");
         }
     }
 }
@@ -60,17 +66,17 @@ fn exit_or_invalid_line_is_reported_with_node_line_and_log() {
 #[test]
 fn a_flood_of_messages_ends_the_run_and_one_of_the_log_is_cut_off() {
     let folder = Folder::new();
-    expect(
+    assert_output(
         &mut misbehaving_test(&folder, "virtual", &format!("yes '{MESSAGE}'")),
         255,
         &["n0 floods the network", MESSAGE, LOG],
     );
-    expect(
+    assert_output(
         &mut misbehaving_test(&folder, "virtual", "yes | head -c 40000000 >&2; exit"),
         255,
         &["n0 floods its log"],
     );
-    assert!(folder.read("node-logs/n0.log").len() < 33_000_000);
+    assert!(folder.read_latest_result("node-logs/n0.log").len() < 33_000_000);
     fs::remove_dir_all(folder.0).unwrap();
 }
 
@@ -79,19 +85,19 @@ fn hanging_node_times_out() {
     let folder = Folder::new();
     let expected =
         ["because n0 did not become idle within", "error: n0 did not answer init within"];
-    expect(
-        &mut folder.test("/bin/sleep", "600 -w echo --node-count 1 --hang-timeout 0.1"),
+    assert_output(
+        &mut folder.test_command("/bin/sleep", "600 -w echo --node-count 1 --hang-timeout 0.1"),
         255,
         &expected,
     );
     let trickle = format!("while echo '{MESSAGE}'; do sleep 0.1; done");
-    expect(
+    assert_output(
         misbehaving_test(&folder, "virtual", &trickle).arg("--hang-timeout=0.5"),
         255,
         &["n0 did not become idle within"],
     );
     let silent = r#"while echo '{"idle":null}'; do read -r _; done"#;
-    expect(
+    assert_output(
         &mut misbehaving_test(&folder, "virtual", silent),
         1,
         &["n0 has hung or fallen silent", "Please echo", LOG],

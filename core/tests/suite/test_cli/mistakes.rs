@@ -1,8 +1,8 @@
 //! Tests that `switchyard test` identifies learners' common mistakes and does not let them pass.
 
-use super::{EXAMPLES, FIXTURES, Folder, expect};
+use super::{EXAMPLES_DIR, FIXTURES_DIR, Folder, assert_output};
 use std::process::Command;
-use switchyard_support::scope::{cases, has_program, needed};
+use switchyard_support::scope::{has_program, quick_or_full, report_if_missing};
 
 #[test]
 fn a_mistake_is_named() {
@@ -10,7 +10,7 @@ fn a_mistake_is_named() {
         return;
     }
     let folder = Folder::new();
-    let node = format!("{FIXTURES}/mistakes.py");
+    let node = format!("{FIXTURES_DIR}/mistakes.py");
     for (flags, code, expected) in [
         ("no-reply-id -w echo --node-count 1 --time-limit 1", 1, "in_reply_to"),
         (
@@ -22,12 +22,12 @@ fn a_mistake_is_named() {
         // folder.
         ("file -w g-counter --node-count 1 --time-limit 1 --rate 20", 0, "Virtual time"),
     ] {
-        expect(&mut folder.test(&node, flags), code, &[expected]);
+        assert_output(&mut folder.test_command(&node, flags), code, &[expected]);
     }
     // A node that never flushes is stopped only by a timeout, so keep that short.
     let mut unflushed = folder
-        .switchyard("test -w echo --node-count 1 --time-limit 1 --hang-timeout 2 no-flush --bin");
-    expect(unflushed.arg(&node).env_remove("PYTHONUNBUFFERED"), 255, &["flush"]);
+        .command("test -w echo --node-count 1 --time-limit 1 --hang-timeout 2 no-flush --bin");
+    assert_output(unflushed.arg(&node).env_remove("PYTHONUNBUFFERED"), 255, &["flush"]);
 }
 
 #[test]
@@ -36,9 +36,9 @@ fn a_wrong_node_fails_each_challenge() {
         return;
     }
     let folder = Folder::new();
-    let skipping_node = format!("{FIXTURES}/mistakes.py");
-    expect(
-        folder.switchyard("grade 3b --seed 0").arg(&skipping_node),
+    let skipping_node = format!("{FIXTURES_DIR}/mistakes.py");
+    assert_output(
+        folder.command("grade 3b --seed 0").arg(&skipping_node),
         3,
         &["FAIL", "n0 never learned"],
     );
@@ -57,11 +57,11 @@ fn a_wrong_node_fails_each_challenge() {
         ("6b", "echo"),
         ("6c", "txn_rw_register_wrong"),
     ];
-    for (challenge, node) in faulty_nodes.into_iter().take(cases(1, usize::MAX)) {
-        expect(
+    for (challenge, node) in faulty_nodes.into_iter().take(quick_or_full(1, usize::MAX)) {
+        assert_output(
             folder
-                .switchyard("grade --seed 0")
-                .args([challenge, &format!("{EXAMPLES}/python/{node}.py")]),
+                .command("grade --seed 0")
+                .args([challenge, &format!("{EXAMPLES_DIR}/python/{node}.py")]),
             3,
             &["FAIL"],
         );
@@ -70,7 +70,7 @@ fn a_wrong_node_fails_each_challenge() {
 
 #[test]
 fn a_node_in_go_repeats_its_history_and_is_shrunk_to_1_fault() {
-    if needed("go", Command::new("go").arg("version").output().ok()).is_none()
+    if report_if_missing("go", Command::new("go").arg("version").output().ok()).is_none()
         || !has_program("node")
     {
         return;
@@ -80,21 +80,21 @@ fn a_node_in_go_repeats_its_history_and_is_shrunk_to_1_fault() {
     build
         .args(["build", "-buildvcs=false", "-o"])
         .arg(folder.0.join("node.wasm"))
-        .current_dir(format!("{EXAMPLES}/go"));
-    expect(build.envs([("GOOS", "wasip1"), ("GOARCH", "wasm")]), 0, &[]);
-    let flags = cases("--challenge 3c --node-count 2 --time-limit 2", "--challenge 3c");
+        .current_dir(format!("{EXAMPLES_DIR}/go"));
+    assert_output(build.envs([("GOOS", "wasip1"), ("GOARCH", "wasm")]), 0, &[]);
+    let flags = quick_or_full("--challenge 3c --node-count 2 --time-limit 2", "--challenge 3c");
     let history = |_| {
-        expect(
-            folder.test("node.wasm", flags).args(["--seed=1", "retry"]),
+        assert_output(
+            folder.test_command("node.wasm", flags).args(["--seed=1", "retry"]),
             0,
             &["Valid: ", "Virtual time"],
         );
-        folder.read("history.edn")
+        folder.read_latest_result("history.edn")
     };
-    let histories: Vec<_> = (0..cases(2, 10)).map(history).collect();
+    let histories: Vec<_> = (0..quick_or_full(2, 10)).map(history).collect();
     assert!(histories.iter().all(|history| *history == histories[0]));
-    expect(
-        folder.test("node.wasm", flags).arg("--hunt=20"),
+    assert_output(
+        folder.test_command("node.wasm", flags).arg("--hunt=20"),
         1,
         &["Shrunk to 1 fault", "never learned"],
     );

@@ -14,7 +14,8 @@ use switchyard_base::ids::ReplicaId;
 use switchyard_base::order::SliceQueue;
 use switchyard_consensus::{Index, Payload, Protocol, Role, Status, Term};
 
-/// The number of recent committed entries that are remembered, far more than replicas ever differ by between two snapshots. Twice as many entries are remembered for Log Matching.
+/// The number of recent committed entries that are remembered, far more than replicas ever differ
+/// by between two snapshots. Twice as many entries are remembered for Log Matching.
 const ENTRIES_MAX: usize = 4_096;
 /// The number of recent terms whose leader is remembered.
 const LEADERS_MAX: usize = 256;
@@ -108,7 +109,7 @@ impl LogChecker {
             if replica.lease().is_some() && leaders.count() > 1 {
                 return Err(violation(Invariant::OneLease, Index::ZERO));
             }
-            if !self.is_complete(replica, &status, has_led) {
+            if !self.has_committed_entries(replica, &status, has_led) {
                 let last = self.committed_first.plus(self.committed.len()).previous();
                 return Err(violation(Invariant::LeaderCompleteness, last));
             }
@@ -126,18 +127,28 @@ impl LogChecker {
     }
 
     /// Resets the recorded state of replica `id`, which crashed and lost its memory.
-    /*>>record_crash*/ pub fn crashed(&mut self, id: ReplicaId) {
+    pub fn record_crash(&mut self, id: ReplicaId) {
         if let Some(snapshot) = self.replicas.get_mut(usize::from(id.0)) {
             *snapshot = ReplicaSnapshot::default();
         }
     }
 
+    /// The older name of [`Self::record_crash`].
+    pub fn crashed(&mut self, id: ReplicaId) {
+        self.record_crash(id)
+    }
+
     /// Retracts commits after a crash lost writes that were not durable. A replica that is a quorum
     /// by itself had counted them as committed, but nothing after `applied` was acknowledged.
-    /*>>retract_commits*/ pub fn withdraw(&mut self, applied: Index) {
+    pub fn retract_commits(&mut self, applied: Index) {
         let last_committed =
             self.replicas.iter().map(|snapshot| snapshot.status.commit).fold(applied, Index::max);
         self.committed.truncate(last_committed.next().since(self.committed_first) as usize);
+    }
+
+    /// The older name of [`Self::retract_commits`].
+    pub fn withdraw(&mut self, applied: Index) {
+        self.retract_commits(applied)
     }
 
     fn record_leader(&mut self, id: ReplicaId, term: Term) -> Result<(), ()> {
@@ -149,18 +160,27 @@ impl LogChecker {
             _ => self.leaders.insert(position, (term, id)),
         }
         if self.leaders.len() > LEADERS_MAX {
-            self.leaders.advance();
+            self.leaders.pop_front();
         }
         Ok(())
     }
 
-    /// Returns whether the new leader `replica` has the last committed entry, or need not have it. The entry is required if it was committed in an earlier term, or in this term if the replica `has_led` in it before a restart.
-    /*>>has_committed_entries*/ fn is_complete(&self, replica: &impl Protocol, status: &Status, has_led: bool) -> bool {
+    /// Returns whether the new leader `replica` has the last committed entry, or need not have it.
+    /// The entry is required if it was committed in an earlier term, or in this term if the replica
+    /// `has_led` in it before a restart.
+    fn has_committed_entries(
+        &self,
+        replica: &impl Protocol,
+        status: &Status,
+        has_led: bool,
+    ) -> bool {
         let Some(last) = self.committed.last() else { return true };
         let index = self.committed_first.plus(self.committed.len() - 1);
         let is_committed_after_election =
             self.committed_in > status.term || self.committed_in == status.term && !has_led;
-        is_committed_after_election || index <= status.base || replica.term_at(index) == Some(last.term)
+        is_committed_after_election
+            || index <= status.base
+            || replica.term_at(index) == Some(last.term)
     }
 
     /// Records the entries after `from` and compares those seen before. Returns the index of a
@@ -193,7 +213,7 @@ impl LogChecker {
             }
         }
         while self.entries.len() > 2 * ENTRIES_MAX {
-            self.entries.advance();
+            self.entries.pop_front();
         }
         Ok(())
     }
@@ -264,7 +284,7 @@ impl LogChecker {
             index = index.next();
         }
         while self.committed.len() > ENTRIES_MAX {
-            self.committed.advance();
+            self.committed.pop_front();
             self.committed_first = self.committed_first.next();
         }
         Ok(())
@@ -288,8 +308,10 @@ fn hash_of(value: &impl Hash) -> u64 {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard_consensus::raft::{Params, Raft, Setting, SettingRole, Storage};
-    use switchyard_consensus::{Boot, Entry, Membership, Outbox, Payload, ReplicaSet, Stamp};
+    use switchyard_consensus::raft::{Params, PresetRole, PresetState, Raft, Storage};
+    use switchyard_consensus::{
+        Entry, Membership, Outbox, Payload, ReplicaSet, Stamp, StartupConfig,
+    };
 
     type Replica = Raft<u32, ()>;
 
@@ -303,20 +325,20 @@ mod tests {
         };
         storage.log.append(Index::ZERO, log.iter().map(entry).collect());
         let voters = (0..3).map(ReplicaId).fold(ReplicaSet::EMPTY, ReplicaSet::with);
-        let boot = Boot {
+        let boot = StartupConfig {
             id: ReplicaId(id),
-            params: Params::paper(),
+            params: Params::without_extensions(),
             membership: Membership::from_voters(voters),
             storage,
         };
         let role = if is_leader {
-            SettingRole::Leader { matched: Vec::new(), next: Vec::new() }
+            PresetRole::Leader { matched: Vec::new(), next: Vec::new() }
         } else {
-            SettingRole::Follower { leader: None }
+            PresetRole::Follower { leader: None }
         };
-        Raft::in_setting(
+        Raft::from_preset(
             boot,
-            Setting { role, commit_index: Index(commit) },
+            PresetState { role, commit_index: Index(commit) },
             &mut Outbox::default(),
         )
     }
@@ -329,7 +351,10 @@ mod tests {
         for (id, replica) in others {
             assert_eq!(checker.check_replica(ReplicaId(*id), replica), Ok(()));
         }
-        checker.check_replica(ReplicaId(*last_id), last_replica).err().map(|violation| violation.invariant)
+        checker
+            .check_replica(ReplicaId(*last_id), last_replica)
+            .err()
+            .map(|violation| violation.invariant)
     }
 
     #[test]
@@ -397,7 +422,7 @@ mod tests {
             checker.check_replica(ReplicaId(0), &replica(0, 2, true, &[(1, 1), (2, 2)], 1)),
             Ok(())
         );
-        checker.crashed(ReplicaId(0));
+        checker.record_crash(ReplicaId(0));
         assert_eq!(
             checker.check_replica(ReplicaId(0), &replica(0, 2, false, &[(1, 1)], 0)),
             Ok(())

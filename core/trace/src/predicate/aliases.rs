@@ -46,7 +46,7 @@ const COLUMNS: [(&str, &str); 12] = [
 
 /// Returns the released key of a metric: `control.offices` for `control.leaders_elected`, and
 /// `all.wait.mean` for `wait_mean`. Any other name is returned unchanged.
-/*>>canonical_metric_key*/ pub fn released_name(name: &str) -> String {
+pub fn canonical_metric_key(name: &str) -> String {
     // A dotted name is not a column, though it may begin with a task class such as `clients_eu`.
     let column_key =
         |(prefix, key): &(&str, &str)| Some(format!("{key}{}", name.strip_prefix(prefix)?));
@@ -54,10 +54,17 @@ const COLUMNS: [(&str, &str); 12] = [
     rename_ending(&rename_group(key.as_deref().unwrap_or(name), PLAIN, RELEASED), PLAIN, RELEASED)
 }
 
-/// Returns the display name of a released key. This reverses [`canonical_metric_key`], except that it never returns a column name such as `wait_mean`.
-/*>>metric_display_name*/ pub fn plain_name(key: &str) -> String {
+/// The older name of [`canonical_metric_key`].
+pub use self::canonical_metric_key as released_name;
+
+/// Returns the display name of a released key. This reverses [`canonical_metric_key`], except that
+/// it never returns a column name such as `wait_mean`.
+pub fn metric_display_name(key: &str) -> String {
     rename_group(&rename_ending(key, RELEASED, PLAIN), RELEASED, PLAIN)
 }
+
+/// The older name of [`metric_display_name`].
+pub use self::metric_display_name as plain_name;
 
 fn rename_group(name: &str, from: usize, to: usize) -> String {
     let renamed =
@@ -80,8 +87,8 @@ mod tests {
 
     #[test]
     fn race_column_maps_to_its_metric_key() {
-        let keys =
-            ["wait_mean", "clients_goodput", "clients_eu.late", "cost_used"].map(released_name);
+        let keys = ["wait_mean", "clients_goodput", "clients_eu.late", "cost_used"]
+            .map(canonical_metric_key);
         assert_eq!(keys, ["all.wait.mean", "clients.goodput", "clients_eu.late", "cost_used"]);
     }
 
@@ -97,7 +104,7 @@ mod tests {
             ("healing.withheld", "healing.withheld"),
         ] {
             assert_eq!(
-                [released_name(plain), released_name(key), plain_name(key)],
+                [canonical_metric_key(plain), canonical_metric_key(key), metric_display_name(key)],
                 [key, key, plain]
             );
         }

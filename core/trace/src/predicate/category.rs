@@ -1,7 +1,7 @@
 //! Categories of events that a breakpoint can wait for, or that the timeline can jump to.
 
 use crate::trace::{Event, EventKind};
-use switchyard_consensus::{Milestone, Role};
+use switchyard_consensus::{DecisionKind, Role};
 
 /// A kind of event.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -54,7 +54,7 @@ impl EventCategory {
 
     /// Returns whether `event` belongs to this category.
     pub fn matches(self, event: &Event) -> bool {
-        EventCategories::from_event(event).has(self)
+        EventCategories::from_event(event).contains(self)
     }
 
     /// The older name of [`Self::matches`].
@@ -83,9 +83,9 @@ impl EventCategories {
         let kinds: &[EventCategory] = match &event.kind {
             EventKind::Consensus { .. } | EventKind::Protocol { .. } => {
                 match event.kind.milestone() {
-                    Some(Milestone::Became(Role::Candidate, _)) => &[EventCategory::Election],
-                    Some(Milestone::Became(Role::Leader, _)) => &[EventCategory::LeaderChange],
-                    Some(Milestone::Committed) => &[EventCategory::Commit],
+                    Some(DecisionKind::Became(Role::Candidate, _)) => &[EventCategory::Election],
+                    Some(DecisionKind::Became(Role::Leader, _)) => &[EventCategory::LeaderChange],
+                    Some(DecisionKind::Committed) => &[EventCategory::Commit],
                     _ => &[],
                 }
             }
@@ -112,12 +112,23 @@ impl EventCategories {
 
     /// Returns the union of `self` and `other`.
     #[must_use]
-    /*>>union*/ pub fn and(self, other: Self) -> Self {
+    pub fn union(self, other: Self) -> Self {
         Self(self.0 | other.0)
     }
 
+    /// The older name of [`Self::union`].
+    #[must_use]
+    pub fn and(self, other: Self) -> Self {
+        self.union(other)
+    }
+
     /// Returns whether the set contains `category`.
-    /*>>contains*/ pub fn has(self, category: EventCategory) -> bool {
+    pub fn contains(self, category: EventCategory) -> bool {
         self.0 & category.bit() != 0
+    }
+
+    /// The older name of [`Self::contains`].
+    pub fn has(self, category: EventCategory) -> bool {
+        self.contains(category)
     }
 }

@@ -14,7 +14,7 @@ pub trait Facts {
     /// does not apply to its kind.
     fn node(&self, name: &str, state: NodeState) -> Option<bool>;
     /// Returns the value of `gauge` for node `name`, or `None` if it has none.
-    fn gauge(&self, gauge: Gauge, name: &str) -> Option<f64>;
+    fn gauge(&self, gauge: NodeGauge, name: &str) -> Option<f64>;
     /// Returns whether task `name` is in `state`, or `None` if it has not arrived.
     fn task(&self, name: &str, state: TaskState) -> Option<bool>;
     /// Returns the value of a metric by its name in a scenario's `expect` section.
@@ -111,7 +111,7 @@ impl TaskState {
 /// A numeric property of one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[allow(missing_docs)]
-/*>>NodeGauge*/ pub enum Gauge {
+pub enum NodeGauge {
     /// The number of tasks waiting at a worker.
     Queue,
     /// The number of tasks running on a worker.
@@ -130,7 +130,10 @@ impl TaskState {
     Commit,
 }
 
-impl Gauge {
+/// The older name of [`NodeGauge`].
+pub use self::NodeGauge as Gauge;
+
+impl NodeGauge {
     /// The keyword for each gauge.
     pub(super) const KEYWORDS: [(&'static str, Self); 8] = [
         ("queue", Self::Queue),

@@ -2,14 +2,14 @@
 
 use super::facts::NodeGroup;
 use super::{Condition, Name, ParseError, Quantity};
-use switchyard_base::hint::{hint, short};
+use switchyard_base::hint::{spelling_hint, truncate_for_message};
 
 /// The maximum number of valid names that an error message lists or picks a suggestion from.
 const SUGGESTIONS_MAX: usize = 24;
 
 /// The names that exist in a run.
 #[derive(Default)]
-/*>>ValidNames*/ pub struct Names<'a> {
+pub struct ValidNames<'a> {
     /// The workers.
     pub workers: Vec<String>,
     /// The control nodes.
@@ -20,13 +20,16 @@ const SUGGESTIONS_MAX: usize = 24;
     pub figures: Option<MetricValidator<'a>>,
 }
 
+/// The older name of [`ValidNames`].
+pub use self::ValidNames as Names;
+
 /// Validates the name of a metric.
 pub type MetricValidator<'a> = Box<dyn Fn(&str) -> Result<(), String> + 'a>;
 
-impl Names<'_> {
+impl ValidNames<'_> {
     /// Adds the names of further workers and control nodes, skipping duplicates.
     #[must_use]
-    /*>>with_nodes*/ pub fn and(
+    pub fn with_nodes(
         mut self,
         workers: impl IntoIterator<Item = String>,
         control: impl IntoIterator<Item = String>,
@@ -39,6 +42,16 @@ impl Names<'_> {
         workers.into_iter().for_each(|name| add_unique(&mut self.workers, name));
         control.into_iter().for_each(|name| add_unique(&mut self.control, name));
         self
+    }
+
+    /// The older name of [`Self::with_nodes`].
+    #[must_use]
+    pub fn and(
+        self,
+        workers: impl IntoIterator<Item = String>,
+        control: impl IntoIterator<Item = String>,
+    ) -> Self {
+        self.with_nodes(workers, control)
     }
 
     pub(super) fn check(&self, condition: &Condition) -> Result<(), ParseError> {
@@ -87,11 +100,18 @@ impl Names<'_> {
         let alternatives = if valid_names.is_empty() {
             "there is none".to_owned()
         } else {
-            format!("expected one of {}{}", valid_names.join(", "), hint(&name.text, &valid_names))
+            format!(
+                "expected one of {}{}",
+                valid_names.join(", "),
+                spelling_hint(&name.text, &valid_names)
+            )
         };
         Err(error_at(
             name,
-            format!("there is no {node_kind} {:?}: {alternatives}", short(&name.text)),
+            format!(
+                "there is no {node_kind} {:?}: {alternatives}",
+                truncate_for_message(&name.text)
+            ),
         ))
     }
 
@@ -105,10 +125,10 @@ impl Names<'_> {
         }
         let valid_names: Vec<_> =
             self.tasks.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
-        let suggestion = hint(&name.text, &valid_names);
+        let suggestion = spelling_hint(&name.text, &valid_names);
         let message = format!(
             "there is no task {:?}: expected a name such as T7{suggestion}",
-            short(&name.text)
+            truncate_for_message(&name.text)
         );
         Err(error_at(name, message))
     }

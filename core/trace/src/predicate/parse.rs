@@ -15,15 +15,15 @@
 //! ```
 
 use super::category::EventCategory;
-use super::facts::{Gauge, NodeGroup, NodeState, TaskState};
-use super::token::{Token, TokenKind, UNITS, tokens};
-use super::{Comparison, Condition, Name, ParseError, Quantity, released_name};
-use switchyard_base::hint::{hint, short};
+use super::facts::{NodeGauge, NodeGroup, NodeState, TaskState};
+use super::token::{Token, TokenKind, UNITS, tokenize};
+use super::{Comparison, Condition, Name, ParseError, Quantity, canonical_metric_key};
+use switchyard_base::hint::{spelling_hint, truncate_for_message};
 
 /// The maximum nesting depth of conditions.
 const DEPTH_MAX: usize = 64;
 
-/*>>NUMBER_WORDS*/ const NUMBERS: [&str; 11] =
+const NUMBER_WORDS: [&str; 11] =
     ["zero", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine", "ten"];
 
 type ParseResult<T> = Result<T, ParseError>;
@@ -38,7 +38,7 @@ pub(super) fn quantity(text: &str) -> ParseResult<Quantity> {
 
 fn parse_all<T>(text: &str, rule: impl FnOnce(&mut Parser) -> ParseResult<T>) -> ParseResult<T> {
     let mut parser = Parser {
-        tokens: tokens(text)?,
+        tokens: tokenize(text)?,
         next: 0,
         end: text.trim_end().chars().count() + 1,
         depth: 0,
@@ -199,7 +199,7 @@ impl Parser {
             return Ok(Quantity::Number(number));
         }
         let start = self.next;
-        if let Some(gauge) = self.take_keyword(&Gauge::KEYWORDS) {
+        if let Some(gauge) = self.take_keyword(&NodeGauge::KEYWORDS) {
             if self.take("of") || self.take("on") {
                 return Ok(Quantity::Gauge(gauge, self.name("the name of a node")?));
             }
@@ -216,7 +216,7 @@ impl Parser {
             Ok(Quantity::Queue)
         } else {
             let Name { text, at } = self.name("a number or a metric")?;
-            Ok(Quantity::Metric(Name { text: released_name(&text), at }))
+            Ok(Quantity::Metric(Name { text: canonical_metric_key(&text), at }))
         }
     }
 
@@ -246,7 +246,9 @@ impl Parser {
     fn number(&mut self) -> Option<f64> {
         let number = match &self.tokens.get(self.next)?.kind {
             TokenKind::Number(value) => *value,
-            TokenKind::Word(word) => NUMBERS.iter().position(|keyword| keyword == word)? as f64,
+            TokenKind::Word(word) => {
+                NUMBER_WORDS.iter().position(|keyword| keyword == word)? as f64
+            }
             _ => return None,
         };
         self.next += 1;
@@ -269,7 +271,7 @@ impl Parser {
         self.take_keyword(keywords).ok_or_else(|| {
             let alternatives: Vec<_> = keywords.iter().map(|(word, _)| *word).collect();
             let suggestion = match self.tokens.get(self.next).map(|token| &token.kind) {
-                Some(TokenKind::Word(word)) => hint(word, &alternatives),
+                Some(TokenKind::Word(word)) => spelling_hint(word, &alternatives),
                 _ => String::new(),
             };
             self.unexpected(&format!("{expected}, one of {}{suggestion}", alternatives.join(", ")))
@@ -309,7 +311,9 @@ impl Parser {
 
     fn unexpected(&self, expected: &str) -> ParseError {
         let found = self.tokens.get(self.next).map(|token| match &token.kind {
-            TokenKind::Word(text) | TokenKind::Name(text) => format!("{:?} was found", short(text)),
+            TokenKind::Word(text) | TokenKind::Name(text) => {
+                format!("{:?} was found", truncate_for_message(text))
+            }
             TokenKind::Number(value) => format!("the number {value} was found"),
             TokenKind::Symbol(symbol) => format!("{symbol:?} was found"),
         });

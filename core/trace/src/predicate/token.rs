@@ -1,7 +1,7 @@
 //! The tokenizer of predicates: each token with its position.
 
 use super::ParseError;
-use switchyard_base::hint::short;
+use switchyard_base::hint::truncate_for_message;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Token {
@@ -50,7 +50,7 @@ pub(super) const UNITS: [(&str, f64); 8] = [
     ("%", 0.01),
 ];
 
-/*>>tokenize*/ pub(super) fn tokens(text: &str) -> Result<Vec<Token>, ParseError> {
+pub(super) fn tokenize(text: &str) -> Result<Vec<Token>, ParseError> {
     let chars: Vec<char> = text.chars().collect();
     let mut tokens = Vec::new();
     let mut index = 0;
@@ -59,7 +59,7 @@ pub(super) const UNITS: [(&str, f64); 8] = [
             index += 1;
             continue;
         }
-        let (kind, length) = token(&chars[index..]).map_err(|message| ParseError {
+        let (kind, length) = read_token(&chars[index..]).map_err(|message| ParseError {
             at: index + 1,
             length: 1,
             message,
@@ -70,7 +70,7 @@ pub(super) const UNITS: [(&str, f64); 8] = [
     Ok(tokens)
 }
 
-/*>>read_token*/ fn token(rest: &[char]) -> Result<(TokenKind, usize), String> {
+fn read_token(rest: &[char]) -> Result<(TokenKind, usize), String> {
     let first = rest[0];
     if first == '"' || first == '\'' {
         let Some(end) = rest[1..].iter().position(|c| *c == first) else {
@@ -94,16 +94,16 @@ pub(super) const UNITS: [(&str, f64); 8] = [
     if !is_number {
         return Ok((TokenKind::Word(word), length));
     }
-    match number(&word) {
+    match parse_number(&word) {
         Some(value) => Ok((TokenKind::Number(value), length)),
         None => Err(format!(
             "{:?} is no number: expected one such as 10, 0.5, 250ms or 90%",
-            short(&word)
+            truncate_for_message(&word)
         )),
     }
 }
 
-/*>>parse_number*/ fn number(word: &str) -> Option<f64> {
+fn parse_number(word: &str) -> Option<f64> {
     let end = word.rfind(|c: char| c.is_ascii_digit() || c == '.').map_or(0, |last| last + 1);
     let (digits, unit) = word.split_at(end);
     if digits.bytes().any(|byte| !(byte.is_ascii_digit() || byte == b'.' || byte == b'-')) {

@@ -1,8 +1,8 @@
 //! Accessors for the subjects of an event.
 
-use super::{EventKind, Incident};
+use super::{EventKind, ResilienceEvent};
 use switchyard_base::ids::{ContainerId, TaskId};
-use switchyard_consensus::{AnyNote, Milestone, Reason as _};
+use switchyard_consensus::{AnyNote, DecisionKind, Reason as _};
 
 impl From<AnyNote> for EventKind {
     fn from(note: AnyNote) -> Self {
@@ -16,7 +16,7 @@ impl From<AnyNote> for EventKind {
 impl EventKind {
     /// Returns the protocol-independent meaning of a consensus decision, or `None` for any other
     /// event.
-    pub fn milestone(&self) -> Option<Milestone> {
+    pub fn milestone(&self) -> Option<DecisionKind> {
         match self {
             Self::Consensus { note } => Some(note.milestone()),
             Self::Protocol { note } => Some(note.milestone()),
@@ -25,8 +25,13 @@ impl EventKind {
     }
 
     /// Returns the details of a resilience event, or `None` for any other event.
-    /*>>resilience_event*/ pub fn incident(&self) -> Option<Incident> {
+    pub fn resilience_event(&self) -> Option<ResilienceEvent> {
         if let Self::Resilience(incident) = self { Some(**incident) } else { None }
+    }
+
+    /// The older name of [`Self::resilience_event`].
+    pub fn incident(&self) -> Option<ResilienceEvent> {
+        self.resilience_event()
     }
 
     /// Returns the task that the event concerns, if any.

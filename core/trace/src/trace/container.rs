@@ -6,7 +6,8 @@ use serde::Serialize;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-/*>>ExitReason*/ pub enum Exit {
+#[cfg_attr(feature = "schema", schemars(rename = "Exit"))]
+pub enum ExitReason {
     /// The container finished its work.
     Completed,
     /// The container failed.
@@ -16,6 +17,9 @@ use serde::Serialize;
     /// The container was ordered to stop.
     Told,
 }
+
+/// The older name of [`ExitReason`].
+pub use self::ExitReason as Exit;
 
 /// The reason why a container is ordered to stop.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
@@ -52,7 +56,8 @@ impl StopReason {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-/*>>DisplacementReason*/ pub enum Displaced {
+#[cfg_attr(feature = "schema", schemars(rename = "Displaced"))]
+pub enum DisplacementReason {
     /// The node is believed to be down.
     NodeLost,
     /// The node was taken out of service.
@@ -60,3 +65,6 @@ impl StopReason {
     /// The node restarted and lost its containers.
     NodeRestarted,
 }
+
+/// The older name of [`DisplacementReason`].
+pub use self::DisplacementReason as Displaced;

@@ -15,7 +15,7 @@ pub enum DiskEvent {
     /// A node without checksums read a corrupted entry and treats it as valid.
     EntryMisread { index: u64 },
     /// A starting node detected corruption. `index` is the first corrupted entry.
-    ChecksumFailed { index: u64, reaction: Checksums },
+    ChecksumFailed { index: u64, reaction: ChecksumPolicy },
     /// The node removed `entries` entries from its log, starting at `index`.
     LogTruncated { index: u64, entries: u64 },
     /// A peer's copy replaced the corrupted entry.
@@ -61,7 +61,8 @@ impl DiskEvent {
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash, Serialize, Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[serde(rename_all = "snake_case")]
-/*>>ChecksumPolicy*/ pub enum Checksums {
+#[cfg_attr(feature = "schema", schemars(rename = "Checksums"))]
+pub enum ChecksumPolicy {
     /// No checksums: the node uses the corrupted entry without noticing.
     #[default]
     None,
@@ -72,3 +73,6 @@ impl DiskEvent {
     /// The node fetches the entry from a peer, and stays out of the protocol until then.
     Repair,
 }
+
+/// The older name of [`ChecksumPolicy`].
+pub use self::ChecksumPolicy as Checksums;

@@ -1,8 +1,8 @@
 //! The fingerprint: a hash of a whole trace.
 
-mod parts;
+mod inline_hash;
 
-use super::{AnySink, Candidate, Event, Sink};
+use super::{AnySink, DecisionCandidate, Event, Sink};
 use std::hash::{Hash, Hasher};
 
 /// A hash of a whole trace: equal on every host for equal runs, and different with near certainty
@@ -15,7 +15,7 @@ pub struct Fingerprint(u64);
 impl Default for Fingerprint {
     fn default() -> Self {
         // The ASCII codes of "Switchyd".
-Self(0x5377_6974_6368_7964)
+        Self(0x5377_6974_6368_7964)
     }
 }
 
@@ -95,25 +95,38 @@ impl Hasher for Fingerprint {
 impl Fingerprint {
     /// Adds `event` and the candidates of its decision to the hash.
     #[inline]
-    /*>>add_event*/ pub fn take(&mut self, event: &Event, candidates: &[Candidate]) {
+    pub fn add_event(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
         event.hash(self);
         for candidate in candidates {
             candidate.hash(self);
         }
     }
 
+    /// The older name of [`Self::add_event`].
+    pub fn take(&mut self, event: &Event, candidates: &[DecisionCandidate]) {
+        self.add_event(event, candidates)
+    }
+
     /// Returns a sink that hashes each event and then passes it to `sink`. Unlike a pair of sinks,
     /// it does not clone the event.
-    /*>>wrap_sink*/ pub fn before(&mut self, sink: &mut impl Sink) -> impl Sink {
+    pub fn wrap_sink(&mut self, sink: &mut impl Sink) -> impl Sink {
         Fingerprinted { fingerprint: self, sink }
+    }
+
+    /// The older name of [`Self::wrap_sink`].
+    pub fn before(&mut self, sink: &mut impl Sink) -> impl Sink {
+        self.wrap_sink(sink)
     }
 }
 
-struct Fingerprinted<'a, 'b, S>{ fingerprint: &'a mut Fingerprint, sink: &'b mut S }
+struct Fingerprinted<'a, 'b, S> {
+    fingerprint: &'a mut Fingerprint,
+    sink: &'b mut S,
+}
 
 impl<S: Sink> Sink for Fingerprinted<'_, '_, S> {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.fingerprint.take(&event, candidates);
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
+        self.fingerprint.add_event(&event, candidates);
         self.sink.emit(event, candidates);
     }
 
@@ -124,8 +137,8 @@ impl<S: Sink> Sink for Fingerprinted<'_, '_, S> {
 
 impl Sink for Fingerprint {
     #[inline]
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.take(&event, candidates);
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
+        self.add_event(&event, candidates);
     }
 
     fn as_any_sink(&mut self) -> AnySink<'_> {

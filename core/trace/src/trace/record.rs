@@ -3,21 +3,21 @@
 //! Events are stored in chunks that are immutable once full, so clones of a trace share them. The
 //! common history of a session's branches is therefore stored only once.
 
-use super::{Candidate, Event, Sink};
+use super::{DecisionCandidate, Event, Sink};
 use std::collections::VecDeque;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
 
 /// The number of events in a full chunk.
-/*>>CHUNK_LEN*/ const CHUNK: usize = 2_048;
+const CHUNK_LEN: usize = 2_048;
 
 /// The newest events of a run, a bounded number of them.
 #[derive(Clone, Debug)]
 pub struct Trace {
-    /// The full chunks, oldest first. Invariant: each has [`CHUNK`] events.
+    /// The full chunks, oldest first. Invariant: each has [`CHUNK_LEN`] events.
     full: VecDeque<Arc<Chunk>>,
-    /// The newest events: fewer than [`CHUNK`].
+    /// The newest events: fewer than [`CHUNK_LEN`].
     open: Chunk,
     /// The number of events at the front of the stored chunks that count as evicted.
     skipped: usize,
@@ -30,11 +30,11 @@ struct Chunk {
     events: Vec<Event>,
     /// The end offset in `candidates` for each event.
     ends: Vec<u32>,
-    candidates: Vec<Candidate>,
+    candidates: Vec<DecisionCandidate>,
 }
 
 impl Chunk {
-    fn candidates_of(&self, index: usize) -> &[Candidate] {
+    fn candidates_of(&self, index: usize) -> &[DecisionCandidate] {
         let start = index.checked_sub(1).map_or(0, |before| self.ends[before]);
         &self.candidates[start as usize..self.ends[index] as usize]
     }
@@ -64,13 +64,18 @@ impl Trace {
     }
 
     /// Returns the sequence number of the oldest retained event.
-    /*>>first_seq*/ pub fn first(&self) -> Seq {
+    pub fn first_seq(&self) -> Seq {
         if self.is_empty() { Seq(0) } else { self.at(0).seq }
+    }
+
+    /// The older name of [`Self::first_seq`].
+    pub fn first(&self) -> Seq {
+        self.first_seq()
     }
 
     /// Returns the number of retained events.
     pub fn len(&self) -> usize {
-        self.full.len() * CHUNK + self.open.events.len() - self.skipped
+        self.full.len() * CHUNK_LEN + self.open.events.len() - self.skipped
     }
 
     /// Returns whether the trace has no events.
@@ -90,31 +95,36 @@ impl Trace {
 
     /// Returns the events from `seq` onwards, oldest first.
     pub fn since(&self, seq: Seq) -> impl DoubleEndedIterator<Item = &Event> + ExactSizeIterator {
-        let skip = (seq.0.saturating_sub(self.first().0) as usize).min(self.len());
+        let skip = (seq.0.saturating_sub(self.first_seq().0) as usize).min(self.len());
         (skip..self.len()).map(|index| self.at(index))
     }
 
     /// Returns the events before `seq`, oldest first.
     pub fn until(&self, seq: Seq) -> impl DoubleEndedIterator<Item = &Event> + ExactSizeIterator {
-        let take = (seq.0.saturating_sub(self.first().0) as usize).min(self.len());
+        let take = (seq.0.saturating_sub(self.first_seq().0) as usize).min(self.len());
         (0..take).map(|index| self.at(index))
     }
 
     /// Returns the sequence number of the first retained event at or after `at`, or one past the
     /// last if there is none.
-    /*>>first_seq_at_or_after*/ pub fn first_at(&self, at: Time) -> Seq {
+    pub fn first_seq_at_or_after(&self, at: Time) -> Seq {
         let mut low = 0;
         let mut high = self.len();
         while low < high {
             let middle = low + (high - low) / 2;
             if self.at(middle).at < at { low = middle + 1 } else { high = middle }
         }
-        Seq(self.first().0 + low as u64)
+        Seq(self.first_seq().0 + low as u64)
+    }
+
+    /// The older name of [`Self::first_seq_at_or_after`].
+    pub fn first_at(&self, at: Time) -> Seq {
+        self.first_seq_at_or_after(at)
     }
 
     /// Returns the candidates that were compared for the decision in event `seq`, the chosen one
     /// first.
-    pub fn candidates(&self, seq: Seq) -> impl Iterator<Item = &Candidate> {
+    pub fn candidates(&self, seq: Seq) -> impl Iterator<Item = &DecisionCandidate> {
         let found = self.index_of(seq).map(|index| {
             let (chunk, index) = self.chunk(index);
             chunk.candidates_of(index)
@@ -124,9 +134,10 @@ impl Trace {
 
     /// Removes all events from `seq` onwards, so that a different continuation can be recorded.
     pub fn truncate(&mut self, seq: Seq) {
-        let keep = (seq.0.saturating_sub(self.first().0) as usize).min(self.len()) + self.skipped;
-        let chunks = keep / CHUNK;
-        let rest = keep % CHUNK;
+        let keep =
+            (seq.0.saturating_sub(self.first_seq().0) as usize).min(self.len()) + self.skipped;
+        let chunks = keep / CHUNK_LEN;
+        let rest = keep % CHUNK_LEN;
         if chunks < self.full.len() {
             self.open = Arc::clone(&self.full[chunks]).as_ref().clone();
             self.full.truncate(chunks);
@@ -138,7 +149,7 @@ impl Trace {
     }
 
     fn index_of(&self, seq: Seq) -> Option<usize> {
-        let index = seq.0.checked_sub(self.first().0)? as usize;
+        let index = seq.0.checked_sub(self.first_seq().0)? as usize;
         (index < self.len()).then_some(index)
     }
 
@@ -151,24 +162,24 @@ impl Trace {
     /// chunk.
     fn chunk(&self, index: usize) -> (&Chunk, usize) {
         let index = index + self.skipped;
-        match self.full.get(index / CHUNK) {
-            Some(chunk) => (chunk, index % CHUNK),
-            None => (&self.open, index % CHUNK),
+        match self.full.get(index / CHUNK_LEN) {
+            Some(chunk) => (chunk, index % CHUNK_LEN),
+            None => (&self.open, index % CHUNK_LEN),
         }
     }
 
     /// Moves the open chunk to the full ones and starts a new one.
     #[cold]
-    /*>>close_chunk*/ fn close(&mut self) {
+    fn close_chunk(&mut self) {
         // The dropped chunk is reused unless a clone shares it.
-        let evicted = (self.skipped >= CHUNK).then(|| self.full.pop_front()).flatten();
+        let evicted = (self.skipped >= CHUNK_LEN).then(|| self.full.pop_front()).flatten();
         if evicted.is_some() {
-            self.skipped -= CHUNK;
+            self.skipped -= CHUNK_LEN;
         }
         let recycled = evicted.and_then(|chunk| Arc::try_unwrap(chunk).ok()).map(Chunk::emptied);
         let next_chunk = recycled.unwrap_or_else(|| Chunk {
-            events: Vec::with_capacity(CHUNK.min(self.capacity)),
-            ends: Vec::with_capacity(CHUNK.min(self.capacity)),
+            events: Vec::with_capacity(CHUNK_LEN.min(self.capacity)),
+            ends: Vec::with_capacity(CHUNK_LEN.min(self.capacity)),
             candidates: Vec::new(),
         });
         self.full.push_back(Arc::new(std::mem::replace(&mut self.open, next_chunk)));
@@ -177,15 +188,15 @@ impl Trace {
 
 impl Sink for Trace {
     #[inline]
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         if self.len() == self.capacity {
             self.skipped += 1;
         }
         self.open.events.push(event);
         self.open.candidates.extend_from_slice(candidates);
         self.open.ends.push(self.open.candidates.len() as u32);
-        if self.open.events.len() == CHUNK {
-            self.close();
+        if self.open.events.len() == CHUNK_LEN {
+            self.close_chunk();
         }
     }
 }
@@ -205,8 +216,9 @@ mod tests {
     /// Emits the events in `seqs`. Event n has n modulo 4 candidates.
     fn fill(trace: &mut Trace, seqs: std::ops::Range<u64>) {
         for seq in seqs {
-            let candidates: Vec<_> =
-                (0..seq % 4).map(|score| Candidate::node(NodeId(9), score as i64)).collect();
+            let candidates: Vec<_> = (0..seq % 4)
+                .map(|score| DecisionCandidate::node(NodeId(9), score as i64))
+                .collect();
             trace.emit(event(seq), &candidates);
         }
     }
@@ -226,9 +238,9 @@ mod tests {
 
     #[test]
     fn the_newest_events_are_kept() {
-        for capacity in [3, 100, CHUNK - 1, CHUNK, CHUNK + 1, 3 * CHUNK + 5] {
+        for capacity in [3, 100, CHUNK_LEN - 1, CHUNK_LEN, CHUNK_LEN + 1, 3 * CHUNK_LEN + 5] {
             let mut trace = Trace::new(capacity);
-            for end in [3, CHUNK as u64, 5 * CHUNK as u64 + 7, 9 * CHUNK as u64] {
+            for end in [3, CHUNK_LEN as u64, 5 * CHUNK_LEN as u64 + 7, 9 * CHUNK_LEN as u64] {
                 let start = trace.iter().next_back().map_or(0, |event| event.seq.0 + 1);
                 fill(&mut trace, start..end);
                 assert_holds(&trace, end.saturating_sub(capacity as u64)..end);
@@ -238,11 +250,11 @@ mod tests {
 
     #[test]
     fn truncating_a_trace_does_not_affect_its_clones() {
-        let chunk = CHUNK as u64;
-        let mut trace = Trace::new(4 * CHUNK);
+        let chunk = CHUNK_LEN as u64;
+        let mut trace = Trace::new(4 * CHUNK_LEN);
         fill(&mut trace, 0..6 * chunk + 50);
         let old = trace.clone();
-        let first = trace.first().0;
+        let first = trace.first_seq().0;
         for cut in [6 * chunk + 20, 6 * chunk, 4 * chunk + 11, 3 * chunk, first + 5] {
             trace.truncate(Seq(cut));
             assert_holds(&trace, first..cut);
@@ -252,7 +264,7 @@ mod tests {
         assert_holds(&old, first..6 * chunk + 50);
         trace.truncate(Seq(0));
         assert!(trace.is_empty());
-        assert!(trace.first() == Seq(0));
+        assert!(trace.first_seq() == Seq(0));
         fill(&mut trace, 0..10);
         assert_holds(&trace, 0..10);
     }

@@ -1,6 +1,6 @@
 //! Sinks: the consumers of a stream of events.
 
-use super::{Candidate, Event, Fingerprint};
+use super::{DecisionCandidate, Event, Fingerprint};
 
 /// Whether hot paths are inlined. They are not in the web pages, where code size matters more than
 /// speed.
@@ -12,7 +12,7 @@ pub trait Sink {
     const ON: bool = true;
 
     /// Consumes `event` and the candidates that were compared for its decision.
-    fn emit(&mut self, event: Event, candidates: &[Candidate]);
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]);
 
     /// Returns this sink in the type-erased form that the simulation uses. A sink that only hashes
     /// returns its fingerprint instead of itself.
@@ -29,14 +29,14 @@ impl Sink for () {
     const ON: bool = false;
 
     #[inline]
-    fn emit(&mut self, _event: Event, _candidates: &[Candidate]) {}
+    fn emit(&mut self, _event: Event, _candidates: &[DecisionCandidate]) {}
 }
 
 impl<A: Sink, B: Sink> Sink for (&mut A, &mut B) {
     const ON: bool = A::ON || B::ON;
 
     #[inline]
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         match (A::ON, B::ON) {
             (true, true) => {
                 self.0.emit(event.clone(), candidates);
@@ -54,14 +54,14 @@ impl<A: Sink, B: Sink> Sink for (&mut A, &mut B) {
 pub struct Discard;
 
 impl Sink for Discard {
-    fn emit(&mut self, _event: Event, _candidates: &[Candidate]) {}
+    fn emit(&mut self, _event: Event, _candidates: &[DecisionCandidate]) {}
 }
 
 /// A type-erased sink, so that the simulation is compiled once instead of once per sink type.
 #[doc(hidden)]
 pub struct AnySink<'a> {
     /// Whether the sink uses events.
-    /*>>is_enabled*/ pub on: bool,
+    pub is_enabled: bool,
     target: Target<'a>,
 }
 
@@ -74,19 +74,19 @@ enum Target<'a> {
 
 impl<'a> AnySink<'a> {
     pub(super) fn new<S: Sink>(sink: &'a mut S) -> Self {
-        Self { on: S::ON, target: Target::Other(sink) }
+        Self { is_enabled: S::ON, target: Target::Other(sink) }
     }
 
     pub(super) fn hashing(fingerprint: &'a mut Fingerprint) -> Self {
         if INLINE_HOT_PATHS {
-            Self { on: true, target: Target::Fingerprint(fingerprint) }
+            Self { is_enabled: true, target: Target::Fingerprint(fingerprint) }
         } else {
             Self::new(fingerprint)
         }
     }
 
     #[inline]
-    pub fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+    pub fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         let sink: &mut dyn Emit = match &mut self.target {
             Target::Fingerprint(fingerprint) => *fingerprint,
             Target::Other(sink) => *sink,
@@ -106,11 +106,11 @@ impl<'a> AnySink<'a> {
 
 /// The dyn-compatible part of [`Sink`], without its associated constant.
 trait Emit {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]);
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]);
 }
 
 impl<S: Sink> Emit for S {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         Sink::emit(self, event, candidates);
     }
 }

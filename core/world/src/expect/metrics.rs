@@ -68,7 +68,7 @@ impl Unit {
 
 /// Returns the label and the unit for a key that matches a [`Metric::key`], such as
 /// `p99 waiting time (web)` for `classes.web.wait.p99`.
-/*>>label_and_unit*/ pub(super) fn describe(key: &str) -> Option<(String, Unit)> {
+pub(super) fn label_and_unit(key: &str) -> Option<(String, Unit)> {
     METRICS.iter().find_map(|metric| Some((metric.label_for(key)?, metric.unit)))
 }
 
@@ -98,8 +98,8 @@ const fn metric(key: &'static str, label: &'static str, unit: Unit) -> Metric {
     Metric { key, label, unit }
 }
 
-/// Every metric that `expect` accepts. [`switchyard_trace::predicate::plain_name`] gives the name
-/// under which a key is shown.
+/// Every metric that `expect` accepts. [`switchyard_trace::predicate::metric_display_name`] gives
+/// the name under which a key is shown.
 pub const METRICS: &[Metric] = &[
     metric("makespan", "makespan", Seconds),
     metric("throughput", "throughput", PerSecond),
@@ -265,7 +265,7 @@ mod tests {
     use switchyard_scenario::{
         BATCH_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRICS, RUN_METRICS, Scenario,
     };
-    use switchyard_trace::predicate::plain_name;
+    use switchyard_trace::predicate::metric_display_name;
 
     #[test]
     fn every_listed_key_has_a_label_and_is_accepted_under_its_plain_name() {
@@ -277,8 +277,9 @@ mod tests {
         let grouped = groups
             .flat_map(|(group, names)| names.iter().map(move |name| format!("{group}.{name}")));
         for key in RUN_METRICS.iter().map(|key| (*key).to_owned()).chain(grouped) {
-            assert!(describe(&key).is_some(), "{key}");
-            let text = format!("version: 1\nnodes: [{{}}]\nexpect: {{{}: 1}}", plain_name(&key));
+            assert!(label_and_unit(&key).is_some(), "{key}");
+            let text =
+                format!("version: 1\nnodes: [{{}}]\nexpect: {{{}: 1}}", metric_display_name(&key));
             assert!(Scenario::parse(&text).is_ok(), "{text}");
         }
     }

@@ -122,7 +122,7 @@ impl Command {
             Self::Container(
                 ContainerCommand::Displace { .. } | ContainerCommand::MoveShard { .. },
             ) => true,
-            Self::Container(command) => command.is_decided(),
+            Self::Container(command) => command.is_orchestrator_decision(),
             _ => false,
         }
     }
@@ -136,9 +136,11 @@ pub enum Outcome {
         /// The attempt number of the task or container, or 0 if the command concerns neither.
         attempt: u32,
     },
-    /// The command was refused because its attempt number or node is not the current one, or because the task is no longer assigned.
+    /// The command was refused because its attempt number or node is not the current one, or
+    /// because the task is no longer assigned.
     Fenced {
-        /// The current attempt number of the task or container, or 0 if the ledger has no record of it.
+        /// The current attempt number of the task or container, or 0 if the ledger has no record of
+        /// it.
         current: u32,
     },
     /// The command changed nothing, because its subject is not in the state that it requires.
@@ -154,7 +156,7 @@ pub enum Outcome {
 
 /// The ledger's record of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
-/*>>TaskRecord*/ pub struct Record {
+pub struct TaskRecord {
     /// The status of the task, or `None` if the task has not been recorded yet.
     pub status: Option<TaskStatus>,
     /// The node to which the task was last assigned.
@@ -167,7 +169,10 @@ pub enum Outcome {
     pub remaining: Duration,
 }
 
-/*>>UNRECORDED_TASK*/ pub(super) const UNKNOWN: Record = Record {
+/// The older name of [`TaskRecord`].
+pub use self::TaskRecord as Record;
+
+pub(super) const UNRECORDED_TASK: TaskRecord = TaskRecord {
     status: None,
     node: None,
     attempt: 0,
@@ -194,12 +199,22 @@ pub struct NodeRecord {
 
 impl NodeRecord {
     /// Returns whether the node is in service: it has joined and is neither down nor removed.
-    /*>>is_in_service*/ pub fn serves(&self) -> bool {
+    pub fn is_in_service(&self) -> bool {
         self.boot > 0 && !self.down && !self.removed
     }
 
+    /// The older name of [`Self::is_in_service`].
+    pub fn serves(&self) -> bool {
+        self.is_in_service()
+    }
+
     /// Returns whether tasks and containers can be assigned to the node.
-    /*>>accepts_work*/ pub fn accepts(&self) -> bool {
-        self.serves() && !self.cordoned
+    pub fn accepts_work(&self) -> bool {
+        self.is_in_service() && !self.cordoned
+    }
+
+    /// The older name of [`Self::accepts_work`].
+    pub fn accepts(&self) -> bool {
+        self.accepts_work()
     }
 }

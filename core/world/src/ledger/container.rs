@@ -52,8 +52,13 @@ impl ContainerRecord {
 
     /// Returns the node whose resources the container holds, or `None` if it is pending or has
     /// ended.
-    /*>>occupied_node*/ pub fn holds(&self) -> Option<NodeId> {
-        self.node.filter(|_| !self.status.is_over())
+    pub fn occupied_node(&self) -> Option<NodeId> {
+        self.node.filter(|_| !self.status.is_terminal())
+    }
+
+    /// The older name of [`Self::occupied_node`].
+    pub fn holds(&self) -> Option<NodeId> {
+        self.occupied_node()
     }
 }
 
@@ -106,7 +111,7 @@ pub enum ReportOrder {
 
 impl Containers {
     fn adopt(&mut self, service: ServiceId, replica: u16, node: Option<NodeId>) -> ContainerId {
-        let container = self.next();
+        let container = self.next_id();
         self.create(container, service, replica, 0);
         if let Some(node) = node {
             self.bind_to_node(container, node);
@@ -120,7 +125,9 @@ impl Containers {
     /// clears the mark when it is up again.
     pub(super) fn set_lost(&mut self, node: NodeId, lost: bool) {
         let services = &self.services;
-        for record in self.records.values_mut().filter(|record| record.holds() == Some(node)) {
+        for record in
+            self.records.values_mut().filter(|record| record.occupied_node() == Some(node))
+        {
             record.lost = lost && services[record.service.index()].stays;
         }
     }
@@ -130,7 +137,7 @@ impl Containers {
     pub(super) fn restart_bound_containers(&mut self, node: NodeId) {
         let services = &self.services;
         let stays_bound = |record: &ContainerRecord| {
-            record.holds() == Some(node)
+            record.occupied_node() == Some(node)
                 && record.stop.is_none()
                 && services[record.service.index()].stays
         };
@@ -154,8 +161,13 @@ impl Containers {
     }
 
     /// Returns the ID that the next new container will get.
-    /*>>next_id*/ pub fn next(&self) -> ContainerId {
+    pub fn next_id(&self) -> ContainerId {
         ContainerId(self.created)
+    }
+
+    /// The older name of [`Self::next_id`].
+    pub fn next(&self) -> ContainerId {
+        self.next_id()
     }
 
     /// Returns the service records, indexed by service.
@@ -169,10 +181,15 @@ impl Containers {
     }
 
     /// Returns the simulated size of these records in a snapshot, in bytes.
-    /*>>snapshot_bytes*/ pub fn bytes(&self) -> u64 {
+    pub fn snapshot_bytes(&self) -> u64 {
         const CONTAINER_BYTES: usize = 32;
         const SERVICE_BYTES: usize = 12;
         (self.records.len() * CONTAINER_BYTES + self.services.len() * SERVICE_BYTES) as u64
+    }
+
+    /// The older name of [`Self::snapshot_bytes`].
+    pub fn bytes(&self) -> u64 {
+        self.snapshot_bytes()
     }
 
     /// Classifies a report from `node` as new, already recorded or stale.
@@ -265,7 +282,7 @@ impl Containers {
         let Some(record) = self.records.get_mut(&container) else { return Outcome::Ignored };
         record.next_serial = report.serial + 1;
         record.restarts = report.restarts;
-        let ended = report.status == ContainerStatus::Pending || report.status.is_over();
+        let ended = report.status == ContainerStatus::Pending || report.status.is_terminal();
         match record.stop {
             Some(_) if ended => self.finish_stop(container),
             Some(_) => {}
@@ -299,7 +316,7 @@ impl Containers {
 
     fn displace(&mut self, container: ContainerId, node: NodeId, attempt: u32) -> Outcome {
         let is_current = |record: &&mut ContainerRecord| {
-            record.attempt == attempt && record.holds() == Some(node)
+            record.attempt == attempt && record.occupied_node() == Some(node)
         };
         let Some(record) = self.records.get_mut(&container).filter(is_current) else {
             return Outcome::Ignored;
@@ -319,7 +336,7 @@ impl Containers {
         }
         let attempt = record.attempt;
         record.stop = Some(reason);
-        match record.holds() {
+        match record.occupied_node() {
             Some(_) => record.status = ContainerStatus::Stopping,
             None => self.finish_stop(container),
         }
@@ -369,7 +386,7 @@ impl Ledger {
     /// the node is cordoned.
     #[cold]
     pub(super) fn serves_requests(&self, node: NodeId) -> bool {
-        self.node(node).serves()
+        self.node(node).is_in_service()
             && self
                 .containers()
                 .iter()
@@ -383,7 +400,7 @@ impl Ledger {
 
     /// Records a container that existed before the run: ready on `node`, or pending if `node` is
     /// `None`.
-    /*>>adopt_container*/ pub(crate) fn adopt(
+    pub(crate) fn adopt_container(
         &mut self,
         service: ServiceId,
         replica: u16,
@@ -398,7 +415,7 @@ impl Ledger {
         let ignores_cordon = record
             .is_some_and(|record| self.containers.services[record.service.index()].everywhere);
         let node = self.node(node);
-        if ignores_cordon { node.serves() } else { node.accepts() }
+        if ignores_cordon { node.is_in_service() } else { node.accepts_work() }
     }
 
     /// Applies a change to the containers.

@@ -2,7 +2,7 @@
 
 use crate::view::ContainerStatus;
 use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
-use switchyard_trace::trace::{Displaced, StopReason};
+use switchyard_trace::trace::{DisplacementReason, StopReason};
 
 /// A change to the containers or the shard map of a ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -50,7 +50,7 @@ pub enum ContainerCommand {
         /// The attempt number under which the container was placed on `node`.
         attempt: u32,
         /// The reason for taking the container away.
-        reason: Displaced,
+        reason: DisplacementReason,
     },
     /// Requests that a container stop.
     Stop {
@@ -174,7 +174,7 @@ impl ContainerCommand {
     }
 
     /// Returns whether the command is a decision that only the orchestrator makes.
-    /*>>is_orchestrator_decision*/ pub fn is_decided(&self) -> bool {
+    pub fn is_orchestrator_decision(&self) -> bool {
         matches!(
             self,
             Self::Create { .. }
@@ -185,6 +185,11 @@ impl ContainerCommand {
                 | Self::Fit { .. }
                 | Self::Fail { .. }
         )
+    }
+
+    /// The older name of [`Self::is_orchestrator_decision`].
+    pub fn is_decided(&self) -> bool {
+        self.is_orchestrator_decision()
     }
 }
 

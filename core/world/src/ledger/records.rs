@@ -5,7 +5,7 @@
 //! Deep copies would make the cost of a run quadratic in its load. The newest records (in most
 //! runs, all of them) are not shared, so that changing one needs no reference count check.
 
-use super::command::{Record, UNKNOWN};
+use super::command::{TaskRecord, UNRECORDED_TASK};
 use std::hash::{Hash, Hasher};
 use std::sync::Arc;
 use switchyard_base::ids::TaskId;
@@ -14,7 +14,7 @@ use switchyard_base::order::SliceQueue;
 /// The number of records in a shared chunk. Cloning costs time for each chunk, and the first write
 /// to a shared chunk copies all its records.
 const CHUNK: usize = 64;
-const RECENT_MAX: usize = 2 * super::RETAINED;
+const RECENT_MAX: usize = 2 * super::RETAINED_TASK_RECORDS;
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Records {
@@ -22,10 +22,10 @@ pub(super) struct Records {
     forgotten: u32,
     /// The older, shared records. Invariant: the chunks end where `recent` begins, and the first
     /// one contains a task that is not forgotten.
-    chunks: SliceQueue<Arc<[Record; CHUNK]>>,
+    chunks: SliceQueue<Arc<[TaskRecord; CHUNK]>>,
     /// The task ID of `recent[0]`. Invariant: equal to `forgotten` when there are no chunks.
     recent_start: u32,
-    recent: SliceQueue<Record>,
+    recent: SliceQueue<TaskRecord>,
 }
 
 impl Records {
@@ -46,7 +46,7 @@ impl Records {
     }
 
     #[inline]
-    pub fn get(&self, task: TaskId) -> Option<&Record> {
+    pub fn get(&self, task: TaskId) -> Option<&TaskRecord> {
         match task.0.checked_sub(self.recent_start) {
             Some(index) => self.recent.get(index as usize),
             None => self.get_shared(task),
@@ -54,7 +54,7 @@ impl Records {
     }
 
     #[inline]
-    pub fn get_mut(&mut self, task: TaskId) -> Option<&mut Record> {
+    pub fn get_mut(&mut self, task: TaskId) -> Option<&mut TaskRecord> {
         match task.0.checked_sub(self.recent_start) {
             Some(index) => self.recent.get_mut(index as usize),
             None => self.unshare(task),
@@ -62,18 +62,18 @@ impl Records {
     }
 
     /// Returns the record of `task`, unless it is forgotten. Extends the queue up to `task` with
-    /// `UNKNOWN` records if necessary.
+    /// `UNRECORDED_TASK` records if necessary.
     #[inline]
-    pub fn entry(&mut self, task: TaskId) -> Option<&mut Record> {
+    pub fn entry(&mut self, task: TaskId) -> Option<&mut TaskRecord> {
         let Some(index) = task.0.checked_sub(self.recent_start) else { return self.unshare(task) };
         while self.recent.len() <= index as usize {
-            self.recent.push(UNKNOWN);
+            self.recent.push(UNRECORDED_TASK);
         }
         self.recent.get_mut(index as usize)
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn push(&mut self, record: Record) {
+    pub fn push(&mut self, record: TaskRecord) {
         if self.recent.len() > RECENT_MAX {
             self.share();
         }
@@ -83,18 +83,18 @@ impl Records {
     /// Drops the oldest record for as long as it satisfies `can_forget` and more than `min_len`
     /// records remain.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn forget_while(&mut self, min_len: usize, can_forget: fn(&Record) -> bool) {
+    pub fn forget_while(&mut self, min_len: usize, can_forget: fn(&TaskRecord) -> bool) {
         if self.forgotten != self.recent_start && !self.forget_shared_while(min_len, can_forget) {
             return;
         }
         while self.recent.len() > min_len && can_forget(&self.recent[0]) {
-            self.recent.advance();
+            self.recent.pop_front();
             self.forgotten += 1;
         }
         self.recent_start = self.forgotten;
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = (TaskId, &Record)> {
+    pub fn iter(&self) -> impl Iterator<Item = (TaskId, &TaskRecord)> {
         let first = self.locate(TaskId(self.forgotten)).map_or(0, |(_, index)| index);
         let shared = self.chunks.iter().flat_map(|chunk| chunk.iter()).skip(first);
         (self.forgotten..).map(TaskId).zip(shared.chain(self.recent.iter()))
@@ -111,12 +111,12 @@ impl Records {
     }
 
     #[cold]
-    fn get_shared(&self, task: TaskId) -> Option<&Record> {
+    fn get_shared(&self, task: TaskId) -> Option<&TaskRecord> {
         self.locate(task).map(|(chunk, index)| &self.chunks[chunk][index])
     }
 
     #[cold]
-    fn unshare(&mut self, task: TaskId) -> Option<&mut Record> {
+    fn unshare(&mut self, task: TaskId) -> Option<&mut TaskRecord> {
         self.locate(task).map(|(chunk, index)| &mut Arc::make_mut(&mut self.chunks[chunk])[index])
     }
 
@@ -124,7 +124,7 @@ impl Records {
     fn share(&mut self) {
         while self.recent.len() > RECENT_MAX {
             self.chunks.push(Arc::new(std::array::from_fn(|_| {
-                self.recent.advance().map_or(UNKNOWN, |record| *record)
+                self.recent.pop_front().map_or(UNRECORDED_TASK, |record| *record)
             })));
             self.recent_start += CHUNK as u32;
         }
@@ -133,13 +133,13 @@ impl Records {
     /// Does the work of [`Self::forget_while`] on the shared records, and returns whether none of
     /// them is left.
     #[cold]
-    fn forget_shared_while(&mut self, min_len: usize, can_forget: fn(&Record) -> bool) -> bool {
+    fn forget_shared_while(&mut self, min_len: usize, can_forget: fn(&TaskRecord) -> bool) -> bool {
         while self.len() > min_len
             && self.get_shared(TaskId(self.forgotten)).is_some_and(can_forget)
         {
             self.forgotten += 1;
             if ((self.recent_start - self.forgotten) as usize).is_multiple_of(CHUNK) {
-                self.chunks.advance();
+                self.chunks.pop_front();
             }
         }
         self.chunks.is_empty()
@@ -170,7 +170,7 @@ mod tests {
     /// Returns `count` records, each with its task ID as its `attempt`.
     fn numbered(count: u32) -> Records {
         let mut records = Records::default();
-        (0..count).for_each(|attempt| records.push(Record { attempt, ..UNKNOWN }));
+        (0..count).for_each(|attempt| records.push(TaskRecord { attempt, ..UNRECORDED_TASK }));
         records
     }
 

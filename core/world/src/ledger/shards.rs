@@ -29,7 +29,7 @@ impl ShardMap {
         self.slots.iter_mut().filter(|slot| **slot == node).for_each(|slot| *slot = Self::VACANT);
     }
 
-    /*>>snapshot_bytes*/ pub(super) fn bytes(&self) -> u64 {
+    pub(super) fn snapshot_bytes(&self) -> u64 {
         const SLOT_BYTES: u64 = 2;
         self.slots.len() as u64 * SLOT_BYTES
     }
@@ -64,7 +64,9 @@ impl Ledger {
         let holders = self.shards.holders(shard);
         let target = self.node(to);
         match holders.iter().position(|holder| *holder == from) {
-            Some(slot) if target.serves() && target.boot == boot && !holders.contains(&to) => {
+            Some(slot)
+                if target.is_in_service() && target.boot == boot && !holders.contains(&to) =>
+            {
                 self.shards.slots[shard as usize * self.shards.replicas + slot] = to;
                 Outcome::Applied { attempt: 0 }
             }

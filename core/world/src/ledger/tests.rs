@@ -6,7 +6,7 @@ const TASK: TaskId = TaskId(0);
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 
-/*>>ledger_after*/ fn ledger(commands: &[Command]) -> Ledger {
+fn ledger_after(commands: &[Command]) -> Ledger {
     let mut ledger = Ledger::default();
     for node in [A, B] {
         ledger.apply(&Command::Join { node, boot: 1 });
@@ -19,7 +19,7 @@ const B: NodeId = NodeId(1);
 
 #[test]
 fn lost_node_cannot_finish_a_reassigned_task() {
-    let mut ledger = ledger(&[
+    let mut ledger = ledger_after(&[
         Command::Submit { task: TASK, work: Duration::SECOND },
         Command::Assign { task: TASK, node: A },
         Command::Requeue { task: TASK, attempt: 1, reason: RequeueReason::NodeLost },
@@ -35,7 +35,7 @@ fn lost_node_cannot_finish_a_reassigned_task() {
 #[test]
 fn a_submit_sent_twice_is_recorded_once() {
     let submit = Command::Submit { task: TASK, work: Duration::SECOND };
-    let mut ledger = ledger(&[submit, Command::Assign { task: TASK, node: A }]);
+    let mut ledger = ledger_after(&[submit, Command::Assign { task: TASK, node: A }]);
     assert_eq!(ledger.apply(&submit), Outcome::Ignored);
     assert_eq!(ledger.get(TASK).map(|record| record.attempt), Some(1));
 }
@@ -45,31 +45,41 @@ fn repeated_request_gets_the_original_reply() {
     let submit = Command::Submit { task: TASK, work: Duration::SECOND };
     let stamp = Stamp { session: SessionId(1), serial: 1, unanswered: 1 };
     let mut ledger = Ledger::default();
-    ledger.keep_sessions(2, [SessionId(1)].into_iter());
-    assert_eq!(ledger.record(stamp, Index(5), &submit), Outcome::Applied { attempt: 0 });
-    assert_eq!(ledger.record(stamp, Index(9), &submit), Outcome::Repeated);
+    ledger.reset_sessions(2, [SessionId(1)].into_iter());
+    assert_eq!(
+        ledger.apply_client_command(stamp, Index(5), &submit),
+        Outcome::Applied { attempt: 0 }
+    );
+    assert_eq!(ledger.apply_client_command(stamp, Index(9), &submit), Outcome::Repeated);
     assert_eq!(ledger.admit(stamp), Admission::Duplicate(&Index(5)));
     // Duplicates are detected per session, not per task: another client may use the same serial
     // number for its own command.
     let other = Stamp { session: SessionId(2), ..stamp };
     assert_eq!(
-        ledger.record(other, Index(10), &submit),
+        ledger.apply_client_command(other, Index(10), &submit),
         Outcome::Expired,
         "its session is not open"
     );
     ledger.apply(&Command::Register { session: SessionId(2) });
     let second = Command::Submit { task: TaskId(1), work: Duration::SECOND };
-    assert_eq!(ledger.record(other, Index(12), &second), Outcome::Applied { attempt: 0 });
+    assert_eq!(
+        ledger.apply_client_command(other, Index(12), &second),
+        Outcome::Applied { attempt: 0 }
+    );
 }
 
 #[test]
 fn every_replica_evicts_the_same_session() {
     let mut first = Ledger::default();
-    first.keep_sessions(2, [1, 2].map(SessionId).into_iter());
+    first.reset_sessions(2, [1, 2].map(SessionId).into_iter());
     let mut copies = [first.clone(), first];
     for ledger in &mut copies {
         let stamp = Stamp { session: SessionId(1), serial: 1, unanswered: 1 };
-        ledger.record(stamp, Index(1), &Command::Submit { task: TASK, work: Duration::SECOND });
+        ledger.apply_client_command(
+            stamp,
+            Index(1),
+            &Command::Submit { task: TASK, work: Duration::SECOND },
+        );
         assert_eq!(
             ledger.apply(&Command::Register { session: SessionId(3) }),
             Outcome::Applied { attempt: 0 }
@@ -77,7 +87,7 @@ fn every_replica_evicts_the_same_session() {
         assert_eq!(ledger.apply(&Command::Register { session: SessionId(3) }), Outcome::Ignored);
         let evicted = Stamp { session: SessionId(2), serial: 1, unanswered: 1 };
         assert_eq!(ledger.admit(evicted), Admission::Unknown);
-        assert_eq!(ledger.sessions(), 2);
+        assert_eq!(ledger.session_count(), 2);
     }
     assert_eq!(copies[0], copies[1]);
 }
@@ -85,7 +95,7 @@ fn every_replica_evicts_the_same_session() {
 #[test]
 fn orphans_are_kept_until_the_node_restarts_or_is_declared_down_again() {
     let down = Command::NodeDown { node: A, silence: Duration::SECOND };
-    let mut ledger = ledger(&[
+    let mut ledger = ledger_after(&[
         Command::Submit { task: TASK, work: Duration::SECOND },
         Command::Assign { task: TASK, node: A },
         down,
@@ -107,7 +117,7 @@ fn assign_is_ignored_for_a_down_removed_or_unknown_node() {
     let task = Command::Submit { task: TASK, work: Duration::SECOND };
     let assign = Command::Assign { task: TASK, node: A };
     let down = Command::NodeDown { node: A, silence: Duration::SECOND };
-    let mut ledger = ledger(&[task, down]);
+    let mut ledger = ledger_after(&[task, down]);
     assert_eq!(ledger.apply(&assign), Outcome::Ignored);
     assert_eq!(ledger.apply(&Command::NodeUp { node: A }), Outcome::Applied { attempt: 0 });
     assert_eq!(ledger.apply(&Command::NodeUp { node: A }), Outcome::Ignored, "it is up already");
@@ -118,7 +128,7 @@ fn assign_is_ignored_for_a_down_removed_or_unknown_node() {
 
 #[test]
 fn join_is_applied_once_per_boot() {
-    let mut ledger = ledger(&[]);
+    let mut ledger = ledger_after(&[]);
     let rejoin = Command::Join { node: A, boot: 2 };
     assert_eq!(ledger.apply(&rejoin), Outcome::Applied { attempt: 0 });
     assert_eq!(ledger.apply(&rejoin), Outcome::Ignored, "said twice");
@@ -127,7 +137,7 @@ fn join_is_applied_once_per_boot() {
 
 #[test]
 fn ended_tasks_are_forgotten_oldest_first() {
-    let mut ledger = ledger(&[]);
+    let mut ledger = ledger_after(&[]);
     for task in (0..10_000).map(TaskId) {
         ledger.apply(&Command::Submit { task, work: Duration::SECOND });
         ledger.apply(&Command::Assign { task, node: A });
@@ -135,6 +145,6 @@ fn ended_tasks_are_forgotten_oldest_first() {
     }
     assert_eq!(ledger.get(TaskId(10)), None);
     assert!(ledger.get(TaskId(9_999)).is_some());
-    assert!(ledger.records.len() <= RETAINED + 1);
+    assert!(ledger.records.len() <= RETAINED_TASK_RECORDS + 1);
     assert_eq!(ledger.apply(&Command::Assign { task: TaskId(3), node: B }), Outcome::Ignored);
 }

@@ -1,13 +1,13 @@
 //! The numbers of waiting and running tasks: exact integrals over time, and a time series in
 //! bounded buckets.
 
-use super::{FIRST_WIDTH, Gauge};
+use super::{Gauge, INITIAL_BUCKET_WIDTH};
 use crate::view::{SERIES_BUCKETS, Series};
 use switchyard_base::clock::{Duration, Time};
 
 /// The numbers of waiting and running tasks over time.
 #[derive(Clone, Debug)]
-/*>>TaskFlow*/ pub struct Flow {
+pub struct TaskFlow {
     waiting: u32,
     running: u32,
     /// The number of tasks that are blocked on I/O.
@@ -25,6 +25,9 @@ use switchyard_base::clock::{Duration, Time};
     open_completed: u32,
 }
 
+/// The older name of [`TaskFlow`].
+pub use self::TaskFlow as Flow;
+
 #[derive(Clone, Copy, Debug)]
 struct Bucket {
     waiting: u64,
@@ -39,7 +42,7 @@ struct Integrals<T> {
     running: T,
 }
 
-impl Default for Flow {
+impl Default for TaskFlow {
     fn default() -> Self {
         Self {
             waiting: 0,
@@ -48,15 +51,15 @@ impl Default for Flow {
             integrated_until: Time::ZERO,
             closed: Integrals::default(),
             open: Integrals::default(),
-            end: Time::ZERO + FIRST_WIDTH,
-            width: FIRST_WIDTH,
+            end: Time::ZERO + INITIAL_BUCKET_WIDTH,
+            width: INITIAL_BUCKET_WIDTH,
             buckets: Vec::new(),
             open_completed: 0,
         }
     }
 }
 
-impl Flow {
+impl TaskFlow {
     /// Records that a task starts waiting at `now`.
     #[inline]
     pub fn wait(&mut self, now: Time) {
@@ -112,9 +115,9 @@ impl Flow {
     }
 
     /// Returns the mean numbers of waiting, running and blocked tasks from the start until `now`.
-    /*>>mean_counts_with_blocked*/ pub(crate) fn all_means(&self, now: Time) -> [f64; 3] {
+    pub(crate) fn mean_counts_with_blocked(&self, now: Time) -> [f64; 3] {
         let [waiting, running] = self.means(now);
-        [waiting, running, self.blocked.area(now) / (now.0 as f64).max(1.0)]
+        [waiting, running, self.blocked.integral(now) / (now.0 as f64).max(1.0)]
     }
 
     /// Returns the current number of waiting tasks.
@@ -130,7 +133,7 @@ impl Flow {
     #[inline]
     fn advance(&mut self, now: Time) {
         if now >= self.end {
-            self.close(now);
+            self.close_buckets(now);
         }
         let elapsed = now.0 - self.integrated_until.0;
         self.open.waiting += u64::from(self.waiting) * elapsed;
@@ -140,7 +143,7 @@ impl Flow {
 
     /// Closes every bucket that ends at or before `now`.
     #[cold]
-    /*>>close_buckets*/ fn close(&mut self, now: Time) {
+    fn close_buckets(&mut self, now: Time) {
         while now >= self.end {
             let elapsed = self.end.0 - self.integrated_until.0;
             self.open.waiting += u64::from(self.waiting) * elapsed;
@@ -210,7 +213,7 @@ mod tests {
 
     #[test]
     fn averages_over_time_are_exact_across_buckets() {
-        let mut flow = Flow::default();
+        let mut flow = TaskFlow::default();
         flow.wait(Time(0));
         flow.run(Time(25_000));
         flow.stop(Time(1_000_000));

@@ -11,16 +11,16 @@ pub(crate) struct Gauge {
 
 impl Gauge {
     pub fn set(&mut self, now: Time, count: u32) {
-        *self = Self { count, since: now, area: self.area(now) };
+        *self = Self { count, since: now, area: self.integral(now) };
     }
 
     /// Returns the integral of `count` over time up to `now`, with time in microseconds.
-    /*>>integral*/ pub fn area(&self, now: Time) -> f64 {
+    pub fn integral(&self, now: Time) -> f64 {
         self.area + f64::from(self.count) * now.since(self.since).0 as f64
     }
 
     /// Returns the integral up to `now` and resets it to zero.
-    /*>>take_integral*/ pub fn take_area(&mut self, now: Time) -> f64 {
+    pub fn take_integral(&mut self, now: Time) -> f64 {
         self.set(now, self.count);
         std::mem::take(&mut self.area)
     }

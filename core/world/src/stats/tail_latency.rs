@@ -23,7 +23,7 @@ type Bins = Arc<[(u16, u32)]>;
 
 /// Turnaround percentiles (tail latencies) over time.
 #[derive(Clone, Debug)]
-/*>>TailLatencies*/ pub struct Tails {
+pub struct TailLatencies {
     buckets: Vec<Bucket>,
     /// The number of values in each bin of the open (current) time bucket.
     open: Vec<u32>,
@@ -33,6 +33,9 @@ type Bins = Arc<[(u16, u32)]>;
     bars: Vec<u32>,
 }
 
+/// The older name of [`TailLatencies`].
+pub use self::TailLatencies as Tails;
+
 #[derive(Clone, Debug)]
 struct Bucket {
     bins: Bins,
@@ -40,9 +43,9 @@ struct Bucket {
     percentiles: [u64; 3],
 }
 
-impl Default for Tails {
+impl Default for TailLatencies {
     fn default() -> Self {
-        let width = Duration(super::FIRST_WIDTH.0 * WIDTH_FACTOR);
+        let width = Duration(super::INITIAL_BUCKET_WIDTH.0 * WIDTH_FACTOR);
         Self {
             buckets: Vec::new(),
             open: Vec::new(),
@@ -53,12 +56,12 @@ impl Default for Tails {
     }
 }
 
-impl Tails {
+impl TailLatencies {
     /// Records a task that completed at `now` with the given `turnaround` time.
     #[inline]
     pub fn record(&mut self, now: Time, turnaround: Duration) {
         if now >= self.end {
-            self.close(now);
+            self.close_buckets(now);
         }
         let fine_bin = Histogram::bucket(turnaround.0);
         add_count(&mut self.open, fine_bin / BUCKETS_PER_BIN, 1);
@@ -66,7 +69,7 @@ impl Tails {
     }
 
     #[cold]
-    /*>>close_buckets*/ fn close(&mut self, now: Time) {
+    fn close_buckets(&mut self, now: Time) {
         while now >= self.end {
             self.buckets.push(Bucket::from_counts(&self.open));
             self.open.clear();
@@ -84,7 +87,7 @@ impl Tails {
     /// distribution over the whole run.
     pub fn latency(&self, now: Time) -> Latency {
         let mut tails = self.clone();
-        tails.close(now);
+        tails.close_buckets(now);
         if now.0 > tails.end.0 - tails.width.0 {
             tails.buckets.push(Bucket::from_counts(&tails.open));
         }
@@ -157,7 +160,7 @@ mod tests {
     #[test]
     fn percentiles_of_each_interval_are_within_one_bin_of_the_exact_value() {
         let mut rng = Rng::stream(5, "tails");
-        let mut tails = Tails::default();
+        let mut tails = TailLatencies::default();
         let mut all = Vec::new();
         for n in 0..40_000_u64 {
             let turnaround = 1_000 + rng.below(1 + n * 50);
@@ -174,7 +177,8 @@ mod tests {
             let to = (index as u64 + 1) * latency.width.0;
             let mut values: Vec<u64> = all
                 .iter()
-                .filter(|(at, _)| *at >= from && *at < to).map(|(_, turnaround)| *turnaround)
+                .filter(|(at, _)| *at >= from && *at < to)
+                .map(|(_, turnaround)| *turnaround)
                 .collect();
             values.sort_unstable();
             let exact = values[nearest_rank(values.len() as u64, 95) as usize - 1] as f64 / 1e6;
@@ -185,7 +189,7 @@ mod tests {
 
     #[test]
     fn interval_without_tasks_has_zero_percentiles() {
-        let mut tails = Tails::default();
+        let mut tails = TailLatencies::default();
         tails.record(Time(0), Duration(500_000));
         let latency = tails.latency(Time(440_000));
         assert_eq!(latency.p50.len(), 3);
@@ -194,6 +198,6 @@ mod tests {
         assert!(latency.p99[0] >= 0.5);
         assert!(latency.p99[0] < 0.54);
         assert_eq!(latency.bars.len(), 1);
-        assert_eq!(Tails::default().latency(Time(0)).p50.len(), 0);
+        assert_eq!(TailLatencies::default().latency(Time(0)).p50.len(), 0);
     }
 }

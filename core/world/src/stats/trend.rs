@@ -32,11 +32,16 @@ impl TrendBuilder {
     }
 
     /// Returns the trend with only the buckets that are complete at `now`.
-    /*>>build_until*/ pub fn until(&self, now: Time) -> Trend {
+    pub fn build_until(&self, now: Time) -> Trend {
         let mut copy = self.clone();
         let complete = copy.extend_to(now);
         copy.trend.lines.iter_mut().for_each(|line| line.truncate(complete));
         copy.trend
+    }
+
+    /// The older name of [`Self::build_until`].
+    pub fn until(&self, now: Time) -> Trend {
+        self.build_until(now)
     }
 
     /// Extends every series up to the bucket that contains `now`, and returns that bucket's index.
@@ -64,7 +69,7 @@ mod tests {
         let mut counts = TrendBuilder::new(1, Duration(1), |a, b| a + b);
         (0..1_000).for_each(|now| counts.add(Time(now), 0, 1.0));
         assert_eq!(
-            counts.until(Time(1_000)),
+            counts.build_until(Time(1_000)),
             Trend { width: Duration(8), lines: vec![vec![8.0; 125]] }
         );
     }

@@ -1,4 +1,4 @@
-//! CPU utilisation over time, in as many equal buckets as [`super::Flow`] keeps.
+//! CPU utilisation over time, in as many equal buckets as [`super::TaskFlow`] keeps.
 //!
 //! Each worker integrates its own CPU use. At the end of each bucket the workers' totals are read
 //! and the differences are kept, so nothing is measured twice and each bucket is exact.
@@ -8,14 +8,17 @@ use switchyard_base::clock::{Duration, Time};
 
 /// Sums since the start of the run, in thousandths of a processor times microseconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-/*>>CpuMeters*/ pub struct Meters {
+pub struct CpuMeters {
     /// Processors in use.
     pub used: u128,
     /// Processors in service.
     pub owned: u128,
 }
 
-impl Meters {
+/// The older name of [`CpuMeters`].
+pub use self::CpuMeters as Meters;
+
+impl CpuMeters {
     fn since(self, earlier: Self) -> Self {
         Self { used: self.used - earlier.used, owned: self.owned - earlier.owned }
     }
@@ -29,30 +32,35 @@ impl Meters {
 /// Processors in use over time.
 #[derive(Clone, Debug)]
 pub struct Usage {
-    buckets: Vec<Meters>,
+    buckets: Vec<CpuMeters>,
     /// The meter readings at the start of the open bucket.
-    last: Meters,
+    last: CpuMeters,
     end: Time,
     width: Duration,
 }
 
 impl Default for Usage {
     fn default() -> Self {
-        let width = super::FIRST_WIDTH;
-        Self { buckets: Vec::new(), last: Meters::default(), end: Time::ZERO + width, width }
+        let width = super::INITIAL_BUCKET_WIDTH;
+        Self { buckets: Vec::new(), last: CpuMeters::default(), end: Time::ZERO + width, width }
     }
 }
 
 impl Usage {
     /// Returns the end time of the open bucket, at which the meters must be read.
     #[inline]
-    /*>>bucket_end*/ pub fn end(&self) -> Time {
+    pub fn bucket_end(&self) -> Time {
         self.end
+    }
+
+    /// The older name of [`Self::bucket_end`].
+    pub fn end(&self) -> Time {
+        self.bucket_end()
     }
 
     /// Closes every bucket that ends at or before `now`. `read` returns the meter readings at a
     /// given time.
-    /*>>close_buckets*/ pub fn close(&mut self, now: Time, read: impl Fn(Time) -> Meters) {
+    pub fn close_buckets(&mut self, now: Time, read: impl Fn(Time) -> CpuMeters) {
         while now >= self.end {
             let meters = read(self.end);
             self.buckets.push(meters.since(self.last));
@@ -60,7 +68,7 @@ impl Usage {
             let begin = self.end;
             if self.buckets.len() == SERIES_BUCKETS {
                 self.width = self.width + self.width;
-                let sum = |a: &Meters, b: &Meters| Meters {
+                let sum = |a: &CpuMeters, b: &CpuMeters| CpuMeters {
                     used: a.used + b.used,
                     owned: a.owned + b.owned,
                 };
@@ -70,15 +78,25 @@ impl Usage {
         }
     }
 
+    /// The older name of [`Self::close_buckets`].
+    pub fn close(&mut self, now: Time, read: impl Fn(Time) -> CpuMeters) {
+        self.close_buckets(now, read)
+    }
+
     /// Returns the utilisation in each bucket up to `now`, with the open bucket last.
-    /*>>utilisation_series*/ pub fn shares(&self, now: Time, read: impl Fn(Time) -> Meters) -> Vec<f32> {
+    pub fn utilisation_series(&self, now: Time, read: impl Fn(Time) -> CpuMeters) -> Vec<f32> {
         let mut usage = self.clone();
-        usage.close(now, &read);
+        usage.close_buckets(now, &read);
         let mut shares: Vec<f32> = usage.buckets.iter().map(|bucket| bucket.share()).collect();
         if now.0 > usage.end.0 - usage.width.0 {
             shares.push(read(now).since(usage.last).share());
         }
         shares
+    }
+
+    /// The older name of [`Self::utilisation_series`].
+    pub fn shares(&self, now: Time, read: impl Fn(Time) -> CpuMeters) -> Vec<f32> {
+        self.utilisation_series(now, read)
     }
 }
 
@@ -87,8 +105,8 @@ mod tests {
     use super::*;
 
     /// Returns the readings for two processors, one of which is in use from 15 ms on.
-    fn half_busy(at: Time) -> Meters {
-        Meters {
+    fn half_busy(at: Time) -> CpuMeters {
+        CpuMeters {
             used: u128::from(at.0.saturating_sub(15_000)) * 1_000,
             owned: u128::from(at.0) * 2_000,
         }
@@ -96,19 +114,28 @@ mod tests {
 
     #[test]
     fn each_bucket_has_its_own_share() {
-        assert_eq!(Usage::default().shares(Time(35_000), half_busy), [0.0, 0.25, 0.5, 0.5]);
-        assert_eq!(Usage::default().shares(Time(0), half_busy), [0.0; 0]);
-        assert_eq!(Usage::default().shares(Time(20_000), |_| Meters::default()), [0.0, 0.0]);
+        assert_eq!(
+            Usage::default().utilisation_series(Time(35_000), half_busy),
+            [0.0, 0.25, 0.5, 0.5]
+        );
+        assert_eq!(Usage::default().utilisation_series(Time(0), half_busy), [0.0; 0]);
+        assert_eq!(
+            Usage::default().utilisation_series(Time(20_000), |_| CpuMeters::default()),
+            [0.0, 0.0]
+        );
     }
 
     #[test]
     fn shares_do_not_depend_on_when_the_meters_are_read() {
         let mut usage = Usage::default();
         for at in (0..40_000_000).step_by(7_003) {
-            usage.close(Time(at), half_busy);
+            usage.close_buckets(Time(at), half_busy);
         }
         let end = Time(40_000_000);
-        assert_eq!(usage.shares(end, half_busy), Usage::default().shares(end, half_busy));
-        assert!(usage.shares(end, half_busy).len() <= SERIES_BUCKETS);
+        assert_eq!(
+            usage.utilisation_series(end, half_busy),
+            Usage::default().utilisation_series(end, half_busy)
+        );
+        assert!(usage.utilisation_series(end, half_busy).len() <= SERIES_BUCKETS);
     }
 }

@@ -36,7 +36,8 @@ pub struct BatchJobView {
     pub name: String,
     /// The status of the job.
     pub status: BatchStatus,
-    /// The seconds from the job's arrival to the start of its first task. If none has started, they count until the job's end, or until now.
+    /// The seconds from the job's arrival to the start of its first task. If none has started, they
+    /// count until the job's end, or until now.
     pub wait: f64,
     /// The seconds from the job's arrival to its end.
     pub turnaround: Option<f64>,

@@ -4,7 +4,7 @@ use serde::Serialize;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId, ServiceId};
 use switchyard_scenario::{Condition, ServiceKind};
-use switchyard_trace::trace::{StopReason, Verdict};
+use switchyard_trace::trace::{CandidateVerdict, StopReason};
 
 /// The status of a container in the ledger.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize)]
@@ -38,8 +38,13 @@ pub enum ContainerStatus {
 
 impl ContainerStatus {
     /// Returns whether the status is terminal: `Completed` or `Failed`.
-    /*>>is_terminal*/ pub fn is_over(self) -> bool {
+    pub fn is_terminal(self) -> bool {
         matches!(self, Self::Completed | Self::Failed)
+    }
+
+    /// The older name of [`Self::is_terminal`].
+    pub fn is_over(self) -> bool {
+        self.is_terminal()
     }
 }
 
@@ -75,7 +80,7 @@ pub struct ContainerView {
     /// The reason for stopping the container, if a stop has been requested.
     pub stop: Option<StopReason>,
     /// The reasons why the container is pending, each with the number of nodes that it ruled out.
-    pub ruled_out: Vec<(Verdict, u32)>,
+    pub ruled_out: Vec<(CandidateVerdict, u32)>,
     /// The resources that the container reserves on its node: processors, memory, disk.
     pub demand: [f64; 3],
 }
@@ -138,7 +143,8 @@ pub struct DependencyView {
 /// Container counts across all services.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>ContainerCounts*/ pub struct ContainerTally {
+#[cfg_attr(feature = "schema", schemars(rename = "ContainerTally"))]
+pub struct ContainerCounts {
     /// The desired number of containers.
     pub desired: u64,
     /// The number of existing containers.
@@ -161,10 +167,14 @@ pub struct DependencyView {
     pub blocked: u64,
 }
 
+/// The older name of [`ContainerCounts`].
+pub use self::ContainerCounts as ContainerTally;
+
 /// A container that keeps a node from being drained.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>DrainBlockerView*/ pub struct ProtectedView {
+#[cfg_attr(feature = "schema", schemars(rename = "ProtectedView"))]
+pub struct DrainBlockerView {
     /// The ID of the container.
     pub container: ContainerId,
     /// The node on which the container runs.
@@ -174,3 +184,6 @@ pub struct DependencyView {
     /// The number of the service's containers that must stay ready.
     pub must_stay: u16,
 }
+
+/// The older name of [`DrainBlockerView`].
+pub use self::DrainBlockerView as ProtectedView;

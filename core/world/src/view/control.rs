@@ -49,8 +49,8 @@ pub struct ControlView {
     pub election: Option<TimerView>,
     /// The heartbeat timer of a leader.
     pub heartbeat: Option<TimerView>,
-    /// The last entries of the node's log, at most [`switchyard_consensus::LOG_SHOWN`], ending at
-    /// `replica.last_index`.
+    /// The last entries of the node's log, at most [`switchyard_consensus::VIEW_LOG_TERMS_MAX`],
+    /// ending at `replica.last_index`.
     pub log: Vec<EntryView>,
     /// The rate of the node's clock; 1 is accurate.
     pub clock_rate: f64,
@@ -89,7 +89,8 @@ pub struct ControlView {
 /// The counters of a replicated control plane; all 0 with the control plane `none`.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>ControlCounts*/ pub struct ControlTally {
+#[cfg_attr(feature = "schema", schemars(rename = "ControlTally"))]
+pub struct ControlCounts {
     /// The latest term that a node that is up has seen.
     pub term: u64,
     /// The number of leaders elected, counted each time that a leader begins to serve.
@@ -106,6 +107,9 @@ pub struct ControlView {
     /// until it steps down.
     pub leaderless_us: u64,
 }
+
+/// The older name of [`ControlCounts`].
+pub use self::ControlCounts as ControlTally;
 
 /// A running timer. Its progress is (now − set) / (due − set).
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

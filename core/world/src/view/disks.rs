@@ -5,7 +5,8 @@ use serde::Serialize;
 /// Counts of disk corruptions and their consequences.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>DiskMetrics*/ pub struct DiskFigures {
+#[cfg_attr(feature = "schema", schemars(rename = "DiskFigures"))]
+pub struct DiskMetrics {
     /// Entries and results that were corrupted.
     pub corrupted: u64,
     /// Corrupted entries that a peer's copy or snapshot replaced.
@@ -21,3 +22,6 @@ use serde::Serialize;
     /// The number of safety violations.
     pub broken: u64,
 }
+
+/// The older name of [`DiskMetrics`].
+pub use self::DiskMetrics as DiskFigures;

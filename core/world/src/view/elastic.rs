@@ -10,11 +10,11 @@ pub struct ElasticView {
     /// The horizontal autoscalers, in the order of the scenario.
     pub autoscalers: Vec<AutoscalerView>,
     /// The metrics of the node autoscaler.
-    pub pools: Option<PoolFigures>,
+    pub pools: Option<PoolMetrics>,
     /// The cost of the nodes.
     pub bill: Bill,
     /// The metrics of the sharded data.
-    pub data: Option<DataFigures>,
+    pub data: Option<ShardMetrics>,
     /// Time series sampled at the start of each bucket: desired containers, ready containers, nodes
     /// in service, the bill, data moved, and pending shard copies.
     pub trend: Trend,
@@ -48,13 +48,14 @@ pub struct AutoscalerView {
     pub reversals: u32,
     /// The recommended CPU request per container, based on usage so far, with its lower and upper
     /// bounds.
-    pub cpu: Option<RequestAdvice>,
+    pub cpu: Option<CpuRecommendation>,
 }
 
 /// A vertical autoscaling recommendation for a CPU request, in processors.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>CpuRecommendation*/ pub struct RequestAdvice {
+#[cfg_attr(feature = "schema", schemars(rename = "RequestAdvice"))]
+pub struct CpuRecommendation {
     /// The recommended request.
     pub target: f64,
     /// A request below this is too small.
@@ -63,10 +64,14 @@ pub struct AutoscalerView {
     pub upper: f64,
 }
 
+/// The older name of [`CpuRecommendation`].
+pub use self::CpuRecommendation as RequestAdvice;
+
 /// Counts of the nodes of all pools.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>PoolMetrics*/ pub struct PoolFigures {
+#[cfg_attr(feature = "schema", schemars(rename = "PoolFigures"))]
+pub struct PoolMetrics {
     /// The number of nodes in service.
     pub nodes: u32,
     /// The highest number of nodes in service at once.
@@ -80,6 +85,9 @@ pub struct AutoscalerView {
     /// The number of spot nodes that their provider reclaimed.
     pub reclaimed: u32,
 }
+
+/// The older name of [`PoolMetrics`].
+pub use self::PoolMetrics as PoolFigures;
 
 /// The cost of the nodes: node hours multiplied by price.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -108,7 +116,8 @@ pub struct BillLine {
 /// The metrics of the shards.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>ShardMetrics*/ pub struct DataFigures {
+#[cfg_attr(feature = "schema", schemars(rename = "DataFigures"))]
+pub struct ShardMetrics {
     /// The amount of data in completed shard copies.
     pub moved: f64,
     /// The ratio of `moved` to all data, including replicas.
@@ -128,3 +137,6 @@ pub struct BillLine {
     /// The number of shard replicas on the fullest node divided by the mean per node.
     pub imbalance: f64,
 }
+
+/// The older name of [`ShardMetrics`].
+pub use self::ShardMetrics as DataFigures;

@@ -31,8 +31,13 @@ impl GangView {
     }
 
     /// Returns the nodes on which capacity is held, with one entry for each member that has some.
-    /*>>held_nodes*/ pub fn holds(&self) -> &[NodeId] {
+    pub fn held_nodes(&self) -> &[NodeId] {
         &self.holds
+    }
+
+    /// The older name of [`Self::held_nodes`].
+    pub fn holds(&self) -> &[NodeId] {
+        self.held_nodes()
     }
 
     /// Returns the start time of the job's reservation. Only one job has a reservation, and only

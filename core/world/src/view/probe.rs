@@ -6,7 +6,8 @@ use switchyard_base::clock::Time;
 /// Availability and cost since the probe's first answer. Times in seconds.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>ProbeMetrics*/ pub struct ProbeFigures {
+#[cfg_attr(feature = "schema", schemars(rename = "ProbeFigures"))]
+pub struct ProbeMetrics {
     /// Writes that were answered.
     pub answered: u64,
     /// The longest outage: from the sending of a write that got no answer in time to the next
@@ -23,7 +24,9 @@ use switchyard_base::clock::Time;
     pub messages: f64,
     /// Disk writes of all control nodes for each committed command.
     pub disk_writes: f64,
-    /// The mean latency of writes that were answered in time (or of the late ones, if there are no others), excluding the client's own network delay, in units of the mean round trip between control nodes.
+    /// The mean latency of writes that were answered in time (or of the late ones, if there are no
+    /// others), excluding the client's own network delay, in units of the mean round trip between
+    /// control nodes.
     pub round_trips: f64,
     /// Answered writes that a later leader does not have.
     pub lost: u64,
@@ -32,6 +35,9 @@ use switchyard_base::clock::Time;
     /// The timeline of the most recent leader fault.
     pub failover: Option<Failover>,
 }
+
+/// The older name of [`ProbeMetrics`].
+pub use self::ProbeMetrics as ProbeFigures;
 
 /// The timeline from a fault of the leader to the next answered write.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]

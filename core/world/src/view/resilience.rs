@@ -14,15 +14,15 @@ use switchyard_scenario::{Errors, Policies};
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 pub struct ResilienceView {
     /// The metrics observed by the clients.
-    pub clients: Option<ClientFigures>,
+    pub clients: Option<ClientMetrics>,
     /// The metrics of the failure detector.
-    pub detector: Option<DetectorFigures>,
+    pub detector: Option<DetectorMetrics>,
     /// The counts of self-healing actions.
-    pub healing: Option<HealingFigures>,
+    pub healing: Option<HealingMetrics>,
     /// The alarms, in the order of the scenario.
     pub alarms: Vec<AlarmView>,
     /// The availability of the redundant service.
-    pub availability: Option<AvailabilityFigures>,
+    pub availability: Option<AvailabilityMetrics>,
     /// The workers that are ejected.
     pub ejected: Vec<NodeId>,
     /// The workers that wait as spares.
@@ -37,17 +37,17 @@ pub struct ResilienceView {
 
 impl super::Metrics {
     /// Returns the client metrics, if the run has clients that wait for answers.
-    pub fn clients(&self) -> Option<&ClientFigures> {
+    pub fn clients(&self) -> Option<&ClientMetrics> {
         self.resilience.as_ref()?.clients.as_ref()
     }
 
     /// Returns the failure detector's metrics, if the run uses a detector policy.
-    pub fn detector(&self) -> Option<&DetectorFigures> {
+    pub fn detector(&self) -> Option<&DetectorMetrics> {
         self.resilience.as_ref()?.detector.as_ref()
     }
 
     /// Returns the availability metrics, if the run has a redundant service.
-    pub fn availability(&self) -> Option<&AvailabilityFigures> {
+    pub fn availability(&self) -> Option<&AvailabilityMetrics> {
         self.resilience.as_ref()?.availability.as_ref()
     }
 }
@@ -66,7 +66,8 @@ pub struct Trend {
 /// between tiers.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>ClientMetrics*/ pub struct ClientFigures {
+#[cfg_attr(feature = "schema", schemars(rename = "ClientFigures"))]
+pub struct ClientMetrics {
     /// The number of requests started.
     pub requests: u64,
     /// The number of requests answered in time.
@@ -95,7 +96,7 @@ pub struct Trend {
     /// The failed requests by their reason.
     pub failures: Vec<FailureCount>,
     /// The metrics of each workload source.
-    pub layers: Vec<LayerFigures>,
+    pub layers: Vec<LayerMetrics>,
     /// The first clients of each source.
     pub each: Vec<ClientView>,
     /// Counts of requests, attempts, attempts served to their end, and answers in time.
@@ -105,7 +106,10 @@ pub struct Trend {
     pub abandoned: Vec<TaskId>,
 }
 
-impl ClientFigures {
+/// The older name of [`ClientMetrics`].
+pub use self::ClientMetrics as ClientFigures;
+
+impl ClientMetrics {
     /// Returns whether there was no outage in the last five seconds.
     pub fn has_recovered(&self) -> bool {
         const RECOVERY_SECONDS: f64 = 5.0;
@@ -128,7 +132,8 @@ pub struct FailureCount {
 /// The metrics of the clients of one workload source.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>LayerMetrics*/ pub struct LayerFigures {
+#[cfg_attr(feature = "schema", schemars(rename = "LayerFigures"))]
+pub struct LayerMetrics {
     /// The source's class.
     pub class: ClassId,
     /// The number of requests started.
@@ -145,7 +150,10 @@ pub struct FailureCount {
     pub amplification: f64,
 }
 
-impl LayerFigures {
+/// The older name of [`LayerMetrics`].
+pub use self::LayerMetrics as LayerFigures;
+
+impl LayerMetrics {
     /// Combines the metrics of two sources of the same class.
     pub(crate) fn merged(self, other: Self) -> Self {
         let requests = self.requests + other.requests;
@@ -185,7 +193,8 @@ pub struct ClientView {
 /// The quality of a failure detector.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>DetectorMetrics*/ pub struct DetectorFigures {
+#[cfg_attr(feature = "schema", schemars(rename = "DetectorFigures"))]
+pub struct DetectorMetrics {
     /// Crashed or paused workers that were declared dead.
     pub detected: u64,
     /// Healthy workers that were declared dead.
@@ -201,11 +210,15 @@ pub struct ClientView {
     pub trend: Trend,
 }
 
+/// The older name of [`DetectorMetrics`].
+pub use self::DetectorMetrics as DetectorFigures;
+
 /// The number of times that each self-healing remedy was applied.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
 #[allow(missing_docs)]
-/*>>HealingMetrics*/ pub struct HealingFigures {
+#[cfg_attr(feature = "schema", schemars(rename = "HealingFigures"))]
+pub struct HealingMetrics {
     pub restarts: u64,
     pub replacements: u64,
     /// Tasks that were recalled in order to move them.
@@ -219,9 +232,12 @@ pub struct ClientView {
     pub withheld: u64,
 }
 
-impl HealingFigures {
+/// The older name of [`HealingMetrics`].
+pub use self::HealingMetrics as HealingFigures;
+
+impl HealingMetrics {
     /// Returns each counter with its name.
-    /*>>named_counts*/ pub fn named(&self) -> [(&'static str, u64); 9] {
+    pub fn named_counts(&self) -> [(&'static str, u64); 9] {
         [
             ("restarts", self.restarts),
             ("replacements", self.replacements),
@@ -233,6 +249,11 @@ impl HealingFigures {
             ("rollbacks", self.rollbacks),
             ("withheld", self.withheld),
         ]
+    }
+
+    /// The older name of [`Self::named_counts`].
+    pub fn named(&self) -> [(&'static str, u64); 9] {
+        self.named_counts()
     }
 }
 
@@ -255,7 +276,8 @@ pub struct AlarmView {
 /// The availability of a redundant service.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
-/*>>AvailabilityMetrics*/ pub struct AvailabilityFigures {
+#[cfg_attr(feature = "schema", schemars(rename = "AvailabilityFigures"))]
+pub struct AvailabilityMetrics {
     /// Whether enough units are serving for the service to be up.
     pub up: bool,
     /// The fraction of the run in which the service was up.
@@ -280,6 +302,9 @@ pub struct AlarmView {
     /// The formula's predictions for smaller and larger numbers of spares.
     pub options: Vec<SpareOption>,
 }
+
+/// The older name of [`AvailabilityMetrics`].
+pub use self::AvailabilityMetrics as AvailabilityFigures;
 
 /// The predicted availability and price for one number of spares.
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]

@@ -7,7 +7,7 @@ use switchyard_trace::trace::{ScaleBasis, ScaleLimit};
 /// that changed something.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
-/*>>AutoscalerIteration*/ pub struct ScalingTurn {
+pub struct AutoscalerIteration {
     pub(crate) at: Time,
     pub(crate) measured: (u32, f64),
     pub(crate) by_metric: u32,
@@ -16,7 +16,10 @@ use switchyard_trace::trace::{ScaleBasis, ScaleLimit};
     pub(crate) limit: Option<ScaleLimit>,
 }
 
-impl ScalingTurn {
+/// The older name of [`AutoscalerIteration`].
+pub use self::AutoscalerIteration as ScalingTurn;
+
+impl AutoscalerIteration {
     /// Returns the time of the measurement.
     pub fn at(&self) -> Time {
         self.at
@@ -30,8 +33,13 @@ impl ScalingTurn {
 
     /// Returns the replica count that the metric calls for, after the tolerance and the allowance
     /// for containers without metrics.
-    /*>>replicas_by_metric*/ pub fn by_metric(&self) -> u32 {
+    pub fn replicas_by_metric(&self) -> u32 {
         self.by_metric
+    }
+
+    /// The older name of [`Self::replicas_by_metric`].
+    pub fn by_metric(&self) -> u32 {
+        self.replicas_by_metric()
     }
 
     /// Returns the largest of the replica counts from the metric, the forecast and the schedule,

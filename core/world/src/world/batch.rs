@@ -34,10 +34,10 @@ use super::{Timer, World};
 use plan::BatchPlan;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{Seq, TaskId};
-use switchyard_base::pending::TimerId;
 use switchyard_scenario::{self as scenario, Shared};
-use switchyard_trace::trace::{AnySink, Incident, JobEvent, Site};
+use switchyard_trace::trace::{AnySink, JobEvent, ResilienceEvent, Site};
 
 /// The state of all batch jobs in a run.
 #[derive(Clone)]
@@ -168,6 +168,6 @@ impl World {
         cause: Option<Seq>,
         event: JobEvent,
     ) -> Option<Seq> {
-        self.emit_incident(sink, site, cause, Incident::Batch(event))
+        self.emit_incident(sink, site, cause, ResilienceEvent::Batch(event))
     }
 }

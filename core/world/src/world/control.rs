@@ -14,7 +14,7 @@
 //! | `apply` | committed entries become commands of the ledger |
 //! | `congestion` | group commit and the suppression of repeated commands, under overload |
 //! | `leadership` | starting and stopping to serve as leader, and a new leader's recovery |
-//! | `not_serving` | the state that a primary keeps until its lease is renewed |
+//! | `lapsed_primary` | the state that a primary keeps until its lease is renewed |
 //! | `membership` | control nodes that join and leave |
 //! | `leader_search` | how a client finds the leader in spite of outdated redirects |
 
@@ -29,6 +29,6 @@ pub(super) mod propose;
 pub(super) mod apply;
 mod congestion;
 pub(super) mod leadership;
-pub(super) mod not_serving;
+pub(super) mod lapsed_primary;
 pub(super) mod membership;
 pub(super) mod leader_search;

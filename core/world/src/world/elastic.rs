@@ -11,8 +11,8 @@
 //! | `horizontal` | the horizontal autoscaler, which turns measurements into a replica count |
 //! | `pools` | provisioning of pool nodes, and reclaiming of spot nodes |
 //! | `scale_down` | removal of nodes that are unneeded or too expensive |
-//! | `controllers` | the view of what both autoscalers are doing |
-//! | `store` | the copies of shards, and reads |
+//! | `autoscaler_view` | the view of what both autoscalers are doing |
+//! | `shard_store` | the copies of shards, and reads |
 //! | `migration` | moving shard replicas to their target nodes |
 //! | `sharding` | the view of individual shards, for visualisation |
 //! | `metrics` | the bill, the trend and the view |
@@ -21,8 +21,8 @@ mod endpoints;
 mod horizontal;
 mod pools;
 mod scale_down;
-mod controllers;
-mod store;
+mod autoscaler_view;
+mod shard_store;
 mod migration;
 mod sharding;
 mod metrics;
@@ -30,14 +30,14 @@ mod metrics;
 use super::{Timer, World};
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::Trend;
+pub(super) use shard_store::ShardRead;
 pub use sharding::Sharding;
 use std::collections::BTreeMap;
-pub(super) use store::ShardRead;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Seq};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::{Additions, Autoscale, Scenario, Shared};
-use switchyard_trace::trace::{Adjustment, AnySink, Incident, Site};
+use switchyard_trace::trace::{AnySink, ResilienceEvent, ScalingEvent, Site};
 
 /// The state of autoscalers, service endpoints, node pools and shards.
 #[derive(Clone)]
@@ -48,7 +48,7 @@ pub(super) struct Elastic {
     /// The endpoints of the services that serve a task class but have no autoscaler.
     fixed_endpoints: Vec<endpoints::Endpoints>,
     pools: pools::Pools,
-    store: Option<store::ShardStore>,
+    store: Option<shard_store::ShardStore>,
     trend: Trend,
 }
 
@@ -71,7 +71,7 @@ impl World {
     #[inline(never)]
     pub(super) fn init_elastic(&mut self, scenario: &Scenario, additions: &Additions) {
         let spec = scenario.autoscale.clone().unwrap_or_else(|| Autoscale::default().into());
-        let mut fixed: BTreeMap<_, _> = additions.served_classes(scenario).gather();
+        let mut fixed: BTreeMap<_, _> = additions.served_classes(scenario).collect_ordered();
         fixed.retain(|service, _| spec.services.iter().all(|scaler| scaler.service != **service));
         let elastic = Elastic {
             fixed_endpoints: fixed
@@ -83,15 +83,15 @@ impl World {
                 .iter()
                 .enumerate()
                 .filter_map(|(index, scaler)| {
-                    self.scaler(scaler, additions.scale_up_percents(index))
+                    self.new_scaler(scaler, additions.scale_up_percents(index))
                 })
                 .collect(),
             pools: pools::Pools::new(scenario.seed),
             store: scenario.data.clone().map(|data| self.init_store(data, scenario)),
-            trend: metrics::trend(self.setup.until),
+            trend: metrics::empty_trend(self.setup.until),
             spec: spec.clone(),
         };
-        self.host_elastic(elastic);
+        self.install_elastic(elastic);
         self.sync_endpoints();
         for (index, scaler) in (0..).zip(&spec.services) {
             self.set_timer_after(scaler.every, Timer::ScaleService(index));
@@ -123,7 +123,7 @@ impl World {
             Timer::ScaleNodes => self.scale_nodes(sink),
             Timer::Provisioned => self.on_provisioned(sink),
             Timer::SpotNotice(node) => self.on_spot_notice(node, sink),
-            Timer::SpotEnd(node) => self.remove_member(node, sink),
+            Timer::SpotEnd(node) => self.remove_pool_node(node, sink),
             Timer::Rebalance => self.rebalance(sink),
             Timer::ShardCopied(node) => self.on_shard_copied(node, sink),
             Timer::SampleTrend => self.sample_trend(),
@@ -134,10 +134,12 @@ impl World {
     /// Updates backlogs, endpoints and the shard store for a command that is applied for the first
     /// time.
     #[inline(never)]
-    /*>>update_elastic_state*/ pub(super) fn note_elastic(&mut self, command: Command) {
+    pub(super) fn update_elastic_state(&mut self, command: Command) {
         match command {
-            Command::Submit { task, .. } => self.count_backlog(task, 1),
-            Command::Finish { task, .. } | Command::Reject { task } => self.count_backlog(task, -1),
+            Command::Submit { task, .. } => self.adjust_backlog(task, 1),
+            Command::Finish { task, .. } | Command::Reject { task } => {
+                self.adjust_backlog(task, -1)
+            }
             Command::Join { boot: 2.., .. } => {
                 state!(self).store.iter_mut().for_each(|store| store.must_plan = true);
                 self.sync_endpoints();
@@ -162,10 +164,10 @@ impl World {
         &mut self,
         sink: &mut AnySink<'_>,
         cause: Option<Seq>,
-        adjustment: Adjustment,
+        adjustment: ScalingEvent,
     ) -> Option<Seq> {
         let site = self.serving_control().map_or(Site::Gateway, Site::Control);
-        self.emit_incident(sink, site, cause, Incident::Elastic(adjustment))
+        self.emit_incident(sink, site, cause, ResilienceEvent::Elastic(adjustment))
     }
 
     fn emit_adjustment(
@@ -173,9 +175,9 @@ impl World {
         sink: &mut AnySink<'_>,
         node: NodeId,
         cause: Option<Seq>,
-        adjustment: Adjustment,
+        adjustment: ScalingEvent,
     ) -> Option<Seq> {
-        self.emit_incident(sink, Site::Worker(node), cause, Incident::Elastic(adjustment))
+        self.emit_incident(sink, Site::Worker(node), cause, ResilienceEvent::Elastic(adjustment))
     }
 }
 
@@ -184,6 +186,6 @@ impl Elastic {
     pub fn size_bytes(&self) -> usize {
         const SCALER_BYTES: usize = 6_144;
         self.scalers.len() * SCALER_BYTES
-            + self.store.as_ref().map_or(0, store::ShardStore::size_bytes)
+            + self.store.as_ref().map_or(0, shard_store::ShardStore::size_bytes)
     }
 }

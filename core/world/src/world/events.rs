@@ -17,14 +17,14 @@ impl World {
         cause: Option<Seq>,
         kind: EventKind,
     ) -> Option<Seq> {
-        if sink.on { Some(self.emit_to_sink(sink, site, cause, kind)) } else { None }
+        if sink.is_enabled { Some(self.emit_to_sink(sink, site, cause, kind)) } else { None }
     }
 
     /// Emits an event like [`Self::emit`], with a fast path for a sink that only computes a
     /// fingerprint. It generates several times as much code, so it is meant for events that every
     /// task or message has.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>emit_frequent*/ pub(super) fn emit_routine(
+    pub(super) fn emit_frequent(
         &mut self,
         sink: &mut AnySink<'_>,
         site: Site,
@@ -35,7 +35,7 @@ impl World {
             return self.emit(sink, site, cause, kind);
         };
         let mut hash = *fingerprint;
-        hash.hash_head(self.next_seq, self.now, site, cause);
+        hash.hash_header(self.next_seq, self.now, site, cause);
         hash.hash_kind(kind);
         hash.hash_candidates(&self.candidates);
         *fingerprint = hash;
@@ -43,7 +43,7 @@ impl World {
     }
 
     /// Emits a consensus protocol's `note` about a decision, with the fast path of
-    /// [`Self::emit_routine`]. Protocols produce notes only if the sink is on.
+    /// [`Self::emit_frequent`]. Protocols produce notes only if the sink is on.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub(super) fn emit_note(
         &mut self,
@@ -55,7 +55,7 @@ impl World {
         let Some(fingerprint) = sink.fingerprint() else {
             return self.emit_to_sink(sink, site, cause, (*note).into());
         };
-        fingerprint.hash_head(self.next_seq, self.now, site, cause);
+        fingerprint.hash_header(self.next_seq, self.now, site, cause);
         fingerprint.hash_note(note);
         fingerprint.hash_candidates(&self.candidates);
         self.count_event()

@@ -9,7 +9,7 @@ use super::World;
 use crate::stats::ClassStats;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::{ReplicaSet, Settings as _, Term};
+use switchyard_consensus::{ProtocolParams as _, ReplicaSet, Term};
 
 /// The failovers of a replicated control plane.
 #[derive(Clone, Debug, Default)]
@@ -24,7 +24,7 @@ pub(super) struct Failovers {
 impl Failovers {
     /// Returns the number of failovers that have ended with a successor.
     pub fn count(&self) -> u64 {
-        self.completed.tasks()
+        self.completed.completed_count()
     }
 
     /// Returns the durations of all failovers. An unfinished one counts until `now`, because the
@@ -37,10 +37,13 @@ impl Failovers {
         durations
     }
 
-    /// Records `latest`, the node that last began to serve, as the leader unless one of a higher term is known. A new leader ends the failover in progress. Returns the leader of the highest term.
+    /// Records `latest`, the node that last began to serve, as the leader unless one of a higher
+    /// term is known. A new leader ends the failover in progress. Returns the leader of the highest
+    /// term.
     fn observe_leader(&mut self, latest: (ReplicaId, Term), now: Time) -> (ReplicaId, Term) {
         let (_, latest_term) = latest;
-if let Some(current) = self.leader.filter(|&(leader, term)| (leader, term) == latest || term > latest_term)
+        if let Some(current) =
+            self.leader.filter(|&(leader, term)| (leader, term) == latest || term > latest_term)
         {
             return current;
         }
@@ -65,7 +68,7 @@ impl World {
         // A primary enters a new view whenever its backup changes, which does not make it its own
         // successor.
         let (latest_leader, _) = latest;
-if plane.params.waits_for_all()
+        if plane.params.waits_for_all()
             && plane.failovers.leader.is_some_and(|(leader, _)| leader == latest_leader)
         {
             plane.failovers.leader = Some(latest);

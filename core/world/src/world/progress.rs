@@ -14,16 +14,16 @@ mod waits;
 
 use super::World;
 use super::clients::source::Task;
-use crate::progress::{Cause, Progress, Unfinished};
+use crate::progress::{Cause, Progress, UnfinishedWork};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::TaskId;
 use switchyard_base::policy::Value;
-use switchyard_consensus::Settings as _;
+use switchyard_consensus::ProtocolParams as _;
 use waits::{LivenessSurvey, Wait};
 
 /// The part of every progress bound that covers the fixed timers: those of the gateway, of worker
 /// reports, and of 16 consecutive message losses.
-/*>>FIXED_TIMER_ALLOWANCE*/ const SLACK: Duration = Duration(10_000_000);
+const FIXED_TIMER_ALLOWANCE: Duration = Duration(10_000_000);
 
 /// The attempt number from which a task counts as livelocked, if none of its work is kept and no
 /// task ends.
@@ -61,8 +61,8 @@ impl World {
         let plane = self.replicated_plane.as_ref();
         Progress {
             unfinished: self.unfinished(),
-            cancelled: self.cancelled(),
-            unavailable_us: self.unavailable().0,
+            cancelled: self.cancelled_count(),
+            unavailable_us: self.unavailable_time().0,
             renewals: self.counts.leadership_renewals,
             failovers: plane.map_or(0, |plane| plane.failovers.count()),
             failover: plane.and_then(|plane| plane.failovers.durations(self.now).latency_stat()),
@@ -73,12 +73,17 @@ impl World {
     }
 
     /// Returns only [`Progress::cancelled`], in constant time.
-    /*>>cancelled_count*/ pub fn cancelled(&self) -> u64 {
+    pub fn cancelled_count(&self) -> u64 {
         self.counts.cancelled
     }
 
+    /// The older name of [`Self::cancelled_count`].
+    pub fn cancelled(&self) -> u64 {
+        self.cancelled_count()
+    }
+
     /// Returns only [`Progress::unavailable_us`], in constant time.
-    /*>>unavailable_time*/ pub fn unavailable(&self) -> Duration {
+    pub fn unavailable_time(&self) -> Duration {
         Duration(
             self.replicated_plane
                 .as_ref()
@@ -86,14 +91,20 @@ impl World {
         )
     }
 
-    fn unfinished(&self) -> Option<Unfinished> {
+    /// The older name of [`Self::unavailable_time`].
+    pub fn unavailable(&self) -> Duration {
+        self.unavailable_time()
+    }
+
+    fn unfinished(&self) -> Option<UnfinishedWork> {
         // The jobs that periodic tasks release as the run ends belong to the next hyperperiod.
         let is_in_next_hyperperiod = |task: &Task| {
-            task.arrival == self.until()
+            task.arrival == self.end_time()
                 && task.attributes.period.and(task.attributes.deadline).is_some()
         };
-        let open_tasks = || self.tasks.open().filter(|(_, task)| !is_in_next_hyperperiod(task));
-        let (first, oldest) = open_tasks().next().or_else(|| self.tasks.open().next())?;
+        let open_tasks =
+            || self.tasks.unfinished().filter(|(_, task)| !is_in_next_hyperperiod(task));
+        let (first, oldest) = open_tasks().next().or_else(|| self.tasks.unfinished().next())?;
         let mut survey = LivenessSurvey::new(self);
         let bound = self.progress_bound(&survey);
         // Once the simulation is quiescent, the clock stops and every wait lasts forever.
@@ -136,7 +147,7 @@ impl World {
             since: oldest.arrival,
             first,
         });
-        let mut unfinished = Unfinished {
+        let mut unfinished = UnfinishedWork {
             tasks,
             stuck: stuck
                 .map_or(0, |group| group.tasks + if survey.is_busy { 0 } else { dependents }),
@@ -148,21 +159,21 @@ impl World {
             sentence: String::new(),
         };
         // The sentence gives the time in whole milliseconds.
-unfinished.sentence = unfinished.describe(&Time(since.0 / 1_000 * 1_000).to_string());
+        unfinished.sentence = unfinished.describe(&Time(since.0 / 1_000 * 1_000).to_string());
         Some(unfinished)
     }
 
     /// Returns the reason why tasks are unfinished although none is stuck.
     fn busy_cause(&self, survey: &LivenessSurvey, bound: Duration) -> Cause {
         let tally = self.tally();
-        let Some((_, oldest)) = self.tasks.open().next() else { return Cause::InProgress };
+        let Some((_, oldest)) = self.tasks.unfinished().next() else { return Cause::InProgress };
         let is_long = |since: Time| self.now.since(since) > bound;
         let has_backlog = tally.waiting > BACKLOG_RATIO * tally.running.max(1);
         let keeps_restarting = |(id, task): (TaskId, &Task)| {
             task.attempt >= LIVELOCK_ATTEMPTS
                 && self.ledger().get(id).is_some_and(|record| record.remaining == record.work)
         };
-        if is_long(self.last_completion) && self.tasks.open().any(keeps_restarting) {
+        if is_long(self.last_completion) && self.tasks.unfinished().any(keeps_restarting) {
             Cause::Restarted
         } else if tally.running == 0 && tally.waiting > 0 && survey.has_false_alarm {
             Cause::FalseAlarm
@@ -195,27 +206,27 @@ unfinished.sentence = unfinished.describe(&Time(since.0 / 1_000 * 1_000).to_stri
     /// tail of its distribution.
     fn progress_bound(&self, survey: &LivenessSurvey) -> Duration {
         let policies = &self.active_policies.policies;
-        let election =
-            self.replicated_plane.as_ref().map_or(0, |plane| {
-let [_, max_election_timeout] = plane.params.patience();
-max_election_timeout.0
-});
+        let election = self.replicated_plane.as_ref().map_or(0, |plane| {
+            let [_, max_election_timeout] = plane.params.patience();
+            max_election_timeout.0
+        });
         let timeout = policies.detect.as_ref().map_or(0, |detect| detect.timeout.0);
         let periods = policies.detector.iter().flat_map(|detector| &detector.values().0);
         let periods =
             periods.map(|value| if let Value::Duration(length) = value { length.0 } else { 0 });
         let locality = self.setup.locality_wait.0;
         let rejoin = if survey.has_false_alarm { self.time_to_rejoin().0 } else { 0 };
-        // Each term is the number of repetitions to allow for, and the length of one in microseconds.
+        // Each term is the number of repetitions to allow for, and the length of one in
+        // microseconds.
         let terms = [
             (20, election),
             (2, timeout),
             (20, periods.max().unwrap_or(0)),
             (20, rejoin),
-            (20, self.round_trip().0),
+            (20, self.longest_round_trip().0),
             (2, locality),
         ];
-        Duration(terms.iter().fold(SLACK.0, |sum, (factor, length)| {
+        Duration(terms.iter().fold(FIXED_TIMER_ALLOWANCE.0, |sum, (factor, length)| {
             sum.saturating_add(length.saturating_mul(*factor))
         }))
     }

@@ -9,7 +9,7 @@ impl World {
     /// randomness of client retries, detectors, node pools and batch jobs.
     pub fn reseed(&mut self, seed: u64) {
         let network = [&mut self.network.rng, &mut self.network.impairment_rng];
-        let sources = self.sources.iter_mut().flat_map(|source| source.streams());
+        let sources = self.sources.iter_mut().flat_map(|source| source.rngs_mut());
         let packets = self.replicated_plane.iter_mut().map(|plane| &mut plane.packets.rng);
         let controls = self.control_nodes.iter_mut().flat_map(|node| {
             node.replica
@@ -20,12 +20,12 @@ impl World {
         for (index, rng) in
             (0..).zip(network.into_iter().chain(sources).chain(packets).chain(controls))
         {
-            *rng = Rng::at(seed, [index, 0]);
+            *rng = Rng::from_key(seed, [index, 0]);
         }
         for (index, rng) in (0..)
             .zip(self.control_nodes.iter_mut().flat_map(|node| &mut node.dispatcher.rng.by_class))
         {
-            *rng = Rng::at(seed, [index, 1]);
+            *rng = Rng::from_key(seed, [index, 1]);
         }
     }
 }

@@ -4,21 +4,21 @@
 //!
 //! | module | holds |
 //! | --- | --- |
-//! | `callers` | the clients of each source with their guards; closed loops |
+//! | `client_groups` | the clients of each source with their guards; closed loops |
 //! | `requests` | the life of a request: attempts, timeouts, retries, the answer |
 //! | `calls` | the requests that an attempt makes to other tiers |
 //! | `client_metrics` | the metrics that clients observe |
 //! | `outage` | the seconds of outage |
 //! | `stalls`, `backlog` | open requests that cannot make progress, and those that pile up under overload |
 //! | `serving` | the server's side: admission, deadlines, errors |
-//! | `detection`, `peers` | the failure detector and its metrics; the host of a membership protocol |
+//! | `detection`, `membership_protocol` | the failure detector and its metrics; the host of a membership protocol |
 //! | `healing` | signals to the healing rules, and their remedies |
 //! | `alarms` | rules over metrics |
 //! | `redundancy`, `availability` | units that fail, repair crews and spares; measured and predicted availability |
 //! | `inputs` | the inputs that change these parts during a run |
 //! | `introspection` | the inner state of guards and detectors, for visualisation |
 
-mod callers;
+mod client_groups;
 mod requests;
 mod calls;
 mod client_metrics;
@@ -27,7 +27,7 @@ mod stalls;
 mod backlog;
 mod serving;
 mod detection;
-mod peers;
+mod membership_protocol;
 mod healing;
 mod alarms;
 mod redundancy;
@@ -35,7 +35,7 @@ mod availability;
 mod inputs;
 mod introspection;
 
-pub use introspection::Clients;
+pub use introspection::ClientGroupView;
 pub use redundancy::UnitState;
 
 use super::elastic::Elastic;
@@ -44,22 +44,22 @@ use crate::ledger::Command;
 use crate::view::ResilienceView;
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
+use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{NodeId, ReplicaId, RequestId, Seq, TaskId};
 use switchyard_base::order::AscendingMap;
-use switchyard_base::pending::{Rank, TimerId};
 use switchyard_policies::heal::Signal;
 use switchyard_scenario::{Additions, Errors, Input, Scenario};
-use switchyard_trace::trace::{AnySink, EventKind, Incident, RequeueReason, Site};
+use switchyard_trace::trace::{AnySink, EventKind, RequeueReason, ResilienceEvent, Site};
 
 /// The state of all resilience features.
 #[derive(Clone, Default)]
 pub(super) struct Resilience {
     /// The clients of each task source. Empty unless tasks have clients that wait for answers.
-    client_groups: Vec<callers::ClientGroup>,
+    client_groups: Vec<client_groups::ClientGroup>,
     requests: AscendingMap<RequestId, requests::Request>,
     attempts: AscendingMap<TaskId, requests::Attempt>,
     next_request: u32,
-    /*>>client_stats*/ tally: client_metrics::ClientTally,
+    client_stats: client_metrics::ClientStats,
     /// The admission rules by layer.
     admission_rules: Vec<serving::AdmissionRules>,
     errors: Errors,
@@ -70,11 +70,11 @@ pub(super) struct Resilience {
     alarms: Vec<alarms::Alarm>,
     units: Option<redundancy::RedundantUnits>,
     /// Deferred actions and their causing events, keyed by the number in [`Timer::Action`].
-    actions: BTreeMap<u32, (inputs::Action, Option<Seq>)>,
+    actions: BTreeMap<u32, (inputs::DeferredAction, Option<Seq>)>,
     /// The state of autoscalers and data placement, which share the resilience hooks.
     pub elastic: Option<Box<Elastic>>,
     /// Whether `elastic` is the only field that the run uses.
-    /*>>is_elastic_only*/ is_unused: bool,
+    is_elastic_only: bool,
 }
 
 /// Borrows the world's [`Resilience`], which exists whenever the submodules' code runs. Unlike a
@@ -95,7 +95,7 @@ impl World {
         additions: &Additions,
         seed: u64,
     ) -> Result<(), String> {
-        self.resilience.get_or_insert_default().is_unused = false;
+        self.resilience.get_or_insert_default().is_elastic_only = false;
         if let Some(errors) = &scenario.errors {
             self.set_errors(errors);
         }
@@ -113,49 +113,49 @@ impl World {
 
     /// Stores the state of autoscalers and data placement, and marks the rest of [`Resilience`] as
     /// unused.
-    /*>>install_elastic*/ pub(super) fn host_elastic(&mut self, elastic: Elastic) {
+    pub(super) fn install_elastic(&mut self, elastic: Elastic) {
         let state = self.resilience.get_or_insert_default();
         state.elastic = Some(Box::new(elastic));
-        state.is_unused = true;
+        state.is_elastic_only = true;
     }
 
     #[inline(never)]
     pub(super) fn on_resilience_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
         match timer {
             Timer::ThinkEnd(source, number) => {
-                self.on_think_end(callers::ClientId { source, number }, sink)
+                self.on_think_end(client_groups::ClientId { source, number }, sink)
             }
             Timer::Attempt(request) => self.try_attempt(request, sink),
-            Timer::GiveUp(request, reason) => self.give_up(request, reason, sink),
+            Timer::GiveUp(request, reason) => self.give_up_request(request, reason, sink),
             Timer::Timeout(task) => self.on_timeout(task, sink),
-            Timer::Patience(task) => self.on_patience_end(task, sink),
+            Timer::Renege(task) => self.on_renege(task, sink),
             Timer::Answer(task) => self.on_reply(task, sink),
             Timer::GatewayRelease(task) => self.on_gateway_release(task, sink),
             Timer::CallNextLayer(task) => self.begin_calls(task, sink),
             Timer::Expire(node, task) => self.on_expiry(node, task, sink),
-            Timer::Detect => self.on_half_period(sink),
+            Timer::DetectorHalfPeriod => self.on_detector_half_period(sink),
             Timer::Datagram(number) => self.on_datagram(number, sink),
             Timer::Heal => self.signal_healers(Signal::Due, None, sink),
             Timer::Alarm(alarm) => self.evaluate_alarm(alarm, sink),
             Timer::UnitFailure(node) => self.on_failure_timer(node, sink),
             Timer::Repaired(node) => self.on_repaired(node, sink),
             Timer::Takeover(node) => self.on_takeover(node, sink),
-            Timer::FailureDomain(domain) => self.on_domain(domain, sink),
-            Timer::Action(number) => self.on_action(number, sink),
+            Timer::FailureDomain(domain) => self.on_failure_domain_timer(domain, sink),
+            Timer::DeferredAction(number) => self.on_action(number, sink),
             _ => unreachable!("`on_timer` gives the others to their parts"),
         }
     }
 
     /// Reacts to `command` being applied for the first time. `cause` is the event emitted for it.
     #[inline(never)]
-    /*>>update_resilience_state*/ pub(super) fn on_recorded(
+    pub(super) fn update_resilience_state(
         &mut self,
         command: Command,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         if self.is_elastic() {
-            self.note_elastic(command);
+            self.update_elastic_state(command);
         }
         match command {
             Command::Finish { task, node, .. } => self.on_task_ended(task, Some(node), cause, sink),
@@ -183,17 +183,17 @@ impl World {
     ) {
         self.counts.last_change_at = self.now;
         if self.resilience.is_some() {
-            self.note_health(node);
-            self.assign_units(cause, sink);
+            self.record_worker_health(node);
+            self.assign_unit_roles(cause, sink);
             if self.is_elastic() {
-                self.on_holder_changed(node, cause, sink);
+                self.on_shard_holder_changed(node, cause, sink);
             }
         }
     }
 
     #[inline(never)]
     pub(super) fn resilience_view(&self, state: &Resilience) -> Option<Box<ResilienceView>> {
-        if state.is_unused {
+        if state.is_elastic_only {
             return None;
         }
         let healing = &state.healing;
@@ -215,9 +215,9 @@ impl World {
         sink: &mut AnySink<'_>,
         site: Site,
         cause: Option<Seq>,
-        incident: Incident,
+        incident: ResilienceEvent,
     ) -> Option<Seq> {
-        if sink.on {
+        if sink.is_enabled {
             self.emit(sink, site, cause, EventKind::Resilience(Box::new(incident)))
         } else {
             None
@@ -228,14 +228,14 @@ impl World {
     /// before timeouts.
     pub(super) fn set_timer_at(&mut self, at: Time, timer: Timer) -> TimerId {
         let rank = if matches!(timer, Timer::Answer(_) | Timer::CallNextLayer(_)) {
-            Rank::Completion
+            EventRank::Completion
         } else {
-            Rank::Timer
+            EventRank::Timer
         };
-        if at.0 >= switchyard_base::clock::LONGEST {
+        if at.0 >= switchyard_base::clock::LONGEST_MICROS {
             TimerId::NONE
         } else {
-            self.event_queue.set(at.max(self.now), rank, timer)
+            self.event_queue.set_timer(at.max(self.now), rank, timer)
         }
     }
 
@@ -250,8 +250,8 @@ impl World {
     }
 
     /// Builds an action that applies `input` to worker `node`.
-    fn worker_action(&self, node: NodeId, input: fn(String) -> Input) -> inputs::Action {
-        inputs::Action::Input(input(self.node_name(node)).into())
+    fn worker_action(&self, node: NodeId, input: fn(String) -> Input) -> inputs::DeferredAction {
+        inputs::DeferredAction::Input(input(self.node_name(node)).into())
     }
 }
 
@@ -260,18 +260,20 @@ impl Resilience {
     #[inline(never)]
     pub fn size_bytes(&self, workers: usize) -> usize {
         const DETECTOR_ENTRY_BYTES: usize = 16;
-const CLIENT_RECORD_BYTES: usize = 256;
-let clients: usize = self.client_groups.iter().map(|group| group.clients.len()).sum();
+        const CLIENT_RECORD_BYTES: usize = 256;
+        let clients: usize = self.client_groups.iter().map(|group| group.clients.len()).sum();
         // The estimate allows for a table per worker, of 500 to 1,000 entries.
-        let tables =
-            self.detection.as_ref().map_or(0, |_| workers * workers.clamp(500, 1_000) * DETECTOR_ENTRY_BYTES);
+        let tables = self
+            .detection
+            .as_ref()
+            .map_or(0, |_| workers * workers.clamp(500, 1_000) * DETECTOR_ENTRY_BYTES);
         (self.requests.len() + self.attempts.len() + clients) * CLIENT_RECORD_BYTES
             + tables
             + self.elastic.as_deref().map_or(0, Elastic::size_bytes)
     }
 
     fn spares(&self) -> impl Iterator<Item = NodeId> {
-        self.units.iter().flat_map(redundancy::RedundantUnits::idle)
+        self.units.iter().flat_map(redundancy::RedundantUnits::non_serving_nodes)
     }
 
     /// Returns the workers that get no tasks although they may be up: ejected workers and idle

@@ -6,18 +6,18 @@
 //! | `nodes` | the table of nodes, and which are eligible |
 //! | `dispatch` | early and late binding |
 //! | `route` | the candidates for a task that not every node may run |
-//! | `place` | placement of several waiting tasks at once |
+//! | `placement` | placement of several waiting tasks at once |
 //! | `explain` | the recorded inputs of filter-and-score decisions |
 //! | `detection` | the detection of failed workers |
 //! | `preempt` | tasks that are recalled from workers |
-//! | `boost` | queues whose order changes with time |
+//! | `priority_boost` | queues whose order changes with time |
 
 pub(super) mod policies;
 pub(super) mod nodes;
 pub(super) mod route;
 pub(super) mod dispatch;
-pub(super) mod place;
+pub(super) mod placement;
 pub(super) mod explain;
 pub(super) mod detection;
 pub(super) mod preempt;
-pub(super) mod boost;
+pub(super) mod priority_boost;

@@ -8,10 +8,10 @@ use super::World;
 use super::scheduler::policies::PolicyChoice;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
-use switchyard_base::interpreter::{Datum, PRINTED_MAX};
+use switchyard_base::interpreter::{PRINTED_LINES_MAX, ScriptValue};
 use switchyard_base::policy::{Family, Policy};
 use switchyard_policies::queue::{Item, QueueDiscipline};
-use switchyard_policies::script::{Halt, PrintedLine, Role, meter, records};
+use switchyard_policies::script::{PrintedLine, Role, ScriptFailure, meter, records};
 use switchyard_scenario::Problem;
 use switchyard_trace::trace::AnySink;
 
@@ -29,18 +29,19 @@ const OPERATIONS_PER_VIEW: u64 = 500_000;
 /// The additional state of a run with scripts.
 #[derive(Clone, Default)]
 pub(super) struct Scripts {
-    halt: Option<Halt>,
+    halt: Option<ScriptFailure>,
     instant: Time,
     /// Number of operations spent at `instant`.
     operation_count: u64,
     /// Number of tasks that had arrived before `instant`.
     arrived_count: u64,
-    /// The first [`PRINTED_MAX`] printed lines, plus 1 if there were more. Checkpoints share them.
+    /// The first [`PRINTED_LINES_MAX`] printed lines, plus 1 if there were more. Checkpoints share
+    /// them.
     printed: Arc<Vec<PrintedLine>>,
 }
 
 /// Passes the names of the classes and tenants to a policy's script.
-/*>>pass_names_to_script*/ pub(super) fn share_names<F: Family>(
+pub(super) fn pass_names_to_script<F: Family>(
     policy: &mut Policy<F>,
     classes: &[String],
     tenants: &[String],
@@ -51,11 +52,11 @@ pub(super) struct Scripts {
 }
 
 impl PolicyChoice {
-    /*>>pass_names_to_script*/ pub(super) fn share_names(&mut self, classes: &[String], tenants: &[String]) {
+    pub(super) fn pass_names_to_script(&mut self, classes: &[String], tenants: &[String]) {
         match self {
-            Self::Queue(policy) => share_names(policy, classes, tenants),
-            Self::Balance(policy) => share_names(policy, classes, tenants),
-            Self::Place(policy) => share_names(policy, classes, tenants),
+            Self::Queue(policy) => pass_names_to_script(policy, classes, tenants),
+            Self::Balance(policy) => pass_names_to_script(policy, classes, tenants),
+            Self::Place(policy) => pass_names_to_script(policy, classes, tenants),
             Self::Predict(_) => {}
         }
     }
@@ -64,7 +65,7 @@ impl PolicyChoice {
 impl World {
     /// Returns the script error that permanently stopped the run, if any. The metrics are then
     /// those of an unfinished run.
-    pub fn script_fault(&self) -> Option<&Halt> {
+    pub fn script_fault(&self) -> Option<&ScriptFailure> {
         self.scripts.as_ref()?.halt.as_ref()
     }
 
@@ -83,12 +84,17 @@ impl World {
     pub fn script_output(&self) -> &[PrintedLine] {
         self.scripts
             .as_ref()
-            .map_or(&[], |scripts| &scripts.printed[..scripts.printed.len().min(PRINTED_MAX)])
+            .map_or(&[], |scripts| &scripts.printed[..scripts.printed.len().min(PRINTED_LINES_MAX)])
     }
 
     /// Returns whether scripts have written more than [`World::script_output`] keeps.
-    /*>>is_script_output_truncated*/ pub fn is_script_output_cut(&self) -> bool {
-        self.scripts.as_ref().is_some_and(|scripts| scripts.printed.len() > PRINTED_MAX)
+    pub fn is_script_output_truncated(&self) -> bool {
+        self.scripts.as_ref().is_some_and(|scripts| scripts.printed.len() > PRINTED_LINES_MAX)
+    }
+
+    /// The older name of [`Self::is_script_output_truncated`].
+    pub fn is_script_output_cut(&self) -> bool {
+        self.is_script_output_truncated()
     }
 
     /// Calls `build_view` with a limit on the operations of the scripts that it runs.
@@ -107,7 +113,7 @@ impl World {
         let start = self.steps;
         while self.steps - start < max_steps && scripts.halt.is_none() {
             let arrivals = self.counts.arrived - scripts.arrived_count;
-            meter::start(
+            meter::start_step(
                 (OPERATIONS_PER_INSTANT + OPERATIONS_PER_ARRIVAL * arrivals)
                     .saturating_sub(scripts.operation_count),
             );
@@ -115,14 +121,15 @@ impl World {
             // recurse.
             let arrived_before = self.counts.arrived;
             let stepped = self.run_steps(until, 1, sink) == 1;
-            let meter::MeterReading { operations_spent, halt, printed } = meter::stop(self.now);
+            let meter::MeterReading { operations_spent, halt, printed } =
+                meter::finish_step(self.now);
             self.scripts = None; // an alarm may have scheduled another script
             if self.now != scripts.instant {
                 scripts.instant = self.now;
                 scripts.operation_count = 0;
                 scripts.arrived_count = arrived_before;
             }
-            for line in printed.into_iter().take(PRINTED_MAX + 1 - scripts.printed.len()) {
+            for line in printed.into_iter().take(PRINTED_LINES_MAX + 1 - scripts.printed.len()) {
                 Arc::make_mut(&mut scripts.printed).push(line);
             }
             scripts.operation_count += operations_spent;
@@ -148,15 +155,15 @@ impl World {
             .unwrap_or_default()
             .with_names(&self.setup.classes, &self.setup.tenants);
         let task = Self::with_view_budget(|| self.next_item())
-            .map(|item| records::task(&script, &item, item.mark));
-        let node = self.dispatcher().nodes.iter().find(|node| node.up).map(records::node);
+            .map(|item| records::task_record(&script, &item, item.mark));
+        let node = self.dispatcher().nodes.iter().find(|node| node.up).map(records::node_record);
         let current_records: Vec<_> =
             task.into_iter().chain(node).chain(self.script_metrics()).collect();
         let value = |name: &str| match name.split_once('.') {
             None => (name == "now").then(|| records::seconds(self.now.0)),
             Some((_, "turn")) if self.active_policies.policies.queue.script().is_none() => None,
             Some((record_name, field)) => current_records.iter().find_map(|datum| {
-                let Datum::Record(record, fields) = datum else { return None };
+                let ScriptValue::Record(record, fields) = datum else { return None };
                 let index = record
                     .fields()
                     .iter()

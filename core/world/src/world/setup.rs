@@ -1,7 +1,7 @@
 //! The immutable configuration of a run: names, sources, distances. Shared by all clones of a
 //! world.
 
-use super::scripts::share_names;
+use super::scripts::pass_names_to_script;
 use crate::world::clients::keys::{KeyNames, TaskKey};
 use crate::world::containers::services::ServiceSetup;
 use crate::world::workers::io::IoPlan;
@@ -12,11 +12,11 @@ use switchyard_base::dist::{ArrivalSampler, KeySampler, Sampler};
 use switchyard_base::graph::Graph;
 use switchyard_base::ids::{ClassId, RegionId, Resources, TenantId};
 use switchyard_base::order::sort_by_key;
-use switchyard_policies::balance::geoproximity::{EARTH_KM, central_angle};
+use switchyard_policies::balance::geoproximity::{EARTH_RADIUS_KM, central_angle};
 use switchyard_policies::place::TaskGraphInfo;
-use switchyard_policies::predict::Features;
+use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::{
-    Additions, Arrivals, Batch, IoBurst, Policies, Scenario, Source, TaskSpec, TaskTraits,
+    Additions, Arrivals, Batch, DeclaredAttributes, IoBurst, Policies, Scenario, Source, TaskSpec,
 };
 
 pub(in crate::world) struct Setup {
@@ -132,8 +132,8 @@ impl Setup {
             coordinates: Vec::new(),
             sources: Vec::new(),
             bursts: Vec::new(),
-            services: ServiceSetup::all(scenario)?,
-            graph: scenario.graph().map_err(|(.., message)| message)?,
+            services: ServiceSetup::from_scenario(scenario)?,
+            graph: scenario.dependency_graph().map_err(|(.., message)| message)?,
             vertices: Vec::new(),
             vertex_work: Vec::new(),
             vertex_demand: Vec::new(),
@@ -172,9 +172,9 @@ impl Setup {
             let fetch = |vertex| setup.transfer_time(setup.listed_task(vertex).1.output);
             setup.vertex_fetch_time = (0..setup.vertices.len()).map(fetch).collect();
         }
-        share_names(&mut setup.policies.queue, &setup.classes, &setup.tenants);
-        share_names(&mut setup.policies.balance, &setup.classes, &setup.tenants);
-        share_names(&mut setup.policies.place, &setup.classes, &setup.tenants);
+        pass_names_to_script(&mut setup.policies.queue, &setup.classes, &setup.tenants);
+        pass_names_to_script(&mut setup.policies.balance, &setup.classes, &setup.tenants);
+        pass_names_to_script(&mut setup.policies.place, &setup.classes, &setup.tenants);
         Ok(setup)
     }
 
@@ -194,13 +194,13 @@ impl Setup {
     pub fn kilometres(&self, a: RegionId, b: RegionId) -> Option<f64> {
         let coordinates =
             |region: RegionId| self.coordinates.get(region.index()).copied().flatten();
-        Some(central_angle(coordinates(a)?, coordinates(b)?) * EARTH_KM)
+        Some(central_angle(coordinates(a)?, coordinates(b)?) * EARTH_RADIUS_KM)
     }
 
     /// Returns the default attributes of tasks of `class`.
     pub fn class_attributes(&self, class: ClassId) -> TaskAttributes {
         let source = self.sources.iter().find(|source| source.class == class);
-        source.map_or(TaskAttributes::NONE, |source| source.attributes)
+        source.map_or(TaskAttributes::DEFAULT, |source| source.attributes)
     }
 
     /// Returns the region called `name`. Unknown names map to the unnamed region.
@@ -213,16 +213,16 @@ impl Setup {
     /// Tenants must already be registered.
     pub fn task_attributes(
         &self,
-        overrides: TaskTraits<'_>,
+        overrides: DeclaredAttributes<'_>,
         defaults: TaskAttributes,
     ) -> TaskAttributes {
         let tenant = overrides.tenant.and_then(|name| self.tenant_ids.get(name).copied());
         TaskAttributes {
             priority: overrides.priority.unwrap_or(defaults.priority),
             demand: Resources {
-                cpu: overrides.cpu.map_or(defaults.demand.cpu, milli),
-                memory: overrides.memory.map_or(defaults.demand.memory, milli),
-                disk: overrides.disk.map_or(defaults.demand.disk, milli),
+                cpu: overrides.cpu.map_or(defaults.demand.cpu, to_thousandths),
+                memory: overrides.memory.map_or(defaults.demand.memory, to_thousandths),
+                disk: overrides.disk.map_or(defaults.demand.disk, to_thousandths),
             },
             deadline: overrides.deadline.or(defaults.deadline),
             estimate: overrides.estimate.or(defaults.estimate),
@@ -285,7 +285,7 @@ impl Setup {
     pub fn transfer_time(&self, amount: u64) -> Duration {
         let Some(bandwidth) = self.bandwidth else { return Duration::ZERO };
         // `bandwidth` is per second, and a `Duration` counts microseconds.
-Duration((u128::from(amount) * 1_000_000).div_ceil(bandwidth.into()) as u64)
+        Duration((u128::from(amount) * 1_000_000).div_ceil(bandwidth.into()) as u64)
     }
 
     /// Returns the graph vertex of the listed task at `index` in `source`.
@@ -336,7 +336,8 @@ Duration((u128::from(amount) * 1_000_000).div_ceil(bandwidth.into()) as u64)
         {
             Arc::make_mut(&mut self.keys).intern(key);
         }
-        let mut attributes = self.task_attributes(source.declared_attributes(), TaskAttributes::NONE);
+        let mut attributes =
+            self.task_attributes(source.declared_attributes(), TaskAttributes::DEFAULT);
         if let Some(Arrivals::Deterministic { every }) = source.arrivals {
             attributes.period = attributes.period.or(Some(every));
         }
@@ -409,13 +410,13 @@ Duration((u128::from(amount) * 1_000_000).div_ceil(bandwidth.into()) as u64)
 
 impl TaskAttributes {
     /// Returns the task's features that a work predictor may use.
-    pub fn features(&self, class: ClassId) -> Features {
+    pub fn features(&self, class: ClassId) -> TaskFeatures {
         let Self { tenant, estimate, priority, demand, .. } = *self;
-        Features { class, tenant, estimate, priority, demand }
+        TaskFeatures { class, tenant, estimate, priority, demand }
     }
 
     /// The attributes of a task that specifies none: one processor and a weight of 1.
-    /*>>DEFAULT*/ pub const NONE: Self = Self {
+    pub const DEFAULT: Self = Self {
         priority: 0,
         demand: Resources { cpu: 1_000, memory: 0, disk: 0 },
         deadline: None,
@@ -430,7 +431,7 @@ impl TaskAttributes {
 }
 
 /// Converts `amount` to thousandths, rounding to the nearest.
-/*>>to_thousandths*/ pub(in crate::world) fn milli(amount: f64) -> u32 {
+pub(in crate::world) fn to_thousandths(amount: f64) -> u32 {
     (amount * 1_000.0 + 0.5) as u32
 }
 

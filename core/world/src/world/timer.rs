@@ -25,7 +25,7 @@ pub(super) enum Timer {
     /// A control node asks its peers again for a corrupted entry.
     Repair(ReplicaId),
     /// The proposals that a leader refused are submitted to it again.
-    /*>>RetryProposals*/ RetryDrafts(ReplicaId),
+    RetryProposals(ReplicaId),
     /// The operator checks the progress of a membership change.
     MembershipOperator,
     /// A request of the gateway times out without an answer.
@@ -69,7 +69,7 @@ pub(super) enum Timer {
     /// A worker sends a heartbeat.
     Heartbeat(NodeId),
     /// A control node's failure detector checks how long a worker has been silent.
-    /*>>LivenessCheck*/ Suspect {
+    LivenessCheck {
         control: ReplicaId,
         node: NodeId,
     },
@@ -90,7 +90,7 @@ pub(super) enum Timer {
     /// An attempt times out at its client.
     Timeout(TaskId),
     /// A client withdraws its attempt, unless that has started.
-    /*>>Renege*/ Patience(TaskId),
+    Renege(TaskId),
     /// A reply has reached its client.
     Answer(TaskId),
     /// The admission delay of a task at the gateway ends.
@@ -100,7 +100,7 @@ pub(super) enum Timer {
     /// The deadline of a running task passes.
     Expire(NodeId, TaskId),
     /// Half a period of the detector is over.
-    /*>>DetectorHalfPeriod*/ Detect,
+    DetectorHalfPeriod,
     /// A message of the membership protocol arrives.
     Datagram(u32),
     /// The healing policies are due to run.
@@ -114,7 +114,7 @@ pub(super) enum Timer {
     /// A failure domain fails or is repaired.
     FailureDomain(u16),
     /// The deferred action with this number is due.
-    /*>>DeferredAction*/ Action(u32),
+    DeferredAction(u32),
     // Timers of the `elastic` module.
     /// The horizontal autoscaler with this index evaluates its metrics.
     ScaleService(u16),
@@ -142,7 +142,9 @@ impl World {
     pub(super) fn on_timer(&mut self, timer: Timer, sink: &mut AnySink<'_>) {
         match timer {
             Timer::Arrival(source) => self.on_arrival(source, sink),
-            Timer::TaskStop { node, task, attempt } => self.on_run_end(node, task, attempt, sink),
+            Timer::TaskStop { node, task, attempt } => {
+                self.on_task_timer(node, task, attempt, sink)
+            }
             Timer::Unblock { node, task } => self.on_unblock(node, task, sink),
             Timer::CentralUnblock { control, task } => self.on_central_unblock(control, task, sink),
             Timer::Boost(server) => self.on_boost(server, sink),
@@ -151,7 +153,7 @@ impl World {
             Timer::Deliver(slot) => self.on_message_due(slot, sink),
             Timer::Resend(slot) => self.on_resend(slot, sink),
             Timer::Heartbeat(node) => self.on_heartbeat_due(node, sink),
-            Timer::Suspect { control, node } => self.on_suspect(control, node, sink),
+            Timer::LivenessCheck { control, node } => self.on_liveness_timer(control, node, sink),
             Timer::Evict { control, node } => self.on_evict(control, node, sink),
             Timer::Replica { control, index } => self.on_replica_timer(control, index, sink),
             Timer::Packet(slot) => self.on_packet(slot, sink),
@@ -159,8 +161,8 @@ impl World {
             Timer::Synced(control) => self.on_synced(control, sink),
             Timer::Repair(control) => self.on_repair_due(control, sink),
             Timer::Probe => self.on_probe(sink),
-            Timer::MembershipOperator => self.on_operator(sink),
-            Timer::RetryDrafts(control) => self.on_retry_drafts(control),
+            Timer::MembershipOperator => self.run_membership_operator(sink),
+            Timer::RetryProposals(control) => self.on_retry_drafts(control),
             Timer::GatewayTimeout(kind, number) => self.on_gateway_timeout((kind, number), sink),
             Timer::ResendReports(node) => self.on_resend_reports(node, sink),
             Timer::ReturnRefused(node) => self.request_fit_check(node),

@@ -3,7 +3,7 @@
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::RunConfig;
-use switchyard_world::expect::{claims, measured};
+use switchyard_world::expect::{check_expectations, measured_value};
 use switchyard_world::world::World;
 
 /// An arrival process of 10 requests a second, of which the first arrives at 100 ms.
@@ -26,7 +26,7 @@ fn run(yaml: &str) -> World {
 #[track_caller]
 fn assert_metric(yaml: &str, name: &str, expected: f64) {
     let world = run(yaml);
-    let value = measured(&world.view(), &world, name);
+    let value = measured_value(&world.view(), &world, name);
     assert!(
         value.is_some_and(|value| (value - expected).abs() < 1e-9),
         "{name} is {value:?}, not {expected}: {yaml}"
@@ -146,7 +146,7 @@ fn a_missing_or_infinite_value_meets_no_goal() {
             expect: {probe.messages: {max: 9}, probe.round_trips: {max: 2}}",
     ] {
         let world = run(yaml);
-        let mut met = claims(&config(yaml).scenario, &world.view(), &world);
+        let mut met = check_expectations(&config(yaml).scenario, &world.view(), &world);
         met.retain(|claim| claim.is_met());
         assert_eq!(met, []);
     }

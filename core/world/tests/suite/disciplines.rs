@@ -27,7 +27,7 @@ fn discipline_keys() -> impl Iterator<Item = &'static str> {
 
 /// Returns the bars of the Gantt chart as `(task, start, end)`. Adjacent bars of one task are
 /// merged.
-/*>>gantt_bars*/ fn bars(trace: &Trace) -> Vec<(u32, u64, u64)> {
+fn gantt_bars(trace: &Trace) -> Vec<(u32, u64, u64)> {
     let mut bars: Vec<(u32, u64, u64)> = Vec::new();
     let mut running = BTreeMap::new();
     for event in trace.iter() {
@@ -51,7 +51,7 @@ fn discipline_keys() -> impl Iterator<Item = &'static str> {
 }
 
 /// Returns the YAML of `count` random tasks that need up to `processors` processors each.
-/*>>random_tasks_yaml*/ fn tasks(rng: &mut Rng, count: u64, processors: u64) -> String {
+fn random_tasks_yaml(rng: &mut Rng, count: u64, processors: u64) -> String {
     let mut task = |at: u64| {
         let mut up_to = |max: u64| rng.below(max) + 1;
         format!(
@@ -87,12 +87,12 @@ fn single_worker_schedule_is_the_same_under_early_and_late_binding() {
         "drf",
     ] {
         for _ in 0..20 {
-            let tasks = tasks(&mut rng, 9, 1);
+            let tasks = random_tasks_yaml(&mut rng, 9, 1);
             let chart = |binding: &str| {
                 let head = format!(
                     "version: 1\nnodes: [{{cpu: 1}}]\npolicies: {{binding: {binding}, queue: {key}}}\n"
                 );
-                bars(&run(&format!("{head}workload:\n  - tasks:\n{tasks}")).1)
+                gantt_bars(&run(&format!("{head}workload:\n  - tasks:\n{tasks}")).1)
             };
             assert_eq!(chart("early"), chart("late"), "{key}\n{tasks}");
         }
@@ -109,7 +109,7 @@ fn every_discipline_completes_all_tasks_on_several_nodes() {
             ("late", ", place: best_fit"),
             ("late", ", predict: estimate"),
         ] {
-            let tasks = tasks(&mut rng, 40, 3);
+            let tasks = random_tasks_yaml(&mut rng, 40, 3);
             let (view, _) = run(&format!(
                 "version: 1\nuntil: 1h\nnodes: [{{cpu: 3}}, {{cpu: 4, speed: 0.5}}]\npolicies: {{binding: {binding}, queue: {key}{extra_policies}}}\nworkload:\n  - tasks:\n{tasks}"
             ));
@@ -122,7 +122,7 @@ fn every_discipline_completes_all_tasks_on_several_nodes() {
 fn discipline_can_be_switched_at_any_time() {
     let mut rng = Rng::stream(7, "switch");
     for key in discipline_keys() {
-        let tasks = tasks(&mut rng, 40, 3);
+        let tasks = random_tasks_yaml(&mut rng, 40, 3);
         let script: String = discipline_keys()
             .enumerate()
             .map(|(index, other)| {
@@ -147,7 +147,7 @@ fn discipline_can_be_switched_at_any_time() {
 fn every_discipline_survives_a_leader_change() {
     let mut rng = Rng::stream(8, "leaders");
     for key in discipline_keys() {
-        let tasks = tasks(&mut rng, 30, 3);
+        let tasks = random_tasks_yaml(&mut rng, 30, 3);
         let (view, _) = run(&format!(
             "version: 1\nuntil: 5m\ncontrol: {{raft: {{nodes: 3}}}}\nnodes: [{{cpu: 3}}, {{cpu: 4}}]\npolicies: {{binding: late, queue: {key}, detect: {{heartbeat: 500ms, timeout: 2s}}}}\nworkload:\n  - tasks:\n{tasks}script:\n  - {{at: 9s, crash: leader}}\n  - {{at: 15s, crash: w2}}\n  - {{at: 20s, restart: w2}}\n"
         ));
@@ -322,7 +322,10 @@ workload:
         );
         let mut world = World::new(&Scenario::parse(&text).unwrap()).unwrap();
         let mut trace = Trace::new(100_000);
-        assert!(world.run_some(Time::NEVER, 5_000, &mut trace), "it does not end:\n{text}");
+        assert!(
+            world.run_with_step_limit(Time::NEVER, 5_000, &mut trace),
+            "it does not end:\n{text}"
+        );
         assert_eq!(world.tally().completed, 40, "{text}");
         assert_eq!(world.violation(), None, "{text}");
         preempted += late_starts_and_preemptions(&trace).1;

@@ -3,7 +3,7 @@
 
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
-use switchyard_world::expect::{Claim, claims};
+use switchyard_world::expect::{ExpectationResult, check_expectations};
 use switchyard_world::world::World;
 
 #[test]
@@ -13,6 +13,9 @@ expect: {tasks.completed: 1, tasks.completed above 0: true}";
     let scenario = Scenario::parse(text).unwrap();
     let mut world = World::new(&scenario).unwrap();
     world.run(Time::NEVER, &mut ());
-    let met: Vec<_> = claims(&scenario, &world.view(), &world).iter().map(Claim::is_met).collect();
+    let met: Vec<_> = check_expectations(&scenario, &world.view(), &world)
+        .iter()
+        .map(ExpectationResult::is_met)
+        .collect();
     assert_eq!(met, [true, true]);
 }

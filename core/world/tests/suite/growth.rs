@@ -8,24 +8,24 @@ use switchyard_base::clock::Time;
 use switchyard_base::policy::Family;
 use switchyard_policies::place::{Place, PlacePolicy};
 use switchyard_scenario::{Input, Scenario, Step};
-use switchyard_support::growth::{Row, assert_cost_scales, counted, sizes};
-use switchyard_trace::trace::{Candidate, Event, EventKind, Sink};
+use switchyard_support::growth::{MeasuredPolicy, assert_cost_scales, counted, queue_lengths};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Sink};
 use switchyard_world::world::World;
 
 /// Number of placements per measurement.
-/*>>PLACEMENTS_PER_MEASUREMENT*/ const TURNS: u64 = 3;
+const PLACEMENTS_PER_MEASUREMENT: u64 = 3;
 
 /// An event sink that counts placements.
-/*>>PlacementCounter*/ struct Placed(u64);
+struct PlacementCounter(u64);
 
-impl Sink for Placed {
-    fn emit(&mut self, event: Event, _candidates: &[Candidate]) {
+impl Sink for PlacementCounter {
+    fn emit(&mut self, event: Event, _candidates: &[DecisionCandidate]) {
         self.0 += u64::from(matches!(event.kind, EventKind::TaskAssigned { .. }));
     }
 }
 
 /// Returns a world in which `tasks` tasks have arrived and hardly any has ended.
-/*>>world_with_backlog*/ fn backlog(tasks: u32) -> World {
+fn world_with_backlog(tasks: u32) -> World {
     let text = format!(
         "version: 1
 nodes: [{{count: 3, cpu: 2}}]
@@ -44,13 +44,13 @@ fn policies() -> impl Iterator<Item = PlacePolicy> {
 /// Runs the placements whose instructions `no_cost_bends_upwards` counts.
 #[test]
 fn decides() {
-    let worlds: Vec<_> = sizes().iter().map(|size| backlog(*size)).collect();
+    let worlds: Vec<_> = queue_lengths().iter().map(|size| world_with_backlog(*size)).collect();
     for policy in policies() {
         for mut world in worlds.iter().cloned() {
             world.schedule(Step { at: world.now(), input: Input::SetPlace(policy.clone()) });
             world.run(world.now(), &mut ());
-            let mut placed = Placed(0);
-            counted(TURNS, &mut || {
+            let mut placed = PlacementCounter(0);
+            counted(PLACEMENTS_PER_MEASUREMENT, &mut || {
                 let before = placed.0;
                 while placed.0 == before {
                     assert!(world.step(&mut placed), "{} places nothing", policy.key());
@@ -63,9 +63,13 @@ fn decides() {
 /// Checks that no placement policy's cost grows too fast with the length of the queue.
 #[test]
 fn no_cost_bends_upwards() {
-    let row = |policy: PlacePolicy| Row {
+    let row = |policy: PlacePolicy| MeasuredPolicy {
         policy: policy.key().to_owned(),
         window: policy.build().window() as u32,
     };
-    assert_cost_scales("place", &policies().map(row).collect::<Vec<_>>(), TURNS);
+    assert_cost_scales(
+        "place",
+        &policies().map(row).collect::<Vec<_>>(),
+        PLACEMENTS_PER_MEASUREMENT,
+    );
 }

@@ -27,11 +27,11 @@ fn event_times(trace: &Trace, predicate: impl Fn(&EventKind) -> bool) -> Vec<f64
         .collect()
 }
 
-/*>>start_times*/ fn starts(trace: &Trace) -> Vec<f64> {
+fn start_times(trace: &Trace) -> Vec<f64> {
     event_times(trace, |kind| matches!(kind, EventKind::ContainerStarted { .. }))
 }
 
-/*>>backoff_delays*/ fn delays(trace: &Trace) -> Vec<f64> {
+fn backoff_delays(trace: &Trace) -> Vec<f64> {
     let delay = |kind: &EventKind| match kind {
         EventKind::ContainerBackedOff { delay, .. } => Some(delay.as_secs_f64()),
         _ => None,
@@ -73,7 +73,7 @@ fn container_becomes_ready_when_its_checks_pass() {
     ] {
         let (world, trace) = run(service, 300);
         assert_eq!(world.view().services[0].time_to_ready, ready, "{service}");
-        assert_eq!(starts(&trace), [0.0], "{service}");
+        assert_eq!(start_times(&trace), [0.0], "{service}");
     }
 }
 
@@ -94,7 +94,7 @@ fn startup_and_liveness_start_a_container_again_and_readiness_does_not() {
         ),
     ] {
         let (_, trace) = run(&service, 45);
-        assert_eq!(starts(&trace), expected, "{service}");
+        assert_eq!(start_times(&trace), expected, "{service}");
     }
 }
 
@@ -115,7 +115,7 @@ fn hung_container_is_unready_until_liveness_restarts_it() {
         event_times(&trace, |kind| matches!(kind, EventKind::ContainerUnhealthy { .. })),
         [53.0]
     );
-    assert_eq!(starts(&trace), [0.0, 53.0], "at once the first time");
+    assert_eq!(start_times(&trace), [0.0, 53.0], "at once the first time");
     assert_eq!(world.view().services[0].ready, 1);
 }
 
@@ -130,7 +130,7 @@ fn a_container_marked_as_unhealthy_goes_on_and_recovers() {
     assert_eq!(world.view().containers[0].status, ContainerStatus::Unhealthy);
     assert_eq!(world.view().services[0].ready, 0);
     let (world, trace) = run(service, 200);
-    assert_eq!(starts(&trace), vec![0.0]);
+    assert_eq!(start_times(&trace), vec![0.0]);
     assert_eq!(world.view().services[0].time_to_ready, Some(100.0));
     assert_eq!(world.view().containers[0].status, ContainerStatus::Ready);
 }
@@ -138,14 +138,17 @@ fn a_container_marked_as_unhealthy_goes_on_and_recovers() {
 #[test]
 fn waits_before_restarts_are_those_of_the_kubelet_and_of_docker() {
     let (_, trace) = run("restart: {first: 0}, fails: {after: {fixed: 1s}, times: 9}", 3_000);
-    assert_eq!(delays(&trace), [0.0, 10.0, 20.0, 40.0, 80.0, 160.0, 300.0, 300.0, 300.0]);
+    assert_eq!(backoff_delays(&trace), [0.0, 10.0, 20.0, 40.0, 80.0, 160.0, 300.0, 300.0, 300.0]);
     let (_, trace) = run("restart: {first: 0}, fails: {after: {fixed: 601s}, times: 3}", 3_000);
-    assert_eq!(delays(&trace), [0.0; 3], "a run of 600 s begins the row anew");
+    assert_eq!(backoff_delays(&trace), [0.0; 3], "a run of 600 s begins the row anew");
     let docker = "restart: {backoff: 100ms, max: 1m, reset: 10s}";
     let (_, trace) = run(&format!("{docker}, fails: {{after: {{fixed: 1s}}, times: 12}}"), 3_000);
-    assert_eq!(delays(&trace), [0.1, 0.2, 0.4, 0.8, 1.6, 3.2, 6.4, 12.8, 25.6, 51.2, 60.0, 60.0]);
+    assert_eq!(
+        backoff_delays(&trace),
+        [0.1, 0.2, 0.4, 0.8, 1.6, 3.2, 6.4, 12.8, 25.6, 51.2, 60.0, 60.0]
+    );
     let (_, trace) = run(&format!("{docker}, fails: {{after: {{fixed: 10s}}, times: 3}}"), 3_000);
-    assert_eq!(delays(&trace), [0.1; 3]);
+    assert_eq!(backoff_delays(&trace), [0.1; 3]);
 }
 
 #[test]

@@ -8,7 +8,7 @@ use std::fmt::Write as _;
 use switchyard_base::ids::{ContainerId, NodeId};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::{Scenario, ServiceKind};
-use switchyard_trace::trace::{Event, EventKind, Exit, StopReason, Trace};
+use switchyard_trace::trace::{Event, EventKind, ExitReason, StopReason, Trace};
 use switchyard_world::view::View;
 use switchyard_world::world::World;
 
@@ -125,12 +125,12 @@ fn scenario(seed: u64) -> String {
 
 /// The nodes on which each container runs and its number of completions, reconstructed from events.
 #[derive(Default)]
-/*>>ContainerHistory*/ struct Runs {
+struct ContainerHistory {
     nodes: BTreeMap<ContainerId, BTreeSet<NodeId>>,
     completed: BTreeMap<ContainerId, u32>,
 }
 
-impl Runs {
+impl ContainerHistory {
     fn record(&mut self, event: &Event) {
         match event.kind {
             EventKind::ContainerStarted { container, node, .. } => {
@@ -141,7 +141,8 @@ impl Runs {
             EventKind::ContainerExited { container, node, exit } => {
                 // The container may exit without having started.
                 self.nodes.entry(container).or_default().remove(&node);
-                *self.completed.entry(container).or_default() += u32::from(exit == Exit::Completed);
+                *self.completed.entry(container).or_default() +=
+                    u32::from(exit == ExitReason::Completed);
             }
             EventKind::NodeCrashed { node, .. } | EventKind::NodeRemoved { node } => {
                 self.nodes.values_mut().for_each(|nodes| nodes.retain(|other| *other != node));
@@ -151,7 +152,7 @@ impl Runs {
     }
 }
 
-/*>>assert_invariants*/ fn check(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>) {
+fn assert_invariants(scenario: &Scenario, view: &View, evicted: &mut BTreeMap<usize, usize>) {
     for (index, worker) in view.workers.iter().enumerate() {
         assert!(
             worker.used.iter().zip(&worker.capacity).all(|(used, capacity)| used <= capacity),
@@ -162,7 +163,7 @@ impl Runs {
             .containers
             .iter()
             .filter(|container| {
-                container.node == Some(NodeId(index as u16)) && !container.status.is_over()
+                container.node == Some(NodeId(index as u16)) && !container.status.is_terminal()
             })
             .collect();
         if let Some(spec) = scenario.nodes.get(index) {
@@ -203,7 +204,7 @@ impl Runs {
         };
         let evicted_now = view.containers.iter().filter(is_evicted).count();
         if evicted_now > evicted.insert(index, evicted_now).unwrap_or(0) {
-            let must_stay = budget.must_stay(service.desired);
+            let must_stay = budget.min_ready(service.desired);
             assert!(
                 service.ready >= must_stay,
                 "{}: {} ready of {must_stay}",
@@ -226,7 +227,7 @@ fn invariants_hold_at_every_step() {
         let outcome = std::panic::catch_unwind(|| {
             let mut world = World::new(&scenario).unwrap();
             let mut trace = Trace::new(10_000);
-            let mut runs = Runs::default();
+            let mut runs = ContainerHistory::default();
             let mut next = world.next_seq();
             for container in
                 world.view().containers.iter().filter(|container| container.node.is_some())
@@ -241,7 +242,7 @@ fn invariants_hold_at_every_step() {
                 next = world.next_seq();
                 new_events.iter().for_each(|event| runs.record(event));
                 if new_events.iter().any(|event| event.kind.container().is_some()) {
-                    check(&scenario, &world.view(), &mut evicted);
+                    assert_invariants(&scenario, &world.view(), &mut evicted);
                 }
             }
             assert!(

@@ -5,7 +5,7 @@
 use switchyard_base::clock::Time;
 use switchyard_consensus::Reason as _;
 use switchyard_scenario::Scenario;
-use switchyard_trace::trace::{Candidate, Event, EventKind, Invariant, Sink};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Invariant, Sink};
 use switchyard_world::progress::Cause;
 use switchyard_world::view::View;
 use switchyard_world::world::World;
@@ -27,12 +27,12 @@ fn run(text: &str) -> World {
     run_into(text, &mut ())
 }
 
-/*>>final_view*/ fn view(text: &str) -> View {
+fn final_view(text: &str) -> View {
     run(text).view()
 }
 
 fn longest_outage(text: &str) -> f64 {
-    view(text).metrics.probe.unwrap().longest_outage
+    final_view(text).metrics.probe.unwrap().longest_outage
 }
 
 /// Returns the scenario with another protocol and the same parameters.
@@ -42,9 +42,12 @@ fn with_protocol(protocol: &str, text: &str) -> String {
 }
 
 fn count_events(text: &str, matches: fn(&EventKind) -> bool) -> u64 {
-    struct Counter { matches: fn(&EventKind) -> bool, count: u64 }
+    struct Counter {
+        matches: fn(&EventKind) -> bool,
+        count: u64,
+    }
     impl Sink for Counter {
-        fn emit(&mut self, event: Event, _: &[Candidate]) {
+        fn emit(&mut self, event: Event, _: &[DecisionCandidate]) {
             self.count += u64::from((self.matches)(&event.kind));
         }
     }
@@ -59,7 +62,7 @@ fn a_distant_follower_catches_up_under_load() {
     let jittery =
         fixed.replace("network: {", "network: {latency: {uniform: {low: 1ms, high: 3ms}}, ");
     for text in [fixed, &jittery] {
-        let view = view(text);
+        let view = final_view(text);
         let lag = view.control_tally.entries - view.control[2].replica.commit_index.0;
         assert!(lag < 1_500, "n3 is {lag} entries behind, which is more than a second\n{text}");
     }
@@ -94,7 +97,7 @@ fn a_primary_that_serves_without_a_committed_write_violates_safety() {
 
 #[test]
 fn a_restarted_backup_learns_the_commit_index_without_a_write() {
-    let view = view(
+    let view = final_view(
         "{version: 1, until: 2s, control: primary_backup, nodes: [],
           script: [{at: 500ms, write: A}, {at: 1s, crash: n2}, {at: 1010ms, restart: n2}]}",
     );
@@ -127,7 +130,7 @@ fn a_leader_sends_while_it_writes() {
 fn entry_is_not_applied_before_its_write_is_durable() {
     for protocol in ["raft: {}", "multi_paxos: {}", "zab: {}", "vr: {disk: true}"] {
         let committed_at = |until| {
-            let view = view(&format!(
+            let view = final_view(&format!(
                 "{{version: 1, until: {until}, control: {{{protocol}}}, nodes: [], script: [{{at: 0s, timeout: n1}},
                   {{at: 1s, crash: n3}}, {{at: 1s, slow_disk: {{node: n1, sync: 140ms}}}}, {{at: 2s, write: A}}]}}"
             ));
@@ -146,7 +149,7 @@ fn a_busy_disk_deposes_no_leader() {
             + "script: [{at: 0s, timeout: n1}]";
         // A primary serves alone in the first view, and with its backup in the second.
         let expected = if protocol == "primary_backup" { 2 } else { 1 };
-        assert_eq!(view(&text).control_tally.offices, expected, "{protocol}");
+        assert_eq!(final_view(&text).control_tally.offices, expected, "{protocol}");
     }
 }
 
@@ -158,7 +161,7 @@ fn a_busy_disk_causes_no_extra_snapshots() {
         &text,
         |kind| matches!(kind, EventKind::Protocol { note } if note.key() == "Compacted"),
     );
-    let expected = 3 * (view(&text).control_tally.entries / 500);
+    let expected = 3 * (final_view(&text).control_tally.entries / 500);
     assert!(
         (expected / 2..=expected).contains(&snapshots),
         "{snapshots} snapshots instead of {expected}"
@@ -167,7 +170,7 @@ fn a_busy_disk_causes_no_extra_snapshots() {
 
 #[test]
 fn a_primary_whose_lease_keeps_lapsing_behind_a_busy_disk_completes_its_tasks() {
-    let view = view(
+    let view = final_view(
         "{version: 1, until: 60s, control: {primary_backup: {sync: 20ms, backups: 0, snapshot_entries: 2}},
           nodes: [{count: 16}], network: {latency: {uniform: {low: 30ms, high: 54ms}}},
           workload: [{arrivals: {poisson: {rate: 20}}, service: {fixed: 5ms}, limit: 400}]}",
@@ -178,7 +181,7 @@ fn a_primary_whose_lease_keeps_lapsing_behind_a_busy_disk_completes_its_tasks() 
 #[test]
 fn paxos_candidate_yields_to_a_busy_leader() {
     for seed in 1..=20 {
-        let view = view(&format!(
+        let view = final_view(&format!(
             "{{version: 1, seed: {seed}, until: 10s, control: {{paxos: {{nodes: 5}}}}, nodes: [{{cpu: 64}}],
               network: {{latency: {{fixed: 5ms}}, region: eu, control: [eu, eu, eu, eu, us], regions: {{eu: {{us: 78ms}}}}}},
               workload: [{{arrivals: {{poisson: {{rate: 80}}}}, service: {{fixed: 20ms}}}}],
@@ -190,7 +193,7 @@ fn paxos_candidate_yields_to_a_busy_leader() {
 
 #[test]
 fn an_assignment_that_a_failed_transfer_delays_behind_the_disk_is_retried() {
-    let view = view(
+    let view = final_view(
         "{version: 1, until: 3s, control: {raft: {sync: 50ms}}, nodes: [{}], workload: [{tasks: [{arrival: 1s, work: 10ms}]}],
           script: [{at: 0s, timeout: n1}, {at: 500ms, crash: n3}, {at: 990ms, slow_disk: {node: n2, sync: 1ms}},
           {at: 1010ms, write: A}, {at: 1020ms, transfer: n3}]}",
@@ -202,28 +205,29 @@ fn an_assignment_that_a_failed_transfer_delays_behind_the_disk_is_retried() {
 fn a_change_of_the_members_on_a_busy_disk_deposes_no_leader() {
     let text = with_protocol("raft", include_str!("recovery/pings-behind-the-disk.yaml"))
         + "script: [{at: 0s, timeout: n1}, {at: 5s, set_replicas: {voters: [n1, n2, n3, n4], way: joint}}]";
-    let view = view(&text);
+    let view = final_view(&text);
     assert_eq!(view.control[0].replica.membership.voters.len(), 4);
     assert_eq!(view.control_tally.offices, 1);
 }
 
 #[test]
 fn a_candidate_that_cannot_win_does_not_prevent_an_election() {
-    assert!(view(include_str!("recovery/refused-vote.yaml")).control_tally.offices > 0);
+    assert!(final_view(include_str!("recovery/refused-vote.yaml")).control_tally.offices > 0);
 }
 
 #[test]
 fn a_distant_candidate_does_not_prevent_an_election() {
     for protocol in MAJORITY_PROTOCOLS {
-        let tally = view(&with_protocol(protocol, include_str!("recovery/far-candidate.yaml")))
-            .control_tally;
+        let tally =
+            final_view(&with_protocol(protocol, include_str!("recovery/far-candidate.yaml")))
+                .control_tally;
         assert!(tally.leaderless_us < 3_000_000, "{protocol}: {tally:?}");
     }
 }
 
 #[test]
 fn a_slow_leader_serves_no_read_after_its_lease() {
-    let view = view(
+    let view = final_view(
         "{version: 1, until: 4s, control: {raft: {reads: lease}}, nodes: [], script: [{at: 0s, timeout: n1},
           {at: 1s, slow: {node: n1, delay: 2s}}, {at: 2s, write: A}, {at: 2.5s, read: n1}]}",
     );
@@ -233,7 +237,7 @@ fn a_slow_leader_serves_no_read_after_its_lease() {
 
 #[test]
 fn the_placement_of_a_superseded_leader_is_not_applied() {
-    assert_eq!(view(include_str!("recovery/old-placement.yaml")).container_tally.ready, 2);
+    assert_eq!(final_view(include_str!("recovery/old-placement.yaml")).container_tally.ready, 2);
 }
 
 #[test]
@@ -247,21 +251,25 @@ fn a_primary_survives_the_loss_of_two_backups_at_any_moment() {
 
 #[test]
 fn a_late_ping_does_not_remove_a_backup() {
-    assert_eq!(view(include_str!("recovery/late-ping.yaml")).control_tally.term, 2);
+    assert_eq!(final_view(include_str!("recovery/late-ping.yaml")).control_tally.term, 2);
 }
 
 #[test]
 fn sessions_that_evict_each_other_still_complete_their_tasks() {
     for protocol in MAJORITY_PROTOCOLS {
-        let view =
-            view(&with_protocol(protocol, include_str!("recovery/sessions-close-each-other.yaml")));
+        let view = final_view(&with_protocol(
+            protocol,
+            include_str!("recovery/sessions-close-each-other.yaml"),
+        ));
         assert_eq!(view.tally.completed, 3, "{protocol}");
     }
 }
 
 #[test]
 fn a_congested_paxos_gives_repeated_commands_no_entry() {
-    assert!(view(include_str!("recovery/repeats-in-paxos.yaml")).control_tally.entries < 25_000);
+    assert!(
+        final_view(include_str!("recovery/repeats-in-paxos.yaml")).control_tally.entries < 25_000
+    );
 }
 
 #[test]
@@ -274,7 +282,7 @@ fn a_worker_returns_to_the_leader_before_it_is_declared_dead() {
         include_str!("recovery/worker-stays-with-old-primary.yaml"),
     ];
     for text in cut_off.iter().map(String::as_str).chain(others) {
-        assert_eq!(view(text).tally.completed, 3, "{text}");
+        assert_eq!(final_view(text).tally.completed, 3, "{text}");
         assert_eq!(
             count_events(text, |kind| matches!(kind, EventKind::NodeDown { .. })),
             0,
@@ -285,7 +293,7 @@ fn a_worker_returns_to_the_leader_before_it_is_declared_dead() {
 
 #[test]
 fn a_worker_finds_the_leader_behind_a_minority_that_redirects_it() {
-    let view = view(
+    let view = final_view(
         "{version: 1, until: 30s, control: {multi_paxos: {nodes: 5}}, nodes: [{name: small}],
           workload: [{tasks: [{arrival: 5s, work: 1s, cpu: 2}]}], script: [{at: 0s, timeout: n1},
           {at: 1s, partition: [[n1, n2], [others]]}, {at: 3s, add_node: {name: big, cpu: 2}}]}",
@@ -295,12 +303,15 @@ fn a_worker_finds_the_leader_behind_a_minority_that_redirects_it() {
 
 #[test]
 fn a_worker_whose_first_join_was_lost_gets_work() {
-    assert_eq!(view(include_str!("recovery/first-join-lost.yaml")).tally.completed, 1);
+    assert_eq!(final_view(include_str!("recovery/first-join-lost.yaml")).tally.completed, 1);
 }
 
 #[test]
 fn an_idle_zab_keeps_its_leader_on_a_slow_link() {
-    assert_eq!(view(include_str!("recovery/zab-first-quorum-check.yaml")).control_tally.offices, 1);
+    assert_eq!(
+        final_view(include_str!("recovery/zab-first-quorum-check.yaml")).control_tally.offices,
+        1
+    );
 }
 
 #[test]
@@ -308,7 +319,7 @@ fn zab_passes_over_a_candidate_that_hears_nothing() {
     for settle in ["20ms", "200ms", "400ms"] {
         for seed in 1..=8 {
             let text = include_str!("recovery/zab-deaf-candidate.yaml").replace("200ms", settle);
-            let tally = view(&format!("seed: {seed}\n{text}")).control_tally;
+            let tally = final_view(&format!("seed: {seed}\n{text}")).control_tally;
             assert!(tally.leaderless_us < 3_000_000, "settle {settle}, seed {seed}: {tally:?}");
         }
     }

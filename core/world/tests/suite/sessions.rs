@@ -39,7 +39,7 @@ script:
 type Repeat = (TaskId, u32, u32, u64);
 
 /// Returns how often each task was recorded, and all repeated submissions.
-/*>>submissions_and_repeats*/ fn recorded(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
+fn submissions_and_repeats(trace: &Trace) -> (BTreeMap<TaskId, u32>, Vec<Repeat>) {
     let mut times: BTreeMap<TaskId, u32> = BTreeMap::new();
     let mut repeats = Vec::new();
     for event in trace.iter() {
@@ -61,7 +61,7 @@ fn repeated_submission_gets_the_original_answer() {
         run(&scenario("", "  - {at: 1s, cut: {from: n1, to: gateway}}\n  - {at: 3s, heal: all}\n"));
     assert_eq!(world.tally().completed, 70);
     assert_eq!(world.violation(), None);
-    let (times, repeats) = recorded(&trace);
+    let (times, repeats) = submissions_and_repeats(&trace);
     assert!(times.len() == 70, "{times:?}");
     assert!(times.values().all(|times| *times == 1), "{times:?}");
     assert!(repeats.len() > 20, "{}", repeats.len());
@@ -87,7 +87,7 @@ fn the_next_leader_knows_what_the_last_one_answered() {
     let (world, trace) = run(&scenario(", snapshot_entries: 20", script));
     assert_eq!(world.tally().completed, 70);
     assert_eq!(world.violation(), None);
-    let (times, repeats) = recorded(&trace);
+    let (times, repeats) = submissions_and_repeats(&trace);
     assert!(times.values().all(|times| *times == 1), "{times:?}");
     let by_another = trace.iter().filter(|event| {
         matches!(event.kind, EventKind::SubmitRepeated { .. })
@@ -105,7 +105,7 @@ fn clients_whose_session_was_closed_open_another() {
     let (world, trace) = run(&scenario(", sessions: 1, snapshot_entries: 20", script));
     assert_eq!(world.tally().completed, 70);
     assert_eq!(world.violation(), None);
-    let (times, _) = recorded(&trace);
+    let (times, _) = submissions_and_repeats(&trace);
     assert!(times.values().all(|times| *times == 1), "{times:?}");
     let opened =
         trace.iter().filter(|event| matches!(event.kind, EventKind::SessionOpened { .. })).count();
@@ -121,7 +121,7 @@ fn clients_whose_session_was_closed_open_another() {
 #[test]
 fn without_faults_no_session_is_opened_and_nothing_repeated() {
     let (world, trace) = run(&scenario("", ""));
-    assert!(recorded(&trace).1.is_empty());
+    assert!(submissions_and_repeats(&trace).1.is_empty());
     assert!(!trace.iter().any(|event| matches!(event.kind, EventKind::SessionOpened { .. })));
     assert_eq!(world.view().control[0].sessions, 2);
 }

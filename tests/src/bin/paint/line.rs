@@ -9,12 +9,12 @@ use std::thread;
 use std::time::{Duration, Instant};
 
 /// The maximum number of bytes of one response that are sent before another connection gets a turn.
-/*>>PACKET_BYTES*/ const PACKET: usize = 4_096;
+const PACKET_BYTES: usize = 4_096;
 
 /// A network link whose bandwidth all connections share.
 #[derive(Clone, Copy)]
 pub struct SlowLink {
-    /*>>megabits_per_second*/ pub megabits: f64,
+    pub megabits_per_second: f64,
     /// The delay added once per request, as on a keep-alive connection.
     pub round_trip: Duration,
 }
@@ -41,7 +41,7 @@ impl SlowLink {
         server: SocketAddr,
         free_at: &Mutex<Instant>,
     ) -> io::Result<()> {
-        let mut packet = [0; PACKET];
+        let mut packet = [0; PACKET_BYTES];
         let mut server = TcpStream::connect(server)?;
         let from_browser = browser.try_clone()?;
         let to_server = server.try_clone()?;
@@ -50,9 +50,10 @@ impl SlowLink {
         let mut due_at = Instant::now();
         while let length @ 1.. = server.read(&mut packet)? {
             let mut free_at = free_at.lock().expect("no holder panics");
-            // Count from the previous packet's due time, so that late wake-ups do not add up. A byte is 8e-6 megabits.
-            due_at =
-                due_at.max(*free_at) + Duration::from_secs_f64(8e-6 * length as f64 / self.megabits);
+            // Count from the previous packet's due time, so that late wake-ups do not add up. A
+            // byte is 8e-6 megabits.
+            due_at = due_at.max(*free_at)
+                + Duration::from_secs_f64(8e-6 * length as f64 / self.megabits_per_second);
             *free_at = due_at;
             drop(free_at);
             thread::sleep(due_at.saturating_duration_since(Instant::now()));
@@ -62,7 +63,7 @@ impl SlowLink {
     }
 
     fn forward_requests(self, mut browser: TcpStream, mut server: TcpStream) -> io::Result<()> {
-        let mut packet = [0; PACKET];
+        let mut packet = [0; PACKET_BYTES];
         while let Ok(length @ 1..) = browser.read(&mut packet) {
             thread::sleep(self.round_trip);
             server.write_all(&packet[..length])?;

@@ -3,7 +3,7 @@
 //! task while a key is pressed twice a second. The first visit has an empty cache, and a second
 //! visit follows it.
 
-use crate::harness::{Page, copy_under, root, visit_at};
+use crate::harness::{Page, copy_site_under, with_page_at, workspace_root};
 use crate::line::SlowLink;
 use crate::{quantile, report_target};
 use anyhow::{Context, Result};
@@ -12,15 +12,15 @@ use std::fs;
 use std::time::Duration;
 use switchyard_bundle::sizes::{Compression, gzipped};
 use tokio::time::sleep;
-use xtask::{files::files, server::Server, site};
+use xtask::{files::list_files, server::Server, site};
 
 const ROUNDS: usize = 3;
 const PAGES: [&str; 3] = ["play/", "play/#metastable", "learn/en/queues.html"];
 /// The simulated links, each with the time in milliseconds within which a first visit must be
 /// running.
 const LINKS: [(SlowLink, f64); 2] = [
-    (SlowLink { megabits: 1.6, round_trip: Duration::from_millis(150) }, 12_000.0),
-    (SlowLink { megabits: 10.0, round_trip: Duration::from_millis(40) }, 3_000.0),
+    (SlowLink { megabits_per_second: 1.6, round_trip: Duration::from_millis(150) }, 12_000.0),
+    (SlowLink { megabits_per_second: 10.0, round_trip: Duration::from_millis(40) }, 3_000.0),
 ];
 const STILL_MS_MAX: f64 = 1_500.0;
 const REVISIT_MS_MAX: f64 = 1_000.0;
@@ -29,7 +29,7 @@ const TASK_MS_MAX: f64 = 300.0;
 /// The timings of a visit in milliseconds. `still` and `running` count from the navigation, and
 /// `task` is the length of the longest task.
 #[derive(Deserialize)]
-/*>>VisitTimings*/ struct Visit {
+struct VisitTimings {
     still: f64,
     running: f64,
     task: f64,
@@ -37,8 +37,8 @@ const TASK_MS_MAX: f64 = 300.0;
 
 /// Runs the measurements and returns whether all targets are met.
 pub async fn measure_slow_links() -> Result<bool> {
-    let folder = copy_under(&site::dist(&root()?), "load", "")?;
-    for file in files(&folder)? {
+    let folder = copy_site_under(&site::dist_dir(&workspace_root()?), "load", "")?;
+    for file in list_files(&folder)? {
         fs::write(
             file.with_added_extension("gz"),
             gzipped(&fs::read(&file)?, Compression::default())?,
@@ -55,12 +55,12 @@ pub async fn measure_slow_links() -> Result<bool> {
     {
         let mut rows = Vec::new();
         for _ in 0..ROUNDS {
-            visit_at("load", link.start_proxy(socket)?, async |page| {
+            with_page_at("load", link.start_proxy(socket)?, async |page| {
                 page.simulate_first_visit().await?;
                 page.set_viewport(1366, 650).await?;
                 page.add_init_script(include_str!("load.js")).await?;
-                let first = visit(page, path).await?;
-                let revisit = visit(page, path).await?;
+                let first = measure_visit(page, path).await?;
+                let revisit = measure_visit(page, path).await?;
                 rows.push([
                     first.still,
                     first.running,
@@ -73,7 +73,7 @@ pub async fn measure_slow_links() -> Result<bool> {
         }
         println!(
             "\n{path} at {} Mbit/s and {:?}, the median of {ROUNDS} visits",
-            link.megabits, link.round_trip
+            link.megabits_per_second, link.round_trip
         );
         let targets = [
             ("headline and still", STILL_MS_MAX),
@@ -93,7 +93,7 @@ pub async fn measure_slow_links() -> Result<bool> {
     Ok(all_met)
 }
 
-/*>>measure_visit*/ async fn visit(page: &Page, path: &str) -> Result<Visit> {
+async fn measure_visit(page: &Page, path: &str) -> Result<VisitTimings> {
     page.load(path).await?;
     page.evaluate::<()>("return window.running", Vec::new()).await?;
     page.evaluate::<()>("return navigator.serviceWorker.ready.then(() => {})", Vec::new()).await?;

@@ -19,24 +19,24 @@ use switchyard::clock::Time;
 use switchyard::link;
 use switchyard::scenario::Scenario;
 use switchyard::session::Session;
-use switchyard_tests::harness::{self, Page, visit};
+use switchyard_tests::harness::{self, Page, with_page};
 use tokio::time::sleep;
 
 /// The number of alternations between the page and the baseline script.
 const ROUNDS: usize = 5;
 /// The length of one measurement, which starts after the warm-up.
 const MEASUREMENT_TIME: Duration = Duration::from_millis(2_500);
-/*>>WARM_UP_TIME*/ const SETTLE: Duration = Duration::from_millis(800);
+const WARM_UP_TIME: Duration = Duration::from_millis(800);
 /// The size of the drawing area in the window that the tests use.
-/*>>DRAWING_SIZE*/ const STAGE: (u32, u32) = (960, 560);
+const DRAWING_SIZE: (u32, u32) = (960, 560);
 /// The maximum ratio of the page's script time per frame to that of plain SVG.
 const RATIO_MAX: f64 = 1.3;
 /// The minimum frame rate: 60 per second, minus the frames that a browser drops anyway.
-/*>>FRAME_RATE_MIN*/ const FRAMES_MIN: f64 = 57.0;
+const FRAME_RATE_MIN: f64 = 57.0;
 /// The number of seeks with each panel open.
 const SEEKS: usize = 20;
 const SEEK_MS_MAX: f64 = 100.0;
-/*>>MEMORY_MB_MAX*/ const MB_MAX: f64 = 200.0;
+const MEMORY_MB_MAX: f64 = 200.0;
 
 /// Returns a scenario with `workers` workers. Each sends a heartbeat every second, which is in
 /// flight for about a fifth of that time.
@@ -56,7 +56,7 @@ workload: [{{class: work, arrivals: {{poisson: {{rate: {rate}}}}}, service: {{ex
 }
 
 /// Returns the default scenario, extended to an hour.
-/*>>hour_long_scenario*/ fn hour() -> Result<Scenario> {
+fn hour_long_scenario() -> Result<Scenario> {
     let mut scenario = builtin::scenario("playground").context("it is built in")?;
     scenario.until = Some(Time(3_600_000_000));
     scenario.expect.clear();
@@ -65,22 +65,22 @@ workload: [{{class: work, arrivals: {{poisson: {{rate: {rate}}}}}, service: {{ex
 
 /// Statistics of the script time per frame, and the frame rate.
 #[derive(Clone, Copy, Debug)]
-/*>>FrameStats*/ struct Frames {
+struct FrameStats {
     median_ms: f64,
     p95_ms: f64,
     mean_ms: f64,
     per_second: f64,
 }
 
-impl Frames {
+impl FrameStats {
     /// Computes the statistics from each frame's timestamp and script time, in milliseconds.
     fn from_samples(frames: &[(f64, f64)]) -> Result<Self> {
         ensure!(frames.len() > 20, "there were {} frames", frames.len());
         let mut script: Vec<_> = frames.iter().map(|(_, script_ms)| *script_ms).collect();
         let mean_ms = script.iter().sum::<f64>() / script.len() as f64;
         let (first_ms, _) = frames[0];
-let (last_ms, _) = frames[frames.len() - 1];
-let seconds = (last_ms - first_ms) / 1e3;
+        let (last_ms, _) = frames[frames.len() - 1];
+        let seconds = (last_ms - first_ms) / 1e3;
         let median_ms = quantile(&mut script, 0.5);
         let p95_ms = quantile(&mut script, 0.95);
         Ok(Self { median_ms, p95_ms, mean_ms, per_second: (frames.len() - 1) as f64 / seconds })
@@ -103,34 +103,39 @@ fn median(values: impl Iterator<Item = f64>) -> f64 {
 }
 
 /// Measures the frames of a page that is already loaded and animating.
-async fn measure_frames(page: &Page) -> Result<Frames> {
-    sleep(SETTLE).await;
+async fn measure_frames(page: &Page) -> Result<FrameStats> {
+    sleep(WARM_UP_TIME).await;
     page.client.execute("meter.frames = []", vec![]).await?;
     sleep(MEASUREMENT_TIME).await;
     let frames: Vec<(f64, f64)> = page.evaluate("return meter.frames", vec![]).await?;
-    Frames::from_samples(&frames)
+    FrameStats::from_samples(&frames)
 }
 
 /// Measures the real page at a tenth of real time, as a user who watches single messages would run
 /// it.
-async fn measure_page(page: &Page, fragment: &str) -> Result<Frames> {
+async fn measure_page(page: &Page, fragment: &str) -> Result<FrameStats> {
     page.open(fragment).await?;
     page.set_speed("-", "1/10×").await?;
-    page.play(true).await?;
+    page.set_playing(true).await?;
     measure_frames(page).await
 }
 
 /// Measures the baseline script.
-async fn measure_baseline(page: &Page, kind: &str, nodes: u32, messages: usize) -> Result<Frames> {
+async fn measure_baseline(
+    page: &Page,
+    kind: &str,
+    nodes: u32,
+    messages: usize,
+) -> Result<FrameStats> {
     page.client.goto("about:blank").await?;
-    let (width, height) = STAGE;
-let arguments = vec![json!(kind), json!(nodes), json!(messages), json!(width), json!(height)];
+    let (width, height) = DRAWING_SIZE;
+    let arguments = vec![json!(kind), json!(nodes), json!(messages), json!(width), json!(height)];
     page.client.execute(include_str!("plain.js"), arguments).await?;
     measure_frames(page).await
 }
 
 /// Measures the page and the baseline alternately, and returns whether the target is met.
-/*>>compare_with_baseline*/ async fn side_by_side(page: &Page, kind: &str, workers: u32) -> Result<bool> {
+async fn compare_with_baseline(page: &Page, kind: &str, workers: u32) -> Result<bool> {
     let at = Time(5_000_000);
     let scenario = large_cluster(workers)?;
     let mut session =
@@ -145,7 +150,7 @@ let arguments = vec![json!(kind), json!(nodes), json!(messages), json!(width), j
     let mut rounds = Vec::new();
     for _ in 0..ROUNDS {
         let ours = measure_page(page, &fragment).await?;
-let plain = measure_baseline(page, kind, workers, messages).await?;
+        let plain = measure_baseline(page, kind, workers, messages).await?;
         println!(
             "  the page              {}\n  plain JS, {kind:12}  {}",
             ours.describe(),
@@ -166,7 +171,7 @@ let plain = measure_baseline(page, kind, workers, messages).await?;
     );
     Ok(match kind {
         "svg" => report_target(ratio <= RATIO_MAX, &format!("at most {RATIO_MAX} times plain SVG")),
-        _ => report_target(frame_rate >= FRAMES_MIN, "60 frames a second"),
+        _ => report_target(frame_rate >= FRAME_RATE_MIN, "60 frames a second"),
     })
 }
 
@@ -176,7 +181,7 @@ fn report_target(met: bool, label: &str) -> bool {
 }
 
 #[derive(Deserialize)]
-/*>>SeekTiming*/ struct Seek {
+struct SeekTiming {
     script: f64,
     /// The total time from the press on the timeline to the painted frame, in milliseconds.
     whole: f64,
@@ -184,8 +189,8 @@ fn report_target(met: bool, label: &str) -> bool {
 }
 
 /// Seeks within an hour-long run with each panel open, and returns whether the targets are met.
-/*>>measure_seeking*/ async fn seeking(page: &Page) -> Result<bool> {
-    let scenario = hour()?;
+async fn measure_seeking(page: &Page) -> Result<bool> {
+    let scenario = hour_long_scenario()?;
     let end = Time(3_599_000_000);
     page.open(&format!("#{}", link::encode(&scenario, &[], end, None))).await?;
     println!(
@@ -213,7 +218,7 @@ fn report_target(met: bool, label: &str) -> bool {
             position = (position + 0.618_034) % 1.0;
             let answer =
                 page.client.execute_async(include_str!("seek.js"), vec![json!(position)]).await?;
-            let seek: Seek = serde_json::from_value(answer)?;
+            let seek: SeekTiming = serde_json::from_value(answer)?;
             ensure!(seek.moved, "the page did not go to {position}");
             totals.push(seek.whole);
             script.push(seek.script);
@@ -227,8 +232,8 @@ fn report_target(met: bool, label: &str) -> bool {
         worst = worst.max(p95);
     }
     let program: f64 = page.evaluate("return meter.memory.buffer.byteLength", vec![]).await?;
-    page.chromium("HeapProfiler.collectGarbage", json!({})).await?;
-    let heap = page.chromium("Runtime.getHeapUsage", json!({})).await?;
+    page.devtools_command("HeapProfiler.collectGarbage", json!({})).await?;
+    let heap = page.devtools_command("Runtime.getHeapUsage", json!({})).await?;
     let script = heap["usedSize"].as_f64().context("a heap has a size")?;
     let [program, script] = [program, script].map(|bytes| bytes / 1e6);
     println!("  memory: {program:.0} MB the program's, {script:.0} MB the script's");
@@ -237,7 +242,10 @@ fn report_target(met: bool, label: &str) -> bool {
             worst <= SEEK_MS_MAX,
             &format!("anywhere within {SEEK_MS_MAX} ms, 95 of 100 times"),
         ),
-        report_target(program + script <= MB_MAX, &format!("an hour within {MB_MAX} MB")),
+        report_target(
+            program + script <= MEMORY_MB_MAX,
+            &format!("an hour within {MEMORY_MB_MAX} MB"),
+        ),
     ];
     Ok(met == [true; 2])
 }
@@ -246,13 +254,13 @@ fn report_target(met: bool, label: &str) -> bool {
 async fn main() -> Result<()> {
     harness::IS_BENCH.store(true, std::sync::atomic::Ordering::Relaxed);
     let mut met = vec![load::measure_slow_links().await?];
-    visit("paint", async |page| {
+    with_page("paint", async |page| {
         let meter = json!({ "source": include_str!("meter.js") });
-        page.chromium("Page.enable", Value::Object(Default::default())).await?;
-        page.chromium("Page.addScriptToEvaluateOnNewDocument", meter).await?;
-        met.push(side_by_side(page, "svg", 1_000).await?);
-        met.push(side_by_side(page, "canvas", 10_000).await?);
-        met.push(seeking(page).await?);
+        page.devtools_command("Page.enable", Value::Object(Default::default())).await?;
+        page.devtools_command("Page.addScriptToEvaluateOnNewDocument", meter).await?;
+        met.push(compare_with_baseline(page, "svg", 1_000).await?);
+        met.push(compare_with_baseline(page, "canvas", 10_000).await?);
+        met.push(measure_seeking(page).await?);
         Ok(())
     })
     .await?;

@@ -1,25 +1,26 @@
 //! Conservation: no work, time or request comes from nothing or is lost.
 
-use super::draw::Setup;
-use super::record::{Record, Run, Task};
+use super::record::{ExecutionInterval, RunRecord, Task};
+use super::setup::Setup;
 use super::{Law, Verdict, check_at_most, check_close};
 use switchyard::ids::TaskId;
 
-pub const LAWS: [Law<Record>; 10] = [
+pub const LAWS: [Law<RunRecord>; 10] = [
     ("the capacity of nodes", node_capacity),
     ("the limits of containers", container_limits),
     ("the start-up time", start_up),
     ("the count of requests", requests),
     ("the outage of a dead service", dead_service),
     ("the count of missed deadlines", deadlines),
-    ("Little's law", little),
+    ("Little's law", littles_law),
     ("the utilisation law", utilisation),
     ("the parts of turnaround", parts_of_turnaround),
     ("the waits of the CSV", exported_waits),
 ];
 
-/// Checks that the execution intervals between the start of one and the end of a later one do no more work than `cpu` processors can. At most 40 starts are sampled.
-fn check_capacity(setup: &Setup, runs: &[&Run], cpu: f64) -> Verdict {
+/// Checks that the execution intervals between the start of one and the end of a later one do no
+/// more work than `cpu` processors can. At most 40 starts are sampled.
+fn check_capacity(setup: &Setup, runs: &[&ExecutionInterval], cpu: f64) -> Verdict {
     for first in runs.iter().step_by(runs.len() / 40 + 1) {
         let mut work = 0.0;
         for run in runs.iter().filter(|run| run.start >= first.start) {
@@ -30,7 +31,7 @@ fn check_capacity(setup: &Setup, runs: &[&Run], cpu: f64) -> Verdict {
     Ok(true)
 }
 
-fn node_capacity(Record { setup, events, view, .. }: &Record) -> Verdict {
+fn node_capacity(RunRecord { setup, events, view, .. }: &RunRecord) -> Verdict {
     for worker in &view.workers {
         check_at_most("a utilisation", worker.utilisation, 1.0)?;
         check_capacity(
@@ -42,9 +43,9 @@ fn node_capacity(Record { setup, events, view, .. }: &Record) -> Verdict {
     Ok(true)
 }
 
-fn container_limits(Record { setup, events, .. }: &Record) -> Verdict {
+fn container_limits(RunRecord { setup, events, .. }: &RunRecord) -> Verdict {
     let Some((service, limit)) =
-        setup.service.as_ref().and_then(|service| Some((service, service.limit?)))
+        setup.service.as_ref().and_then(|service| Some((service, service.cpu_limit?)))
     else {
         return Ok(false);
     };
@@ -53,22 +54,23 @@ fn container_limits(Record { setup, events, .. }: &Record) -> Verdict {
     }
     // A container that is scaled down, evicted or presumed lost finishes its requests while its
     // replacement already runs.
-    if service.max > service.replicas || !setup.detect.is_empty() || setup.script.contains("drain")
+    if service.max_replicas > service.replicas
+        || !setup.detect.is_empty()
+        || setup.script.contains("drain")
     {
         return Ok(false);
     }
     check_capacity(setup, &events.runs.iter().collect::<Vec<_>>(), limit * service.replicas as f64)
 }
 
-fn start_up(Record { setup, events, .. }: &Record) -> Verdict {
+fn start_up(RunRecord { setup, events, .. }: &RunRecord) -> Verdict {
     let first = events.tasks.iter().filter_map(|task| task.first_run).fold(f64::MAX, f64::min);
-    setup
-        .service
-        .as_ref()
-        .map_or(Ok(false), |service| check_at_most("the start-up time", service.start, first))
+    setup.service.as_ref().map_or(Ok(false), |service| {
+        check_at_most("the start-up time", service.startup_time, first)
+    })
 }
 
-fn requests(Record { events, view, world, .. }: &Record) -> Verdict {
+fn requests(RunRecord { events, view, world, .. }: &RunRecord) -> Verdict {
     if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
         return Err(lost.sentence);
     }
@@ -104,7 +106,7 @@ fn requests(Record { events, view, world, .. }: &Record) -> Verdict {
 }
 
 /// Checks the reported outage when all nodes fail permanently at 1 s and requests keep arriving.
-fn dead_service(Record { setup, view, .. }: &Record) -> Verdict {
+fn dead_service(RunRecord { setup, view, .. }: &RunRecord) -> Verdict {
     if view.metrics.clients().is_none() {
         return Ok(false);
     }
@@ -119,7 +121,7 @@ fn dead_service(Record { setup, view, .. }: &Record) -> Verdict {
     check_at_most("the time without an outage", until - clients.outage, 2.0)
 }
 
-fn deadlines(Record { setup, events, view, .. }: &Record) -> Verdict {
+fn deadlines(RunRecord { setup, events, view, .. }: &RunRecord) -> Verdict {
     let Some(deadline) = setup.deadline else { return Ok(false) };
     let (rejected, others): (Vec<&Task>, _) =
         events.tasks.iter().partition(|task| task.end.is_some() && task.node.is_none());
@@ -138,9 +140,14 @@ fn deadlines(Record { setup, events, view, .. }: &Record) -> Verdict {
     )
 }
 
-/*>>littles_law*/ fn little(Record { setup, events, view, world }: &Record) -> Verdict {
-    let times_in_system = events.tasks.iter().map(|task| task.end.unwrap_or(setup.until) - task.arrival);
-    check_close("the time in the system", view.metrics.mean_in_system * setup.until, times_in_system.sum())?;
+fn littles_law(RunRecord { setup, events, view, world }: &RunRecord) -> Verdict {
+    let times_in_system =
+        events.tasks.iter().map(|task| task.end.unwrap_or(setup.until) - task.arrival);
+    check_close(
+        "the time in the system",
+        view.metrics.mean_in_system * setup.until,
+        times_in_system.sum(),
+    )?;
     let waits = (0..events.tasks.len() as u32).filter_map(|task| world.time_waited(TaskId(task)));
     check_close(
         "the time waited",
@@ -149,15 +156,16 @@ fn deadlines(Record { setup, events, view, .. }: &Record) -> Verdict {
     )
 }
 
-/// Returns whether the run has no service, no scripted input, and no running or requeued task. Every task then ran at the speed of its node, and no work was lost.
-fn is_undisturbed(Record { setup, view, .. }: &Record) -> bool {
+/// Returns whether the run has no service, no scripted input, and no running or requeued task.
+/// Every task then ran at the speed of its node, and no work was lost.
+fn is_undisturbed(RunRecord { setup, view, .. }: &RunRecord) -> bool {
     setup.service.is_none()
         && setup.script.is_empty()
         && view.tally.running == 0
         && view.tally.requeued == 0
 }
 
-fn utilisation(record @ Record { setup, events, view, .. }: &Record) -> Verdict {
+fn utilisation(record @ RunRecord { setup, events, view, .. }: &RunRecord) -> Verdict {
     if !is_undisturbed(record) {
         return Ok(false);
     }
@@ -169,7 +177,7 @@ fn utilisation(record @ Record { setup, events, view, .. }: &Record) -> Verdict 
     )
 }
 
-fn parts_of_turnaround(record @ Record { setup, events, view, .. }: &Record) -> Verdict {
+fn parts_of_turnaround(record @ RunRecord { setup, events, view, .. }: &RunRecord) -> Verdict {
     if !is_undisturbed(record) || setup.queue == "processor_sharing" {
         return Ok(false);
     }
@@ -188,7 +196,7 @@ fn parts_of_turnaround(record @ Record { setup, events, view, .. }: &Record) -> 
     )
 }
 
-fn exported_waits(Record { events, view, world, .. }: &Record) -> Verdict {
+fn exported_waits(RunRecord { events, view, world, .. }: &RunRecord) -> Verdict {
     let mut csv = Vec::new();
     events.table.write(world, &mut csv).map_err(|error| error.to_string())?;
     let csv = String::from_utf8_lossy(&csv);

@@ -1,18 +1,18 @@
 //! Equivalence laws: two scenarios that describe the same system must give the same result for
 //! every task.
 
-use super::draw::{MILD_FAULTS, Service, Setup};
-use super::record::Record;
+use super::record::RunRecord;
+use super::setup::{MILD_FAULTS, Service, Setup};
 use super::{Law, Verdict, check_close};
 use serde_json::{Value, json};
 use switchyard::expect::metric_value;
 
 pub const LAWS: [Law<Setup>; 5] = [
-    ("a service equal to plain nodes", service),
+    ("a service equal to plain nodes", service_equals_plain_nodes),
     ("an unrelated tier", unrelated_tier),
     ("an unrelated service", unrelated_service),
     ("a source split in two", split_source),
-    ("run equal to solve", solve),
+    ("run equal to solve", run_equals_solver),
 ];
 
 const OTHER_NODES: &str = "{name: x, count: 2}";
@@ -36,7 +36,7 @@ const RUN_METRICS: [&str; 6] = [
 /// Checks that the tasks of the class `main`, its metrics and `metrics` are equal in both setups.
 fn check_equivalent(setups: [Setup; 2], metrics: &[&str]) -> Verdict {
     let [a, b] = setups.map(|setup| setup.run());
-    let main_tasks = |record: &Record| {
+    let main_tasks = |record: &RunRecord| {
         record.events.tasks.iter().filter(|task| task.is_main).cloned().collect::<Vec<_>>()
     };
     if let Some((a, b)) = main_tasks(&a).iter().zip(main_tasks(&b)).find(|(a, b)| *a != b) {
@@ -49,30 +49,31 @@ fn check_equivalent(setups: [Setup; 2], metrics: &[&str]) -> Verdict {
     Ok(true)
 }
 
-/// Returns `setup` with early binding and no service, and without what tiers would share: the replicated log, the failure detector, and the faults that move containers.
-/*>>on_plain_nodes*/ fn plain(setup: &Setup) -> Setup {
+/// Returns `setup` with early binding and no service, and without what tiers would share: the
+/// replicated log, the failure detector, and the faults that move containers.
+fn on_plain_nodes(setup: &Setup) -> Setup {
     let script =
         if MILD_FAULTS.contains(&setup.script) { setup.script.clone() } else { String::new() };
     let sections = if setup.sections.contains("control") { "" } else { setup.sections };
     Setup { service: None, is_late_binding: false, detect: "", script, sections, ..setup.clone() }
 }
 
-/// Returns the setup of [`plain`] with a service that fills each node with one replica.
-/*>>with_service*/ fn served(setup: &Setup) -> Setup {
+/// Returns the setup of [`on_plain_nodes`] with a service that fills each node with one replica.
+fn with_service(setup: &Setup) -> Setup {
     let keys = format!("placed_on: [{}]", setup.node_names());
     let service = Service {
         replicas: setup.nodes,
-        max: setup.nodes,
-        request: setup.cpu,
-        limit: None,
-        start: 0.0,
-        keys,
+        max_replicas: setup.nodes,
+        cpu_request: setup.cpu,
+        cpu_limit: None,
+        startup_time: 0.0,
+        extra_yaml: keys,
     };
-    Setup { service: Some(service), ..plain(setup) }
+    Setup { service: Some(service), ..on_plain_nodes(setup) }
 }
 
-/*>>service_equals_plain_nodes*/ fn service(setup: &Setup) -> Verdict {
-    check_equivalent([plain(setup), served(setup)], &RUN_METRICS)
+fn service_equals_plain_nodes(setup: &Setup) -> Verdict {
+    check_equivalent([on_plain_nodes(setup), with_service(setup)], &RUN_METRICS)
 }
 
 fn check_unaffected_by_other_tier(alone: Setup) -> Verdict {
@@ -85,19 +86,22 @@ fn check_unaffected_by_other_tier(alone: Setup) -> Verdict {
 fn unrelated_tier(setup: &Setup) -> Verdict {
     check_unaffected_by_other_tier(Setup {
         source_keys: format!("nodes: [{}],", setup.node_names()),
-        ..plain(setup)
+        ..on_plain_nodes(setup)
     })
 }
 
 fn unrelated_service(setup: &Setup) -> Verdict {
-    check_unaffected_by_other_tier(Setup { source_keys: "clients: 1,".to_owned(), ..served(setup) })
+    check_unaffected_by_other_tier(Setup {
+        source_keys: "clients: 1,".to_owned(),
+        ..with_service(setup)
+    })
 }
 
 fn split_source(setup: &Setup) -> Verdict {
     check_equivalent([setup.clone(), Setup { sources: 2, ..setup.clone() }], &RUN_METRICS)
 }
 
-/*>>run_equals_solver*/ fn solve(setup: &Setup) -> Verdict {
+fn run_equals_solver(setup: &Setup) -> Verdict {
     let policies = [
         ("fcfs", "fcfs", json!({})),
         ("sjf", "sjf", json!({})),
@@ -128,7 +132,7 @@ fn split_source(setup: &Setup) -> Verdict {
         until: 1e3,
         io: None,
         is_late_binding: setup.is_late_binding,
-        ..plain(setup)
+        ..on_plain_nodes(setup)
     };
     let view = Setup {
         queue,

@@ -1,14 +1,14 @@
 //! Reconstructs a run from its events, for comparison with the metrics that it reports.
 
-use super::draw::Setup;
+use super::setup::Setup;
 use switchyard::clock::Time;
 use switchyard::export::tasks::Table;
 use switchyard::ids::NodeId;
-use switchyard::trace::{Candidate, Event, EventKind, Incident, Sink};
+use switchyard::trace::{DecisionCandidate, Event, EventKind, ResilienceEvent, Sink};
 use switchyard::view::View;
 use switchyard::world::World;
 
-/*>>RunRecord*/ pub struct Record {
+pub struct RunRecord {
     pub setup: Setup,
     pub world: World,
     pub view: View,
@@ -21,8 +21,8 @@ pub struct Events {
     /// The tasks, indexed by id.
     pub tasks: Vec<Task>,
     /// The finished execution intervals, ordered by end time.
-    pub runs: Vec<Run>,
-    running: Vec<Run>,
+    pub runs: Vec<ExecutionInterval>,
+    running: Vec<ExecutionInterval>,
     pub requests_started: u64,
     pub requests_answered: u64,
     pub requests_failed: u64,
@@ -41,7 +41,7 @@ pub struct Task {
 }
 
 /// An interval in which a task ran, with the work that it did.
-/*>>ExecutionInterval*/ pub struct Run {
+pub struct ExecutionInterval {
     /// The task's index and the attempt's number.
     attempt: (usize, u32),
     pub node: NodeId,
@@ -51,23 +51,30 @@ pub struct Task {
 }
 
 impl Setup {
-    pub fn run(&self) -> Record {
-        let mut world = crate::soak::world(&self.scenario());
+    pub fn run(&self) -> RunRecord {
+        let mut world = crate::soak::build_world(&self.scenario());
         let mut events = Events::default();
-        assert!(world.run_some(Time::NEVER, 5_000_000, &mut events), "the run does not end");
-        Record { setup: self.clone(), view: world.view(), world, events }
+        assert!(
+            world.run_with_step_limit(Time::NEVER, 5_000_000, &mut events),
+            "the run does not end"
+        );
+        RunRecord { setup: self.clone(), view: world.view(), world, events }
     }
 }
 
 impl Events {
     fn stop(&mut self, attempt: (usize, u32), end: f64, remaining_work: f64) {
         let stopped = self.running.extract_if(.., |run| run.attempt == attempt).last();
-        self.runs.extend(stopped.map(|run| Run { end, work: run.work - remaining_work, ..run }));
+        self.runs.extend(stopped.map(|run| ExecutionInterval {
+            end,
+            work: run.work - remaining_work,
+            ..run
+        }));
     }
 }
 
 impl Sink for Events {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
         let at = event.at.as_secs_f64();
         match event.kind {
             EventKind::TaskArrived { class, work, .. } => {
@@ -80,7 +87,7 @@ impl Sink for Events {
             }
             EventKind::TaskStarted { task, node, attempt, remaining, .. } => {
                 self.tasks[task.index()].first_run.get_or_insert(at);
-                self.running.push(Run {
+                self.running.push(ExecutionInterval {
                     attempt: (task.index(), attempt),
                     node,
                     start: at,
@@ -101,9 +108,9 @@ impl Sink for Events {
             }
             EventKind::TaskRejected { task, .. } => self.tasks[task.index()].end = Some(at),
             EventKind::Resilience(ref incident) => match **incident {
-                Incident::RequestStarted { .. } => self.requests_started += 1,
-                Incident::RequestAnswered { .. } => self.requests_answered += 1,
-                Incident::RequestFailed { .. } => self.requests_failed += 1,
+                ResilienceEvent::RequestStarted { .. } => self.requests_started += 1,
+                ResilienceEvent::RequestAnswered { .. } => self.requests_answered += 1,
+                ResilienceEvent::RequestFailed { .. } => self.requests_failed += 1,
                 _ => {}
             },
             _ => {}

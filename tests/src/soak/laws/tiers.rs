@@ -2,7 +2,7 @@
 //! separate random scenario: a web tier calls `a` and `b`, and `a` may call `b`.
 
 use super::{Law, Verdict, check_at_most, check_close};
-use crate::soak::{any_policy, one_of};
+use crate::soak::{one_of, random_policy_key};
 use switchyard::balance::Balance;
 use switchyard::clock::Time;
 use switchyard::expect::metric_value;
@@ -12,9 +12,9 @@ use switchyard::view::View;
 use switchyard::world::World;
 
 pub const LAWS: [Law<Tiers>; 11] = [
-    ("the end of every call", ends),
-    ("the count of calls", count),
-    ("the time of a held worker", held_time),
+    ("the end of every call", every_call_ends),
+    ("the count of calls", call_counts),
+    ("the time of a held worker", blocked_worker_time),
     ("a list of one call", |tiers| {
         check_equivalent(
             tiers,
@@ -49,11 +49,11 @@ pub const LAWS: [Law<Tiers>; 11] = [
         )
     }),
     ("a warm-up that changes no count", warm_up),
-    ("a served tier equal to plain nodes", served),
+    ("a served tier equal to plain nodes", service_equals_plain_nodes),
 ];
 
 const CALLS: &str = "[a, b]|[b, a, b]|[{class: a, parallel: true}, {class: b, parallel: true}]|[a, {class: b, probability: 0.4}]";
-/*>>SERVICE_TIMES*/ const TIMES: &str = "{exponential: {mean: 90ms}}|{normal: {mean: 90ms, deviation: 60ms}}|{samples: [1ms, 50ms, 300ms]}\
+const SERVICE_TIMES: &str = "{exponential: {mean: 90ms}}|{normal: {mean: 90ms, deviation: 60ms}}|{samples: [1ms, 50ms, 300ms]}\
     |{percentiles: {p50: 50ms, p99: 600ms}}";
 const QUEUES: &str =
     "fcfs|fcfs|lifo|srtf|{round_robin: {quantum: 40ms, context_switch: 3ms}}|processor_sharing";
@@ -63,7 +63,7 @@ const DISRUPTIONS: &str = "||{policies.client: {timeout: 400ms, cancel: true}, p
     |{script: [{at: 1s, pause: web}, {at: 2s, resume: web}]}|{script: [{at: 1s, set_queue: processor_sharing}, {at: 2s, set_queue: srtf}]}\
     |{script: [{at: 1s, crash: web1}, {at: 1.5s, crash: b}, {at: 2s, restart: web1}, {at: 3s, restart: b}], policies.client: {timeout: 1s}}";
 const REQUESTS: f64 = 30.0;
-/*>>COUNT_METRICS*/ const COUNTS: [&str; 5] = [
+const COUNT_METRICS: [&str; 5] = [
     "clients.answered",
     "clients.attempts",
     "layers.a.requests",
@@ -84,7 +84,7 @@ impl Tiers {
         let rng = &mut Rng::stream(seed, "tiers");
         let [calls, time, queue, holds, inner, cpu, network] = [
             CALLS,
-            TIMES,
+            SERVICE_TIMES,
             QUEUES,
             "true|false",
             "|calls: b,|calls: b, holds_worker: true,",
@@ -92,7 +92,7 @@ impl Tiers {
             "0|0|5ms",
         ]
         .map(|choices| one_of(rng, choices));
-        let balance = any_policy::<Balance>(rng);
+        let balance = random_policy_key::<Balance>(rng);
         let text = format!(
             "{{version: 1, seed: {seed}, until: 300s, network: {{latency: {{fixed: {network}}}}}, policies: {{queue: {queue}, balance: {balance}}},
               nodes: [{{name: web, count: 2, cpu: {cpu}}}, {{name: a, cpu: 2}}, {{name: b, count: 2}}], workload: [
@@ -120,7 +120,7 @@ impl Tiers {
         let config = RunConfig::parse_with(&self.text, &sets)
             .unwrap_or_else(|error| panic!("{error}\n{}", self.text));
         let mut world = World::from_config(&config).expect("it was checked");
-        assert!(world.run_some(Time::NEVER, 5_000_000, &mut ()), "the run does not end");
+        assert!(world.run_with_step_limit(Time::NEVER, 5_000_000, &mut ()), "the run does not end");
         let view = world.view();
         (world, view)
     }
@@ -131,22 +131,22 @@ fn value(view: &View, name: &str) -> f64 {
     metric_value(view, name).unwrap_or(-1.0)
 }
 
-/*>>check_metrics_agree*/ fn agree(views: [View; 2], metrics: &[&str]) -> Verdict {
-    COUNTS
+fn check_metrics_agree(views: [View; 2], metrics: &[&str]) -> Verdict {
+    COUNT_METRICS
         .iter()
         .chain(metrics)
         .try_fold(true, |_, name| check_close(name, value(&views[1], name), value(&views[0], name)))
 }
 
 fn check_equivalent(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
-    agree(
+    check_metrics_agree(
         variants.map(|variant| tiers.run(&[tiers.disruption, variant]).1),
         &["clients.latency.mean", "all.wait.mean"],
     )
 }
 
 /// Checks that no request stays open and no worker stays blocked on a call.
-/*>>every_call_ends*/ fn ends(tiers: &Tiers) -> Verdict {
+fn every_call_ends(tiers: &Tiers) -> Verdict {
     let (world, view) = tiers.run(&[tiers.disruption]);
     if let Some(lost) = world.progress().unfinished.filter(|unfinished| unfinished.broken) {
         return Err(lost.sentence);
@@ -163,7 +163,7 @@ fn check_equivalent(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
     )
 }
 
-/*>>call_counts*/ fn count(tiers: &Tiers) -> Verdict {
+fn call_counts(tiers: &Tiers) -> Verdict {
     let view = tiers
         .run(&["{workload.0.calls: [b, {class: a, parallel: true}, {class: b, parallel: true}], workload.1.calls: b}"])
         .1;
@@ -173,7 +173,7 @@ fn check_equivalent(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
 
 /// Checks that, with ample capacity, blocking a worker during its calls adds no latency, and that
 /// the worker is busy for as long as its request is at the tier.
-/*>>blocked_worker_time*/ fn held_time(tiers: &Tiers) -> Verdict {
+fn blocked_worker_time(tiers: &Tiers) -> Verdict {
     let ample = "{nodes.0.cpu: 30, policies.queue: fcfs, network.latency: {fixed: 0}}";
     let [free, held] = ["false", "true"].map(|holds_worker| {
         tiers.run(&[ample, &format!("{{workload.0.holds_worker: {holds_worker}}}")]).1
@@ -184,7 +184,7 @@ fn check_equivalent(tiers: &Tiers, variants: [&str; 2]) -> Verdict {
         .map(|worker| worker.utilisation * 30.0 * held.now.as_secs_f64())
         .sum();
     check_close("the time of held workers", busy, REQUESTS * value(&held, "clients.latency.mean"))?;
-    agree([free, held], &["clients.latency.mean"])
+    check_metrics_agree([free, held], &["clients.latency.mean"])
 }
 
 fn warm_up(tiers: &Tiers) -> Verdict {
@@ -195,16 +195,16 @@ fn warm_up(tiers: &Tiers) -> Verdict {
         after_warm_up.metrics.all.tasks as f64,
         full_run.metrics.all.tasks as f64,
     )?;
-    agree([full_run, after_warm_up], &["tally.arrived"])
+    check_metrics_agree([full_run, after_warm_up], &["tally.arrived"])
 }
 
 /// Checks that a tier served by replicas behaves like plain nodes. A worker with replicas
 /// redistributes its processors after each request, which changes the order of simultaneous
 /// decisions. Ties then break differently and the balancer sees other loads, so only the counts are
 /// compared if ties can occur.
-/*>>service_equals_plain_nodes*/ fn served(tiers: &Tiers) -> Verdict {
+fn service_equals_plain_nodes(tiers: &Tiers) -> Verdict {
     let service = "{services: [{name: b, replicas: 2, requests: {cpu: 1}, placed_on: [b1, b2]}], workload.2.served_by: b}";
-    agree(
+    check_metrics_agree(
         ["", service].map(|variant| tiers.run(&[variant]).1),
         if tiers.has_ties { &[] } else { &["clients.latency.mean"] },
     )

@@ -1,7 +1,7 @@
 //! The properties that a run must have once its temporary faults have ended.
 
 use super::Case;
-use super::faults::Lasting;
+use super::faults::PermanentFault;
 use switchyard::clock::Duration;
 use switchyard::ids::ReplicaId;
 use switchyard::scenario::{Input, Step};
@@ -18,13 +18,14 @@ const BOUND_TIMEOUTS: u64 = 150;
 /// A replica has to come within this many shortest election timeouts of its leader.
 const LAG_TIMEOUTS: u64 = 5;
 
-/// The limit on the steps of a run, so that a flood of messages cannot stall the search. The world stops there, and the checks that are not yet met fail.
+/// The limit on the steps of a run, so that a flood of messages cannot stall the search. The world
+/// stops there, and the checks that are not yet met fail.
 const STEPS_MAX: u64 = 1_000_000;
 
 pub(super) fn run(case: &Case, mut world: World) -> Result<(), String> {
-    world.run_some(case.faults_end(), STEPS_MAX, &mut ());
+    world.run_with_step_limit(case.faults_end(), STEPS_MAX, &mut ());
     let mut run = Run { case, view: world.view(), world };
-    run.advance(1);
+    run.advance_by_timeouts(1);
     let liveness = run.check_liveness();
     match run.check_safety() {
         Err(_) if case.faults.loses_writes => Ok(()),
@@ -48,9 +49,11 @@ impl Run<'_> {
     }
 
     fn check_liveness(&mut self) -> Result<(), String> {
-        self.eventually("no connected node leads", |run| run.connected().any(|node| node.serving))?;
+        self.eventually("no connected node leads", |run| {
+            run.connected_nodes().any(|node| node.serving)
+        })?;
         self.check_catch_up()?;
-        if self.case.faults.is_calm() {
+        if self.case.faults.cannot_depose_leader() {
             self.check_stability()?;
             self.check_write_latency()?;
         }
@@ -59,7 +62,7 @@ impl Run<'_> {
             self.check_lag()?;
             if self.case.faults.lasting.is_some() && self.case.system.is_lightly_loaded() {
                 // A worker that seldom hears the leader may drift to a faulty node much later.
-                self.advance(100);
+                self.advance_by_timeouts(100);
             }
         }
         self.eventually("a healthy worker stays suspected", |run| {
@@ -84,7 +87,7 @@ impl Run<'_> {
     fn check_lag(&mut self) -> Result<(), String> {
         for _ in 0..self.bound_in_timeouts() / LAG_TIMEOUTS {
             let committed = self.view.control_tally.entries;
-            self.advance(LAG_TIMEOUTS);
+            self.advance_by_timeouts(LAG_TIMEOUTS);
             if self.all_have_committed(committed) {
                 return Ok(());
             }
@@ -93,7 +96,7 @@ impl Run<'_> {
     }
 
     fn all_have_committed(&self, index: u64) -> bool {
-        self.connected()
+        self.connected_nodes()
             .filter(|node| self.holds_log(node))
             .all(|node| node.replica.commit_index.0 >= index)
     }
@@ -104,7 +107,7 @@ impl Run<'_> {
 
     fn check_work(&mut self) -> Result<(), String> {
         let before = self.view.clone();
-        let unavailable = self.world.unavailable();
+        let unavailable = self.world.unavailable_time();
         self.eventually("a healthy majority commits nothing", |run| {
             run.view.control_tally.entries > before.control_tally.entries
         })?;
@@ -119,7 +122,7 @@ impl Run<'_> {
                 .all(|(now, before)| now.finished > before.finished)
         })?;
         let was_available =
-            self.world.unavailable() < unavailable + self.view.now.since(before.now);
+            self.world.unavailable_time() < unavailable + self.view.now.since(before.now);
         self.require(was_available, "a control plane that commits is reported as unavailable")
     }
 
@@ -127,11 +130,11 @@ impl Run<'_> {
     /// must stay.
     fn check_stability(&mut self) -> Result<(), String> {
         for _ in 0..2 {
-            self.advance(3);
+            self.advance_by_timeouts(3);
             self.eventually("the nodes do not agree on a leader", Self::agrees_on_leader)?;
         }
         let before = self.view.control_tally;
-        self.advance(20);
+        self.advance_by_timeouts(20);
         let after = self.view.control_tally;
         let is_stable =
             after.offices == before.offices && after.leaderless_us == before.leaderless_us;
@@ -165,20 +168,20 @@ impl Run<'_> {
     }
 
     fn agrees_on_leader(&self) -> bool {
-        let leader = self.connected().find(|node| node.serving).map(|node| node.id);
+        let leader = self.connected_nodes().find(|node| node.serving).map(|node| node.id);
         leader.is_some()
             && self
-                .connected()
+                .connected_nodes()
                 .filter(|node| self.holds_log(node))
                 .all(|node| node.replica.leader == leader)
     }
 
     /// Returns the control nodes that the lasting fault leaves able to take part.
-    /*>>connected_nodes*/ fn connected(&self) -> impl Iterator<Item = &ControlView> {
+    fn connected_nodes(&self) -> impl Iterator<Item = &ControlView> {
         self.view.control.iter().filter(|node| match self.case.faults.lasting {
             // A full disk stops a node only when the node writes.
-            Some(Lasting::DiskFull) => !node.disk_full || node.unsynced == 0,
-            Some(Lasting::Removed) => true,
+            Some(PermanentFault::DiskFull) => !node.disk_full || node.unsynced == 0,
+            Some(PermanentFault::Removed) => true,
             _ => !self.case.faults.faulty_nodes.contains(&node.name),
         })
     }
@@ -189,14 +192,14 @@ impl Run<'_> {
             .details
             .as_ref()
             .is_none_or(|details| !["spare", "view service"].contains(&details.part));
-        let mut leaders = self.connected().filter(|leader| leader.serving);
-        is_server && leaders.all(|leader| leader.replica.membership.everybody().contains(node.id))
+        let mut leaders = self.connected_nodes().filter(|leader| leader.serving);
+        is_server && leaders.all(|leader| leader.replica.membership.all_members().contains(node.id))
     }
 
     /// Returns whether earlier faults have left the system depending on a node with the lasting
     /// fault.
     fn needs_faulty_node(&self) -> bool {
-        let is_faulty = |id: ReplicaId| self.connected().all(|node| node.id != id);
+        let is_faulty = |id: ReplicaId| self.connected_nodes().all(|node| node.id != id);
         if self.case.system.is_primary_backup() {
             let service =
                 self.view.control.last().expect("the last control node is the view service");
@@ -207,10 +210,10 @@ impl Run<'_> {
             let is_backup = |node: &ControlView| {
                 self.holds_log(node) && node.replica.current_term == service.replica.current_term
             };
-            let can_fail_over = is_acknowledged && self.connected().any(is_backup);
+            let can_fail_over = is_acknowledged && self.connected_nodes().any(is_backup);
             return service.replica.leader.is_some_and(is_faulty) && !can_fail_over;
         }
-        let memberships = self.connected().map(|node| node.replica.membership);
+        let memberships = self.connected_nodes().map(|node| node.replica.membership);
         let mut voter_sets = memberships.flat_map(|members| [members.voters, members.outgoing]);
         voter_sets.any(|voters| {
             !voters.is_empty()
@@ -218,9 +221,13 @@ impl Run<'_> {
         })
     }
 
-    /*>>advance_by_timeouts*/ fn advance(&mut self, timeouts: u64) {
+    fn advance_by_timeouts(&mut self, timeouts: u64) {
         let until = self.world.now() + Duration(timeouts * self.case.system.timeout);
-        self.world.run_some(until, STEPS_MAX.saturating_sub(self.world.steps()), &mut ());
+        self.world.run_with_step_limit(
+            until,
+            STEPS_MAX.saturating_sub(self.world.steps()),
+            &mut (),
+        );
         self.view = self.world.view();
     }
 
@@ -237,7 +244,7 @@ impl Run<'_> {
             {
                 break;
             }
-            self.advance(2);
+            self.advance_by_timeouts(2);
         }
         self.require(condition(self), message)
     }

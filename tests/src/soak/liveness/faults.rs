@@ -9,7 +9,7 @@ type Steps = Vec<(u64, String)>;
 
 /// A fault that never ends, and that the protocol is meant to tolerate.
 #[derive(Clone, Copy, PartialEq)]
-/*>>PermanentFault*/ pub(super) enum Lasting {
+pub(super) enum PermanentFault {
     Crashed,
     /// The nodes reach each other, the workers and the gateway, but not the other control nodes.
     Partitioned,
@@ -26,7 +26,7 @@ pub(super) struct Faults {
     /// The steps that end all temporary faults and begin the lasting one.
     closing: Steps,
     pub end: u64,
-    pub lasting: Option<Lasting>,
+    pub lasting: Option<PermanentFault>,
     /// The names of the control nodes that have the lasting fault.
     pub faulty_nodes: Vec<String>,
     /// Whether a disk may lose writes that it has confirmed. No protocol promises safety then.
@@ -35,7 +35,7 @@ pub(super) struct Faults {
 }
 
 #[derive(Clone, Copy, PartialEq)]
-/*>>FaultKind*/ enum Kind {
+enum FaultKind {
     Crash,
     Pause,
     Slow,
@@ -55,7 +55,7 @@ pub(super) struct Faults {
     Corruption,
 }
 
-impl Kind {
+impl FaultKind {
     fn supported_by(system: &System) -> Vec<Self> {
         let mut kinds = vec![
             Self::Crash,
@@ -67,17 +67,17 @@ impl Kind {
         ];
         kinds.extend([Self::OneWayCut, Self::Partition, Self::HeldMessages, Self::LossyLink]);
         kinds.extend([Self::SlowDisk, Self::FullDisk, Self::Snapshot]);
-        if system.nodes > 2 && !system.has("disk", "false") {
+        if system.nodes > 2 && !system.has_param_value("disk", "false") {
             kinds.push(Self::LostWrites);
         }
         // A forced timeout is a jump of the clock, and leases are not safe against that.
-        if !system.has("reads", "lease") {
+        if !system.has_param_value("reads", "lease") {
             kinds.push(Self::Timeout);
         }
         if system.protocol == "raft" && system.nodes > 2 {
             kinds.extend([Self::Transfer, Self::Corruption]);
         }
-        if system.has("leader_stickiness", "true") {
+        if system.has_param_value("leader_stickiness", "true") {
             kinds.push(Self::Members);
         }
         kinds
@@ -87,7 +87,7 @@ impl Kind {
 impl Faults {
     pub fn draw(system: &System, random: &mut Random) -> Self {
         let mut nodes: Vec<_> = (1..=system.nodes).map(|node| format!("n{node}")).collect();
-        nodes.sort_by_cached_key(|_| random.0.bits());
+        nodes.sort_by_cached_key(|_| random.0.next_u64());
         let mut generator = FaultGenerator { system, random, nodes, faults: Self::default() };
         if !generator.random.one_in(5) {
             generator.temporary_faults();
@@ -99,8 +99,8 @@ impl Faults {
     }
 
     /// Returns whether nothing happens after the start that could depose a leader.
-    /*>>cannot_depose_leader*/ pub fn is_calm(&self) -> bool {
-        self.end == 0 && !self.has_fast_clock && self.lasting != Some(Lasting::DiskFull)
+    pub fn cannot_depose_leader(&self) -> bool {
+        self.end == 0 && !self.has_fast_clock && self.lasting != Some(PermanentFault::DiskFull)
     }
 
     pub fn to_yaml(&self) -> String {
@@ -136,7 +136,7 @@ impl FaultGenerator<'_> {
         }
     }
 
-    /*>>minority_size*/ fn minority(&self) -> u64 {
+    fn minority_size(&self) -> u64 {
         (self.system.nodes - 1) / 2
     }
 
@@ -144,7 +144,7 @@ impl FaultGenerator<'_> {
     /// every run.
     fn temporary_faults(&mut self) {
         let timeout = self.system.timeout;
-        let supported = Kind::supported_by(self.system);
+        let supported = FaultKind::supported_by(self.system);
         let kinds = [(); 3].map(|()| self.random.pick(&supported));
         for _ in 0..self.random.pick(&[1, 2, 4, 12]) {
             let start = self.random.between(0, 14 * timeout);
@@ -177,7 +177,7 @@ impl FaultGenerator<'_> {
         }
     }
 
-    fn fault(&mut self, kind: Kind, start: u64, end: u64) -> Steps {
+    fn fault(&mut self, kind: FaultKind, start: u64, end: u64) -> Steps {
         let System { nodes, timeout, .. } = *self.system;
         let index = self.victim();
         let node = self.nodes[index as usize].clone();
@@ -187,37 +187,40 @@ impl FaultGenerator<'_> {
         let crash = |node: &str| span(format!("crash: {node}"), format!("restart: {node}"));
         let until_healed = |input: String| span(input, "heal: all".to_owned());
         // A log in memory survives the crashes of a minority only.
-        let may_crash = !self.system.has("disk", "false") || index < self.minority();
+        let may_crash =
+            !self.system.has_param_value("disk", "false") || index < self.minority_size();
         match kind {
-            Kind::Crash if may_crash => crash(&node),
-            Kind::Crash | Kind::Pause => span(format!("pause: {node}"), format!("resume: {node}")),
-            Kind::Slow => {
+            FaultKind::Crash if may_crash => crash(&node),
+            FaultKind::Crash | FaultKind::Pause => {
+                span(format!("pause: {node}"), format!("resume: {node}"))
+            }
+            FaultKind::Slow => {
                 let slow = |delay| format!("slow: {{node: {node}, delay: {delay}us}}");
                 span(slow(self.random.between(1, 2 * timeout)), slow(0))
             }
-            Kind::OneWayCut => until_healed(format!("cut: {{from: {node}, to: {peer}}}")),
-            Kind::Partition => until_healed(format!("partition: [[{node}], [others]]")),
-            Kind::HeldMessages => until_healed(format!(
+            FaultKind::OneWayCut => until_healed(format!("cut: {{from: {node}, to: {peer}}}")),
+            FaultKind::Partition => until_healed(format!("partition: [[{node}], [others]]")),
+            FaultKind::HeldMessages => until_healed(format!(
                 "impair: {{from: {node}, to: {peer}, delay: {}us, duplicate: 0.3}}",
                 8 * timeout
             )),
-            Kind::LossyLink => {
+            FaultKind::LossyLink => {
                 until_healed(format!("impair: {{from: all, to: {node}, loss: 0.4}}"))
             }
-            Kind::SlowDisk => {
+            FaultKind::SlowDisk => {
                 let disk = |sync| format!("slow_disk: {{node: {node}, sync: {sync}us}}");
                 span(disk(self.random.between(1, timeout / 2)), disk(self.system.delays.sync))
             }
-            Kind::FullDisk => span(format!("fill_disk: {node}"), format!("free_disk: {node}")),
-            Kind::LostWrites | Kind::Corruption => {
+            FaultKind::FullDisk => span(format!("fill_disk: {node}"), format!("free_disk: {node}")),
+            FaultKind::LostWrites | FaultKind::Corruption => {
                 [self.damage_disk(kind, start), crash(self.damaged_node())].concat()
             }
-            Kind::Timeout => vec![(start, format!("timeout: {node}"))],
-            Kind::Snapshot => vec![(start, format!("snapshot: {node}"))],
-            Kind::WorkerCrash => {
+            FaultKind::Timeout => vec![(start, format!("timeout: {node}"))],
+            FaultKind::Snapshot => vec![(start, format!("snapshot: {node}"))],
+            FaultKind::WorkerCrash => {
                 crash(&format!("w{}", self.random.between(1, self.system.workers)))
             }
-            Kind::NewWorkers => {
+            FaultKind::NewWorkers => {
                 let names =
                     ["x", "y"].map(|prefix| format!("{prefix}{}", self.faults.temporary.len()));
                 let added = names
@@ -225,8 +228,8 @@ impl FaultGenerator<'_> {
                     .map(|name| (start, format!("add_node: {{name: {name}, cpu: 64}}")));
                 added.chain(crash(&names[0])).collect()
             }
-            Kind::Transfer => vec![(start, format!("transfer: {node}"))],
-            Kind::Members => {
+            FaultKind::Transfer => vec![(start, format!("transfer: {node}"))],
+            FaultKind::Members => {
                 let method = self.random.pick(&["joint", "single"]);
                 let voters = |nodes: &[String]| {
                     format!("set_replicas: {{voters: [{}], way: {method}}}", nodes.join(", "))
@@ -242,11 +245,11 @@ impl FaultGenerator<'_> {
         if self.system.is_primary_backup() { "n2" } else { &self.nodes[self.nodes.len() - 1] }
     }
 
-    fn damage_disk(&mut self, kind: Kind, crash_time: u64) -> Steps {
+    fn damage_disk(&mut self, kind: FaultKind, crash_time: u64) -> Steps {
         self.faults.loses_writes = true;
         let count = self.random.pick(&[1, 4, 30]);
         let node = self.damaged_node();
-        if kind == Kind::Corruption {
+        if kind == FaultKind::Corruption {
             return vec![(crash_time, format!("corrupt_disk: {{node: {node}, back: {count}}}"))];
         }
         let lie = |writes| format!("lying_disk: {{node: {node}, writes: {writes}}}");
@@ -255,21 +258,25 @@ impl FaultGenerator<'_> {
 
     fn lasting_fault(&mut self) {
         let system = self.system;
-        let mut kinds =
-            vec![Lasting::Crashed, Lasting::Crashed, Lasting::Partitioned, Lasting::DiskFull];
+        let mut kinds = vec![
+            PermanentFault::Crashed,
+            PermanentFault::Crashed,
+            PermanentFault::Partitioned,
+            PermanentFault::DiskFull,
+        ];
         let is_guarded = ["pre_vote", "check_quorum", "leader_stickiness"]
             .iter()
-            .all(|key| system.has(key, "true"));
+            .all(|key| system.has_param_value(key, "true"));
         if is_guarded {
-            kinds.extend([Lasting::Deaf, Lasting::Removed]);
+            kinds.extend([PermanentFault::Deaf, PermanentFault::Removed]);
         } else if system.protocol == "zab" {
-            kinds.push(Lasting::Deaf);
+            kinds.push(PermanentFault::Deaf);
         }
         let kind = self.random.pick(&kinds);
         let faulty = if system.is_primary_backup() {
             (2..system.nodes).map(|node| format!("n{node}")).collect()
         } else {
-            self.nodes[..self.minority() as usize].to_vec()
+            self.nodes[..self.minority_size() as usize].to_vec()
         };
         if faulty.is_empty() {
             return;
@@ -278,15 +285,19 @@ impl FaultGenerator<'_> {
         let cuts_towards =
             |node| healthy.iter().map(move |peer| format!("cut: {{from: {peer}, to: {node}}}"));
         let mut inputs = match kind {
-            Lasting::Crashed => faulty.iter().map(|node| format!("crash: {node}")).collect(),
-            Lasting::Partitioned => vec![format!("partition: [[{}], [others]]", faulty.join(", "))],
-            Lasting::Deaf => faulty.iter().flat_map(cuts_towards).collect(),
-            Lasting::Removed => vec![format!("remove_member: {}", faulty[0])],
-            Lasting::DiskFull => faulty.iter().map(|node| format!("fill_disk: {node}")).collect(),
+            PermanentFault::Crashed => faulty.iter().map(|node| format!("crash: {node}")).collect(),
+            PermanentFault::Partitioned => {
+                vec![format!("partition: [[{}], [others]]", faulty.join(", "))]
+            }
+            PermanentFault::Deaf => faulty.iter().flat_map(cuts_towards).collect(),
+            PermanentFault::Removed => vec![format!("remove_member: {}", faulty[0])],
+            PermanentFault::DiskFull => {
+                faulty.iter().map(|node| format!("fill_disk: {node}")).collect()
+            }
         };
         // A node with a fast clock campaigns first, and must not keep the others from being
         // elected.
-        self.faults.has_fast_clock = system.has("reads", "read_index")
+        self.faults.has_fast_clock = system.has_param_value("reads", "read_index")
             && system.delays.round_trip() < system.timeout / 8
             && self.random.one_in(3);
         if self.faults.has_fast_clock {

@@ -38,9 +38,11 @@ pub(super) struct Delays {
     pub has_jitter: bool,
     /// The time of one write to disk.
     pub sync: u64,
-    /// The extra latency between the distant node and the last node, or all other sites if the last node is the distant one. It is 0 if no node is distant.
+    /// The extra latency between the distant node and the last node, or all other sites if the last
+    /// node is the distant one. It is 0 if no node is distant.
     pub distance: u64,
-    /// The extra latency between the distant node and all sites but the last node. Unused if the last node is the distant one.
+    /// The extra latency between the distant node and all sites but the last node. Unused if the
+    /// last node is the distant one.
     other_distance: u64,
     pub distant_node: u64,
 }
@@ -125,7 +127,7 @@ impl System {
     }
 
     /// Returns whether the protocol has the parameter `key`, and it is set to `value`.
-    /*>>has_param_value*/ pub fn has(&self, key: &str, value: &str) -> bool {
+    pub fn has_param_value(&self, key: &str, value: &str) -> bool {
         self.params.get(key).is_some_and(|drawn| drawn == value)
     }
 
@@ -139,7 +141,7 @@ impl System {
     }
 
     /// Sets a parameter if the protocol has it.
-    /*>>set_param*/ fn set(&mut self, key: &'static str, value: impl ToString) {
+    fn set_param(&mut self, key: &'static str, value: impl ToString) {
         let policy = ControlPolicy::new(self.protocol).expect("the protocol comes from the table");
         if policy.entry().params.iter().any(|param| param.key == key) {
             self.params.insert(key, value.to_string());
@@ -156,9 +158,9 @@ impl System {
             ("transfer_timeout", &[50, 200, 500]),
         ];
         for (key, choices) in percentages {
-            self.set(key, format!("{}us", self.timeout * random.pick(choices) / 100));
+            self.set_param(key, format!("{}us", self.timeout * random.pick(choices) / 100));
         }
-        self.set("sync", format!("{}us", self.delays.sync));
+        self.set_param("sync", format!("{}us", self.delays.sync));
     }
 
     fn draw_features(&mut self, random: &mut Random) {
@@ -170,19 +172,19 @@ impl System {
             "pipelining",
             "disk",
         ] {
-            self.set(key, !random.one_in(3));
+            self.set_param(key, !random.one_in(3));
         }
         // Without fast backtracking, a new leader needs a round trip for each entry that a follower
         // lacks.
         if self.rate * self.delays.round_trip() as f64 > SECOND as f64 / 2.0 {
-            self.set("fast_backtracking", true);
+            self.set_param("fast_backtracking", true);
         }
-        self.set("eager_commit", random.one_in(6));
-        self.set("nodes", self.nodes);
-        self.set("backups", random.pick(&[1, 1, 2, 3]));
-        self.set("drift", random.pick(&[0.0, 0.05]));
-        self.set("sessions", random.pick(&[1_000, 1_000, 2, 1]));
-        self.set(
+        self.set_param("eager_commit", random.one_in(6));
+        self.set_param("nodes", self.nodes);
+        self.set_param("backups", random.pick(&[1, 1, 2, 3]));
+        self.set_param("drift", random.pick(&[0.0, 0.05]));
+        self.set_param("sessions", random.pick(&[1_000, 1_000, 2, 1]));
+        self.set_param(
             "reads",
             if self.protocol == "raft" { random.pick(&["read_index", "lease"]) } else { "log" },
         );
@@ -193,17 +195,17 @@ impl System {
         // writes behind.
         let commit_time = self.delays.round_trip() + 32 * self.delays.sync;
         let window_min = 1 + ((self.rate + 2.0) * 40.0 * commit_time as f64 / SECOND as f64) as u64;
-        self.set("window", random.pick(&[4_096, 16, 1]).max(window_min));
-        self.set("in_flight_entries_max", random.pick(&[4_096, 16, 1]).max(window_min));
-        self.set("append_entries_max", random.pick(&[256, 8, 1]).max(window_min));
-        self.set("snapshot_entries", random.pick(&[1_000, 100, 10, 2, 0]));
-        self.set("trailing_entries", random.pick(&[0, 0, 5, 200]));
-        self.set("catch_up_entries", random.pick(&[64, 2]).max(window_min));
+        self.set_param("window", random.pick(&[4_096, 16, 1]).max(window_min));
+        self.set_param("in_flight_entries_max", random.pick(&[4_096, 16, 1]).max(window_min));
+        self.set_param("append_entries_max", random.pick(&[256, 8, 1]).max(window_min));
+        self.set_param("snapshot_entries", random.pick(&[1_000, 100, 10, 2, 0]));
+        self.set_param("trailing_entries", random.pick(&[0, 0, 5, 200]));
+        self.set_param("catch_up_entries", random.pick(&[64, 2]).max(window_min));
         // The ledger keeps 32 bytes of each recent task, so this is about the size of a snapshot
         // when the faults end.
         let snapshot_bytes =
             200 + (32.0 * self.rate * 25.0 * self.timeout as f64 / SECOND as f64) as u64;
-        self.set(
+        self.set_param(
             "snapshot_chunk_bytes",
             random.pick(&[65_536, snapshot_bytes / 8, snapshot_bytes / 40]),
         );

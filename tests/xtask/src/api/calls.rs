@@ -1,29 +1,29 @@
 //! Writes a call of each function and method, with the types and bounds of its signature.
 
-use super::Use;
-use super::docs::{Item, list};
+use super::ApiUse;
+use super::docs::{Item, json_array};
 use super::generics::Generics;
-use super::types::{Types, angle_brackets, has_placeholder};
+use super::types::{TypeWriter, angle_brackets, has_placeholder};
 
 /// Uses the methods and constants of a trait or an `impl` block. `prefix` is their path, and
 /// `owner` replaces `Self`.
-/*>>member_uses*/ pub fn members(
-    types: &Types,
+pub fn member_uses(
+    types: &TypeWriter,
     block: Item,
     generics: &Generics,
     prefix: &str,
     owner: &str,
-) -> Vec<Use> {
+) -> Vec<ApiUse> {
     let use_member = |member: Item| {
         let path = format!("{prefix}::{}", member.name());
         let source = match member.kind() {
-            "function" => call(types, &path, member, generics),
+            "function" => caller_source(types, &path, member, generics),
             "assoc_const" => generics
                 .header("fn f", "()")
                 .map(|header| format!("{header} {{ let _ = {path}; }}")),
             _ => return None,
         };
-        Some(Use { subject: path, source: source.map(|source| source.replace("Self", owner)) })
+        Some(ApiUse { subject: path, source: source.map(|source| source.replace("Self", owner)) })
     };
     block
         .children(&block.details()["items"])
@@ -34,11 +34,16 @@ use super::types::{Types, angle_brackets, has_placeholder};
 
 /// Writes a caller that is as generic as `function`. Returns `None` if a bound has no stable public
 /// path.
-/*>>caller_source*/ pub fn call(types: &Types, path: &str, function: Item, outer: &Generics) -> Option<String> {
+pub fn caller_source(
+    types: &TypeWriter,
+    path: &str,
+    function: Item,
+    outer: &Generics,
+) -> Option<String> {
     let signature = &function.details()["sig"];
     let mut parameters = Vec::new();
     let mut arguments = Vec::new();
-    for (index, input) in list(&signature["inputs"]).iter().enumerate() {
+    for (index, input) in json_array(&signature["inputs"]).iter().enumerate() {
         // An input is a pair of a name and a type.
         let input = types.type_source(function, &input[1]);
         if has_placeholder(&input) && !input.contains("(impl ") {
@@ -48,7 +53,7 @@ use super::types::{Types, angle_brackets, has_placeholder};
             arguments.push(format!("x{index}"));
         }
     }
-    let generics = Generics::new(types, function).within(outer);
+    let generics = Generics::new(types, function).with_outer(outer);
     let header = generics.header("fn f", &format!("({})", parameters.join(", ")))?;
     let separator = if generics.arguments.is_empty() { "" } else { "::" };
     let callee = format!("{path}{separator}{}", angle_brackets(&generics.arguments));

@@ -5,7 +5,7 @@ use std::{collections::BTreeMap, fs, path::Path, process::Command};
 use anyhow::{Context, Result};
 use serde_json::Value;
 
-use crate::{files::files, programs::target, step::run};
+use crate::{files::list_files, programs::target_dir, step::run};
 
 /// Rustdoc's flags. Hidden items are included because hidden modules define items that are
 /// re-exported publicly.
@@ -22,7 +22,7 @@ pub struct Item<'a> {
 }
 
 /// Returns the entries of a JSON array, or an empty slice for any other value.
-/*>>json_array*/ pub fn list(value: &Value) -> &[Value] {
+pub fn json_array(value: &Value) -> &[Value] {
     value.as_array().map_or(&[], Vec::as_slice)
 }
 
@@ -49,7 +49,7 @@ impl Docs {
         // The JSON format is unstable, so a stable rustdoc writes it only with `RUSTC_BOOTSTRAP`.
         run(rustdoc.env("RUSTC_BOOTSTRAP", "1").env("RUSTDOCFLAGS", FLAGS))?;
         let mut crates = BTreeMap::new();
-        for file in files(&target(root).join("doc"))?
+        for file in list_files(&target_dir(root).join("doc"))?
             .iter()
             .filter(|file| file.extension() == Some("json".as_ref()))
         {
@@ -80,11 +80,16 @@ impl Docs {
     }
 
     /// Adds every public API path below `module` to `found`.
-    /*>>collect_public_paths*/ pub fn walk<'a>(&'a self, module: Item<'a>, path: &str, found: &mut Vec<(String, Item<'a>)>) {
+    pub fn collect_public_paths<'a>(
+        &'a self,
+        module: Item<'a>,
+        path: &str,
+        found: &mut Vec<(String, Item<'a>)>,
+    ) {
         for child in
             module.children(&module.details()["items"]).filter(|child| child.is_public_api())
         {
-            let (name, item) = match child.inner() {
+            let (name, item) = match child.kind_and_details() {
                 ("use", import) => {
                     let Some(item) =
                         self.resolve(child, &import["id"]).filter(|item| !item.is_hidden())
@@ -92,7 +97,7 @@ impl Docs {
                         continue;
                     };
                     if import["is_glob"] == true {
-                        self.walk(item, path, found);
+                        self.collect_public_paths(item, path, found);
                         continue;
                     }
                     (import["name"].as_str().unwrap_or_default(), item)
@@ -101,7 +106,7 @@ impl Docs {
             };
             let path = format!("{path}::{name}");
             if item.kind() == "module" {
-                self.walk(item, &path, found);
+                self.collect_public_paths(item, &path, found);
             }
             found.push((path, item));
         }
@@ -119,35 +124,35 @@ impl<'a> Item<'a> {
     }
 
     /// Returns the item's kind, such as `struct`, and the JSON specific to that kind.
-    /*>>kind_and_details*/ pub fn inner(self) -> (&'a str, &'a Value) {
+    pub fn kind_and_details(self) -> (&'a str, &'a Value) {
         let inner = self.value["inner"].as_object().and_then(|inner| inner.iter().next());
         inner.map_or(("", &Value::Null), |(kind, value)| (kind, value))
     }
 
     /// Returns the item's kind, such as `struct`.
-pub fn kind(self) -> &'a str {
-let (kind, _) = self.inner();
-kind
-}
+    pub fn kind(self) -> &'a str {
+        let (kind, _) = self.kind_and_details();
+        kind
+    }
 
-/// Returns the JSON that is specific to the item's kind.
-pub fn details(self) -> &'a Value {
-let (_, details) = self.inner();
-details
-}
+    /// Returns the JSON that is specific to the item's kind.
+    pub fn details(self) -> &'a Value {
+        let (_, details) = self.kind_and_details();
+        details
+    }
 
-pub fn child(self, id: &Value) -> Option<Self> {
+    pub fn child(self, id: &Value) -> Option<Self> {
         Some(Self { value: self.crate_json["index"].get(id.to_string())?, ..self })
     }
 
     pub fn children(self, ids: &'a Value) -> impl Iterator<Item = Self> {
-        list(ids).iter().filter_map(move |id| self.child(id))
+        json_array(ids).iter().filter_map(move |id| self.child(id))
     }
 
     /// Returns the crate, the modules and the name of the item that `id` refers to in this item's
     /// crate.
     pub fn definition_path(self, id: &Value) -> Vec<&'a str> {
-        list(&self.crate_json["paths"][id.to_string()]["path"])
+        json_array(&self.crate_json["paths"][id.to_string()]["path"])
             .iter()
             .filter_map(Value::as_str)
             .collect()

@@ -1,8 +1,8 @@
 //! Repeats the generic parameters of an item, so that a use of the item stops compiling when a
 //! bound becomes stricter.
 
-use super::docs::{Item, list};
-use super::types::{Types, angle_brackets, has_placeholder};
+use super::docs::{Item, json_array};
+use super::types::{TypeWriter, angle_brackets, has_placeholder};
 
 /// The generic parameters and the `where` clause of an item, as Rust source.
 #[derive(Clone, Default)]
@@ -15,19 +15,21 @@ pub struct Generics {
 }
 
 impl Generics {
-    pub fn new(types: &Types, item: Item) -> Self {
+    pub fn new(types: &TypeWriter, item: Item) -> Self {
         let source = &item.details()["generics"];
         let mut generics = Self::default();
         // Rustdoc lists each `impl Trait` argument as a synthetic parameter.
-        for parameter in list(&source["params"])
+        for parameter in json_array(&source["params"])
             .iter()
             .filter(|parameter| parameter["kind"]["type"]["is_synthetic"] != true)
         {
             let name = parameter["name"].as_str().unwrap_or_default();
             let kind = &parameter["kind"];
             if let Some(lifetime) = kind.get("lifetime") {
-                let outlives: Vec<_> =
-                    list(&lifetime["outlives"]).iter().filter_map(|bound| bound.as_str()).collect();
+                let outlives: Vec<_> = json_array(&lifetime["outlives"])
+                    .iter()
+                    .filter_map(|bound| bound.as_str())
+                    .collect();
                 generics.parameters.push(format!("{name}: {}", outlives.join(" + ")));
                 continue;
             }
@@ -39,7 +41,7 @@ impl Generics {
                 None => format!("{name}: {}", types.bounds(item, &kind["type"]["bounds"])),
             });
         }
-        for predicate in list(&source["where_predicates"])
+        for predicate in json_array(&source["where_predicates"])
             .iter()
             .filter_map(|predicate| predicate.get("bound_predicate"))
         {
@@ -52,7 +54,7 @@ impl Generics {
     }
 
     /// Adds the parameters and predicates of the enclosing trait or `impl` block.
-    /*>>with_outer*/ pub fn within(mut self, outer: &Self) -> Self {
+    pub fn with_outer(mut self, outer: &Self) -> Self {
         self.parameters.extend_from_slice(&outer.parameters);
         self.predicates.extend_from_slice(&outer.predicates);
         self

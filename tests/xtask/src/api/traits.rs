@@ -3,22 +3,22 @@
 
 use serde_json::Value;
 
-use super::docs::{Item, list};
+use super::docs::{Item, json_array};
 use super::generics::Generics;
-use super::types::{Types, angle_brackets, has_placeholder};
-use super::{Use, calls};
+use super::types::{TypeWriter, angle_brackets, has_placeholder};
+use super::{ApiUse, calls};
 
-pub fn uses(types: &Types, path: &str, item: Item) -> Vec<Use> {
+pub fn uses(types: &TypeWriter, path: &str, item: Item) -> Vec<ApiUse> {
     let inner = item.details();
     let generics = Generics::new(types, item);
     let bound = format!("{path}{}", angle_brackets(&generics.arguments));
     let mut caller = generics.clone();
     caller.parameters.push(format!("This: {bound}"));
-    let mut uses = calls::members(types, item, &caller, &format!("<This as {bound}>"), "This");
+    let mut uses = calls::member_uses(types, item, &caller, &format!("<This as {bound}>"), "This");
     // A second implementation would conflict with a blanket implementation.
     let is_blanket = |block: Item| block.details()["for"]["generic"].is_string();
     if !item.children(&inner["implementations"]).any(is_blanket) {
-        uses.push(Use {
+        uses.push(ApiUse {
             subject: format!("impl {bound}"),
             source: implementation(types, &bound, item, generics),
         });
@@ -32,7 +32,7 @@ pub fn uses(types: &Types, path: &str, item: Item) -> Vec<Use> {
 /// The implementing type is generic, so it can assume the released bounds without having to meet
 /// them. It holds raw pointers, so it is neither `Send` nor `Sync` by itself.
 fn implementation(
-    types: &Types,
+    types: &TypeWriter,
     bound: &str,
     item: Item,
     mut generics: Generics,
@@ -42,7 +42,7 @@ fn implementation(
     let mut members = Vec::new();
     for member in item.children(&inner["items"]) {
         let name = member.name();
-        match member.inner() {
+        match member.kind_and_details() {
             ("function", function) if function["has_body"] == false => {
                 members.push(method(types, member)?)
             }
@@ -70,14 +70,15 @@ fn implementation(
     (!has_placeholder(&source)).then_some(source)
 }
 
-fn method(types: &Types, function: Item) -> Option<String> {
+fn method(types: &TypeWriter, function: Item) -> Option<String> {
     let signature = &function.details()["sig"];
     // An input is a pair of a name and a type.
     let parameter = |(index, input): (usize, &Value)| {
         let name = if input[0] == "self" { "self".to_owned() } else { format!("_x{index}") };
         format!("{name}: {}", types.type_source(function, &input[1]))
     };
-    let parameters: Vec<_> = list(&signature["inputs"]).iter().enumerate().map(parameter).collect();
+    let parameters: Vec<_> =
+        json_array(&signature["inputs"]).iter().enumerate().map(parameter).collect();
     let rest = format!(
         "({}) -> {}",
         parameters.join(", "),

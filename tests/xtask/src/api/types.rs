@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use super::docs::{Docs, Item, list};
+use super::docs::{Docs, Item, json_array};
 
 /// The names of the standard library that need no import.
 const PRELUDE: [&str; 12] = [
@@ -23,7 +23,7 @@ const PRELUDE: [&str; 12] = [
     "Vec",
 ];
 
-/*>>TypeWriter*/ pub struct Types<'a> {
+pub struct TypeWriter<'a> {
     pub docs: &'a Docs,
     /// The path of each public API item, keyed by [`Item::key`].
     pub names: &'a BTreeMap<*const Value, &'a str>,
@@ -40,7 +40,7 @@ pub fn angle_brackets(items: &[String]) -> String {
     if items.is_empty() { String::new() } else { format!("<{}>", items.join(", ")) }
 }
 
-impl Types<'_> {
+impl TypeWriter<'_> {
     /// Writes a type that occurs in the definition of `from`.
     pub fn type_source(&self, from: Item, kind: &Value) -> String {
         let Some((key, inner)) = kind.as_object().and_then(|kind| kind.iter().next()) else {
@@ -62,7 +62,7 @@ impl Types<'_> {
             }
             "tuple" => format!(
                 "({})",
-                list(inner)
+                json_array(inner)
                     .iter()
                     .map(|element| self.type_source(from, element) + ",")
                     .collect::<String>()
@@ -71,7 +71,7 @@ impl Types<'_> {
             "impl_trait" => format!("(impl {})", self.bounds(from, inner)),
             "dyn_trait" => {
                 let traits =
-                    list(&inner["traits"]).iter().map(|bound| self.trait_bound(from, bound));
+                    json_array(&inner["traits"]).iter().map(|bound| self.trait_bound(from, bound));
                 let bounds: Vec<_> =
                     traits.chain(inner["lifetime"].as_str().map(str::to_owned)).collect();
                 complete_or_placeholder(format!("(dyn {})", bounds.join(" + ")))
@@ -94,12 +94,12 @@ impl Types<'_> {
             Some(lifetime) => lifetime.to_owned(),
             None => self.trait_bound(from, &bound["trait_bound"]),
         };
-        list(bounds).iter().map(write).collect::<Vec<_>>().join(" + ")
+        json_array(bounds).iter().map(write).collect::<Vec<_>>().join(" + ")
     }
 
     fn trait_bound(&self, from: Item, bound: &Value) -> String {
         let path = self.path(from, &bound["trait"]);
-        let lifetimes: Vec<_> = list(&bound["generic_params"])
+        let lifetimes: Vec<_> = json_array(&bound["generic_params"])
             .iter()
             .filter_map(|parameter| parameter["name"].as_str())
             .collect();
@@ -115,7 +115,10 @@ impl Types<'_> {
     fn path(&self, from: Item, path: &Value) -> String {
         let Some(name) = self.name(from, &path["id"]) else { return "_".to_owned() };
         let write_all = |types: &Value| {
-            list(types).iter().map(|element| self.type_source(from, element)).collect::<Vec<_>>()
+            json_array(types)
+                .iter()
+                .map(|element| self.type_source(from, element))
+                .collect::<Vec<_>>()
         };
         if let Some(signature) = path["args"].get("parenthesized") {
             let inputs = write_all(&signature["inputs"]).join(", ");
@@ -123,7 +126,7 @@ impl Types<'_> {
         }
         let bracketed = &path["args"]["angle_bracketed"];
         let mut arguments = write_all(&bracketed["args"]);
-        for constraint in list(&bracketed["constraints"]) {
+        for constraint in json_array(&bracketed["constraints"]) {
             let associated = constraint["name"].as_str().unwrap_or_default();
             arguments.push(match constraint["binding"].get("equality") {
                 Some(value) => format!("{associated} = {}", self.type_source(from, value)),
@@ -159,7 +162,8 @@ fn complete_or_placeholder(source: String) -> String {
     if has_placeholder(&source) { "_".to_owned() } else { source }
 }
 
-/// Returns `expression` if it is a number or a one-letter parameter, and otherwise `_`, because rustdoc gives no path for a named constant.
+/// Returns `expression` if it is a number or a one-letter parameter, and otherwise `_`, because
+/// rustdoc gives no path for a named constant.
 fn constant(expression: &Value) -> &str {
     expression.as_str().filter(|text| text.len() == 1 || text.parse::<u64>().is_ok()).unwrap_or("_")
 }

@@ -1,12 +1,12 @@
 //! SQLite's record format: a header with the serial type of each value, followed by the values.
 
-use super::Damaged;
+use super::CorruptFile;
 use std::cmp::Ordering;
 
 /// The maximum number of columns, which is SQLite's default limit.
 const COLUMNS_MAX: usize = 2_000;
 /// The lengths of integers with the serial types 1 to 6.
-/*>>INTEGER_WIDTHS*/ const WIDTHS: [usize; 6] = [1, 2, 3, 4, 6, 8];
+const INTEGER_WIDTHS: [usize; 6] = [1, 2, 3, 4, 6, 8];
 
 /// A value of a row.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -25,7 +25,7 @@ pub enum Value<'a> {
 
 impl Value<'_> {
     /// Compares two values as keys, using the `BINARY` collation.
-    /*>>compare_keys*/ pub(super) fn order(&self, other: &Self) -> Ordering {
+    pub(super) fn compare_keys(&self, other: &Self) -> Ordering {
         let rank = |value: &Self| match *value {
             Self::Null => (0, 0.0),
             Self::Integer(number) => (1, number as f64),
@@ -56,24 +56,24 @@ pub fn decode<'a>(
     record: &'a [u8],
     encoding: Encoding,
     texts: &'a mut Vec<(usize, String)>,
-) -> Result<Vec<Value<'a>>, Damaged> {
+) -> Result<Vec<Value<'a>>, CorruptFile> {
     let mut rest = record;
     let header = read_length(&mut rest)?;
-    let mut types = record.get(record.len() - rest.len()..header).ok_or(Damaged)?;
+    let mut types = record.get(record.len() - rest.len()..header).ok_or(CorruptFile)?;
     let mut body = &record[header..];
     let mut values = Vec::new();
     while !types.is_empty() {
         // Serial types from 12 on encode a length: even ones of a blob, odd ones of a text.
         let serial = read_length(&mut types)?;
-        let mut take = |count: usize| body.split_off(..count).ok_or(Damaged);
+        let mut take = |count: usize| body.split_off(..count).ok_or(CorruptFile);
         values.push(match serial {
-            _ if values.len() == COLUMNS_MAX => return Err(Damaged),
+            _ if values.len() == COLUMNS_MAX => return Err(CorruptFile),
             0 => Value::Null,
-            1..=6 => Value::Integer(signed(take(WIDTHS[serial - 1])?)),
-            7 => Value::Real(f64::from_bits(signed(take(8)?).cast_unsigned())),
+            1..=6 => Value::Integer(decode_signed(take(INTEGER_WIDTHS[serial - 1])?)),
+            7 => Value::Real(f64::from_bits(decode_signed(take(8)?).cast_unsigned())),
             8 => Value::Integer(0),
             9 => Value::Integer(1),
-            10 | 11 => return Err(Damaged),
+            10 | 11 => return Err(CorruptFile),
             _ => match (take((serial - 12) / 2)?, serial % 2) {
                 (bytes, 1) if let Encoding::Utf16(unit) = encoding => {
                     let chars = char::decode_utf16(bytes.as_chunks().0.iter().copied().map(unit));
@@ -107,11 +107,11 @@ pub fn encode(values: &[Value]) -> Vec<u8> {
             Value::Integer(number @ (0 | 1)) => 8 + number as usize,
             Value::Integer(number) => {
                 let bytes = number.to_be_bytes();
-                let width_index = WIDTHS
+                let width_index = INTEGER_WIDTHS
                     .iter()
-                    .position(|width| signed(&bytes[8 - width..]) == number)
+                    .position(|width| decode_signed(&bytes[8 - width..]) == number)
                     .unwrap_or(5);
-                put(&bytes[8 - WIDTHS[width_index]..], width_index + 1)
+                put(&bytes[8 - INTEGER_WIDTHS[width_index]..], width_index + 1)
             }
             // SQLite stores NaN as NULL.
             Value::Real(number) if number.is_nan() => 0,
@@ -132,21 +132,21 @@ pub fn encode(values: &[Value]) -> Vec<u8> {
 }
 
 /// Takes a varint off the front: up to eight bytes of seven bits, and a ninth of eight.
-pub fn read_varint(bytes: &mut &[u8]) -> Result<u64, Damaged> {
+pub fn read_varint(bytes: &mut &[u8]) -> Result<u64, CorruptFile> {
     let mut number = 0;
     for _ in 0..8 {
-        let byte = *bytes.split_off_first().ok_or(Damaged)?;
+        let byte = *bytes.split_off_first().ok_or(CorruptFile)?;
         number = number << 7 | u64::from(byte & 0x7f);
         if byte < 0x80 {
             return Ok(number);
         }
     }
-    Ok(number << 8 | u64::from(*bytes.split_off_first().ok_or(Damaged)?))
+    Ok(number << 8 | u64::from(*bytes.split_off_first().ok_or(CorruptFile)?))
 }
 
 /// Reads a varint as a `usize`.
-pub fn read_length(bytes: &mut &[u8]) -> Result<usize, Damaged> {
-    read_varint(bytes)?.try_into().map_err(|_| Damaged)
+pub fn read_length(bytes: &mut &[u8]) -> Result<usize, CorruptFile> {
+    read_varint(bytes)?.try_into().map_err(|_| CorruptFile)
 }
 
 /// Appends `number` as a varint. In-memory lengths and counts are below 2^56, so the ninth byte is
@@ -158,7 +158,7 @@ pub fn put_varint(bytes: &mut Vec<u8>, number: usize) {
 }
 
 /// Decodes a big-endian two's complement integer.
-/*>>decode_signed*/ fn signed(bytes: &[u8]) -> i64 {
+fn decode_signed(bytes: &[u8]) -> i64 {
     let sign = if bytes.first().is_some_and(|first| *first >= 0x80) { -1 } else { 0 };
     bytes.iter().fold(sign, |number, byte| number << 8 | i64::from(*byte))
 }

@@ -2,12 +2,13 @@
 //! curve. It needs no browser.
 
 use super::search;
-use switchyard::import::ForeignFile;
+use switchyard::import::UnsupportedFormat;
 use switchyard::lab::{Group, LabInput, builtins};
 use switchyard_diagram::{
-    Caption, Chance, Judged, Options, Scale, View, chances, definition_of, text,
+    Caption, FailureEstimate, JudgedRecording, Options, TimeScale, View, criterion_definition,
+    draw_failure_probability, text,
 };
-use switchyard_history::{Criterion, Question};
+use switchyard_history::{ConsistencyCheck, Criterion};
 use switchyard_lab::protocol::{
     Catalogue, ConsistencyModel, DrawOptions, RenderedSource, Reply, Request, SourceInfo,
 };
@@ -16,7 +17,7 @@ use switchyard_lab::protocol::{
 const DEFAULT_BUILTIN: &str = "lock-without-fencing";
 /// The maximum size of an editable text in bytes, because a browser lays out a text field within a
 /// single frame.
-/*>>EDITABLE_BYTES_MAX*/ const EDITED_MAX: usize = 100_000;
+const EDITABLE_BYTES_MAX: usize = 100_000;
 /// The maximum length of a link. The URL is rewritten at every change of options, and must fit into
 /// a message.
 const LINK_MAX: usize = 32_000;
@@ -35,7 +36,7 @@ pub fn catalogue() -> Catalogue {
         )
     };
     let model = |criterion: Criterion| {
-        let (name, definition) = definition_of(criterion);
+        let (name, definition) = criterion_definition(criterion);
         ConsistencyModel { key: criterion_key(criterion).to_owned(), name, definition }
     };
     Catalogue {
@@ -55,13 +56,13 @@ pub struct Handler {
     /// The most recently requested consistency model, and the result of checking it.
     last_check: Option<(Option<Criterion>, CheckResult)>,
     /// The most recently requested condition, and its probability curve.
-    curve: Option<(String, Vec<Chance>, Scale)>,
+    curve: Option<(String, Vec<FailureEstimate>, TimeScale)>,
 }
 
 enum CheckResult {
     /// The input is a scheduler scenario, which has no recording to check.
     Nothing,
-    Judged(Box<Judged>),
+    Judged(Box<JudgedRecording>),
     /// The consistency model does not apply to this history, for the given reason.
     Undefined(Criterion, String),
 }
@@ -74,7 +75,8 @@ impl Handler {
             .find(|builtin| builtin.name == DEFAULT_BUILTIN)
             .or_else(|| builtins().next());
         let source = first.filter(|_| source.is_empty()).map_or(source, |builtin| builtin.name);
-        ForeignFile::refuse_undrawable(source.as_bytes()).map_err(|kind| kind.to_string())?;
+        UnsupportedFormat::reject_unless_drawable(source.as_bytes())
+            .map_err(|kind| kind.to_string())?;
         let input = LabInput::open(source)?;
         let info = input.about();
         let name = builtins()
@@ -83,8 +85,8 @@ impl Handler {
         let about = SourceInfo {
             title: info.title,
             summary: info.summary,
-            text: Some(info.text).filter(|text| text.len() <= EDITED_MAX),
-            playground: info.link.clone().filter(|_| info.on_playground),
+            text: Some(info.text).filter(|text| text.len() <= EDITABLE_BYTES_MAX),
+            playground_link: info.link.clone().filter(|_| info.on_playground),
             link: name.or(info.link).filter(|link| link.len() <= LINK_MAX),
             conditions: info.conditions,
             explorable: info.explorable,
@@ -99,9 +101,9 @@ impl Handler {
         report: &mut dyn FnMut(Reply),
     ) -> Result<Reply, String> {
         Ok(match request {
-            Request::Show(options) => Reply::Shown(Box::new(self.show(&options)?)),
+            Request::Show(options) => Reply::Shown(Box::new(self.render(&options)?)),
             Request::Figure(options) => {
-                Reply::Figure(self.show(&options)?.drawing.ok_or("there is no picture")?.svg)
+                Reply::Figure(self.render(&options)?.drawing.ok_or("there is no picture")?.svg)
             }
             Request::Hunt { condition, seeds } => {
                 Reply::Hunted(search::hunt(&self.input, &condition, seeds, report)?)
@@ -112,25 +114,27 @@ impl Handler {
             Request::Futures { condition, options } => {
                 let (curve, scale) = match self.curve.take() {
                     Some((cached, curve, scale)) if cached == condition => (curve, scale),
-                    _ => self.input.futures(&condition, SAMPLES)?,
+                    _ => self.input.estimate_probabilities(&condition, SAMPLES)?,
                 };
-                let options =
-                    Options { key: None, window: None, ..for_view(&options, View::Operations) };
-                let drawing = chances(&curve, scale, &options);
+                let options = Options {
+                    key: None,
+                    window: None,
+                    ..diagram_options(&options, View::Operations)
+                };
+                let drawing = draw_failure_probability(&curve, scale, &options);
                 self.curve = Some((condition, curve, scale));
                 Reply::Futures(drawing)
             }
         })
     }
 
-    /*>>render*/ fn show(&mut self, options: &DrawOptions) -> Result<RenderedSource, String> {
-        let requested = options.consistency.as_deref().map(criterion).transpose()?;
+    fn render(&mut self, options: &DrawOptions) -> Result<RenderedSource, String> {
+        let requested = options.consistency.as_deref().map(parse_criterion).transpose()?;
         let judgement = match self.last_check.take() {
             Some((cached, judgement)) if cached == requested => judgement,
             _ => self.check_history(requested)?,
         };
-        let mut rendered =
-            RenderedSource { about: self.about.clone(), ..RenderedSource::default() };
+        let mut rendered = RenderedSource { info: self.about.clone(), ..RenderedSource::default() };
         match &judgement {
             CheckResult::Nothing => {}
             CheckResult::Undefined(consistency, reason) => {
@@ -160,7 +164,7 @@ impl Handler {
                     .or(rendered.views.first().copied());
                 rendered.keys = if judged.shows_one_key() { judged.keys() } else { Vec::new() };
                 rendered.keys.truncate(KEYS_MAX);
-                if let Some(options) = rendered.view.map(|view| for_view(options, view)) {
+                if let Some(options) = rendered.view.map(|view| diagram_options(options, view)) {
                     let drawing = rendered.drawing.insert(judged.draw(&options));
                     rendered.pages = if drawing.window == drawing.whole {
                         Vec::new()
@@ -177,7 +181,7 @@ impl Handler {
     fn check_history(&self, requested: Option<Criterion>) -> Result<CheckResult, String> {
         let Some(recording) = self.input.recording()? else { return Ok(CheckResult::Nothing) };
         let effective = effective_criterion(&recording, requested);
-        match (Judged::with_criterion(recording, requested), effective) {
+        match (JudgedRecording::with_criterion(recording, requested), effective) {
             (Ok(judged), _) => Ok(CheckResult::Judged(Box::new(judged))),
             (Err(error), Some(effective)) => {
                 Ok(CheckResult::Undefined(effective, error.to_string()))
@@ -195,26 +199,26 @@ fn effective_criterion(
     let history = recording.history.as_ref()?;
     requested.or_else(|| {
         Some(Criterion::Plain(
-            recording.question.unwrap_or_else(|| Question::about(history)).consistency,
+            recording
+                .question
+                .unwrap_or_else(|| ConsistencyCheck::default_for(history))
+                .consistency,
         ))
     })
 }
 
-/*>>parse_criterion*/ fn criterion(key: &str) -> Result<Criterion, String> {
-    let keys = || {
-        Criterion::all()
-            .map(criterion_key).collect::<Vec<_>>()
-            .join(", ")
-    };
-    Criterion::named(key).ok_or_else(|| format!("consistency: expected one of {}", keys())) }
+fn parse_criterion(key: &str) -> Result<Criterion, String> {
+    let keys = || Criterion::all().map(criterion_key).collect::<Vec<_>>().join(", ");
+    Criterion::from_name(key).ok_or_else(|| format!("consistency: expected one of {}", keys()))
+}
 
 /// Returns the name of `criterion` on the command line and in URLs.
 fn criterion_key(criterion: Criterion) -> &'static str {
-let (key, _) = criterion.name_and_adjective();
-key
+    let (key, _) = criterion.name_and_adjective();
+    key
 }
 
-/*>>diagram_options*/ fn for_view(options: &DrawOptions, view: View) -> Options {
+fn diagram_options(options: &DrawOptions, view: View) -> Options {
     let DrawOptions { key, window, width, language, theme, .. } = options.clone();
     Options { view, width, language, theme, key, window }
 }
@@ -224,7 +228,7 @@ mod tests {
     use super::*;
     use switchyard_diagram::{Language, Theme};
 
-    /*>>STALE_READ_HISTORY*/ const STALE: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,40,50\n";
+    const STALE_READ_HISTORY: &str = "A,write,x,1,0,10\nA,write,x,2,20,30\nB,read,x,1,40,50\n";
 
     fn options(consistency: Option<&str>) -> DrawOptions {
         let consistency = consistency.map(str::to_owned);
@@ -241,18 +245,18 @@ mod tests {
 
     #[test]
     fn a_history_is_judged_again_under_another_model() -> Result<(), String> {
-        let mut handler = Handler::open(STALE)?;
+        let mut handler = Handler::open(STALE_READ_HISTORY)?;
         for (requested, judged, holds) in
             [(None, "linearizable", false), (Some("sequential"), "sequential", true)]
         {
-            let rendered = handler.show(&options(requested))?;
+            let rendered = handler.render(&options(requested))?;
             assert_eq!(rendered.consistency.as_deref(), Some(judged));
             assert_eq!(rendered.caption.and_then(|caption| caption.holds), Some(holds));
             assert_eq!(rendered.drawing.map(|drawing| drawing.stops.len()), Some(3));
         }
         assert!(
             handler
-                .show(&options(Some("strong")))
+                .render(&options(Some("strong")))
                 .is_err_and(|error| error.contains("linearizable, sequential"))
         );
         Ok(())
@@ -260,22 +264,22 @@ mod tests {
 
     #[test]
     fn every_model_of_the_chooser_can_be_chosen() -> Result<(), String> {
-        let mut handler = Handler::open(STALE)?;
+        let mut handler = Handler::open(STALE_READ_HISTORY)?;
         let keys = catalogue().models.into_iter().map(|model| model.key).collect::<Vec<_>>();
         for key in ["eventual", "read-uncommitted", "strict-serializable"] {
             assert!(keys.iter().any(|candidate| candidate == key), "{key}");
         }
         for key in keys {
-            assert_eq!(handler.show(&options(Some(&key)))?.consistency, Some(key));
+            assert_eq!(handler.render(&options(Some(&key)))?.consistency, Some(key));
         }
         Ok(())
     }
 
     #[test]
     fn only_a_long_history_has_pages_and_it_opens_on_the_first() -> Result<(), String> {
-        assert_eq!(Handler::open(STALE)?.show(&options(None))?.pages, []);
+        assert_eq!(Handler::open(STALE_READ_HISTORY)?.render(&options(None))?.pages, []);
         let long: String = (1..=200).map(|i| format!("A,write,x,{i},{i}0,{i}5\n")).collect();
-        let RenderedSource { pages, drawing, .. } = Handler::open(&long)?.show(&options(None))?;
+        let RenderedSource { pages, drawing, .. } = Handler::open(&long)?.render(&options(None))?;
         assert_eq!(pages.len(), 8);
         assert_eq!(drawing.map(|drawing| drawing.window), Some(pages[0]));
         Ok(())

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 use switchyard::lab::{self, LabInput};
-use switchyard_explore::{Limits, Progress};
+use switchyard_explore::{Progress, SearchLimits};
 use switchyard_lab::protocol::{Counterexample, Exploration, Reply};
 
 /// Returns the counterexample for the lowest of `seeds` under which `condition` becomes true.
@@ -26,7 +26,7 @@ pub fn hunt(
                 steps_before,
                 steps,
                 text,
-                playground: on_playground.then_some(link),
+                playground_link: on_playground.then_some(link),
                 storyboard,
             }
         },
@@ -49,5 +49,5 @@ pub fn explore(
         }));
         true
     };
-    input.explore(&Limits { depth, states, threads: 1 }, &mut progress)
+    input.explore(&SearchLimits { depth, states, threads: 1 }, &mut progress)
 }

@@ -1,18 +1,19 @@
 //! Renders the main figure: the verdict, the display options, the picture and the explanation.
 
-use super::{Displayed, Lab, Message, Origin};
+use super::{Displayed, InputOrigin, Lab, Message};
 use crate::address::{Query, view_key};
 use crate::browser;
-use crate::controls::{Select, icon_button, verdict_sign};
+use crate::controls::{Select, icon_button, verdict_icon};
 use crate::pager::Pager;
 use crate::picture::Picture;
-use crate::window::WindowMove;
+use crate::time_window::WindowMove;
 use std::rc::Rc;
 use switchyard_diagram::{Caption, Drawing, View};
 use switchyard_text::translate;
 use yew::{Context, Html, classes, html};
 
-/// The maximum number of selectable items (stops) for which a picture that shows its whole time range needs no zoom controls.
+/// The maximum number of selectable items (stops) for which a picture that shows its whole time
+/// range needs no zoom controls.
 const UNZOOMED_STOPS_MAX: usize = 40;
 
 impl Lab {
@@ -26,7 +27,7 @@ impl Lab {
             };
             return html! { <h2 id="headline" class="loading" tabindex="-1">{ message }</h2> };
         };
-        let about = &displayed.rendered.about;
+        let about = &displayed.rendered.info;
         let awaits_search = displayed.rendered.consistency.is_none()
             && displayed.drawing.is_none()
             && (about.explorable || !about.conditions.is_empty());
@@ -37,18 +38,18 @@ impl Lab {
             <>
                 <div class="verdict" role="status">
                     <h2 id="headline" data-testid="headline" tabindex="-1">
-                        if caption.holds.is_some() { { verdict_sign(caption.holds) } }
+                        if caption.holds.is_some() { { verdict_icon(caption.holds) } }
                         <span>{ &caption.headline }</span>
                     </h2>
                     <p class="soft" data-testid="summary">{ &caption.summary }</p>
                 </div>
-                if !self.embedded && caption.holds != Some(false) && !about.conditions.is_empty() && displayed.view_settings.origin != Origin::Search {
+                if !self.embedded && caption.holds != Some(false) && !about.conditions.is_empty() && displayed.view_settings.origin != InputOrigin::Search {
                     <p class="soft nudge">
                         { translate!(language, "This is one run of many. ", "这只是许多次运行中的一次。") }
-                        <button class="link" onclick={|_| browser::press("#hunt.main")}>{ translate!(language, "Hunt through the others", "搜寻其他运行") }</button>
+                        <button class="link" onclick={|_| browser::click_button("#hunt.main")}>{ translate!(language, "Hunt through the others", "搜寻其他运行") }</button>
                     </p>
                 }
-                if !self.embedded { { self.choices(cx, displayed) } }
+                if !self.embedded { { self.display_controls(cx, displayed) } }
                 if let Some(drawing) = &displayed.drawing {
                     <Picture id="picture" label={caption.headline.clone()} drawing={Rc::clone(drawing)} {language}>{ reasons(caption) }</Picture>
                 } else {
@@ -62,9 +63,9 @@ impl Lab {
     /// found a run yet, or a scheduler run, which only the playground can show.
     fn placeholder(&self, displayed: &Displayed) -> Html {
         let language = self.language;
-        let about = &displayed.rendered.about;
-        let is_search_result = displayed.view_settings.origin == Origin::Search;
-        let (headline, message) = match (&about.playground, is_search_result) {
+        let about = &displayed.rendered.info;
+        let is_search_result = displayed.view_settings.origin == InputOrigin::Search;
+        let (headline, message) = match (&about.playground_link, is_search_result) {
             (Some(_), true) => (
                 translate!(language, "The hunt has found a run.", "已找到一次运行。"),
                 translate!(
@@ -91,12 +92,12 @@ impl Lab {
                 <p class="soft">{ message }</p>
                 <p class="row">
                     if offers_search && can_hunt {
-                        <button class="main" onclick={|_| browser::press("#hunt.main")}>{ translate!(language, "Hunt for a run", "搜寻一次运行") }</button>
+                        <button class="main" onclick={|_| browser::click_button("#hunt.main")}>{ translate!(language, "Hunt for a run", "搜寻一次运行") }</button>
                     }
                     if offers_search && about.explorable {
-                        <button class={(!can_hunt).then_some("main")} onclick={|_| browser::press("#explore.main")}>{ translate!(language, "Explore all interleavings", "遍历所有交错") }</button>
+                        <button class={(!can_hunt).then_some("main")} onclick={|_| browser::click_button("#explore.main")}>{ translate!(language, "Explore all interleavings", "遍历所有交错") }</button>
                     }
-                    if let Some(link) = &about.playground {
+                    if let Some(link) = &about.playground_link {
                         <a class={classes!("button", is_search_result.then_some("main"))} href={format!("../play/#{link}")}>{ translate!(language, "Open in the playground", "在演练场中打开") }</a>
                     }
                 </p>
@@ -104,7 +105,7 @@ impl Lab {
         }
     }
 
-    /*>>display_controls*/ fn choices(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
+    fn display_controls(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
         let language = self.language;
         let rendered = &displayed.rendered;
         // The URL may use an alias of the model, which the worker resolves.
@@ -141,7 +142,7 @@ impl Lab {
                     { zoom_controls }
                 </div>
                 if let Some(definition) = definition { <p class="soft" data-testid="definition">{ definition }</p> }
-                if let Some(pager) = pager { { pager.view(language, &cx.link().callback(|page| Message::Window(Some(page)))) } }
+                if let Some(pager) = pager { { pager.view(language, &cx.link().callback(|page| Message::SetTimeWindow(Some(page)))) } }
             </div>
         }
     }
@@ -150,7 +151,7 @@ impl Lab {
         let language = self.language;
         let query = self.requested.query.clone();
         let choose = cx.link().callback(move |key| {
-            Message::Choose(Query { consistency: Some(key), ..query.clone() })
+            Message::SetQuery(Query { consistency: Some(key), ..query.clone() })
         });
         html! {
             <span class="field">
@@ -167,7 +168,10 @@ impl Lab {
         let query = self.requested.query.clone();
         let value = query.key.clone().filter(|key| keys.contains(key)).unwrap_or_default();
         let choose = cx.link().callback(move |key: String| {
-            Message::Choose(Query { key: Some(key).filter(|key| !key.is_empty()), ..query.clone() })
+            Message::SetQuery(Query {
+                key: Some(key).filter(|key| !key.is_empty()),
+                ..query.clone()
+            })
         });
         html! {
             <span class="field">
@@ -182,7 +186,7 @@ impl Lab {
 
     fn view_button(&self, cx: &Context<Self>, view: View, current: Option<View>) -> Html {
         let query = Query { view: Some(view), ..self.requested.query.clone() };
-        let onclick = cx.link().callback(move |_| Message::Choose(query.clone()));
+        let onclick = cx.link().callback(move |_| Message::SetQuery(query.clone()));
         let name = match view {
             View::Operations => translate!(self.language, "Operations", "操作"),
             View::Messages => translate!(self.language, "Messages", "消息"),
@@ -204,7 +208,7 @@ impl Lab {
                 id,
                 label,
                 path,
-                window.map(|window| cx.link().callback(move |_| Message::Window(window))),
+                window.map(|window| cx.link().callback(move |_| Message::SetTimeWindow(window))),
             )
         };
         let after = |change: WindowMove| change.apply(drawing.window, drawing.whole).map(Some);

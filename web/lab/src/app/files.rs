@@ -1,6 +1,6 @@
 //! Files that are dropped or chosen, and files that are saved.
 
-use super::{Displayed, Lab, Message, Origin};
+use super::{Displayed, InputOrigin, Lab, Message};
 use crate::browser;
 use crate::connection::Source;
 use crate::protocol::{DrawOptions, Request};
@@ -39,17 +39,17 @@ impl Lab {
         let Some(Displayed { view_settings, rendered: shown, .. }) = &self.displayed else {
             return;
         };
-        let about = &shown.about;
+        let about = &shown.info;
         let is_scenario =
-            about.playground.is_some() || about.explorable || !about.conditions.is_empty();
+            about.playground_link.is_some() || about.explorable || !about.conditions.is_empty();
         let text = about.text.as_deref().map_or_else(|| view_settings.source.clone(), Source::from);
         self.save(&text, if is_scenario { "yaml" } else { "txt" });
     }
 
     pub(super) fn save(&mut self, text: &Source, extension: &str) {
-        let name = self.link().filter(|link| !link.contains('.')).unwrap_or("switchyard");
-        if let Err(error) = browser::save(text, &format!("{name}.{extension}")) {
-            self.error = Some((Origin::Chooser, browser::error_message(&error)));
+        let name = self.url_fragment().filter(|link| !link.contains('.')).unwrap_or("switchyard");
+        if let Err(error) = browser::download_text(text, &format!("{name}.{extension}")) {
+            self.error = Some((InputOrigin::Chooser, browser::error_message(&error)));
         }
     }
 }
@@ -65,9 +65,9 @@ pub(super) fn dropped_file(event: &Event) -> Option<File> {
 }
 
 /// Reads `file`. A file for the playground is handed over to it, unless this page is `embedded`.
-/*>>open_file*/ pub(super) async fn open(file: File, language: Language, embedded: bool) -> Option<Message> {
+pub(super) async fn open_file(file: File, language: Language, embedded: bool) -> Option<Message> {
     let name = file.name();
-    let head = head(&file).await.unwrap_or_default();
+    let head = read_head(&file).await.unwrap_or_default();
     let is_for_playground = SiteSection::for_file(&name, &head) == Some(SiteSection::Playground);
     // The workbook reader also identifies the format of a file that is too large for the engine.
     let needs_reader = workbook::is_zip(&head) || is_too_large(&file) && !is_for_playground;
@@ -77,24 +77,26 @@ pub(super) fn dropped_file(event: &Event) -> Option<File> {
         Err(error) => return Some(Message::Unreadable(format!("{name}: {error}"))),
     };
     let is_for_playground = sheet.as_ref().map_or(is_for_playground, |sheet| !sheet.is_history);
-    if is_for_playground && !embedded && hand_over(&file).await.is_some() {
+    if is_for_playground && !embedded && open_in_playground(&file).await.is_some() {
         return None;
     }
     Some(match sheet {
-        Some(sheet) => Message::Open(sheet.text.into(), Origin::File { name, note: sheet.note }),
+        Some(sheet) => {
+            Message::Open(sheet.text.into(), InputOrigin::File { name, note: sheet.note })
+        }
         None => read(file, language).await,
     })
 }
 
-/*>>read_head*/ async fn head(file: &File) -> Option<Vec<u8>> {
+async fn read_head(file: &File) -> Option<Vec<u8>> {
     let buffer = JsFuture::from(file.slice_with_i32_and_i32(0, SNIFF_BYTES).ok()?.array_buffer())
         .await
         .ok()?;
     Some(Uint8Array::new(&buffer).to_vec())
 }
 
-/*>>open_in_playground*/ async fn hand_over(file: &File) -> Option<JsValue> {
-    JsFuture::from(switchyard_browser::hand_over(
+async fn open_in_playground(file: &File) -> Option<JsValue> {
+    JsFuture::from(switchyard_browser::open_files_in_app(
         &Array::of1(file),
         SiteSection::Playground.folder(),
     )?)
@@ -121,7 +123,7 @@ async fn read(file: File, language: Language) -> Message {
             "{name}: the file is empty.",
             "{name}：文件是空的。"
         )),
-        Ok(text) => Message::Open(text.unchecked_into(), Origin::File { name, note: None }),
+        Ok(text) => Message::Open(text.unchecked_into(), InputOrigin::File { name, note: None }),
         Err(error) => Message::Unreadable(format!("{name}: {}", browser::error_message(&error))),
     }
 }

@@ -1,36 +1,37 @@
 //! Keeps the browser's URL in sync with the displayed view.
 
-use super::{Lab, Origin, ViewSettings};
+use super::{InputOrigin, Lab, ViewSettings};
 use crate::address::Query;
 use crate::browser;
 use wasm_bindgen::JsValue;
 
 /// Returns the view that the current URL requests.
 pub(super) fn settings_from_address() -> ViewSettings {
-    let query = Query::read(&browser::window().location().search().unwrap_or_default());
-    ViewSettings { source: browser::fragment(), origin: Origin::Address, query, window: None }
+    let query = Query::parse(&browser::window().location().search().unwrap_or_default());
+    ViewSettings { source: browser::fragment(), origin: InputOrigin::Address, query, window: None }
 }
 
 impl Lab {
     /// Returns the URL fragment of the displayed input.
-    /*>>url_fragment*/ pub(super) fn link(&self) -> Option<&str> {
-        self.displayed.as_ref()?.rendered.about.link.as_deref()
+    pub(super) fn url_fragment(&self) -> Option<&str> {
+        self.displayed.as_ref()?.rendered.info.link.as_deref()
     }
 
     /// Returns the full URL of the displayed view.
-    /*>>current_url*/ pub(super) fn address(&self) -> Option<String> {
+    pub(super) fn current_url(&self) -> Option<String> {
         Some(
             self.displayed
                 .as_ref()?
                 .view_settings
                 .query
-                .address(&browser::page_url(), self.link()?),
+                .to_url(&browser::page_url(), self.url_fragment()?),
         )
     }
 
-    /// Updates the browser's URL. Pushes a history entry if `adds_history_entry` is true, and otherwise replaces the current one.
+    /// Updates the browser's URL. Pushes a history entry if `adds_history_entry` is true, and
+    /// otherwise replaces the current one.
     pub(super) fn write_address(&self, adds_history_entry: bool) {
-        let address = self.address().unwrap_or_else(browser::page_url);
+        let address = self.current_url().unwrap_or_else(browser::page_url);
         let window = browser::window();
         if let Ok(history) = window.history()
             && window.location().href().is_ok_and(|current| current != address)

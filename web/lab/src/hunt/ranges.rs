@@ -9,7 +9,7 @@ use std::ops::Range;
 
 /// The bounds of a range's length. Ranges start short, because a scheduler run takes long, and grow
 /// with the number of seeds already assigned.
-/*>>RANGE_LENGTH_BOUNDS*/ const LENGTH: Range<u64> = 4..2048;
+const RANGE_LENGTH_BOUNDS: Range<u64> = 4..2048;
 
 /// The progress of one seed search.
 #[derive(Debug)]
@@ -37,7 +37,8 @@ impl SeedRanges {
             return None;
         }
         // A range is a quarter of what each thread has been given so far, on average.
-        let length = (self.next / (4 * self.running.len() as u64)).clamp(LENGTH.start, LENGTH.end);
+        let length = (self.next / (4 * self.running.len() as u64))
+            .clamp(RANGE_LENGTH_BOUNDS.start, RANGE_LENGTH_BOUNDS.end);
         let range = self.next..self.end.min(self.next + length);
         self.next = range.end;
         self.running[thread] = Some((range.clone(), 0));
@@ -45,7 +46,7 @@ impl SeedRanges {
     }
 
     /// Records that `thread` has tried `tried` seeds of its range.
-    /*>>record_progress*/ pub fn advance(&mut self, thread: usize, tried: u64) {
+    pub fn record_progress(&mut self, thread: usize, tried: u64) {
         if let Some((range, progress)) = &mut self.running[thread] {
             *progress = tried.min(range.end - range.start);
         }
@@ -70,7 +71,7 @@ impl SeedRanges {
     }
 
     /// Returns the total number of seeds.
-    /*>>seed_count*/ pub fn end(&self) -> u64 {
+    pub fn seed_count(&self) -> u64 {
         self.end
     }
 
@@ -84,7 +85,7 @@ impl SeedRanges {
     }
 
     /// Returns the counterexample with the lowest seed so far.
-    /*>>best_counterexample*/ pub fn best(&self) -> Option<&Counterexample> {
+    pub fn best_counterexample(&self) -> Option<&Counterexample> {
         self.best.as_ref()
     }
 }
@@ -109,7 +110,7 @@ mod tests {
         assert!(ranges.assign(1).is_none());
         ranges.finish(0, counterexample(3));
         assert!(ranges.is_over());
-        assert_eq!(ranges.best(), counterexample(3).as_ref());
+        assert_eq!(ranges.best_counterexample(), counterexample(3).as_ref());
     }
 
     #[test]
@@ -117,7 +118,7 @@ mod tests {
         let mut ranges = SeedRanges::new(10_001, 1);
         let mut seeds = Vec::new();
         while let Some(range) = ranges.assign(0) {
-            ranges.advance(0, 1);
+            ranges.record_progress(0, 1);
             assert!(!ranges.is_over());
             assert!(ranges.tried() == range.start + 1);
             seeds.extend(range);

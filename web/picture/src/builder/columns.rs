@@ -5,7 +5,7 @@
 //! Positions are fractions of the diagram's height, so nothing has to be measured, and the phone
 //! layout only swaps the axes.
 
-use super::system::System;
+use super::system::TieredSystem;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Slot {
@@ -18,13 +18,15 @@ pub enum Slot {
 pub struct Wire {
     /// The positions at which the wire leaves the previous column and enters this one, from 0 to 1.
     pub ends: [f64; 2],
-    /// The wire's request rate relative to the highest rate, from 0 to 1. It is 0.5 if the rate is unknown.
+    /// The wire's request rate relative to the highest rate, from 0 to 1. It is 0.5 if the rate is
+    /// unknown.
     pub weight: f64,
-    /// The requests per second, if known, and the probability of the call. Set only on the last segment of a call between tiers.
+    /// The requests per second, if known, and the probability of the call. Set only on the last
+    /// segment of a call between tiers.
     pub label: Option<(Option<f64>, f64)>,
     /// The index of the workload source that the clients call. Set only on the first segment from
     /// the clients.
-    /*>>entry_source*/ pub entry: Option<usize>,
+    pub entry_source: Option<usize>,
 }
 
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -34,7 +36,7 @@ pub struct Column {
     pub slots: Vec<Slot>,
 }
 
-/*>>layout_columns*/ pub fn columns(system: &System) -> Vec<Column> {
+pub fn layout_columns(system: &TieredSystem) -> Vec<Column> {
     let depth = |tier: usize| system.tiers[tier].depth;
     let mut columns = vec![
         Column::default();
@@ -46,11 +48,13 @@ pub struct Column {
         columns[depth(tier)].slots.push(Slot::Tier(tier));
     }
     // Each edge is (calling source, called source, rate, probability).
-    let mut edges: Vec<_> =
-        system.entries().map(|source| (None, source, system.arrival_rate(source), 1.0)).collect();
+    let mut edges: Vec<_> = system
+        .entry_sources()
+        .map(|source| (None, source, system.arrival_rate(source), 1.0))
+        .collect();
     edges.dedup_by(|(_, later_source, later_rate, _), (_, source, rate, _)| {
-let is_same_tier = system.tier_of(*later_source) == system.tier_of(*source);
-*rate = if is_same_tier { rate.zip(*later_rate).map(|(a, b)| a + b) } else { *rate };
+        let is_same_tier = system.tier_of(*later_source) == system.tier_of(*source);
+        *rate = if is_same_tier { rate.zip(*later_rate).map(|(a, b)| a + b) } else { *rate };
         is_same_tier
     });
     for (source, rate) in system.rates.iter().enumerate() {
@@ -61,7 +65,8 @@ let is_same_tier = system.tier_of(*later_source) == system.tier_of(*source);
                 .map(|(to, p)| (Some(source), to, rate.map(|rate| rate * p), p)),
         );
     }
-    let max_rate = edges.iter().filter_map(|(_, _, rate, _)| *rate).fold(f64::MIN_POSITIVE, f64::max);
+    let max_rate =
+        edges.iter().filter_map(|(_, _, rate, _)| *rate).fold(f64::MIN_POSITIVE, f64::max);
     for (caller, callee, rate, probability) in edges {
         let from = caller.map(|source| system.tier_of(source));
         let to = system.tier_of(callee);
@@ -76,7 +81,12 @@ let is_same_tier = system.tier_of(*later_source) == system.tier_of(*source);
             let is_entry = caller.is_none() && index == 0;
             let label = has_label.then_some((rate, probability));
             let entry = is_entry.then_some(callee);
-            column.wires.push(Wire { ends: [row as f64, next as f64], weight, label, entry });
+            column.wires.push(Wire {
+                ends: [row as f64, next as f64],
+                weight,
+                label,
+                entry_source: entry,
+            });
             row = next;
         }
     }

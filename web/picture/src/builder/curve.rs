@@ -1,13 +1,13 @@
 //! Plots the result of a capacity search: the goal's latency statistic against the varied value,
 //! with confidence intervals.
 
-use super::goal::Goal;
-use super::system::Variable;
+use super::goal::LatencyGoal;
+use super::system::CapacityVariable;
 use crate::chart::line::{LineChart, Series};
+use crate::drawing::small_style;
 use crate::numbers::format_seconds;
-use crate::parts::small_style;
 use crate::text::{Lang, Text};
-use switchyard::race::Findings;
+use switchyard::race::MinimumSearchResults;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
 /// The largest multiple of the goal for which the y axis is extended. A value beyond the axis is
@@ -15,12 +15,12 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 const HEADROOM: f64 = 4.0;
 
 /// Draws the trials that the search has completed so far.
-/*>>draw_capacity_curve*/ pub fn draw_curve(
+pub fn draw_capacity_curve(
     svg: &mut SvgBuilder,
     area: Area,
     lang: Lang,
-    (goal, variable): (&Goal, &Variable),
-    findings: &Findings,
+    (goal, variable): (&LatencyGoal, &CapacityVariable),
+    findings: &MinimumSearchResults,
 ) {
     let (Some((low, _)), Some((high, _))) = (findings.trials.first(), findings.trials.last())
     else {
@@ -50,8 +50,10 @@ const HEADROOM: f64 = 4.0;
     let mut ticks: Vec<_> =
         findings.trials.iter().map(|(value, _)| (f64::from(*value), value.to_string())).collect();
     ticks.dedup_by(|(later, _), (previous, _)| *later - *previous < step);
-    let title =
-        lang.fill(Text::BuildCurve, &[Goal::name(lang, goal.statistic()), &variable.label(lang)]);
+    let title = lang.translate_with(
+        Text::BuildCurve,
+        &[LatencyGoal::statistic_name(lang, goal.statistic()), &variable.label(lang)],
+    );
     let y_ticks = vec![(0.0, "0".to_owned()), (y_max, String::new())];
     let span = (f64::from(*low) - 0.9, f64::from(*high) + 0.5);
     let scale =
@@ -69,7 +71,7 @@ const HEADROOM: f64 = 4.0;
         plot_area.x + 4.0,
         (goal_y + 14.0).min(plot_area.bottom() - 2.0),
         small_style(),
-        &lang.fill(Text::BuildGoalAt, &[&format_seconds(goal.max)]),
+        &lang.translate_with(Text::BuildGoalAt, &[&format_seconds(goal.max)]),
     );
     for (value, trials) in &findings.trials {
         let x = scale.x(f64::from(*value));
@@ -89,7 +91,7 @@ const HEADROOM: f64 = 4.0;
             );
         }
         if findings.fewest == Some(*value) {
-            svg.circle(x, y, 8.5, Style::fill(Colour::Panel).edge(colour, 1.5));
+            svg.circle(x, y, 8.5, Style::fill(Colour::Panel).with_outline(colour, 1.5));
         }
         svg.circle(x, y, 4.0, Style::fill(colour));
         if step <= 1.0 {
@@ -97,7 +99,7 @@ const HEADROOM: f64 = 4.0;
             let (position, style) = if y < goal_y - 14.0 {
                 ((x + 9.0, y + 2.0), small_style())
             } else {
-                ((x, y.min(goal_y) - 9.0), small_style().middle())
+                ((x, y.min(goal_y) - 9.0), small_style().centred())
             };
             svg.haloed_text(position, style, Colour::Panel, &format_seconds(estimate.mean));
         }

@@ -1,8 +1,8 @@
 //! The edits that the builder's controls apply to a scenario.
 
 use super::fault::Fault;
-use super::goal::Goal;
-use super::system::System;
+use super::goal::LatencyGoal;
+use super::system::TieredSystem;
 use super::tiers;
 use crate::library::OpenError;
 use switchyard::policy::{Policy, Value};
@@ -20,9 +20,9 @@ pub enum Edit {
     Retries(usize, u32),
     Calls(usize, Vec<Call>),
     /// Adds a tier that the source calls.
-    /*>>AddDownstream*/ AddBehind(usize),
+    AddDownstream(usize),
     /// Adds a tier that takes over the source's clients and calls the source.
-    /*>>AddUpstream*/ AddInFront(usize),
+    AddUpstream(usize),
     Remove(usize),
     Rename(usize, String),
     /// Turns autoscaling on or off. The index is that of a tier.
@@ -37,7 +37,7 @@ pub enum Edit {
 impl Edit {
     /// Creates an edit that sets `path` to the user's `text`. The text is always treated as a
     /// single scalar; empty text restores the default.
-    /*>>set_from_text*/ pub fn typed(path: &str, text: &str) -> Self {
+    pub fn set_from_text(path: &str, text: &str) -> Self {
         Self::Set(path.to_owned(), to_yaml_scalar(text))
     }
 
@@ -46,15 +46,19 @@ impl Edit {
     ///
     /// # Errors
     /// Returns an error if the result is not a valid scenario.
-    pub fn apply(&self, mut config: RunConfig, system: &System) -> Result<RunConfig, OpenError> {
+    pub fn apply(
+        &self,
+        mut config: RunConfig,
+        system: &TieredSystem,
+    ) -> Result<RunConfig, OpenError> {
         let mut assignment = None;
         match self {
             Self::Set(path, value) => assignment = Some((path.clone(), value.clone())),
-            Self::Policy(input) => _ = config.scenario.policies.set(input),
+            Self::Policy(input) => _ = config.scenario.policies.apply_input(input),
             Self::Retries(source, count) => set_retries(&mut config.scenario, *source, *count),
             Self::Calls(source, calls) => tiers::set_calls(&mut config, *source, calls.clone()),
-            Self::AddBehind(source) => tiers::add(&mut config, system, *source, false),
-            Self::AddInFront(source) => tiers::add(&mut config, system, *source, true),
+            Self::AddDownstream(source) => tiers::add(&mut config, system, *source, false),
+            Self::AddUpstream(source) => tiers::add(&mut config, system, *source, true),
             Self::Remove(source) => tiers::remove(&mut config, system, *source),
             Self::Rename(source, name) => {
                 if config.scenario.workload.iter().any(|other| other.class == name.trim()) {
@@ -68,22 +72,21 @@ impl Edit {
             Self::Fault(old, new) => {
                 let script = &mut config.scenario.script;
                 let steps = old
-                    .and_then(|index| Fault::all(script).into_iter().nth(index))
+                    .and_then(|index| Fault::from_script(script).into_iter().nth(index))
                     .map(|(_, steps)| steps);
                 tiers::remove_at(script, &steps.unwrap_or_default());
                 new.iter().for_each(|fault| fault.insert_into(script));
             }
             Self::Goal(statistic, max) => {
-                config
-                    .scenario
-                    .expect
-                    .retain(|metric, _| system.goal.as_ref().is_none_or(|goal| goal.metric != *metric));
+                config.scenario.expect.retain(|metric, _| {
+                    system.goal.as_ref().is_none_or(|goal| goal.metric != *metric)
+                });
                 if !max.trim().is_empty() {
                     let max = switchyard::scenario::from_text::<switchyard::clock::Duration>(
                         &to_yaml_scalar(max),
                     )?;
-                    let goal = Goal {
-                        metric: Goal::metric(&config.scenario, statistic),
+                    let goal = LatencyGoal {
+                        metric: LatencyGoal::metric_key(&config.scenario, statistic),
                         max: max.as_secs_f64(),
                     };
                     config.scenario.expect.insert(goal.metric.clone(), goal.bounds());
@@ -95,7 +98,8 @@ impl Edit {
         let overrides: Vec<_> =
             assignment.iter().map(|(path, value)| (path.as_str(), value.as_str())).collect();
         let mut config =
-            RunConfig::new(config.scenario, config.additions.trimmed()).changed(&overrides)?;
+            RunConfig::new(config.scenario, config.additions.without_trailing_defaults())
+                .into_overridden(&overrides)?;
         // The goal's metric depends on whether there are clients, so move the goal when that
         // changes.
         if let Some(goal) = system.goal.as_ref().filter(|_| !matches!(self, Self::Goal(..)))
@@ -105,7 +109,7 @@ impl Edit {
             config
                 .scenario
                 .expect
-                .insert(Goal::metric(&config.scenario, goal.statistic()), goal.bounds());
+                .insert(LatencyGoal::metric_key(&config.scenario, goal.statistic()), goal.bounds());
         }
         Ok(config)
     }
@@ -119,7 +123,7 @@ fn to_yaml_scalar(text: &str) -> String {
     }
 }
 
-impl System {
+impl TieredSystem {
     /// Returns the maximum number of times that a failed request to `source` is retried.
     pub fn retries(&self, source: usize) -> u32 {
         let scenario = self.scenario();

@@ -57,11 +57,11 @@ impl FaultKind {
 
 impl Fault {
     /// Returns the faults in `script`, each with the indexes of its steps.
-    /*>>from_script*/ pub(super) fn all(script: &[Step]) -> Vec<(Self, Vec<usize>)> {
+    pub(super) fn from_script(script: &[Step]) -> Vec<(Self, Vec<usize>)> {
         let mut faults: Vec<(Self, Vec<usize>)> = Vec::new();
         for (index, Step { at, input }) in script.iter().enumerate() {
             // The second of a fault's inputs is the one that ends it.
-let is_ended = |fault: &Self| {
+            let is_ended = |fault: &Self| {
                 fault.to.is_none()
                     && fault.from <= *at
                     && fault.kind.inputs(&fault.node)[1] == *input
@@ -95,9 +95,11 @@ let is_ended = |fault: &Self| {
         }
     }
 
-    /// Returns the fault moved or resized within a run that ends at `end`. A non-zero `start_shift` moves the whole fault by that many microseconds, and `end_shift` is then ignored. Otherwise `end_shift` moves only its end, and a fault that is stretched to `end` becomes permanent.
+    /// Returns the fault moved or resized within a run that ends at `end`. A non-zero `start_shift`
+    /// moves the whole fault by that many microseconds, and `end_shift` is then ignored. Otherwise
+    /// `end_shift` moves only its end, and a fault that is stretched to `end` becomes permanent.
     #[must_use]
-    /*>>moved_or_resized*/ pub fn moved(&self, [start_shift, end_shift]: [i64; 2], end: Time) -> Self {
+    pub fn moved_or_resized(&self, [start_shift, end_shift]: [i64; 2], end: Time) -> Self {
         // A resized fault lasts at least 1 % of the run.
         let min_length = (end.0 / 100).max(1);
         let length = self.to.map_or(min_length, |to| to.0 - self.from.0);
@@ -121,15 +123,17 @@ let is_ended = |fault: &Self| {
 
     pub fn describe(&self, lang: Lang) -> String {
         let description = match self.kind {
-            FaultKind::Crash => lang.fill(Text::BuildIsDown, &[&self.node]),
-            FaultKind::Pause => lang.fill(Text::BuildIsPaused, &[&self.node]),
+            FaultKind::Crash => lang.translate_with(Text::BuildIsDown, &[&self.node]),
+            FaultKind::Pause => lang.translate_with(Text::BuildIsPaused, &[&self.node]),
             FaultKind::Slow(factor) => {
-                lang.fill(Text::BuildIsSlow, &[&self.node, &format_percent(factor)])
+                lang.translate_with(Text::BuildIsSlow, &[&self.node, &format_percent(factor)])
             }
         };
         match self.to {
-            Some(to) => lang
-                .fill(Text::BuildLasting, &[&description, &format_duration(to.since(self.from))]),
+            Some(to) => lang.translate_with(
+                Text::BuildFaultWithDuration,
+                &[&description, &format_duration(to.since(self.from))],
+            ),
             None => description,
         }
     }

@@ -5,7 +5,8 @@ use crate::numbers::{format_rate, format_seconds};
 use crate::text::{Lang, Text};
 use switchyard::scenario::{Bounds, Scenario};
 
-/// The statistics that a goal can bound, as pairs of metric key suffix and display name. The name of the mean is empty here, because it is translated.
+/// The statistics that a goal can bound, as pairs of metric key suffix and display name. The name
+/// of the mean is empty here, because it is translated.
 pub const STATISTICS: [(&str, &str); 6] = [
     ("mean", ""),
     ("p50", "p50"),
@@ -19,13 +20,13 @@ pub const STATISTICS: [(&str, &str); 6] = [
 const LATENCY_PREFIXES: [&str; 2] = ["requests.latency.", "all.turnaround."];
 
 #[derive(Clone, Debug, PartialEq)]
-/*>>LatencyGoal*/ pub struct Goal {
+pub struct LatencyGoal {
     pub metric: String,
     /// The upper bound, in seconds.
     pub max: f64,
 }
 
-impl Goal {
+impl LatencyGoal {
     pub fn from_scenario(scenario: &Scenario) -> Option<Self> {
         scenario.expect.iter().find_map(|(metric, bounds)| {
             let goal =
@@ -35,7 +36,7 @@ impl Goal {
     }
 
     /// Returns the metric key for a latency `statistic` in `scenario`.
-    /*>>metric_key*/ pub fn metric(scenario: &Scenario, statistic: &str) -> String {
+    pub fn metric_key(scenario: &Scenario, statistic: &str) -> String {
         format!("{}{statistic}", LATENCY_PREFIXES[usize::from(!scenario.has_clients())])
     }
 
@@ -49,7 +50,7 @@ impl Goal {
     }
 
     /// Returns the display name of `statistic`.
-    /*>>statistic_name*/ pub fn name(lang: Lang, statistic: &str) -> &'static str {
+    pub fn statistic_name(lang: Lang, statistic: &str) -> &'static str {
         let entry = STATISTICS.iter().find(|(key, name)| *key == statistic && !name.is_empty());
         entry.map_or(lang.translate(Text::BuildMean), |(_, name)| name)
     }

@@ -1,7 +1,7 @@
 //! The utilisation of tiers, both measured in a run and predicted by the utilisation law.
 
-use super::goal::{Goal, format_load};
-use super::system::{System, Tier};
+use super::goal::{LatencyGoal, format_load};
+use super::system::{Tier, TieredSystem};
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_seconds, format_trimmed};
 use crate::text::{Lang, Text};
@@ -9,9 +9,9 @@ use switchyard::expect;
 use switchyard::view::{View, WorkerView};
 
 /// The utilisation at or above which a tier is saturated.
-/*>>SATURATED_UTILISATION*/ const SATURATED: f64 = 0.95;
+const SATURATED_UTILISATION: f64 = 0.95;
 /// The minimum utilisation at which a tier is reported as a bottleneck.
-/*>>BOTTLENECK_UTILISATION*/ const BUSY: f64 = 0.6;
+const BOTTLENECK_UTILISATION: f64 = 0.6;
 /// The ratio of a worker's utilisation to its tier's at which the load is reported as uneven.
 const UNEVEN_RATIO: f64 = 1.3;
 
@@ -22,19 +22,20 @@ pub struct TierLoad {
     pub utilisations: Vec<f64>,
     /// The utilisation of each worker, or `None` if its tier is served by containers.
     pub workers: Vec<Option<f64>>,
-    /// The index of the busiest tier, or `None` if all are idle. Among saturated tiers the deepest is chosen, because the others hold their workers while waiting for it.
+    /// The index of the busiest tier, or `None` if all are idle. Among saturated tiers the deepest
+    /// is chosen, because the others hold their workers while waiting for it.
     pub busiest: Option<usize>,
 }
 
 /// The result of the whole run.
 #[derive(Clone, Debug, PartialEq)]
-/*>>RunOutcome*/ pub struct Outcome {
+pub struct RunOutcome {
     pub load: TierLoad,
     /// The value of the statistic that the goal bounds, or the p99 latency if there is no goal.
     pub latency: Option<f64>,
     pub median: Option<f64>,
     /// The fraction of requests that failed, if the scenario has clients.
-    /*>>failed_fraction*/ pub failed: Option<f64>,
+    pub failed_fraction: Option<f64>,
 }
 
 impl Tier {
@@ -46,9 +47,9 @@ impl Tier {
     }
 }
 
-impl System {
+impl TieredSystem {
     /// Returns the first workload source of `tier` if its tasks run in containers.
-    /*>>containerised_source*/ fn served_source(&self, tier: &Tier) -> Option<usize> {
+    fn containerised_source(&self, tier: &Tier) -> Option<usize> {
         let has_service = |source: usize| {
             self.config.additions.workload.get(source).is_some_and(|it| it.served_by.is_some())
         };
@@ -60,7 +61,7 @@ impl System {
 }
 
 /// Returns the mean number of CPUs that the finished tasks of `source` have held since the warm-up.
-fn busy_cpus(system: &System, source: usize, view: &View) -> f64 {
+fn busy_cpus(system: &TieredSystem, source: usize, view: &View) -> f64 {
     let source = &system.scenario().workload[source];
     let Some(class) = view.classes.iter().find(|class| class.name == source.class) else {
         return 0.0;
@@ -72,14 +73,14 @@ fn busy_cpus(system: &System, source: usize, view: &View) -> f64 {
 }
 
 impl TierLoad {
-    pub fn measure(system: &System, view: &View) -> Self {
+    pub fn measure(system: &TieredSystem, view: &View) -> Self {
         let utilisation = |tier: &Tier| {
             let sum = |weight: fn(&WorkerView) -> f64| {
                 // Resource 0 is the CPU.
                 tier.replicas(view).map(|worker| worker.capacity[0] * weight(worker)).sum::<f64>()
             };
             let used = sum(|worker| worker.utilisation);
-            match system.served_source(tier) {
+            match system.containerised_source(tier) {
                 // A node counts the CPU requests of its containers as used, so the actual work
                 // comes from the metrics of the task class.
                 Some(source) => {
@@ -91,7 +92,7 @@ impl TierLoad {
         let utilisations: Vec<_> = system.tiers.iter().map(utilisation).collect();
         let rank = |tier: &usize| {
             utilisations[*tier]
-                + if utilisations[*tier] >= SATURATED {
+                + if utilisations[*tier] >= SATURATED_UTILISATION {
                     system.tiers[*tier].depth as f64
                 } else {
                     0.0
@@ -101,7 +102,7 @@ impl TierLoad {
         let mut workers =
             vec![None; view.workers.iter().map(|it| it.id.index() + 1).max().unwrap_or(0)];
         let tiers_without_containers =
-            system.tiers.iter().filter(|tier| system.served_source(tier).is_none());
+            system.tiers.iter().filter(|tier| system.containerised_source(tier).is_none());
         tiers_without_containers
             .flat_map(|tier| tier.replicas(view))
             .for_each(|worker| workers[worker.id.index()] = Some(worker.utilisation));
@@ -109,16 +110,16 @@ impl TierLoad {
     }
 
     pub fn bottleneck(&self) -> Option<usize> {
-        self.busiest.filter(|tier| self.utilisations[*tier] >= BUSY)
+        self.busiest.filter(|tier| self.utilisations[*tier] >= BOTTLENECK_UTILISATION)
     }
 }
 
-impl Outcome {
+impl RunOutcome {
     /// Measures the outcome from `end`, the last frame of the run.
-    pub fn measure(system: &System, end: &Frame) -> Self {
+    pub fn measure(system: &TieredSystem, end: &Frame) -> Self {
         let session = end.session();
-        let measure = |metric: &str| expect::measured(&end.view, session.world(), metric);
-        let latency = |statistic| measure(&Goal::metric(system.scenario(), statistic));
+        let measure = |metric: &str| expect::measured_value(&end.view, session.world(), metric);
+        let latency = |statistic| measure(&LatencyGoal::metric_key(system.scenario(), statistic));
         let failed = measure("clients.failed")
             .zip(measure("clients.requests"))
             .map(|(failed, total)| failed / total.max(1.0));
@@ -129,45 +130,50 @@ impl Outcome {
                 .as_ref()
                 .map_or_else(|| latency("p99"), |goal| measure(&goal.metric)),
             median: latency("p50"),
-            failed,
+            failed_fraction: failed,
         }
     }
 }
 
 /// Returns the sentence above the diagram, which describes the load of the busiest tier.
-pub fn headline(system: &System, load: &TierLoad, lang: Lang) -> String {
+pub fn headline(system: &TieredSystem, load: &TierLoad, lang: Lang) -> String {
     let Some(index) = load.busiest else { return lang.translate(Text::BuildIdle).to_owned() };
     let tier = &system.tiers[index];
     let utilisation = load.utilisations[index];
     let replicas = tier.workers.len() as f64;
     let worker_loads =
         tier.workers.iter().filter_map(|worker| Some((*worker, (*load.workers.get(*worker)?)?)));
-    if let Some((worker, worker_load)) = worker_loads
-        .max_by(|(_, a), (_, b)| a.total_cmp(b))
-        .filter(|&(_, worker_load)| worker_load >= BUSY.max(UNEVEN_RATIO * utilisation))
+    if let Some((worker, worker_load)) =
+        worker_loads.max_by(|(_, a), (_, b)| a.total_cmp(b)).filter(|&(_, worker_load)| {
+            worker_load >= BOTTLENECK_UTILISATION.max(UNEVEN_RATIO * utilisation)
+        })
     {
         let [worker_percent, tier_percent] = [worker_load, utilisation].map(format_percent);
-        return lang.fill(
+        return lang.translate_with(
             Text::BuildUneven,
             &[&system.scenario().node_names()[worker], &worker_percent, &tier_percent],
         );
     }
-    let text = if utilisation >= SATURATED {
+    let text = if utilisation >= SATURATED_UTILISATION {
         Text::BuildSaturated
-    } else if utilisation < BUSY {
-        Text::BuildRoomy
+    } else if utilisation < BOTTLENECK_UTILISATION {
+        Text::BuildHasHeadroom
     } else if tier.autoscaler.is_none() && utilisation * replicas >= replicas - 1.0 {
         Text::BuildNoCapacity
     } else {
         Text::BuildBottleneckAt
     };
-    lang.fill(text, &[&tier.name, &format_percent(utilisation)])
+    lang.translate_with(text, &[&tier.name, &format_percent(utilisation)])
 }
 
 /// Explains the load of tier `index` with the utilisation law, as a title and three lines. Returns
 /// `None` if the load is not a simple product, such as with several classes, speeds other than 1,
 /// or an arrival rate that depends on the responses.
-pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String, [String; 3])> {
+pub fn explain_load(
+    system: &TieredSystem,
+    index: usize,
+    lang: Lang,
+) -> Option<(String, [String; 3])> {
     let scenario = system.scenario();
     let tier = &system.tiers[index];
     let [source] = tier.sources[..] else { return None };
@@ -179,7 +185,7 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
     let rate = system.rates[source].filter(|_| {
         has_default_resources
             && tier.groups.len() == 1
-            && system.served_source(tier).is_none()
+            && system.containerised_source(tier).is_none()
             && !system.tiers.iter().any(is_shared)
     })?;
     let service_seconds =
@@ -189,7 +195,7 @@ pub fn explain_load(system: &System, index: usize, lang: Lang) -> Option<(String
     let mut times = vec![0.0; scenario.workload.len()];
     let longest = |stage: &[(usize, f64)], times: &[f64]| {
         let expected_time = |&(callee, probability): &(usize, f64)| probability * times[callee];
-stage.iter().copied().max_by(|a, b| expected_time(a).total_cmp(&expected_time(b)))
+        stage.iter().copied().max_by(|a, b| expected_time(a).total_cmp(&expected_time(b)))
     };
     for &caller in system.graph.order.iter().rev() {
         let calls = system.graph.stages[caller].iter().filter_map(|stage| longest(stage, &times));
@@ -211,10 +217,11 @@ stage.iter().copied().max_by(|a, b| expected_time(a).total_cmp(&expected_time(b)
         .iter()
         .filter_map(|stage| longest(stage, &times))
         .filter(|_| holds_worker);
-    let terms: Vec<_> = [lang.fill(Text::BuildHere, &[&format_seconds(service_seconds(source)?)])]
-        .into_iter()
-        .chain(calls.map(term))
-        .collect();
+    let terms: Vec<_> =
+        [lang.translate_with(Text::BuildTimeInTier, &[&format_seconds(service_seconds(source)?)])]
+            .into_iter()
+            .chain(calls.map(term))
+            .collect();
     let workers: f64 =
         tier.workers.len() as f64 * scenario.nodes[*tier.groups.first()?].cpu.floor();
     let product = [
@@ -224,12 +231,15 @@ stage.iter().copied().max_by(|a, b| expected_time(a).total_cmp(&expected_time(b)
         format_trimmed(workers, 0),
     ];
     let lines = [
-        lang.fill(Text::BuildHolds, &[&format_seconds(held_seconds)]),
+        lang.translate_with(Text::BuildWorkerHoldTime, &[&format_seconds(held_seconds)]),
         if terms.len() > 1 { terms.join(" + ") } else { String::new() },
-        lang.fill(Text::BuildProduct, &product.each_ref().map(String::as_str)),
+        lang.translate_with(Text::BuildLoadFormula, &product.each_ref().map(String::as_str)),
     ];
     Some((
-        lang.fill(Text::BuildOffered, &[&format_percent(rate * held_seconds / workers.max(1.0))]),
+        lang.translate_with(
+            Text::BuildOfferedLoad,
+            &[&format_percent(rate * held_seconds / workers.max(1.0))],
+        ),
         lines,
     ))
 }

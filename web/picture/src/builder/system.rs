@@ -2,7 +2,7 @@
 //! and listed.
 
 use super::fault::Fault;
-use super::goal::Goal;
+use super::goal::LatencyGoal;
 use crate::text::{Lang, Text};
 use serde_json::Value;
 use switchyard::scenario::{Arrivals, CallGraph, RunConfig, Scenario, ServiceSpec, Source};
@@ -13,7 +13,7 @@ pub(super) const TIER_LABEL: &str = "tier/";
 
 /// The maximum number of node groups, and of workload sources, that get UI controls in one tier. An
 /// imported cluster has a group for each node.
-/*>>UI_CONTROLS_MAX*/ pub const CONTROLS_MAX: usize = 12;
+pub const UI_CONTROLS_MAX: usize = 12;
 
 /// The top-level scenario keys that have UI controls or do not affect the run.
 const CONTROLLED_SCENARIO_KEYS: &str = "version title summary notes seed until warm_up control nodes workload policies script expect services autoscale";
@@ -50,7 +50,7 @@ pub struct Tier {
 
 /// An integer setting that a capacity search may vary.
 #[derive(Clone, Debug, PartialEq)]
-/*>>CapacityVariable*/ pub struct Variable {
+pub struct CapacityVariable {
     pub path: String,
     pub value: u32,
     pub tier: usize,
@@ -61,7 +61,7 @@ pub struct Tier {
 }
 
 #[derive(Debug)]
-/*>>TieredSystem*/ pub struct System {
+pub struct TieredSystem {
     /// The configuration without its explicitly listed tasks, of which there may be a million.
     pub config: RunConfig,
     pub graph: CallGraph,
@@ -71,8 +71,8 @@ pub struct Tier {
     /// The number of explicitly listed tasks of each source.
     pub listed_task_counts: Vec<usize>,
     pub faults: Vec<Fault>,
-    pub goal: Option<Goal>,
-    pub variables: Vec<Variable>,
+    pub goal: Option<LatencyGoal>,
+    pub variables: Vec<CapacityVariable>,
     /// The paths of the settings that have no UI control.
     pub uneditable_paths: Vec<String>,
     document: Value,
@@ -80,13 +80,13 @@ pub struct Tier {
 
 /// Compares by address: clones of one `Rc` are equal, and a deep comparison of others would only
 /// cost time.
-impl PartialEq for System {
+impl PartialEq for TieredSystem {
     fn eq(&self, other: &Self) -> bool {
         std::ptr::eq(self, other)
     }
 }
 
-impl System {
+impl TieredSystem {
     /// Builds the system from a validated configuration.
     pub fn from_config(mut config: RunConfig) -> Self {
         let listed_task_counts = config
@@ -110,11 +110,14 @@ impl System {
         }
         let mut system = Self {
             tiers: tiers(&config, &graph),
-            faults: Fault::all(&scenario.script).into_iter().map(|(fault, _)| fault).collect(),
-            goal: Goal::from_scenario(scenario),
+            faults: Fault::from_script(&scenario.script)
+                .into_iter()
+                .map(|(fault, _)| fault)
+                .collect(),
+            goal: LatencyGoal::from_scenario(scenario),
             variables: Vec::new(),
             uneditable_paths: Vec::new(),
-            document: document(&config),
+            document: to_json_value(&config),
             rates,
             listed_task_counts,
             graph,
@@ -129,14 +132,14 @@ impl System {
         &self.config.scenario
     }
 
-    /*>>value_at*/ pub(super) fn value(&self, path: &str) -> Option<&Value> {
+    pub(super) fn value_at(&self, path: &str) -> Option<&Value> {
         self.document.pointer(&format!("/{}", path.replace('.', "/")))
     }
 
     /// Returns the value at `path` formatted for an input field, or an empty string if there is
     /// none.
-    /*>>text_at*/ pub fn text(&self, path: &str) -> String {
-        self.value(path).map(format_value).unwrap_or_default()
+    pub fn text_at(&self, path: &str) -> String {
+        self.value_at(path).map(format_value).unwrap_or_default()
     }
 
     pub fn tier_of(&self, source: usize) -> usize {
@@ -144,7 +147,7 @@ impl System {
     }
 
     /// Returns the indexes of the sources at which requests enter the system.
-    /*>>entry_sources*/ pub fn entries(&self) -> impl Iterator<Item = usize> {
+    pub fn entry_sources(&self) -> impl Iterator<Item = usize> {
         let is_entry = |(index, source): (usize, &Source)| {
             (source.arrivals.is_some()
                 || self.listed_task_counts[index] > 0
@@ -170,16 +173,16 @@ impl System {
         self.config.additions.workload.get(source).is_some_and(|additions| additions.holds_worker)
     }
 
-    fn find_variables(&self) -> Vec<Variable> {
-        let mut variables: Vec<Variable> = Vec::new();
+    fn find_variables(&self) -> Vec<CapacityVariable> {
+        let mut variables: Vec<CapacityVariable> = Vec::new();
         for (tier, group) in self.tiers.iter().enumerate().flat_map(|(index, tier)| {
-            tier.groups.iter().take(CONTROLS_MAX).map(move |group| (index, *group))
+            tier.groups.iter().take(UI_CONTROLS_MAX).map(move |group| (index, *group))
         }) {
             let spec = &self.scenario().nodes[group];
             for (key, value) in [("count", spec.count.into()), ("cpu", spec.cpu.ceil() as u32)] {
                 let path = format!("nodes.{group}.{key}");
                 if variables.iter().all(|existing| existing.path != path) {
-                    variables.push(Variable {
+                    variables.push(CapacityVariable {
                         path,
                         value,
                         tier,
@@ -195,12 +198,12 @@ impl System {
     fn find_uneditable_paths(&self) -> Vec<String> {
         let scenario = self.scenario();
         let mut paths = Vec::new();
-        let defaults = document(&super::TEMPLATES[0].config(""));
+        let defaults = to_json_value(&super::TEMPLATES[0].config(""));
         let mut collect_paths = |path: String, defaults: &Value, controlled: &str| {
             let keys = if path.is_empty() {
                 Some(&self.document)
             } else {
-                self.value(path.trim_end_matches('.'))
+                self.value_at(path.trim_end_matches('.'))
             };
             for (key, value) in keys.and_then(Value::as_object).into_iter().flatten() {
                 if !controlled.split(' ').any(|candidate| candidate == key)
@@ -239,7 +242,7 @@ impl System {
             self.faults.iter().map(|fault| 1 + usize::from(fault.to.is_some())).sum();
         let has_services = !scenario.services.iter().all(is_builder_service);
         let exceeds = |list: fn(&Tier) -> &Vec<usize>| {
-            self.tiers.iter().any(|tier| list(tier).len() > CONTROLS_MAX)
+            self.tiers.iter().any(|tier| list(tier).len() > UI_CONTROLS_MAX)
         };
         let others = [
             ("nodes", exceeds(|tier| &tier.groups)),
@@ -262,23 +265,23 @@ impl System {
     }
 }
 
-impl Variable {
+impl CapacityVariable {
     pub fn label(&self, lang: Lang) -> String {
-        lang.fill(
+        lang.translate_with(
             if self.is_replicas { Text::BuildReplicasOf } else { Text::BuildWorkersOf },
             &[&self.group],
         )
     }
 
     /// Formats `value` with its unit, such as "4 replicas".
-    /*>>format_amount*/ pub fn amount(&self, lang: Lang, value: u32) -> String {
+    pub fn format_amount(&self, lang: Lang, value: u32) -> String {
         let text = match (self.is_replicas, value) {
             (true, 1) => Text::BuildOneReplica,
             (true, _) => Text::BuildManyReplicas,
             (false, 1) => Text::BuildOneWorker,
             (false, _) => Text::BuildManyWorkers,
         };
-        lang.fill(text, &[&value.to_string()])
+        lang.translate_with(text, &[&value.to_string()])
     }
 }
 
@@ -295,7 +298,7 @@ pub(super) fn format_value(value: &Value) -> String {
     }
 }
 
-/*>>to_json_value*/ fn document(config: &RunConfig) -> Value {
+fn to_json_value(config: &RunConfig) -> Value {
     serde_json::to_string(config).and_then(|text| serde_json::from_str(&text)).unwrap_or_default()
 }
 

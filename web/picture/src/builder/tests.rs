@@ -7,25 +7,28 @@ use switchyard::scenario::Call;
 use switchyard::session::Session;
 use switchyard::world::World;
 
-/*>>apply_edit*/ fn edited(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
-    edit.apply(config.clone(), &System::from_config(config.clone()))
+fn apply_edit(config: &RunConfig, edit: &Edit) -> Result<RunConfig, library::OpenError> {
+    edit.apply(config.clone(), &TieredSystem::from_config(config.clone()))
 }
 
 fn edited_template(template: usize, edits: &[Edit]) -> RunConfig {
-    edits.iter().fold(TEMPLATES[template].config(""), |config, edit| edited(&config, edit).unwrap())
+    edits
+        .iter()
+        .fold(TEMPLATES[template].config(""), |config, edit| apply_edit(&config, edit).unwrap())
 }
 
 fn run_to_end(config: &RunConfig) -> World {
     let mut world = World::from_config(config).unwrap();
-    assert!(world.run_some(Time::NEVER, u64::MAX, &mut ()));
+    assert!(world.run_with_step_limit(Time::NEVER, u64::MAX, &mut ()));
     world
 }
 
 /// Returns edits of every kind, each paired with the edit that undoes it.
-fn edits_with_inverses(system: &System) -> Vec<[Edit; 2]> {
+fn edits_with_inverses(system: &TieredSystem) -> Vec<[Edit; 2]> {
     let scenario = system.scenario();
-    let set =
-        |path: &str, new: String, old: String| [Edit::typed(path, &new), Edit::typed(path, &old)];
+    let set = |path: &str, new: String, old: String| {
+        [Edit::set_from_text(path, &new), Edit::set_from_text(path, &old)]
+    };
     let mut pairs = vec![set("seed", "99".to_owned(), scenario.seed.to_string())];
     pairs.extend(
         system
@@ -44,7 +47,9 @@ fn edits_with_inverses(system: &System) -> Vec<[Edit; 2]> {
     if let Some(source) = scenario.workload.first() {
         let new = scenario.workload.len();
         let retries = system.retries(0);
-        pairs.extend([Edit::AddBehind(0), Edit::AddInFront(0)].map(|add| [add, Edit::Remove(new)]));
+        pairs.extend(
+            [Edit::AddDownstream(0), Edit::AddUpstream(0)].map(|add| [add, Edit::Remove(new)]),
+        );
         pairs.push([Edit::Rename(0, "renamed".to_owned()), Edit::Rename(0, source.class.clone())]);
         pairs.push([Edit::Retries(0, retries + 1), Edit::Retries(0, retries)]);
         pairs.extend(
@@ -53,7 +58,9 @@ fn edits_with_inverses(system: &System) -> Vec<[Edit; 2]> {
                 .is_none()
                 .then(|| [true, false].map(|is_on| Edit::Autoscale(0, is_on))),
         );
-        let params = [Shape::service(system, 0), Shape::arrivals(system, 0)].into_iter().flatten();
+        let params = [DistributionForm::service(system, 0), DistributionForm::arrivals(system, 0)]
+            .into_iter()
+            .flatten();
         pairs.extend(
             params
                 .flat_map(|it| it.params(Lang::En))
@@ -76,9 +83,9 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
     for (index, (key, _)) in library::builtins().enumerate() {
         let mut config = RunConfig::from(library::builtin(index).unwrap());
         config.scenario.summary.clear();
-        let system = System::from_config(config.clone());
+        let system = TieredSystem::from_config(config.clone());
         assert!(
-            columns(&system)
+            layout_columns(&system)
                 .iter()
                 .flat_map(|it| &it.wires)
                 .flat_map(|it| it.ends)
@@ -88,10 +95,10 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
         let before = tried;
         for [edit, opposite] in edits_with_inverses(&system) {
             // A rejected edit leaves the scenario unchanged.
-            let Ok(changed) = edited(&config, &edit) else { continue };
+            let Ok(changed) = apply_edit(&config, &edit) else { continue };
             tried += 1;
             // Equal scenarios have equal runs, so only differing ones need to be run.
-            match edited(&changed, &opposite) {
+            match apply_edit(&changed, &opposite) {
                 Ok(restored)
                     if restored == config || fingerprint(&restored) == fingerprint(&config) => {}
                 restored => failures.push(format!("{key}: {edit:?}: {:?}", restored.err())),
@@ -107,7 +114,7 @@ fn every_built_in_scenario_keeps_its_fingerprint_after_an_edit_and_its_opposite(
 fn templates_have_a_control_for_everything_and_no_setting_without_effect() {
     for template in &TEMPLATES {
         let config = template.config("");
-        let system = System::from_config(config.clone());
+        let system = TieredSystem::from_config(config.clone());
         assert!(system.uneditable_paths.is_empty(), "{}", template.key);
         assert_eq!(config.notes(), Vec::new(), "{}", template.key);
         assert!(system.goal.is_some(), "{}", template.key);
@@ -118,7 +125,7 @@ fn templates_have_a_control_for_everything_and_no_setting_without_effect() {
 fn settings_without_a_control_are_listed() {
     let text = "{version: 1, nodes: [{memory: 2}], network: {loss: 0.1}, policies: {binding: late}, script: [{at: 1, heal: all}],
         workload: [{priority: 2, tasks: [{arrival: 0, work: 1}]}]}";
-    let paths = System::from_config(RunConfig::parse(text).unwrap()).uneditable_paths;
+    let paths = TieredSystem::from_config(RunConfig::parse(text).unwrap()).uneditable_paths;
     assert_eq!(
         paths,
         [
@@ -134,8 +141,8 @@ fn settings_without_a_control_are_listed() {
 
 #[test]
 fn utilisation_law_matches_the_measured_load() {
-    let config = edited_template(1, &[Edit::typed("until", "20s")]);
-    let system = System::from_config(config.clone());
+    let config = edited_template(1, &[Edit::set_from_text("until", "20s")]);
+    let system = TieredSystem::from_config(config.clone());
     let (title, lines) = explain_load(&system, 0, Lang::En).unwrap();
     assert_eq!(title, "Offered load: 90 %");
     assert_eq!(
@@ -151,8 +158,12 @@ fn utilisation_law_matches_the_measured_load() {
 
 #[test]
 fn the_bottleneck_is_the_tier_that_the_others_wait_for() {
-    let config = edited_template(1, &[Edit::typed("until", "5s"), Edit::typed("nodes.2.cpu", "1")]);
-    let load = TierLoad::measure(&System::from_config(config.clone()), &run_to_end(&config).view());
+    let config = edited_template(
+        1,
+        &[Edit::set_from_text("until", "5s"), Edit::set_from_text("nodes.2.cpu", "1")],
+    );
+    let load =
+        TierLoad::measure(&TieredSystem::from_config(config.clone()), &run_to_end(&config).view());
     assert!(load.utilisations[0] > 0.95);
     assert_eq!(load.bottleneck(), Some(2));
 }
@@ -160,18 +171,22 @@ fn the_bottleneck_is_the_tier_that_the_others_wait_for() {
 #[test]
 fn every_shape_keeps_the_mean() {
     let config = edited_template(0, &[]);
-    let system = System::from_config(config.clone());
-    let shapes = [Shape::service(&system, 0), Shape::arrivals(&system, 0)].into_iter().flatten();
+    let system = TieredSystem::from_config(config.clone());
+    let shapes = [DistributionForm::service(&system, 0), DistributionForm::arrivals(&system, 0)]
+        .into_iter()
+        .flatten();
     for edit in shapes.flat_map(|shape| shape.choices(Lang::En)).filter_map(|(.., edit)| edit) {
-        let system = System::from_config(edited(&config, &edit).unwrap());
+        let system = TieredSystem::from_config(apply_edit(&config, &edit).unwrap());
         let load = system.rates[0].unwrap()
             * system.scenario().workload[0].service.as_ref().unwrap().mean().as_secs_f64();
         assert!((load - 0.5).abs() < 0.005, "{edit:?}: {load}");
         let params =
-            [Shape::service(&system, 0), Shape::arrivals(&system, 0)].into_iter().flatten();
+            [DistributionForm::service(&system, 0), DistributionForm::arrivals(&system, 0)]
+                .into_iter()
+                .flatten();
         for (_, path, text) in params.flat_map(|shape| shape.params(Lang::En)) {
             assert_eq!(
-                edited(&system.config, &Edit::typed(&path, &text)).unwrap(),
+                apply_edit(&system.config, &Edit::set_from_text(&path, &text)).unwrap(),
                 system.config,
                 "{path}"
             );
@@ -181,21 +196,24 @@ fn every_shape_keeps_the_mean() {
 
 #[test]
 fn an_autoscaler_uses_the_replicas_that_the_load_needs() {
-    let config = edited_template(0, &[Edit::typed("nodes.0.count", "6"), Edit::Autoscale(0, true)]);
+    let config =
+        edited_template(0, &[Edit::set_from_text("nodes.0.count", "6"), Edit::Autoscale(0, true)]);
     let world = run_to_end(&config);
     let view = world.view();
-    assert_eq!(System::from_config(config.clone()).uneditable_paths, [""; 0]);
-    let busy = TierLoad::measure(&System::from_config(config.clone()), &view).utilisations[0];
+    assert_eq!(TieredSystem::from_config(config.clone()).uneditable_paths, [""; 0]);
+    let busy = TierLoad::measure(&TieredSystem::from_config(config.clone()), &view).utilisations[0];
     assert!((0.15..0.6).contains(&busy), "{busy}");
     assert!(view.containers.len() <= 2, "{}", view.containers.len());
-    assert!(expect::measured(&view, &world, "clients.failed") < Some(5.0));
+    assert!(expect::measured_value(&view, &world, "clients.failed") < Some(5.0));
 }
 
 #[test]
 fn a_call_that_skips_a_column_has_a_slot_in_it() {
-    let system =
-        System::from_config(edited_template(1, &[Edit::Calls(1, vec![Call::to("database")])]));
-    let columns = columns(&system);
+    let system = TieredSystem::from_config(edited_template(
+        1,
+        &[Edit::Calls(1, vec![Call::to("database")])],
+    ));
+    let columns = layout_columns(&system);
     assert_eq!(columns[1].slots, [Slot::Tier(1), Slot::Passing(0.2)]);
     assert_eq!(
         columns[2].wires.iter().map(|wire| wire.ends).collect::<Vec<_>>(),
@@ -208,24 +226,25 @@ fn a_call_that_skips_a_column_has_a_slot_in_it() {
 fn bad_edits_are_refused_and_typed_text_stays_one_value() {
     let config = edited_template(1, &[]);
     let error_message =
-        |edit: Edit| library::describe_error(Lang::En, &edited(&config, &edit).unwrap_err());
+        |edit: Edit| library::describe_error(Lang::En, &apply_edit(&config, &edit).unwrap_err());
     assert!(error_message(Edit::Calls(2, vec![Call::to("web")])).contains("cycle"));
     assert!(error_message(Edit::Rename(1, "web".to_owned())).contains("already"));
-    assert!(error_message(Edit::typed("nodes.0.count", "many")).contains("nodes.0.count"));
+    assert!(error_message(Edit::set_from_text("nodes.0.count", "many")).contains("nodes.0.count"));
     assert_eq!(
-        edited(&config, &Edit::typed("title", "{a: b} # c")).unwrap().scenario.title,
+        apply_edit(&config, &Edit::set_from_text("title", "{a: b} # c")).unwrap().scenario.title,
         "{a: b} # c"
     );
 }
 
 #[test]
 fn faults_are_removed_or_renamed_with_their_tier() {
-    let node = System::from_config(edited_template(1, &[])).tiers[2].first_replica.clone().unwrap();
+    let node =
+        TieredSystem::from_config(edited_template(1, &[])).tiers[2].first_replica.clone().unwrap();
     let fault = Edit::Fault(
         None,
         Some(Fault { kind: FaultKind::Crash, node, from: Time(5), to: Some(Time(9)) }),
     );
-    let renamed = System::from_config(edited_template(
+    let renamed = TieredSystem::from_config(edited_template(
         1,
         &[fault.clone(), Edit::Rename(2, "store".to_owned())],
     ));
@@ -239,7 +258,7 @@ fn faults_are_removed_or_renamed_with_their_tier() {
 fn a_fault_moves_and_stretches_within_the_run() {
     let fault =
         Fault { kind: FaultKind::Crash, node: String::new(), from: Time(100), to: Some(Time(300)) };
-    let moved = |shifts| fault.moved(shifts, Time(1_000));
+    let moved = |shifts| fault.moved_or_resized(shifts, Time(1_000));
     let spans = [[-500, -500], [5_000, 5_000], [0, -900], [0, 900]]
         .map(moved)
         .map(|it| (it.from.0, it.to.map(|to| to.0)));

@@ -2,16 +2,16 @@
 //! autoscalers.
 
 use super::fault::Fault;
-use super::system::{System, TIER_LABEL, Tier, is_builder_service};
+use super::system::{TIER_LABEL, Tier, TieredSystem, is_builder_service};
 use switchyard::clock::Duration;
 use switchyard::scenario::{
     Autoscale, Call, Distribution, NodeSpec, RunConfig, Scenario, Shared, Source, from_text,
 };
 
 /// The value of every node label that the builder creates.
-/*>>TIER_LABEL_VALUE*/ const MEMBER: &str = "member";
-/*>>NEW_TIER_SERVICE_TIME*/ const NEW_SERVICE_TIME: Duration = Duration::from_millis(5);
-/*>>NEW_TIER_WORKERS*/ const NEW_WORKERS: f64 = 4.0;
+const TIER_LABEL_VALUE: &str = "member";
+const NEW_TIER_SERVICE_TIME: Duration = Duration::from_millis(5);
+const NEW_TIER_WORKERS: f64 = 4.0;
 
 /// Sets the calls of `source`, using the oldest scenario syntax that can express them.
 pub(super) fn set_calls(config: &mut RunConfig, source: usize, calls: Vec<Call>) {
@@ -40,9 +40,9 @@ fn replace_calls(config: &mut RunConfig, class: &str, replacement: &dyn Fn(Call)
 /// Adds a tier label to the node groups of `tier`, and returns the label's key.
 fn add_tier_label(scenario: &mut Scenario, tier: &Tier) -> String {
     let key = format!("{TIER_LABEL}{}", tier.name.replace(['=', ' '], "-"));
-    tier.groups
-        .iter()
-        .for_each(|group| _ = scenario.nodes[*group].labels.insert(key.clone(), MEMBER.to_owned()));
+    tier.groups.iter().for_each(|group| {
+        _ = scenario.nodes[*group].labels.insert(key.clone(), TIER_LABEL_VALUE.to_owned())
+    });
     key
 }
 
@@ -66,15 +66,16 @@ fn tidy_labels(scenario: &mut Scenario) {
 
 /// Adds a tier with its own nodes, in front of or behind `source`. The tier becomes the last
 /// workload source.
-pub(super) fn add(config: &mut RunConfig, system: &System, source: usize, is_in_front: bool) {
+pub(super) fn add(config: &mut RunConfig, system: &TieredSystem, source: usize, is_in_front: bool) {
     let scenario = &mut config.scenario;
     for tier in system.tiers.iter().filter(|tier| tier.uses_all_workers) {
-        let selector = format!("{}={MEMBER}", add_tier_label(scenario, tier));
+        let selector = format!("{}={TIER_LABEL_VALUE}", add_tier_label(scenario, tier));
         tier.sources
             .iter()
             .for_each(|source| scenario.workload[*source].nodes = vec![selector.clone()]);
     }
-    // Use the 25 letters from `b` to `z`, because a name that ends with a digit could clash with a replica of another tier.
+    // Use the 25 letters from `b` to `z`, because a name that ends with a digit could clash with a
+    // replica of another tier.
     let mut names = (0..).map(|n| {
         format!("tier-{}", char::from(b'b' + (n % 25) as u8).to_string().repeat(1 + n / 25))
     });
@@ -85,10 +86,10 @@ pub(super) fn add(config: &mut RunConfig, system: &System, source: usize, is_in_
     let name = names.find(is_free).expect("the names do not end");
     scenario.nodes.push(NodeSpec {
         name: Some(name.clone()),
-        cpu: NEW_WORKERS,
+        cpu: NEW_TIER_WORKERS,
         ..NodeSpec::default()
     });
-    let service = Some(Distribution::Exponential { mean: NEW_SERVICE_TIME });
+    let service = Some(Distribution::Exponential { mean: NEW_TIER_SERVICE_TIME });
     let mut new =
         Source { class: name.clone(), nodes: vec![name.clone()], service, ..Source::default() };
     if is_in_front {
@@ -114,8 +115,10 @@ fn swap_clients(a: &mut Source, b: &mut Source) {
     swap(&mut a.think, &mut b.think);
 }
 
-/// Removes `source`, with the nodes and faults that belong only to it. Its callers inherit its calls. If it has no callers, its first callee inherits its clients, unless that callee has arrivals of its own.
-pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
+/// Removes `source`, with the nodes and faults that belong only to it. Its callers inherit its
+/// calls. If it has no callers, its first callee inherits its clients, unless that callee has
+/// arrivals of its own.
+pub(super) fn remove(config: &mut RunConfig, system: &TieredSystem, source: usize) {
     let index = system.tier_of(source);
     let tier = &system.tiers[index];
     set_autoscaler(config, tier, false);
@@ -155,8 +158,9 @@ pub(super) fn remove(config: &mut RunConfig, system: &System, source: usize) {
                 .unwrap_or_default();
             selected.first().is_some_and(|worker| tier.workers.contains(worker))
         };
-        let faults =
-            Fault::all(&scenario.script).into_iter().filter(|(fault, _)| targets_tier(fault));
+        let faults = Fault::from_script(&scenario.script)
+            .into_iter()
+            .filter(|(fault, _)| targets_tier(fault));
         let steps: Vec<_> = faults.flat_map(|(_, steps)| steps).collect();
         remove_at(&mut scenario.script, &steps);
         remove_at(&mut scenario.nodes, &tier.groups);
@@ -231,7 +235,7 @@ pub(super) fn set_autoscaler(config: &mut RunConfig, tier: &Tier, is_on: bool) {
                 let key = quoted(&add_tier_label(scenario, tier));
                 let cpu = scenario.nodes[group].cpu;
                 let text = format!(
-                    "{{name: {name}, image: {{name: {name}}}, replicas: {replicas}, requests: {{cpu: {cpu}}}, node_selector: {{{key}: {MEMBER}}}}}"
+                    "{{name: {name}, image: {{name: {name}}}, replicas: {replicas}, requests: {{cpu: {cpu}}}, node_selector: {{{key}: {TIER_LABEL_VALUE}}}}}"
                 );
                 scenario.services.extend(from_text(&text).ok());
             }

@@ -6,7 +6,7 @@
 //! advances in steps.
 
 use super::Scale;
-use super::bars::{Bars, bar_area, caption_bar};
+use super::bars::{BarRenderer, bar_area, caption_bar};
 use crate::frame::Frame;
 use crate::ticks;
 use switchyard::clock::Time;
@@ -47,7 +47,7 @@ impl Window {
     }
 
     /// Returns whether any part of `span` lies in the window.
-    /*>>overlaps*/ pub fn shows(&self, span: &Span) -> bool {
+    pub fn overlaps(&self, span: &Span) -> bool {
         span.start < self.to && span.end.is_none_or(|end| end > self.from)
     }
 
@@ -60,9 +60,9 @@ impl Window {
 
 /// Returns the window to show and the spans that overlap it.
 pub fn visible_spans<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a Span>) {
-    let timeline_end = ticks::timeline_end(frame.known_until).min(frame.timeline_end);
+    let timeline_end = ticks::timeline_end(frame.simulated_until).min(frame.timeline_end);
     let window = Window::around(frame.view.now, timeline_end, spans.len());
-    (window, spans.iter().filter(|span| window.shows(span)).collect())
+    (window, spans.iter().filter(|span| window.overlaps(span)).collect())
 }
 
 /// A node's row. `top` is the index of its first lane, counted over all rows, and `lanes` is its
@@ -71,7 +71,7 @@ pub fn visible_spans<'a>(frame: &Frame, spans: &'a [Span]) -> (Window, Vec<&'a S
 pub struct Row {
     pub node: NodeId,
     pub name: String,
-    /*>>first_lane*/ pub top: u32,
+    pub first_lane: u32,
     pub lanes: u32,
     run_lanes: u32,
 }
@@ -88,7 +88,7 @@ impl Row {
 }
 
 /// Returns the number of lanes that each node needs, as `[running, I/O]`.
-/*>>lanes_per_node*/ fn lanes(spans: &[&Span]) -> Vec<[u32; 2]> {
+fn lanes_per_node(spans: &[&Span]) -> Vec<[u32; 2]> {
     let mut lanes = Vec::new();
     for span in spans {
         if lanes.len() <= span.node.index() {
@@ -103,7 +103,7 @@ impl Row {
 /// Returns the rows of the nodes, in order.
 pub fn rows(workers: &[WorkerView], spans: &[&Span]) -> Vec<Row> {
     let mut top = 0;
-    let lane_counts = lanes(spans);
+    let lane_counts = lanes_per_node(spans);
     // If there are too many workers, keep only those that have bars.
     let has_too_many = workers.len() > ROWS_MAX;
     workers
@@ -116,7 +116,13 @@ pub fn rows(workers: &[WorkerView], spans: &[&Span]) -> Vec<Row> {
             }
             let run_lanes = run_lanes.max(1);
             let lanes = run_lanes + io_lanes;
-            let row = Row { node: worker.id, name: worker.name.clone(), top, lanes, run_lanes };
+            let row = Row {
+                node: worker.id,
+                name: worker.name.clone(),
+                first_lane: top,
+                lanes,
+                run_lanes,
+            };
             top += lanes;
             Some(row)
         })
@@ -126,7 +132,7 @@ pub fn rows(workers: &[WorkerView], spans: &[&Span]) -> Vec<Row> {
 
 /// Returns the total number of lanes in `rows`.
 pub fn lane_count(rows: &[Row]) -> u32 {
-    rows.last().map_or(1, |row| row.top + row.lanes)
+    rows.last().map_or(1, |row| row.first_lane + row.lanes)
 }
 
 pub struct Gantt<'a> {
@@ -138,18 +144,23 @@ pub struct Gantt<'a> {
     /// The caption of a bar.
     pub caption: &'a dyn Fn(&Span) -> String,
     /// An element to put around each bar. Without one, thin bars share a path.
-    /*>>wrap_bar*/ pub group: Option<fn(&Span) -> Element>,
+    pub wrap_bar: Option<fn(&Span) -> Element>,
 }
 
 impl Gantt<'_> {
     pub fn row_area(&self, row: &Row) -> Area {
         let area = self.scale.area;
         let lane = area.height / f64::from(lane_count(self.rows));
-        Area { y: area.y + f64::from(row.top) * lane, height: f64::from(row.lanes) * lane, ..area }
+        Area {
+            y: area.y + f64::from(row.first_lane) * lane,
+            height: f64::from(row.lanes) * lane,
+            ..area
+        }
     }
 
-    /// Returns the rectangle for the part of `span` between two times, or `None` if that part is empty or the span's node has no row.
-    /*>>span_area*/ pub fn area(&self, span: &Span, (from, to): (Time, Time)) -> Option<Area> {
+    /// Returns the rectangle for the part of `span` between two times, or `None` if that part is
+    /// empty or the span's node has no row.
+    pub fn span_area(&self, span: &Span, (from, to): (Time, Time)) -> Option<Area> {
         let row = &self.rows[self.rows.binary_search_by_key(&span.node, |row| row.node).ok()?];
         let lane = self.row_area(row).cell(row.lane(span) as usize, [1, row.lanes as usize], 0.0);
         let end = span.end.unwrap_or(self.known_until.max(self.now));
@@ -167,7 +178,7 @@ impl Gantt<'_> {
         let scale = self.scale;
         let line = Style::line(Colour::Line, 1.0);
         let ticks = self.scale.ticks();
-        ticks.iter().for_each(|(at, _)| scale.draw_rule(svg, *at, line));
+        ticks.iter().for_each(|(at, _)| scale.draw_vertical_line(svg, *at, line));
         scale.draw_axis(svg, &ticks);
         let mut has_outage = false;
         for row in self.rows {
@@ -176,42 +187,44 @@ impl Gantt<'_> {
             for (from, to) in frame.timeline.down_intervals(row.node) {
                 let down =
                     bar_area(scale, area.inset(0.0, 1.0), (from, to.unwrap_or(self.known_until)));
-                let first_element = svg.count();
+                let first_element = svg.element_count();
                 if down.width > 0.5 {
                     svg.hatch(down, 8.0, Style::line(Colour::Bad, 2.0).opacity(0.35));
                     has_outage = true;
                 }
-                if from >= self.now && svg.count() > first_element {
-                    svg.group_from(first_element, future());
+                if from >= self.now && svg.element_count() > first_element {
+                    svg.group_from(first_element, future_group());
                 }
             }
         }
         self.draw_bars(svg, spans);
-        scale.draw_rule(svg, self.now, Style::line(Colour::Accent, 2.0));
+        scale.draw_vertical_line(svg, self.now, Style::line(Colour::Accent, 2.0));
         has_outage
     }
 
     pub fn draw_bars(&self, svg: &mut SvgBuilder, spans: &[&Span]) {
         self.draw_part(svg, spans, (Time::ZERO, self.now));
         if self.now < self.scale.span.1 {
-            svg.within(future(), |svg| self.draw_part(svg, spans, (self.now, Time::NEVER)));
+            svg.with_parent(future_group(), |svg| {
+                self.draw_part(svg, spans, (self.now, Time::NEVER))
+            });
         }
     }
 
     fn draw_part(&self, svg: &mut SvgBuilder, spans: &[&Span], part: (Time, Time)) {
-        let mut bars = Bars::default();
+        let mut bars = BarRenderer::default();
         let mut captions = Vec::new();
         for span in spans {
-            let Some(area) = self.area(span, part) else { continue };
-            let first_element = svg.count();
+            let Some(area) = self.span_area(span, part) else { continue };
+            let first_element = svg.element_count();
             bars.add(svg, area, style(span));
-            if let Some(group) = self.group {
+            if let Some(group) = self.wrap_bar {
                 std::mem::take(&mut bars).finish(svg);
                 svg.group_from(first_element, group(span));
             }
             // A bar that the playhead divides is labelled on its longer part.
             let is_longer = self
-                .area(span, (Time::ZERO, Time::NEVER))
+                .span_area(span, (Time::ZERO, Time::NEVER))
                 .is_some_and(|full_bar| 2.0 * area.width > full_bar.width);
             if is_longer
                 && area.width > 12.0
@@ -223,24 +236,26 @@ impl Gantt<'_> {
         }
         bars.finish(svg);
         let (_, part_end) = part;
-let colour = if part_end == Time::NEVER { Colour::Text } else { Colour::OnClass };
-        svg.within(Element::new("g").with("class", "span-names"), |svg| {
+        let colour = if part_end == Time::NEVER { Colour::Text } else { Colour::OnClass };
+        svg.with_parent(Element::new("g").with("class", "span-names"), |svg| {
             captions.iter().for_each(|(area, text)| caption_bar(svg, *area, colour, &[text]));
         });
     }
 }
 
 /// Returns the SVG group for content after the playhead, which the page's style sheet dims.
-/*>>future_group*/ fn future() -> Element {
+fn future_group() -> Element {
     Element::new("g").with("class", "future")
 }
 
 fn style(span: &Span) -> Style {
-    let colour = Colour::class(span.class.0);
+    let colour = Colour::for_class(span.class.0);
     match span.outcome {
-        Outcome::Lost => Style::fill(colour).fill_opacity(0.4).edge(Colour::Bad, 1.4).dash("3 2"),
+        Outcome::Lost => {
+            Style::fill(colour).fill_opacity(0.4).with_outline(Colour::Bad, 1.4).dash("3 2")
+        }
         _ if span.stretch == TaskPhase::Io => {
-            Style::fill(colour).fill_opacity(0.28).edge(colour, 1.2).dash("2 2")
+            Style::fill(colour).fill_opacity(0.28).with_outline(colour, 1.2).dash("2 2")
         }
         _ => Style::fill(colour),
     }
@@ -273,7 +288,7 @@ mod tests {
         let rows = [0, 1].map(|node| Row {
             node: NodeId(node),
             name: String::new(),
-            top: 2 * u32::from(node),
+            first_lane: 2 * u32::from(node),
             lanes: 2,
             run_lanes: 2,
         });
@@ -285,7 +300,7 @@ mod tests {
             now,
             known_until: now,
             caption: &|_| String::new(),
-            group: None,
+            wrap_bar: None,
         };
         let parts = |node, lane, end: Option<u64>| {
             let task = TaskId(0);
@@ -298,7 +313,7 @@ mod tests {
             let end = end.map(Time);
             let span =
                 Span { node, task, stretch, class, attempt: 1, start, end, outcome, lane, started };
-            [(Time::ZERO, now), (now, Time::NEVER)].map(|part| chart.area(&span, part))
+            [(Time::ZERO, now), (now, Time::NEVER)].map(|part| chart.span_area(&span, part))
         };
         assert_eq!(
             parts(1, 0, Some(60)),

@@ -1,10 +1,10 @@
 //! The line chart: a title, a legend, both axes and a line for each series.
 
 use super::{Coordinate, Scale};
-use crate::parts::{heading_style, label, small_style, text_width};
+use crate::drawing::{draw_label, heading_style, small_style, text_width};
 use std::fmt::Write as _;
 use switchyard::clock::Time;
-use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, number};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, svg_number};
 
 pub struct LineChart<'a, X = Time> {
     pub title: &'a str,
@@ -66,14 +66,14 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
         for (value, text) in ticks() {
             let y = scale.y(*value);
             svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Line, 1.0));
-            svg.text(inner.x - 6.0, y + 3.0, small_style().end(), text);
+            svg.text(inner.x - 6.0, y + 3.0, small_style().right_aligned(), text);
         }
         if self.x_ticks.is_empty() {
-            scale.draw_round_axis(svg)
+            scale.draw_default_axis(svg)
         } else {
             scale.draw_axis(svg, self.x_ticks)
         }
-        svg.text(inner.middle().0, inner.bottom() + 36.0, heading_style().middle(), self.x_name);
+        svg.text(inner.middle().0, inner.bottom() + 36.0, heading_style().centred(), self.x_name);
         self.series.iter().for_each(|series| series.draw(svg, scale));
         for series in self.series {
             series
@@ -86,7 +86,7 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
 
     /// Draws the title and legend, in one row if both fit, and returns their height.
     fn draw_header(&self, svg: &mut SvgBuilder, area: Area) -> f64 {
-        label(svg, (area.x, area.y + 12.0), heading_style(), area.width, self.title);
+        draw_label(svg, (area.x, area.y + 12.0), heading_style(), area.width, self.title);
         let named = || self.series.iter().filter(|series| !series.name.is_empty());
         let entry_width = |series: &Series<X>| text_width(small_style(), series.name) + 34.0;
         let legend_width: f64 = named().map(entry_width).sum();
@@ -106,7 +106,7 @@ impl<'a, X: Coordinate> LineChart<'a, X> {
             }
             svg.line([x, y - 4.0, x + 16.0, y - 4.0], series.style);
             series.draw_marker(svg, (x + 8.0, y - 4.0));
-            label(svg, (x + 22.0, y), small_style(), area.width - 22.0, series.name);
+            draw_label(svg, (x + 22.0, y), small_style(), area.width - 22.0, series.name);
             x += entry_width(series);
         }
         y - area.y + 14.0
@@ -144,7 +144,12 @@ impl<'a, X: Coordinate> Series<'a, X> {
     /// Returns the SVG path data for the area below the line, which must be unbroken.
     pub fn area_path(&self, scale: Scale<X>) -> String {
         let close = |(at, _): &(X, f64)| {
-            format!("{}V{}H{}Z", self.path(scale), number(scale.y(0.0)), number(scale.x(*at)))
+            format!(
+                "{}V{}H{}Z",
+                self.path(scale),
+                svg_number(scale.y(0.0)),
+                svg_number(scale.x(*at))
+            )
         };
         self.points.first().filter(|(_, value)| !value.is_nan()).map(close).unwrap_or_default()
     }
@@ -153,8 +158,8 @@ impl<'a, X: Coordinate> Series<'a, X> {
         let mut data = String::new();
         let mut is_drawing = false;
         for (at, value) in &self.points {
-            let x = number(scale.x(*at));
-            let y = number(scale.y(*value));
+            let x = svg_number(scale.x(*at));
+            let y = svg_number(scale.y(*value));
             let _ = match (is_drawing, self.is_stepped, value.is_nan()) {
                 (true, true, true) => write!(data, "H{x}"),
                 (_, _, true) => Ok(()),
@@ -173,8 +178,8 @@ impl<'a, X: Coordinate> Series<'a, X> {
         let Some((shape, colour)) = self.marker else { return };
         match shape % 3 {
             0 => svg.circle(x, y, 4.5, Style::fill(colour)),
-            1 => svg.rect(Area::around((x, y), 8.0, 8.0), 1.0, Style::fill(colour)),
-            _ => svg.circle(x, y, 4.0, Style::fill(Colour::Panel).edge(colour, 2.0)),
+            1 => svg.rect(Area::centred_at((x, y), 8.0, 8.0), 1.0, Style::fill(colour)),
+            _ => svg.circle(x, y, 4.0, Style::fill(Colour::Panel).with_outline(colour, 2.0)),
         }
     }
 }

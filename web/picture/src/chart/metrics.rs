@@ -10,21 +10,21 @@ use switchyard::view::{self, Metrics, Trend};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
 
 /// The target number of buckets for a level, such as a queue length.
-/*>>LEVEL_BUCKETS_TARGET*/ const LEVEL_BUCKETS_MAX: f64 = 96.0;
+const LEVEL_BUCKETS_TARGET: f64 = 96.0;
 /// The target number of buckets for a rate, which is noisy in short buckets.
-/*>>RATE_BUCKETS_TARGET*/ const RATE_BUCKETS_MAX: f64 = 32.0;
+const RATE_BUCKETS_TARGET: f64 = 32.0;
 
 /// A metric with one value per bucket. Missing values are NaN.
-/*>>MetricLine*/ pub struct Line {
+pub struct MetricLine {
     /// The index of the line style; 0 is solid.
     pub style: usize,
     pub name: Option<Text>,
     pub values: Vec<f64>,
 }
 
-/*>>MetricChart*/ pub struct Chart {
+pub struct MetricChart {
     pub title: Text,
-    pub lines: Vec<Line>,
+    pub lines: Vec<MetricLine>,
     /// The length of a bucket.
     pub bucket_width: Duration,
     /// The end of the time axis.
@@ -32,11 +32,12 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
     /// The top of the value axis, if it is fixed.
     pub y_max: Option<f64>,
     pub format: fn(f64) -> String,
-    /// The target number of buckets. Adjacent buckets are averaged once the axis spans at least twice as many.
-    /*>>target_buckets*/ pub buckets_max: f64,
+    /// The target number of buckets. Adjacent buckets are averaged once the axis spans at least
+    /// twice as many.
+    pub target_buckets: f64,
 }
 
-impl Line {
+impl MetricLine {
     pub fn new(style: usize, name: Option<Text>, values: &[f32]) -> Self {
         Self { style, name, values: values.iter().copied().map(f64::from).collect() }
     }
@@ -47,8 +48,13 @@ impl Line {
     }
 }
 
-impl Chart {
-    pub fn new(title: Text, lines: Vec<Line>, bucket_width: Duration, axis_end: Time) -> Self {
+impl MetricChart {
+    pub fn new(
+        title: Text,
+        lines: Vec<MetricLine>,
+        bucket_width: Duration,
+        axis_end: Time,
+    ) -> Self {
         Self {
             title,
             lines,
@@ -56,7 +62,7 @@ impl Chart {
             axis_end,
             y_max: None,
             format: |value| format_trimmed(value, 3),
-            buckets_max: LEVEL_BUCKETS_MAX,
+            target_buckets: LEVEL_BUCKETS_TARGET,
         }
     }
 
@@ -64,7 +70,7 @@ impl Chart {
         let series = self.series(lang);
         // An empty chart has an axis of whole numbers.
         let top = self.y_max.unwrap_or_else(|| {
-            Some(max(&series)).filter(|max| *max > 0.0).map_or(2.0, ticks::axis_max)
+            Some(max_value(&series)).filter(|max| *max > 0.0).map_or(2.0, ticks::axis_max)
         });
         LineChart::new(
             lang.translate(self.title),
@@ -83,24 +89,24 @@ impl Chart {
             series.points.iter().rfind(|(at, value)| *at <= now && !value.is_nan()).copied()
         };
         let last = series.iter().filter_map(latest).map(|(_, value)| value).fold(0.0, f64::max);
-        lang.fill(
+        lang.translate_with(
             Text::ChartLabel,
-            &[lang.translate(self.title), &(self.format)(last), &(self.format)(max(&series))],
+            &[lang.translate(self.title), &(self.format)(last), &(self.format)(max_value(&series))],
         )
     }
 
     fn series(&self, lang: Lang) -> Vec<Series<'static>> {
         let group_size = ((self.axis_end.0 as f64
             / self.bucket_width.0.max(1) as f64
-            / self.buckets_max) as usize)
+            / self.target_buckets) as usize)
             .max(1);
         let solid = Style::line(Colour::Accent, 2.0);
         let styles = [
             solid,
-            solid.edge(Colour::Class1, 1.8).dash("5 2"),
-            solid.edge(Colour::Class2, 1.8).dash("2 2"),
+            solid.with_outline(Colour::Class1, 1.8).dash("5 2"),
+            solid.with_outline(Colour::Class2, 1.8).dash("2 2"),
         ];
-        let series = |line: &Line| {
+        let series = |line: &MetricLine| {
             let points = bucket_points(
                 downsample(&line.values, group_size),
                 Duration(self.bucket_width.0 * group_size as u64),
@@ -120,7 +126,7 @@ pub fn bucket_points(values: impl IntoIterator<Item = f64>, length: Duration) ->
     (0..).map(|index| Time(index * length.0)).zip(values.into_iter().chain([f64::NAN])).collect()
 }
 
-/*>>max_value*/ fn max(series: &[Series]) -> f64 {
+fn max_value(series: &[Series]) -> f64 {
     series.iter().flat_map(|series| &series.points).map(|(_, value)| *value).fold(0.0, f64::max)
 }
 
@@ -135,14 +141,14 @@ pub(crate) fn downsample(values: &[f64], count: usize) -> Vec<f64> {
 }
 
 /// Returns the charts of queue length, turnaround time, utilisation and throughput.
-pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [Chart; 4] {
-    let chart = |title, lines| Chart::new(title, lines, series.width, axis_end);
+pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [MetricChart; 4] {
+    let chart = |title, lines| MetricChart::new(title, lines, series.width, axis_end);
     let percentile_line = |style, name, values: &[f32]| {
         let values = values
             .iter()
             .map(|value| if *value > 0.0 { f64::from(*value) } else { f64::NAN })
             .collect();
-        Line { style, name: Some(name), values }
+        MetricLine { style, name: Some(name), values }
     };
     let latency = &series.latency;
     let percentiles = vec![
@@ -151,11 +157,11 @@ pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [Chart; 4] {
         percentile_line(2, Text::P99, &latency.p99),
     ];
     let tasks = vec![
-        Line::new(1, Some(Text::Waiting), &series.waiting),
-        Line::new(0, Some(Text::Running), &series.running),
+        MetricLine::new(1, Some(Text::Waiting), &series.waiting),
+        MetricLine::new(0, Some(Text::Running), &series.running),
     ];
-    let busy = vec![Line::new(0, None, &series.busy)];
-    let done = Line {
+    let busy = vec![MetricLine::new(0, None, &series.busy)];
+    let done = MetricLine {
         style: 0,
         name: None,
         values: series.completed.iter().copied().map(f64::from).collect(),
@@ -163,32 +169,32 @@ pub fn metrics_charts(series: &view::Series, axis_end: Time) -> [Chart; 4] {
     let done = vec![done.per_second(series.width)];
     [
         chart(Text::OverTime, tasks),
-        Chart {
+        MetricChart {
             bucket_width: latency.width,
             format: format_seconds,
             ..chart(Text::LatencyOverTime, percentiles)
         },
-        Chart {
+        MetricChart {
             y_max: Some(1.0),
             format: |share| format!("{} %", format_percent(share)),
-            ..chart(Text::UseOverTime, busy)
+            ..chart(Text::UtilisationOverTime, busy)
         },
-        Chart {
+        MetricChart {
             format: |value| format_trimmed(value, 2),
-            buckets_max: RATE_BUCKETS_MAX,
+            target_buckets: RATE_BUCKETS_TARGET,
             ..chart(Text::DoneOverTime, done)
         },
     ]
 }
 
 /// Returns the charts for the run's clients and its failure detector.
-pub(crate) fn resilience_charts(metrics: &Metrics, axis_end: Time) -> Vec<Chart> {
+pub(crate) fn resilience_charts(metrics: &Metrics, axis_end: Time) -> Vec<MetricChart> {
     let suspicion = |trend: &Trend| {
-        let lines = trend.lines.iter().map(|line| Line::new(0, None, line)).collect();
-        Chart {
+        let lines = trend.lines.iter().map(|line| MetricLine::new(0, None, line)).collect();
+        MetricChart {
             y_max: Some(1.0),
-            buckets_max: 128.0,
-            ..Chart::new(Text::Suspicion, lines, trend.width, axis_end)
+            target_buckets: 128.0,
+            ..MetricChart::new(Text::Suspicion, lines, trend.width, axis_end)
         }
     };
     let requests = metrics.clients().map(|clients| requests_chart(&clients.trend, axis_end));
@@ -198,14 +204,18 @@ pub(crate) fn resilience_charts(metrics: &Metrics, axis_end: Time) -> Vec<Chart>
         .collect()
 }
 
-pub fn requests_chart(trend: &Trend, axis_end: Time) -> Chart {
+pub fn requests_chart(trend: &Trend, axis_end: Time) -> MetricChart {
     let line = |style, name, index: usize| {
-        Line::new(style, Some(name), &trend.lines[index]).per_second(trend.width)
+        MetricLine::new(style, Some(name), &trend.lines[index]).per_second(trend.width)
     };
-    // The trend's lines count requests (0), attempts (1), served attempts (2) and timely answers (3).
+    // The trend's lines count requests (0), attempts (1), served attempts (2) and timely answers
+    // (3).
     let lines =
         vec![line(1, Text::Attempts, 1), line(2, Text::Served, 2), line(0, Text::InTime, 3)];
-    Chart { buckets_max: 20.0, ..Chart::new(Text::PerSecond, lines, trend.width, axis_end) }
+    MetricChart {
+        target_buckets: 20.0,
+        ..MetricChart::new(Text::PerSecond, lines, trend.width, axis_end)
+    }
 }
 
 #[cfg(test)]

@@ -1,7 +1,7 @@
 //! The mapping from a chart's coordinates to pixels, and its horizontal axis.
 
+use crate::drawing::{small_style, text_width};
 use crate::numbers::format_trimmed;
-use crate::parts::{small_style, text_width};
 use crate::ticks;
 use switchyard::clock::Time;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
@@ -79,19 +79,19 @@ impl<X: Coordinate> Scale<X> {
             svg.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
             let x = x.min(area.right() - half).max(area.x + half);
             if x - half >= free_from {
-                svg.text(x, area.bottom() + 17.0, small_style().middle(), text);
+                svg.text(x, area.bottom() + 17.0, small_style().centred(), text);
                 free_from = x + half + 6.0;
             }
         }
     }
 
     /// Draws [`Self::ticks`].
-    /*>>draw_default_axis*/ pub fn draw_round_axis(self, svg: &mut SvgBuilder) {
+    pub fn draw_default_axis(self, svg: &mut SvgBuilder) {
         self.draw_axis(svg, &self.ticks());
     }
 
     /// Draws a vertical line through the area.
-    /*>>draw_vertical_line*/ pub fn draw_rule(self, svg: &mut SvgBuilder, at: X, style: Style) {
+    pub fn draw_vertical_line(self, svg: &mut SvgBuilder, at: X, style: Style) {
         let x = self.x(at);
         svg.line([x, self.area.y, x, self.area.bottom()], style);
     }

@@ -10,7 +10,7 @@
 
 use crate::theme::Theme;
 use switchyard::clock::{Duration, Time};
-use switchyard::export::ndjson::Lines;
+use switchyard::export::ndjson::NdjsonWriter;
 use switchyard::ids::Seq;
 use switchyard::scenario::{Input, from_text};
 use switchyard::session::Session;
@@ -39,7 +39,7 @@ pub enum HostCommand {
     /// Replaces the current run with the one in this share link.
     LoadVariant(String),
     /// Applies an input, such as a crash, to the run.
-    /*>>ApplyInput*/ Act(Box<Input>),
+    ApplyInput(Box<Input>),
 }
 
 /// Parses a command from a message's `do` field (`verb`) and `with` field (`argument`).
@@ -62,11 +62,11 @@ pub fn parse_command(verb: &str, argument: &str) -> Result<HostCommand, String> 
         "vary" => Ok(HostCommand::LoadVariant(argument.to_owned())),
         "theme" => Ok(HostCommand::Theme(Theme::from_key(argument))),
         "act" => from_text(argument)
-            .map(|input| HostCommand::Act(Box::new(input)))
+            .map(|input| HostCommand::ApplyInput(Box::new(input)))
             .map_err(|error| format!("act: {error}")),
         other => Err(format!(
             "there is no order {:?}: expected play, pause, reset, state, seek, act, vary or theme",
-            switchyard::hint::short(other)
+            switchyard::hint::truncate_for_message(other)
         )),
     }
 }
@@ -89,7 +89,7 @@ pub fn event_lines(session: &Session, from: Seq) -> (String, Seq) {
     let next = session.world().next_seq();
     let first = Seq(from.0.max(next.0.saturating_sub(EVENTS_MAX)));
     let mut lines = Vec::new();
-    let mut writer = Lines::new(&mut lines);
+    let mut writer = NdjsonWriter::new(&mut lines);
     for event in session.trace().since(first).take_while(|event| event.seq < next) {
         writer.emit(event.clone(), &[]);
     }
@@ -105,7 +105,7 @@ mod tests {
         assert_eq!(parse_command("seek", "12.5s"), Ok(HostCommand::Seek(Time(12_500_000))));
         assert_eq!(
             parse_command("act", "crash: w1"),
-            Ok(HostCommand::Act(Box::new(Input::Crash("w1".to_owned()))))
+            Ok(HostCommand::ApplyInput(Box::new(Input::Crash("w1".to_owned()))))
         );
         assert_eq!(parse_command("act", "{\"crash\": \"w1\"}"), parse_command("act", "crash: w1"));
         assert!(parse_command("act", "smash: w1").unwrap_err().starts_with("act: "));

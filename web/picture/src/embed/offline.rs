@@ -7,15 +7,15 @@
 //! transcript; otherwise the live figure replaces them.
 
 use super::EmbedOptions;
-use super::snippet::{attribute_value, data_url};
+use super::snippet::{data_url, escape_attribute};
 use crate::text::Lang;
 
 /// The path of the template, relative to the site's root.
-/*>>TEMPLATE_PATH*/ pub const TEMPLATE: &str = "embed/offline.tpl";
+pub const TEMPLATE_PATH: &str = "embed/offline.tpl";
 
 /// The start of the template line that holds the script interpreter. The line is omitted if the
 /// figure has no script.
-/*>>INTERPRETER_LINE_PREFIX*/ const INTERPRETER: &str = "<script type=\"text/plain\" data-interpreter>";
+const INTERPRETER_LINE_PREFIX: &str = "<script type=\"text/plain\" data-interpreter>";
 
 /// The values for the template's placeholders.
 pub struct OfflinePage<'a> {
@@ -44,12 +44,12 @@ impl OfflinePage<'_> {
         // placeholders.
         let placeholders = [
             ("{{LANG}}", self.lang.tag().to_owned()),
-            ("{{QUERY}}", attribute_value(&query)),
-            ("{{SITE}}", attribute_value(self.site)),
-            ("{{TITLE}}", attribute_value(self.title)),
-            ("{{NAME}}", attribute_value(self.title)),
+            ("{{QUERY}}", escape_attribute(&query)),
+            ("{{SITE}}", escape_attribute(self.site)),
+            ("{{TITLE}}", escape_attribute(self.title)),
+            ("{{NAME}}", escape_attribute(self.title)),
             ("{{PICTURE}}", picture),
-            ("{{ALT}}", attribute_value(self.title)),
+            ("{{ALT}}", escape_attribute(self.title)),
             ("{{WORDS}}", transcript(self.svg).to_owned()),
         ];
         let mut out = String::with_capacity(template.len() + 2 * self.svg.len());
@@ -57,15 +57,15 @@ impl OfflinePage<'_> {
         for (placeholder, value) in placeholders {
             let (before, after) = rest
                 .split_once(placeholder)
-                .ok_or_else(|| format!("{TEMPLATE} has no {placeholder}"))?;
+                .ok_or_else(|| format!("{TEMPLATE_PATH} has no {placeholder}"))?;
             out += before;
             out += &value;
             rest = after;
         }
         let lines = rest.split_inclusive('\n');
-        out.extend(
-            lines.filter(|line| !line.starts_with(INTERPRETER) || self.options.has_script()),
-        );
+        out.extend(lines.filter(|line| {
+            !line.starts_with(INTERPRETER_LINE_PREFIX) || self.options.has_script()
+        }));
         Ok(out)
     }
 }
@@ -81,7 +81,7 @@ fn transcript(svg: &str) -> &str {
 mod tests {
     use super::*;
     use crate::player::Player;
-    use crate::still::{Request, draw};
+    use crate::still::{FigureOptions, draw};
     use switchyard::clock::Time;
     use switchyard::scenario::Scenario;
 
@@ -96,9 +96,9 @@ mod tests {
             let offline =
                 OfflinePage { options: &options, lang: Lang::En, title: "", svg: "", site: "" };
             offline
-                .fill(&format!("{TEST_TEMPLATE}\n{INTERPRETER}</script>\n"))
+                .fill(&format!("{TEST_TEMPLATE}\n{INTERPRETER_LINE_PREFIX}</script>\n"))
                 .unwrap()
-                .contains(INTERPRETER)
+                .contains(INTERPRETER_LINE_PREFIX)
         };
         assert!(has_interpreter("exercise", "write-queues"));
         assert!(!has_interpreter("scenario", "convoy-fcfs"));
@@ -108,7 +108,7 @@ mod tests {
     fn inserted_values_are_never_treated_as_placeholders_or_markup() {
         let text = "version: 1\nuntil: 10s\ntitle: \"</title><script>{{ALT}}\"\nnodes: [{name: \"<b>&\", count: 2}]\n";
         let mut player = Player::new(Scenario::parse(text).unwrap()).unwrap();
-        let svg = draw(&mut player, Time(1_000_000), &Request::default());
+        let svg = draw(&mut player, Time(1_000_000), &FigureOptions::default());
         let options =
             EmbedOptions::read(|key| (key == "scenario").then(|| text.to_owned())).unwrap();
         let offline = OfflinePage {

@@ -15,7 +15,7 @@
 //! 3. If iframes are blocked as well, the reader gets the picture, linked to the run in the
 //!    playground.
 //!
-//! All text from outside this module is escaped with [`attribute_value`].
+//! All text from outside this module is escaped with [`escape_attribute`].
 
 use super::EmbedOptions;
 use base64::Engine as _;
@@ -23,7 +23,7 @@ use base64::engine::general_purpose::STANDARD;
 use std::fmt::Write as _;
 
 /// The maximum length, in characters, of a picture that is inlined in the snippet by default.
-/*>>INLINE_PICTURE_CHARS_MAX*/ pub const PICTURE_LIMIT: usize = 32_000;
+pub const INLINE_PICTURE_CHARS_MAX: usize = 32_000;
 
 /// The kind of markup that embeds a figure in a page.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -31,20 +31,20 @@ pub enum SnippetForm {
     /// A `<div>` with a script, which falls back to the other forms.
     Element,
     /// An iframe, for sites that do not allow scripts.
-    /*>>Iframe*/ Frame,
+    Iframe,
     /// The picture alone.
     Picture,
 }
 
 impl SnippetForm {
     /// All forms.
-    pub const ALL: [Self; 3] = [Self::Element, Self::Frame, Self::Picture];
+    pub const ALL: [Self; 3] = [Self::Element, Self::Iframe, Self::Picture];
 
     /// Returns the form's string identifier.
     pub fn key(self) -> &'static str {
         match self {
             Self::Element => "element",
-            Self::Frame => "frame",
+            Self::Iframe => "frame",
             Self::Picture => "picture",
         }
     }
@@ -64,7 +64,7 @@ pub struct Snippet<'a> {
     /// The figure's accessible name.
     pub title: &'a str,
     /// The URL of the static picture.
-    /*>>picture_url*/ pub picture: &'a str,
+    pub picture_url: &'a str,
     /// The URL of the run in the playground. Empty if the link would be too long.
     pub playground_url: &'a str,
     /// The label of the `<details>` element that starts the figure when the script does not run.
@@ -76,14 +76,14 @@ impl Snippet<'_> {
     pub fn markup(&self) -> String {
         match self.form {
             SnippetForm::Element => self.element(),
-            SnippetForm::Frame => self.frame() + "\n",
+            SnippetForm::Iframe => self.iframe() + "\n",
             SnippetForm::Picture => self.picture() + "\n",
         }
     }
 
     /// Returns the iframe's URL. The options are in the fragment, so no server sees or truncates
     /// them.
-    /*>>iframe_url*/ pub fn address(&self) -> String {
+    pub fn iframe_url(&self) -> String {
         format!("{}embed/#{}", self.site, self.options.query())
     }
 
@@ -105,20 +105,20 @@ impl Snippet<'_> {
         } else {
             format!(
                 "<details><summary>{}</summary>{}</details>\n",
-                attribute_value(self.start_label),
-                self.frame()
+                escape_attribute(self.start_label),
+                self.iframe()
             )
         };
         let script =
-            format!("<script async src=\"{}embed.js\"></script>", attribute_value(self.site));
+            format!("<script async src=\"{}embed.js\"></script>", escape_attribute(self.site));
         format!("{}\n{}\n{frame}{script}\n</div>\n", tag("div", &attributes), self.picture())
     }
 
-    /*>>iframe*/ fn frame(&self) -> String {
+    fn iframe(&self) -> String {
         // The host page's width is unknown, so assume a text column of 720 pixels.
         let height =
             self.height.unwrap_or_else(|| self.options.height(720.0, None, None)).to_string();
-        let address = self.address();
+        let address = self.iframe_url();
         let attributes = [
             ("src", &*address),
             ("title", self.title),
@@ -133,7 +133,8 @@ impl Snippet<'_> {
     }
 
     fn picture(&self) -> String {
-        let picture = tag("img", &[("src", self.picture), ("alt", self.title), ("width", "100%")]);
+        let picture =
+            tag("img", &[("src", self.picture_url), ("alt", self.title), ("width", "100%")]);
         let picture = picture.trim_end_matches('>').to_owned() + " />";
         if self.playground_url.is_empty() {
             picture
@@ -152,14 +153,14 @@ fn tag(name: &str, attributes: &[(&str, &str)]) -> String {
     let mut tag = format!("<{name}");
     for (name, value) in attributes {
         // Writing to a string does not fail.
-        let _ = write!(tag, " {name}=\"{}\"", attribute_value(value));
+        let _ = write!(tag, " {name}=\"{}\"", escape_attribute(value));
     }
     tag + ">"
 }
 
 /// Escapes `text` for use in a quoted attribute. Line breaks become character references, because
 /// the editors of other sites reflow pasted text.
-/*>>escape_attribute*/ pub fn attribute_value(text: &str) -> String {
+pub fn escape_attribute(text: &str) -> String {
     let mut out = String::with_capacity(text.len());
     for ch in text.chars() {
         match ch {
@@ -237,7 +238,7 @@ mod tests {
             height: None,
             site: "https://example.org/",
             title: "The leader crashes",
-            picture: "figure.svg",
+            picture_url: "figure.svg",
             playground_url: "https://example.org/play/#v2.3.abc",
             start_label: "Start the figure",
         };
@@ -298,7 +299,7 @@ mod tests {
             }).unwrap();
             let snippet = Snippet {
                 form, options: &options, height: has_extras.then_some(480), site: "https://example.org/s/", title: &title,
-                picture: "figure.svg", playground_url: &open, start_label: &title,
+                picture_url: "figure.svg", playground_url: &open, start_label: &title,
             };
             let markup = snippet.markup();
             // An empty line would end the block in Markdown.

@@ -8,7 +8,7 @@ use switchyard::view::{ContainerStatus, Health, ResilienceView, TaskView, View, 
 
 /// The maximum number of items of each kind that fit on a card.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>CardLimits*/ pub struct CardSpace {
+pub struct CardLimits {
     /// Bars for running tasks.
     pub bars: usize,
     /// Slots for waiting tasks.
@@ -19,7 +19,7 @@ use switchyard::view::{ContainerStatus, Health, ResilienceView, TaskView, View, 
     pub names: usize,
 }
 
-impl CardSpace {
+impl CardLimits {
     /// The limits for a small card, used when there are many workers.
     pub const SMALL: Self = Self { bars: 4, slots: 6, containers: 14, names: 6 };
     /// The limits for a large card, used when there are few workers.
@@ -28,7 +28,7 @@ impl CardSpace {
 
 /// The visible state of a task in a queue slot or a progress bar.
 #[derive(Clone, Debug, PartialEq)]
-/*>>TaskChip*/ pub struct Chip {
+pub struct TaskChip {
     /// The task's ID.
     pub id: TaskId,
     /// The task's name.
@@ -37,21 +37,22 @@ impl CardSpace {
     pub class: u16,
     /// The level of the task's waiting time relative to its work: 0, 1 (at least twice) or 2 (at
     /// least six times); or [`Self::ABANDONED`].
-    /*>>wait_level*/ pub age: u8,
+    pub wait_level: u8,
 }
 
-impl Chip {
+impl TaskChip {
     /// The value of `wait_level` for a task whose client has given up.
     pub const ABANDONED: u8 = 3;
 
-    /// Returns the chip with its wait level set to [`Self::ABANDONED`] if the task's client has given up.
+    /// Returns the chip with its wait level set to [`Self::ABANDONED`] if the task's client has
+    /// given up.
     #[must_use]
     pub fn mark_abandoned(self, view: &View) -> Self {
         let is_abandoned = view
             .metrics
             .clients()
             .is_some_and(|clients| clients.abandoned.binary_search(&self.id).is_ok());
-        Self { age: if is_abandoned { Self::ABANDONED } else { self.age }, ..self }
+        Self { wait_level: if is_abandoned { Self::ABANDONED } else { self.wait_level }, ..self }
     }
 
     /// Creates the chip for `task` at time `now`.
@@ -59,7 +60,7 @@ impl Chip {
         let wait_ratio = now.since(task.since).0 / task.work.0.max(1);
         let age = if wait_ratio >= 6 { 2 } else { u8::from(wait_ratio >= 2) };
         // Classes cycle through eight colours and shapes.
-Self { id: task.id, name: task.name.clone(), class: task.class.0 % 8, age }
+        Self { id: task.id, name: task.name.clone(), class: task.class.0 % 8, wait_level: age }
     }
 }
 
@@ -74,7 +75,7 @@ pub struct ContainerModel {
 }
 
 /// Returns the CSS class for a container with this `status`.
-/*>>container_css_class*/ pub fn container_class(status: ContainerStatus) -> &'static str {
+pub fn container_css_class(status: ContainerStatus) -> &'static str {
     match status {
         ContainerStatus::Pending | ContainerStatus::Placed | ContainerStatus::Pulling => "coming",
         ContainerStatus::Started => "started",
@@ -97,13 +98,13 @@ pub struct WorkerModel {
     pub suspected: bool,
     pub cordoned: bool,
     /// The label for the worker's role: ejected, spare or serving.
-    /*>>role_label*/ duty: Option<Text>,
-    pub running: Vec<Chip>,
+    role_label: Option<Text>,
+    pub running: Vec<TaskChip>,
     pub running_count: usize,
-    pub waiting: Vec<Chip>,
+    pub waiting: Vec<TaskChip>,
     pub waiting_count: usize,
     /// The tasks that are blocked on I/O.
-    pub blocked: Vec<Chip>,
+    pub blocked: Vec<TaskChip>,
     pub slots: usize,
     pub containers: Vec<ContainerModel>,
     /// The number of containers on the worker, or `None` if the run has no services.
@@ -119,7 +120,7 @@ pub struct WorkerModel {
     pub unreachable_label: Option<String>,
 }
 
-/*>>resilience_role*/ fn duty(view: &ResilienceView, node: NodeId) -> Option<Text> {
+fn resilience_role(view: &ResilienceView, node: NodeId) -> Option<Text> {
     if view.ejected.contains(&node) {
         Some(Text::Ejected)
     } else if view.spares.contains(&node) {
@@ -134,7 +135,7 @@ impl WorkerModel {
     pub fn new(
         worker: &WorkerView,
         view: &View,
-        space: CardSpace,
+        space: CardLimits,
         unreachable_label: Option<String>,
     ) -> Self {
         let now = view.now;
@@ -146,23 +147,25 @@ impl WorkerModel {
             (capacity > 0.0).then(|| (used / capacity * 100.0) as u8)
         };
         let blocked = worker.queue.blocked.iter().take(space.slots);
-        let limit = worker.queue.limit.map_or(CardSpace::SMALL.slots, |limit| limit as usize);
+        let limit = worker.queue.limit.map_or(CardLimits::SMALL.slots, |limit| limit as usize);
         Self {
             id: worker.id,
             name: worker.name.clone(),
             health: worker.health,
             suspected: worker.suspected,
             cordoned: worker.cordoned,
-            duty: view
+            role_label: view
                 .metrics
                 .resilience
                 .as_ref()
-                .and_then(|resilience| duty(resilience, worker.id)),
+                .and_then(|resilience| resilience_role(resilience, worker.id)),
             running: worker
                 .running
                 .iter()
                 .take(space.bars)
-                .map(|task| Chip { age: 0, ..Chip::new(task, now) }.mark_abandoned(view))
+                .map(|task| {
+                    TaskChip { wait_level: 0, ..TaskChip::new(task, now) }.mark_abandoned(view)
+                })
                 .collect(),
             running_count: worker.running.len(),
             waiting: worker
@@ -170,11 +173,11 @@ impl WorkerModel {
                 .tasks
                 .iter()
                 .take(space.slots)
-                .map(|task| Chip::new(task, now).mark_abandoned(view))
+                .map(|task| TaskChip::new(task, now).mark_abandoned(view))
                 .collect(),
             waiting_count: worker.queue.length,
             blocked: blocked
-                .map(|blocked| Chip { age: 0, ..Chip::new(&blocked.task, now) })
+                .map(|blocked| TaskChip { wait_level: 0, ..TaskChip::new(&blocked.task, now) })
                 .collect(),
             slots: limit.min(space.slots),
             shows_names: view.classes.is_empty() && containers.clone().count() <= space.names,
@@ -200,7 +203,9 @@ impl WorkerModel {
             Health::Crashed => ("crashed", Text::Crashed),
             Health::Removed => ("removed", Text::Removed),
             Health::Paused => ("paused", Text::Paused),
-            _ if let Some(duty @ (Text::Ejected | Text::Spare)) = self.duty => ("barred", duty),
+            _ if let Some(duty @ (Text::Ejected | Text::Spare)) = self.role_label => {
+                ("barred", duty)
+            }
             Health::Slow => ("slow", Text::Slow),
             Health::Up if self.suspected => ("suspected", Text::Suspected),
             Health::Up if self.cordoned => ("cordoned", Text::Draining),
@@ -212,18 +217,22 @@ impl WorkerModel {
     pub fn state_label(&self, lang: Lang) -> String {
         match (self.health, self.running.first()) {
             _ if let ("barred", duty) = self.health_label() => lang.translate(duty).to_owned(),
-            (Health::Up | Health::Slow, Some(first)) if self.running_count > 1 => {
-                lang.fill(Text::RunningAnd, &[&first.name, &(self.running_count - 1).to_string()])
-            }
+            (Health::Up | Health::Slow, Some(first)) if self.running_count > 1 => lang
+                .translate_with(
+                    Text::RunningPlusMore,
+                    &[&first.name, &(self.running_count - 1).to_string()],
+                ),
             (Health::Up | Health::Slow, Some(first)) => first.name.clone(),
             (Health::Up, None) if self.suspected || self.cordoned => {
                 lang.translate(self.health_label().1).to_owned()
             }
             (Health::Up, None) => match self.container_count {
-                None | Some(0) => lang.translate(self.duty.unwrap_or(Text::Idle)).to_owned(),
-                Some(count) => {
-                    lang.count(count as u64, Text::ContainerCountOne, Text::ContainerCount)
-                }
+                None | Some(0) => lang.translate(self.role_label.unwrap_or(Text::Idle)).to_owned(),
+                Some(count) => lang.translate_count(
+                    count as u64,
+                    Text::ContainerCountOne,
+                    Text::ContainerCount,
+                ),
             },
             _ => lang.translate(self.health_label().1).to_owned(),
         }
@@ -253,10 +262,10 @@ mod tests {
             demand: [1.0, 0.0, 0.0],
             attempt: 1,
         };
-        let age = |now| Chip::new(&task, Time(now)).age;
+        let age = |now| TaskChip::new(&task, Time(now)).wait_level;
         assert_eq!(age(2_000_000), 0);
         assert_eq!(age(5_000_000), 1);
         assert_eq!(age(13_000_000), 2);
-        assert_eq!(Chip::new(&task, Time(0)).class, 1);
+        assert_eq!(TaskChip::new(&task, Time(0)).class, 1);
     }
 }

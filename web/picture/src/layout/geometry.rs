@@ -46,7 +46,7 @@ impl Rect {
     }
 
     /// Returns the point at which the line from the centre to `to` leaves the inscribed circle.
-    /*>>disc_border_point*/ pub fn disc_border(&self, to: Point) -> Point {
+    pub fn disc_border_point(&self, to: Point) -> Point {
         let from = self.middle();
         let (dx, dy) = (to.x - from.x, to.y - from.y);
         let length = (dx * dx + dy * dy).sqrt().max(1e-9);
@@ -70,7 +70,7 @@ impl Track {
     }
 
     /// Returns the point at `fraction` (0 to 1) of the track's length.
-    /*>>point_at*/ pub fn at(&self, fraction: f64) -> Point {
+    pub fn point_at(&self, fraction: f64) -> Point {
         let mut remaining = fraction.clamp(0.0, 1.0) * self.length;
         for pair in self.points.windows(2) {
             let segment_length = distance(pair[0], pair[1]);
@@ -94,7 +94,7 @@ impl Track {
     }
 
     /// Returns the track as SVG path data.
-    /*>>svg_path*/ pub fn path(&self) -> String {
+    pub fn svg_path(&self) -> String {
         let mut data = String::new();
         for (index, point) in self.points.iter().enumerate() {
             data.push(if index == 0 { 'M' } else { 'L' });
@@ -106,9 +106,9 @@ impl Track {
 
 /// Returns a straight track from the border of the rectangle `from` to the border of the circle
 /// inscribed in `to`.
-/*>>straight_track*/ pub fn straight(from: Rect, to: Rect) -> Track {
+pub fn straight_track(from: Rect, to: Rect) -> Track {
     let start = from.border_point(to.middle());
-    let end = to.disc_border(from.middle());
+    let end = to.disc_border_point(from.middle());
     Track::new(vec![start, end])
 }
 
@@ -116,9 +116,9 @@ impl Track {
 const SIDE_OFFSET: f64 = 3.5;
 
 /// Returns a track between two discs, offset to the right of the direct line.
-/*>>peer_track*/ pub fn chord(from: Rect, to: Rect) -> Track {
-    let start = from.disc_border(to.middle());
-    let end = to.disc_border(from.middle());
+pub fn peer_track(from: Rect, to: Rect) -> Track {
+    let start = from.disc_border_point(to.middle());
+    let end = to.disc_border_point(from.middle());
     let length = distance(start, end).max(1e-9);
     let x = -(end.y - start.y) / length * SIDE_OFFSET;
     let y = (end.x - start.x) / length * SIDE_OFFSET;
@@ -155,12 +155,12 @@ pub fn worker_track(control: Rect, grid: Rect, card: Rect, gap: f64) -> Track {
     let turn = Point { x: end.x, y: gap_y };
     if is_grid_to_the_right {
         let junction = Point { x: grid.x - 2.0 * gap, y: gap_y };
-        return Track::new(vec![control.disc_border(junction), junction, turn, end]);
+        return Track::new(vec![control.disc_border_point(junction), junction, turn, end]);
     }
     // The grid is below the control node: go down to the gap above the first row, then along the
     // side of the grid to later rows.
     let grid_entry = Point { x: control.middle().x, y: grid.y - gap / 2.0 };
-    let mut points = vec![control.disc_border(grid_entry), grid_entry];
+    let mut points = vec![control.disc_border_point(grid_entry), grid_entry];
     if gap_y > grid_entry.y + 1.0 {
         points.extend([
             Point { x: grid.x - gap / 2.0, y: grid_entry.y },
@@ -185,8 +185,8 @@ mod tests {
     fn border_points_are_on_the_edge() {
         let right = Point { x: 400.0, y: 150.0 };
         assert_eq!(CONTROL.border_point(right), Point { x: 200.0, y: 150.0 });
-        assert_eq!(CONTROL.disc_border(right), Point { x: 200.0, y: 150.0 });
-        let corner = CONTROL.disc_border(Point { x: 500.0, y: 500.0 });
+        assert_eq!(CONTROL.disc_border_point(right), Point { x: 200.0, y: 150.0 });
+        let corner = CONTROL.disc_border_point(Point { x: 500.0, y: 500.0 });
         assert!((distance(corner, CONTROL.middle()) - 50.0).abs() < 1e-9);
     }
 
@@ -198,21 +198,21 @@ mod tests {
             Point { x: 10.0, y: 0.0 },
             Point { x: 10.0, y: 30.0 },
         ]);
-        assert_eq!(track.at(0.0), Point { x: 0.0, y: 0.0 });
-        assert_eq!(track.at(0.25), Point { x: 10.0, y: 0.0 });
-        assert_eq!(track.at(0.5), Point { x: 10.0, y: 10.0 });
-        assert_eq!(track.at(7.0), Point { x: 10.0, y: 30.0 });
-        assert_eq!(track.path(), "M0 0L10 0L10 0L10 30");
+        assert_eq!(track.point_at(0.0), Point { x: 0.0, y: 0.0 });
+        assert_eq!(track.point_at(0.25), Point { x: 10.0, y: 0.0 });
+        assert_eq!(track.point_at(0.5), Point { x: 10.0, y: 10.0 });
+        assert_eq!(track.point_at(7.0), Point { x: 10.0, y: 30.0 });
+        assert_eq!(track.svg_path(), "M0 0L10 0L10 0L10 30");
     }
 
     #[test]
     fn opposite_chords_do_not_overlap() {
         let other = Rect { x: 400.0, ..CONTROL };
-        let forward = chord(CONTROL, other);
-        let back = chord(other, CONTROL);
-        assert_eq!(forward.at(0.0), Point { x: 200.0, y: 153.5 });
-        assert_eq!(back.at(1.0), Point { x: 200.0, y: 146.5 });
-        assert_eq!(forward.clone().reversed().at(0.0), forward.at(1.0));
+        let forward = peer_track(CONTROL, other);
+        let back = peer_track(other, CONTROL);
+        assert_eq!(forward.point_at(0.0), Point { x: 200.0, y: 153.5 });
+        assert_eq!(back.point_at(1.0), Point { x: 200.0, y: 146.5 });
+        assert_eq!(forward.clone().reversed().point_at(0.0), forward.point_at(1.0));
     }
 
     #[test]
@@ -221,7 +221,7 @@ mod tests {
         let client = Rect { x: 40.0, y: 100.0, width: 60.0, height: 20.0 };
         let track = client_track(client, gateway, true);
         assert_eq!(track.points[1].x, 32.0);
-        assert_eq!(track.at(1.0), Point { x: 32.0, y: 200.0 });
+        assert_eq!(track.point_at(1.0), Point { x: 32.0, y: 200.0 });
         assert_eq!(client_track(client, gateway, false).points.len(), 2);
     }
 
@@ -230,7 +230,7 @@ mod tests {
         let grid = Rect { x: 300.0, y: 40.0, width: 300.0, height: 400.0 };
         let card = Rect { x: 456.0, y: 160.0, width: 144.0, height: 104.0 };
         let track = worker_track(CONTROL, grid, card, 12.0);
-        assert_eq!(track.at(1.0), Point { x: 472.0, y: 160.0 });
+        assert_eq!(track.point_at(1.0), Point { x: 472.0, y: 160.0 });
         assert!(track.points[1..3].iter().all(|point| point.y == 154.0));
         let below = Rect { x: 20.0, y: 300.0, width: 300.0, height: 300.0 };
         let card = Rect { x: 20.0, y: 300.0, width: 144.0, height: 104.0 };

@@ -16,7 +16,7 @@ const LABEL_HEIGHT: u32 = 12;
 
 /// A node of the graph to lay out.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-/*>>GraphItem*/ pub struct Item {
+pub struct GraphItem {
     /// The index of the item's layer, which must come after the layers of all its dependencies.
     pub layer: usize,
     /// The indexes of the items that this item depends on.
@@ -25,7 +25,7 @@ const LABEL_HEIGHT: u32 = 12;
 
 /// The dimensions of the layout, in pixels.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>LayerSizes*/ pub struct Sizes {
+pub struct LayerSizes {
     /// The width and height of a box.
     pub cell: (u32, u32),
     /// The gap between two layers.
@@ -51,7 +51,7 @@ pub struct Position {
 
 /// An edge from an item to another that depends on it.
 #[derive(Clone, Debug, PartialEq)]
-/*>>GraphEdge*/ pub struct Line {
+pub struct GraphEdge {
     /// The index of the dependency.
     pub from: usize,
     /// The index of the dependent item.
@@ -59,7 +59,7 @@ pub struct Position {
     /// The data of an SVG path.
     pub path: String,
     /// The position at which the edge's label ends, just before the end of the edge.
-    /*>>label_position*/ pub label: (u32, u32),
+    pub label_position: (u32, u32),
 }
 
 /// An entry of a layer: the box of an item, or the lane of an edge (from, to) that crosses the
@@ -72,21 +72,21 @@ enum Slot {
 
 /// A computed layout: the positions of all boxes and the edges between them.
 #[derive(Clone, Debug, PartialEq)]
-/*>>LayeredLayout*/ pub struct Layers {
+pub struct LayeredLayout {
     /// The item indexes of each layer, in display order.
     layers: Vec<Vec<usize>>,
     positions: Vec<Position>,
-    /*>>edges*/ lines: Vec<Line>,
-    sizes: Sizes,
+    edges: Vec<GraphEdge>,
+    sizes: LayerSizes,
     /// The total width, in pixels.
     pub width: u32,
     /// The total height, in pixels.
     pub height: u32,
 }
 
-impl Layers {
+impl LayeredLayout {
     /// Lays out `items`.
-    pub fn new(items: &[Item], sizes: Sizes) -> Self {
+    pub fn new(items: &[GraphItem], sizes: LayerSizes) -> Self {
         let slots = slots(items, sizes.rows);
         let has_no_edges = items.iter().all(|item| item.dependencies.is_empty());
         let (along, across) = sizes.extents();
@@ -126,7 +126,7 @@ impl Layers {
         let only_boxes =
             |layer: &Vec<Slot>| layer.iter().filter_map(|slot| slot.box_index()).collect();
         let layers = slots.iter().map(only_boxes).collect();
-        let lines = lines(items, &corners, &lanes, sizes);
+        let lines = route_edges(items, &corners, &lanes, sizes);
         let to_position = |corner: &(u32, u32)| {
             let (x, y) = sizes.orient(*corner);
             Position { x, y }
@@ -134,7 +134,7 @@ impl Layers {
         Self {
             layers,
             positions: corners.iter().map(to_position).collect(),
-            lines,
+            edges: lines,
             sizes,
             width,
             height,
@@ -142,8 +142,8 @@ impl Layers {
     }
 
     /// Returns the number of boxes and lanes that a layout of `items` would have.
-    pub fn slot_count(items: &[Item]) -> usize {
-        let lanes = |item: &Item| {
+    pub fn slot_count(items: &[GraphItem]) -> usize {
+        let lanes = |item: &GraphItem| {
             let crossed_layers = |from: &usize| {
                 item.layer.saturating_sub(items.get(*from).map_or(0, |from| from.layer) + 1)
             };
@@ -158,8 +158,8 @@ impl Layers {
     }
 
     /// Returns the edges between boxes.
-    /*>>edges*/ pub fn lines(&self) -> impl Iterator<Item = &Line> {
-        self.lines.iter()
+    pub fn edges(&self) -> impl Iterator<Item = &GraphEdge> {
+        self.edges.iter()
     }
 
     /// Returns the neighbours of `item` as `[left, right, above, below]`.
@@ -189,7 +189,7 @@ impl Layers {
     }
 }
 
-impl Sizes {
+impl LayerSizes {
     /// Returns the size of a box as (along, across).
     fn extents(self) -> (u32, u32) {
         self.orient(self.cell)
@@ -211,7 +211,7 @@ impl Slot {
 }
 
 /// Returns the slots of each layer, in display order.
-fn slots(items: &[Item], rows: usize) -> Vec<Vec<Slot>> {
+fn slots(items: &[GraphItem], rows: usize) -> Vec<Vec<Slot>> {
     let count = items.iter().map(|item| item.layer + 1).max().unwrap_or(0);
     if count == 1 {
         let all: Vec<Slot> = (0..items.len()).map(Slot::Box).collect();
@@ -261,12 +261,12 @@ fn slots(items: &[Item], rows: usize) -> Vec<Vec<Slot>> {
     layers
 }
 
-/*>>route_edges*/ fn lines(
-    items: &[Item],
+fn route_edges(
+    items: &[GraphItem],
     corners: &[(u32, u32)],
     lanes: &BTreeMap<(usize, usize), Vec<(u32, u32)>>,
-    sizes: Sizes,
-) -> Vec<Line> {
+    sizes: LayerSizes,
+) -> Vec<GraphEdge> {
     let (along, across) = sizes.extents();
     let mut lines = Vec::new();
     for (to, item) in items.iter().enumerate() {
@@ -276,19 +276,19 @@ fn slots(items: &[Item], rows: usize) -> Vec<Vec<Slot>> {
         let incoming_offset = |from: &usize| {
             let lane = lanes.get(&(*from, to)).and_then(|lane| lane.last());
             let (_, offset) = lane.copied().unwrap_or(corners[*from]);
-offset
+            offset
         };
         let mut dependencies = item.dependencies.clone();
         dependencies.order_by_key(|from| (incoming_offset(from), *from));
         let count = dependencies.len() as u32;
         for (row, from) in dependencies.into_iter().enumerate() {
             let (start_along, start_across) = corners[from];
-let end = (target_along, target_across + across * (row as u32 + 1) / (count + 1));
-let mut points = vec![(start_along + along, start_across + across / 2)];
-for &(lane_along, lane_across) in lanes.get(&(from, to)).into_iter().flatten() {
-points.extend([
-(lane_along, lane_across + sizes.lane / 2),
-(lane_along + along, lane_across + sizes.lane / 2),
+            let end = (target_along, target_across + across * (row as u32 + 1) / (count + 1));
+            let mut points = vec![(start_along + along, start_across + across / 2)];
+            for &(lane_along, lane_across) in lanes.get(&(from, to)).into_iter().flatten() {
+                points.extend([
+                    (lane_along, lane_across + sizes.lane / 2),
+                    (lane_along + along, lane_across + sizes.lane / 2),
                 ]);
             }
             points.push(end);
@@ -297,14 +297,14 @@ points.extend([
             let raised =
                 if sizes.is_vertical { LABEL_HEIGHT * (count - 1 - row as u32) } else { 0 };
             let label = (x.saturating_sub(8), y.saturating_sub(4 + raised));
-            lines.push(Line { from, to, path: path(&points, sizes), label });
+            lines.push(GraphEdge { from, to, path: path(&points, sizes), label_position: label });
         }
     }
     lines
 }
 
 /// Returns SVG path data with curves between layers and straight lines through lanes.
-fn path(points: &[(u32, u32)], sizes: Sizes) -> String {
+fn path(points: &[(u32, u32)], sizes: LayerSizes) -> String {
     let format_point = |point: (u32, u32)| {
         let (x, y) = sizes.orient(point);
         format!("{x} {y}")
@@ -339,19 +339,25 @@ pub fn truncate(name: &str, max_chars: usize) -> String {
 mod tests {
     use super::*;
 
-    const SIZES: Sizes =
-        Sizes { cell: (164, 58), layer_gap: 112, gap: 14, lane: 24, rows: 3, is_vertical: false };
+    const SIZES: LayerSizes = LayerSizes {
+        cell: (164, 58),
+        layer_gap: 112,
+        gap: 14,
+        lane: 24,
+        rows: 3,
+        is_vertical: false,
+    };
 
     /// Parses items from text such as `1:1,2 0 0`. Each word is a layer, optionally followed by
     /// dependencies.
-    fn items(text: &str) -> Vec<Item> {
+    fn items(text: &str) -> Vec<GraphItem> {
         let item = |text: &str| {
             let (layer, dependencies) = text.split_once(':').unwrap_or((text, ""));
             let dependencies = dependencies
                 .split(',')
                 .filter(|need| !need.is_empty())
                 .map(|need| need.parse().unwrap());
-            Item { layer: layer.parse().unwrap(), dependencies: dependencies.collect() }
+            GraphItem { layer: layer.parse().unwrap(), dependencies: dependencies.collect() }
         };
         text.split(' ').map(item).collect()
     }
@@ -360,12 +366,13 @@ mod tests {
 
     #[test]
     fn items_are_placed_in_their_layer_near_their_dependencies() {
-        let layers = Layers::new(&items(FOUR_ITEMS), SIZES);
+        let layers = LayeredLayout::new(&items(FOUR_ITEMS), SIZES);
         assert_eq!(layers.layers, [vec![1, 2], vec![0, 3]]);
         assert_eq!(layers.position(3), Some(Position { x: MARGIN + 276, y: MARGIN + 58 + 14 }));
         assert_eq!(layers.width, MARGIN * 2 + 276 + 164);
         assert_eq!(layers.height, MARGIN * 2 + 2 * 58 + 14);
-        let vertical = Layers::new(&items(FOUR_ITEMS), Sizes { is_vertical: true, ..SIZES });
+        let vertical =
+            LayeredLayout::new(&items(FOUR_ITEMS), LayerSizes { is_vertical: true, ..SIZES });
         assert_eq!(
             vertical.position(3),
             Some(Position { x: MARGIN + 164 + 14, y: MARGIN + 58 + 112 })
@@ -376,11 +383,12 @@ mod tests {
 
     #[test]
     fn neighbours_are_the_nearest_boxes_in_each_direction() {
-        let layers = Layers::new(&items(FOUR_ITEMS), SIZES);
+        let layers = LayeredLayout::new(&items(FOUR_ITEMS), SIZES);
         assert_eq!(layers.neighbours(1), [None, Some(0), None, Some(2)]);
         assert_eq!(layers.neighbours(3), [Some(2), None, Some(0), None]);
-        let vertical = Layers::new(&items(FOUR_ITEMS), Sizes { is_vertical: true, ..SIZES });
-        let label_ys: Vec<_> = vertical.lines().take(2).map(|line| line.label.1).collect();
+        let vertical =
+            LayeredLayout::new(&items(FOUR_ITEMS), LayerSizes { is_vertical: true, ..SIZES });
+        let label_ys: Vec<_> = vertical.edges().take(2).map(|line| line.label_position.1).collect();
         assert_eq!(
             label_ys[1] - label_ys[0],
             LABEL_HEIGHT,
@@ -393,9 +401,9 @@ mod tests {
     #[test]
     fn a_line_that_passes_a_layer_has_a_lane_beside_its_boxes() {
         let all = items("2:1,2 0 1:1");
-        assert_eq!(Layers::slot_count(&all), 4);
-        let layers = Layers::new(&all, SIZES);
-        let line = layers.lines().find(|line| (line.from, line.to) == (1, 0)).unwrap();
+        assert_eq!(LayeredLayout::slot_count(&all), 4);
+        let layers = LayeredLayout::new(&all, SIZES);
+        let line = layers.edges().find(|line| (line.from, line.to) == (1, 0)).unwrap();
         let middle_box = layers.position(2).unwrap();
         let x = MARGIN + 276;
         let y = line.path.split('L').nth(1).unwrap().split(' ').nth(1).unwrap();
@@ -409,11 +417,11 @@ mod tests {
 
     #[test]
     fn independent_items_wrap_into_layers() {
-        let layers = Layers::new(&items("0 0 0 0"), SIZES);
+        let layers = LayeredLayout::new(&items("0 0 0 0"), SIZES);
         assert_eq!(layers.layers.iter().map(Vec::len).collect::<Vec<_>>(), [3, 1]);
-        assert_eq!(layers.lines().count(), 0);
+        assert_eq!(layers.edges().count(), 0);
         assert_eq!(layers.position(3).map(|position| position.y), Some(MARGIN), "from the top");
-        assert_eq!(Layers::new(&[], SIZES).lines().count(), 0);
+        assert_eq!(LayeredLayout::new(&[], SIZES).edges().count(), 0);
     }
 
     #[test]

@@ -19,10 +19,10 @@ pub enum LogCell {
     Snapshot {
         term: u64,
     },
-    /*>>Empty*/ Nothing,
+    Empty,
 }
 
-/*>>log_cell_at*/ pub fn entry(node: &ControlView, vocabulary: Vocabulary, index: u64) -> LogCell {
+pub fn log_cell_at(node: &ControlView, vocabulary: Vocabulary, index: u64) -> LogCell {
     let replica = &node.replica;
     let visible_count = replica.log_terms.len() as u64;
     let last = replica.last_index.0;
@@ -38,12 +38,12 @@ pub enum LogCell {
             node.details.as_ref().is_some_and(|details| details.chosen.contains(&Index(index)));
         let text = symbol.map_or_else(|| vocabulary.term_label(term), String::from);
         let is_uncommitted = index > replica.commit_index.0 && !is_chosen;
-        return LogCell::Entry { term: vocabulary.ordinal(term), text, is_uncommitted };
+        return LogCell::Entry { term: vocabulary.term_ordinal(term), text, is_uncommitted };
     }
     match replica.snapshot {
         Some((until, term)) if index <= until.0 => {
-            LogCell::Snapshot { term: vocabulary.ordinal(term) }
+            LogCell::Snapshot { term: vocabulary.term_ordinal(term) }
         }
-        _ => LogCell::Nothing,
+        _ => LogCell::Empty,
     }
 }

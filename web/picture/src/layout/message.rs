@@ -1,19 +1,19 @@
 //! The symbol drawn for a message. The shape shows the kind of message, and the colour shows its
 //! term or task class.
 
-use crate::wording::vocabulary::ordinal;
-use switchyard::consensus::Purpose;
+use crate::wording::vocabulary::term_ordinal;
+use switchyard::consensus::MessagePurpose;
 use switchyard::trace::{MessageKind, ResilienceMessage, Site};
 use switchyard::view::{MessageView, View};
 
 /// The SVG path of the plus sign inside a reply that grants a request.
-/*>>PLUS_SIGN_PATH*/ pub const PLUS: &str = "M-2.3 0h4.6M0 -2.3v4.6";
+pub const PLUS_SIGN_PATH: &str = "M-2.3 0h4.6M0 -2.3v4.6";
 /// The SVG path of the minus sign inside a reply that refuses a request.
-/*>>MINUS_SIGN_PATH*/ pub const MINUS: &str = "M-2.3 0h4.6";
+pub const MINUS_SIGN_PATH: &str = "M-2.3 0h4.6";
 
 /// The property that determines a message's colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>ColourSource*/ pub(crate) enum Hue {
+pub(crate) enum ColourSource {
     /// The sender's term, for messages between control nodes.
     Term(u64),
     /// The class of the message's task.
@@ -23,7 +23,7 @@ use switchyard::view::{MessageView, View};
 }
 
 /// Returns the CSS classes that select the shape for a kind of message.
-/*>>shape_css_classes*/ pub(crate) fn shape_of(kind: MessageKind) -> &'static str {
+pub(crate) fn shape_css_classes(kind: MessageKind) -> &'static str {
     match kind {
         MessageKind::Submit
         | MessageKind::Order
@@ -46,27 +46,31 @@ use switchyard::view::{MessageView, View};
             "reply append small"
         }
         MessageKind::Protocol(name) => match name.purpose() {
-            Purpose::Ask => "request vote",
-            Purpose::Vote => "reply vote",
-            Purpose::Beat => "heartbeat",
-            Purpose::Replicate | Purpose::State | Purpose::Read => "request append",
-            Purpose::Acknowledge | Purpose::StateReply | Purpose::ReadReply => "reply append small",
+            MessagePurpose::Ask => "request vote",
+            MessagePurpose::Vote => "reply vote",
+            MessagePurpose::Beat => "heartbeat",
+            MessagePurpose::Replicate | MessagePurpose::State | MessagePurpose::Read => {
+                "request append"
+            }
+            MessagePurpose::Acknowledge
+            | MessagePurpose::StateReply
+            | MessagePurpose::ReadReply => "reply append small",
         },
     }
 }
 
 /// Returns the source of a message's colour: the sender's term between control nodes, and otherwise
 /// the task's class, if any.
-/*>>colour_source_of*/ pub(crate) fn hue_of(message: &MessageView, view: &View) -> Hue {
+pub(crate) fn colour_source_of(message: &MessageView, view: &View) -> ColourSource {
     let term = match (message.from, message.to) {
         (Site::Control(from), Site::Control(_)) => {
-            view.control.get(from.index()).map(|node| ordinal(view, node.replica.current_term))
+            view.control.get(from.index()).map(|node| term_ordinal(view, node.replica.current_term))
         }
         _ => None,
     };
     match (message.task, term) {
-        (_, Some(term)) => Hue::Term(term),
-        (Some((_, class)), _) => Hue::Class(class.0 % 8),
-        _ => Hue::None,
+        (_, Some(term)) => ColourSource::Term(term),
+        (Some((_, class)), _) => ColourSource::Class(class.0 % 8),
+        _ => ColourSource::None,
     }
 }

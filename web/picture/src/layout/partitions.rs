@@ -20,7 +20,7 @@ pub type Line = [f64; 4];
 
 /// Returns, for each control node, the lowest index in its connected component. Two nodes are
 /// connected unless both directions between them are cut.
-/*>>connected_components*/ pub fn groups(view: &View) -> Vec<usize> {
+pub fn connected_components(view: &View) -> Vec<usize> {
     let nodes = &view.control;
     let is_cut = |from: usize, to: usize| {
         let link = (Site::Control(nodes[from].id), Site::Control(nodes[to].id));
@@ -106,7 +106,7 @@ pub fn midpoint_and_angle([x1, y1, x2, y2]: Line) -> (f64, f64, f64) {
 
 /// Returns, for each site that is not a control node, the control nodes from which it is cut off in
 /// either direction.
-/*>>unreachable_replicas*/ pub fn unreachable(view: &View) -> BTreeMap<Site, BTreeSet<ReplicaId>> {
+pub fn unreachable_replicas(view: &View) -> BTreeMap<Site, BTreeSet<ReplicaId>> {
     let mut unreachable: BTreeMap<Site, BTreeSet<ReplicaId>> = BTreeMap::new();
     for link in &view.cuts {
         match *link {
@@ -128,7 +128,7 @@ mod tests {
     use switchyard::scenario::Scenario;
     use switchyard::world::World;
 
-    /*>>view_after*/ fn view(step: &str) -> View {
+    fn view_after(step: &str) -> View {
         let text = format!(
             "version: 1\ncontrol: {{raft: {{nodes: 5}}}}\nnodes: [{{count: 2}}]\nuntil: 2s\nscript: [{{at: 1s, {step}}}]\n"
         );
@@ -140,10 +140,16 @@ mod tests {
 
     #[test]
     fn groups_are_connected_components() {
-        assert_eq!(groups(&view("partition: [[n1, n2], [n3, n4, n5]]")), [0, 0, 2, 2, 2]);
-        assert_eq!(groups(&view("isolate: n3")), [0, 0, 2, 0, 0]);
-        assert_eq!(groups(&view("cut: {from: n1, to: n2}")), [0; 5]);
-        assert_eq!(groups(&view("partition: [[n1], [n2, n3, n4, n5]]")).len(), 5);
+        assert_eq!(
+            connected_components(&view_after("partition: [[n1, n2], [n3, n4, n5]]")),
+            [0, 0, 2, 2, 2]
+        );
+        assert_eq!(connected_components(&view_after("isolate: n3")), [0, 0, 2, 0, 0]);
+        assert_eq!(connected_components(&view_after("cut: {from: n1, to: n2}")), [0; 5]);
+        assert_eq!(
+            connected_components(&view_after("partition: [[n1], [n2, n3, n4, n5]]")).len(),
+            5
+        );
     }
 
     #[test]
@@ -189,8 +195,8 @@ mod tests {
 
     #[test]
     fn unreachable_lists_the_cut_off_control_nodes() {
-        let view = view("partition: [[n1, n2], [n3, n4, n5, w1, gateway]]");
-        let unreachable = unreachable(&view);
+        let view = view_after("partition: [[n1, n2], [n3, n4, n5, w1, gateway]]");
+        let unreachable = unreachable_replicas(&view);
         let cut_off: Vec<u8> =
             unreachable[&Site::Worker(NodeId(0))].iter().map(|id| id.0).collect();
         assert_eq!(cut_off, [0, 1]);

@@ -4,15 +4,15 @@
 use crate::frame::Frame;
 use crate::numbers::{self, format_decimal, format_duration};
 use crate::race::lane_letter;
-use crate::text::{Lang, Text, param_name, phrase, policy_name};
+use crate::text::{Lang, Text, param_name, policy_name, translate_protocol_phrase};
 use crate::wording::invariant_text;
-use crate::wording::vocabulary::{Vocabulary, profile};
+use crate::wording::vocabulary::{Vocabulary, protocol_profile};
 use switchyard::clock::Duration;
-use switchyard::consensus::{Consensus, Milestone, ROSETTA, Role};
+use switchyard::consensus::{COMPARISON_ROWS, Consensus, DecisionKind, Role};
 use switchyard::policy::{Family as _, Value};
-use switchyard::view::{ControlView, EntryKind, EntryView, Failover, Health, ProbeFigures};
+use switchyard::view::{ControlView, EntryKind, EntryView, Failover, Health, ProbeMetrics};
 
-// Row indexes of `ROSETTA`, the table of what each protocol calls the same concept.
+// Row indexes of `COMPARISON_ROWS`, the table of what each protocol calls the same concept.
 const TERM_ROW: usize = 0;
 const LEADER_ROW: usize = 1;
 const ELECTION_ROW: usize = 4;
@@ -27,7 +27,7 @@ const LIVE_ROWS: [usize; 6] =
     [TERM_ROW, LEADER_ROW, ELECTION_ROW, UNCOMMITTED_ENTRIES_ROW, REPLICATION_ROW, COMMIT_ROW];
 
 /// The time for which a commit is marked as having just happened.
-/*>>COMMIT_HIGHLIGHT_TIME*/ const RECENT: Duration = Duration::from_millis(20);
+const COMMIT_HIGHLIGHT_TIME: Duration = Duration::from_millis(20);
 
 pub struct Row {
     pub label: &'static str,
@@ -45,7 +45,7 @@ pub struct Cell {
 }
 
 /// One phase of a failover, the time from a leader's fault to the next answer to a client.
-/*>>FailoverPhase*/ pub struct Interval {
+pub struct FailoverPhase {
     pub name: &'static str,
     /// The phase index: 0 until the protocol reacts to the fault, then the phases of [`Failover`].
     pub phase: usize,
@@ -66,7 +66,7 @@ fn text_cell(text: impl Into<String>) -> Cell {
     Cell { text: text.into(), ..Cell::default() }
 }
 
-fn probe_metrics(lane: &Frame) -> ProbeFigures {
+fn probe_metrics(lane: &Frame) -> ProbeMetrics {
     lane.view.metrics.probe.unwrap_or_default()
 }
 
@@ -99,17 +99,15 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
     if let Some((name, violation)) =
         names.iter().zip(lanes).find_map(|(name, lane)| Some((name, lane.view.broken?)))
     {
-        return Some(
-            lang.fill(
-                Text::LaneBroke,
-                &[name, lang.translate(invariant_text(violation.invariant))],
-            ),
-        );
+        return Some(lang.translate_with(
+            Text::LaneViolatedSafety,
+            &[name, lang.translate(invariant_text(violation.invariant))],
+        ));
     }
     lanes.iter().find_map(|lane| probe_metrics(lane).failover)?;
     let names_where = |predicate: &dyn Fn(&Frame) -> bool| {
         let chosen = names.iter().zip(lanes).filter(|(_, lane)| predicate(lane));
-        lang.list(&chosen.map(|(name, _)| name.clone()).collect::<Vec<_>>())
+        lang.join_with_and(&chosen.map(|(name, _)| name.clone()).collect::<Vec<_>>())
     };
     let is_unavailable =
         |lane: &Frame| unavailable_for(lane).is_some() || probe_metrics(lane).unavailable;
@@ -122,37 +120,37 @@ pub fn headline(lanes: &[Frame], lang: Lang) -> Option<String> {
         names_where(&|lane| format_short_time(probe_metrics(lane).last_outage) == time)
     };
     Some(if available.is_empty() {
-        lang.translate(Text::LanesWho).to_owned()
+        lang.translate(Text::LanesNoneRecovered).to_owned()
     } else if !unavailable.is_empty() {
-        lang.fill(Text::LanesSome, &[&available, &unavailable])
+        lang.translate_with(Text::LanesSomeRecovered, &[&available, &unavailable])
     } else if shortest == longest {
-        lang.fill(Text::LanesAlike, &[&shortest])
+        lang.translate_with(Text::LanesRecoveredTogether, &[&shortest])
     } else {
-        lang.fill(
-            Text::LanesAll,
+        lang.translate_with(
+            Text::LanesAllRecovered,
             &[&names_with_outage(&shortest), &shortest, &names_with_outage(&longest), &longest],
         )
     })
 }
 
 /// Returns a cell that shows whether `lane` answers requests.
-/*>>availability_cell*/ pub fn status(lane: &Frame, lang: Lang) -> Cell {
+pub fn availability_cell(lane: &Frame, lang: Lang) -> Cell {
     let probe = probe_metrics(lane);
     let bad = |text, value: &str| Cell {
         is_bad: true,
-        ..text_cell(format!("× {}", lang.fill(text, &[value])))
+        ..text_cell(format!("× {}", lang.translate_with(text, &[value])))
     };
     let outage = format_short_time(probe.last_outage);
     match (lane.view.broken, unavailable_for(lane)) {
         (Some(violation), _) => {
-            bad(Text::LaneBroken, lang.translate(invariant_text(violation.invariant)))
+            bad(Text::LaneViolation, lang.translate(invariant_text(violation.invariant)))
         }
         _ if probe.unavailable => bad(Text::LaneSilent, &outage),
         (_, Some(waited)) => bad(Text::LaneSilent, &format_short_time(waited.as_secs_f64())),
         _ if !has_probe(lane) => Cell::default(),
         _ if probe.answered == 0 => text_cell(lang.translate(Text::LaneStarts)),
         _ if probe.failover.is_some() => {
-            text_cell(format!("✓ {}", lang.fill(Text::LaneAnswersAgain, &[&outage])))
+            text_cell(format!("✓ {}", lang.translate_with(Text::LaneAnswersAgain, &[&outage])))
         }
         _ => text_cell(format!("✓ {}", lang.translate(Text::LaneAnswers))),
     }
@@ -163,22 +161,22 @@ fn has_probe(lane: &Frame) -> bool {
 }
 
 /// Returns the phases of the failover since the last fault of the lane's leader.
-/*>>failover_phases*/ pub fn failover(lane: &Frame, lang: Lang) -> Vec<Interval> {
+pub fn failover_phases(lane: &Frame, lang: Lang) -> Vec<FailoverPhase> {
     let Some((Failover { fault, phases, answered }, profile)) =
-        probe_metrics(lane).failover.zip(profile(&lane.view))
+        probe_metrics(lane).failover.zip(protocol_profile(&lane.view))
     else {
         return Vec::new();
     };
-    let later = (1..)
-        .zip(phases)
-        .filter_map(|(phase, at)| Some((phase, phrase(lang, profile.failover[phase - 1]), at?)));
+    let later = (1..).zip(phases).filter_map(|(phase, at)| {
+        Some((phase, translate_protocol_phrase(lang, profile.failover[phase - 1]), at?))
+    });
     let begins: Vec<_> =
         [(0, lang.translate(Text::Silence), fault)].into_iter().chain(later).collect();
     let ends = begins.iter().skip(1).map(|(.., at)| *at).chain([answered.unwrap_or(lane.view.now)]);
     begins
         .iter()
         .zip(ends)
-        .map(|(&(phase, name, at), end)| Interval { name, phase, length: end.since(at) })
+        .map(|(&(phase, name, at), end)| FailoverPhase { name, phase, length: end.since(at) })
         .collect()
 }
 
@@ -204,7 +202,7 @@ pub fn failover_axis_length(lanes: &[Frame]) -> Duration {
 }
 
 /// Returns the leader, or else the live node with the highest term and the longest log.
-/*>>most_up_to_date_node*/ pub fn most_advanced(lane: &Frame) -> Option<&ControlView> {
+pub fn most_up_to_date_node(lane: &Frame) -> Option<&ControlView> {
     let up = lane.view.control.iter().filter(|node| node.health != Health::Crashed);
     lane.leader().or(up.max_by_key(|node| (node.replica.current_term, node.replica.last_index)))
 }
@@ -219,7 +217,7 @@ pub fn entry_letter(entry: &EntryView) -> Option<char> {
     entry.letter.or((entry.what == EntryKind::Noop).then_some('–'))
 }
 
-/// Returns the index of the `ROSETTA` row that describes the lane's latest activity.
+/// Returns the index of the `COMPARISON_ROWS` row that describes the lane's latest activity.
 fn current_row(lane: &Frame) -> Option<usize> {
     let is_candidate = |node: &ControlView| {
         node.health != Health::Crashed
@@ -229,9 +227,9 @@ fn current_row(lane: &Frame) -> Option<usize> {
     let mut recent = trace
         .until(lane.view.next)
         .rev()
-        .take_while(|event| lane.view.now.since(event.at) <= RECENT);
+        .take_while(|event| lane.view.now.since(event.at) <= COMMIT_HIGHLIGHT_TIME);
     match lane.leader() {
-        _ if recent.any(|event| event.kind.milestone() == Some(Milestone::Committed)) => {
+        _ if recent.any(|event| event.kind.milestone() == Some(DecisionKind::Committed)) => {
             Some(COMMIT_ROW)
         }
         Some(leader) if !leader.serving => Some(UNCOMMITTED_ENTRIES_ROW),
@@ -244,7 +242,8 @@ fn current_row(lane: &Frame) -> Option<usize> {
 }
 
 fn row_phrase(lane: &Frame, lang: Lang, row: usize) -> &'static str {
-    profile(&lane.view).map_or("", |profile| phrase(lang, profile.rosetta[row]))
+    protocol_profile(&lane.view)
+        .map_or("", |profile| translate_protocol_phrase(lang, profile.rosetta[row]))
 }
 
 /// Returns the rows of the terminology table that are updated as the run plays.
@@ -259,7 +258,7 @@ pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
                 format!("{word} {}", Vocabulary::from_view(&lane.view, lang).term_label(latest))
             }
             LEADER_ROW => lane.leader().map_or_else(
-                || lang.translate(Text::NobodyYet).to_owned(),
+                || lang.translate(Text::NoneValue).to_owned(),
                 |it| format!("{word} {}", it.name),
             ),
             COMMIT_ROW => {
@@ -277,7 +276,12 @@ pub fn live_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
             .map(|(lane, current)| cell(lane, row, *current == Some(row)))
             .collect()
     };
-    LIVE_ROWS.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).into()
+    LIVE_ROWS
+        .map(|row| Row {
+            label: translate_protocol_phrase(lang, COMPARISON_ROWS[row]),
+            cells: cells(row),
+        })
+        .into()
 }
 
 /// Returns the costs that the probe client measured, with the values that the protocols predict.
@@ -286,16 +290,19 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     if !lanes.iter().any(has_probe) {
         return Vec::new();
     }
-    let measured_row = |label, cell: fn(ProbeFigures) -> Cell| Row {
+    let measured_row = |label, cell: fn(ProbeMetrics) -> Cell| Row {
         label: lang.translate(label),
         cells: lanes.iter().map(probe_metrics).map(cell).collect(),
     };
     let predicted_row = |row: usize, read: fn(&Frame) -> f64| {
         let cell = |lane| Cell {
-            note: lang.fill(Text::ByRule, &[row_phrase(lane, lang, row)]),
+            note: lang.translate_with(Text::TheoreticalValue, &[row_phrase(lane, lang, row)]),
             ..text_cell(format_decimal(read(lane), 1))
         };
-        Row { label: phrase(lang, ROSETTA[row]), cells: lanes.iter().map(cell).collect() }
+        Row {
+            label: translate_protocol_phrase(lang, COMPARISON_ROWS[row]),
+            cells: lanes.iter().map(cell).collect(),
+        }
     };
     let outage = |lane: &Frame| {
         let timeout = lane
@@ -304,8 +311,9 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
             .compare
             .as_ref()
             .map(|it| format_short_time(it.timeout.as_secs_f64()));
-        let note =
-            timeout.map(|timeout| lang.fill(Text::SlowerThan, &[&timeout])).unwrap_or_default();
+        let note = timeout
+            .map(|timeout| lang.translate_with(Text::SlowerThan, &[&timeout]))
+            .unwrap_or_default();
         Cell { note, ..text_cell(format_short_time(probe_metrics(lane).total_outage)) }
     };
     vec![
@@ -327,12 +335,17 @@ pub fn cost_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
 }
 
 /// Returns the rows of the terminology table that are in neither [`live_rows`] nor [`cost_rows`].
-/*>>static_rows*/ pub fn other_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
+pub fn static_rows(lanes: &[Frame], lang: Lang) -> Vec<Row> {
     let is_measured =
         |row| (MESSAGES_ROW..=DISK_WRITES_ROW).contains(&row) && lanes.iter().any(has_probe);
-    let rows = (0..ROSETTA.len()).filter(|row| !LIVE_ROWS.contains(row) && !is_measured(*row));
+    let rows =
+        (0..COMPARISON_ROWS.len()).filter(|row| !LIVE_ROWS.contains(row) && !is_measured(*row));
     let cells = |row| lanes.iter().map(|lane| text_cell(row_phrase(lane, lang, row))).collect();
-    rows.map(|row| Row { label: phrase(lang, ROSETTA[row]), cells: cells(row) }).collect()
+    rows.map(|row| Row {
+        label: translate_protocol_phrase(lang, COMPARISON_ROWS[row]),
+        cells: cells(row),
+    })
+    .collect()
 }
 
 /// Describes the conditions of the comparison: the network, the probe client, and the lanes' timers
@@ -345,16 +358,19 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
         .latency
         .as_ref()
         .map_or(Duration::from_millis(1), |latency| latency.mean());
-    let mut sentences = vec![lang.fill(Text::SameForAll, &[&format_duration(latency)])];
+    let mut sentences =
+        vec![lang.translate_with(Text::SameNetworkNote, &[&format_duration(latency)])];
     let probed = scenario.compare.iter().filter(|compare| !compare.probe.is_zero());
     sentences.extend(probed.map(|compare| {
-        lang.fill(
-            Text::ProbeSaid,
+        lang.translate_with(
+            Text::ProbeNote,
             &[&format_duration(compare.probe), &format_duration(compare.timeout)],
         )
     }));
     let mut times: Vec<(String, Vec<String>)> = Vec::new();
-    for (control, name) in scenario.compared().iter().zip(lane_names(&run.protocol_frames, lang)) {
+    for (control, name) in
+        scenario.compared_protocols().iter().zip(lane_names(&run.protocol_frames, lang))
+    {
         for (param, value) in control.params() {
             let Value::Duration(time) = value else { continue };
             let time =
@@ -369,11 +385,11 @@ pub fn conditions_text(run: &Frame, lang: Lang) -> String {
         if lanes.len() == run.protocol_frames.len() {
             time
         } else {
-            format!("{time} ({})", lang.list(&lanes))
+            format!("{time} ({})", lang.join_with_and(&lanes))
         }
     };
     sentences.push(
-        lang.fill(
+        lang.translate_with(
             Text::Timers,
             &[&times
                 .into_iter()
@@ -396,7 +412,7 @@ mod tests {
         let mut player =
             Player::new(builtin::scenario(key).expect("it is built in")).expect("it is sound");
         player.seek(Time(millis * 1_000));
-        player.settled_frame().protocol_frames.clone()
+        player.frame_after_catch_up().protocol_frames.clone()
     }
 
     #[test]
@@ -427,7 +443,7 @@ mod tests {
         let expected = "Primary-backup B violated safety: one lease at a time.";
         assert_eq!(headline(&lanes, Lang::En).as_deref(), Some(expected));
         assert_eq!(
-            lanes.iter().map(|lane| status(lane, Lang::En).is_bad).collect::<Vec<_>>(),
+            lanes.iter().map(|lane| availability_cell(lane, Lang::En).is_bad).collect::<Vec<_>>(),
             [false, true]
         );
     }

@@ -1,4 +1,5 @@
-//! The layout of the control nodes as a ring: their positions, the votes they have collected, and the label in the centre.
+//! The layout of the control nodes as a ring: their positions, the votes they have collected, and
+//! the label in the centre.
 
 use crate::frame::Frame;
 use crate::text::{Lang, Text};
@@ -14,10 +15,10 @@ const RADIUS: f64 = 36.0;
 const TERM_COLOURS: u64 = 6;
 
 /// The SVG path of the leader's crown, in the node icon's 80 by 80 box.
-/*>>CROWN_PATH*/ pub const CROWN: &str = "M29 13l2.2 9h17.6l2.2-9-6 4.6L40 9.5l-5 8.1z";
+pub const CROWN_PATH: &str = "M29 13l2.2 9h17.6l2.2-9-6 4.6L40 9.5l-5 8.1z";
 
 /// Returns the CSS class that colours `term`.
-/*>>term_css_class*/ pub fn term_class(term: u64) -> String {
+pub fn term_css_class(term: u64) -> String {
     match term {
         0 => "t-none".to_owned(),
         term => format!("t-{}", (term - 1) % TERM_COLOURS),
@@ -26,8 +27,8 @@ const TERM_COLOURS: u64 = 6;
 
 /// A vote in an election, with the voter's index in the ring.
 #[derive(Clone, Copy, Debug, PartialEq)]
-/*>>VoteMarker*/ pub struct Ballot {
-    /*>>voter_index*/ pub seat_index: usize,
+pub struct VoteMarker {
+    pub voter_index: usize,
     pub kind: &'static str,
 }
 
@@ -49,7 +50,7 @@ pub struct ControlNodeModel {
     pub stale: bool,
     pub has_timer: bool,
     pub health: Health,
-    pub ballots: Vec<Ballot>,
+    pub ballots: Vec<VoteMarker>,
 }
 
 impl ControlNodeModel {
@@ -64,7 +65,7 @@ impl ControlNodeModel {
                 .filter(|id| *id != node.id && is_campaigning)
                 .filter_map(ring_index)
                 .collect::<Vec<_>>();
-            peers.into_iter().map(move |voter_index| Ballot { seat_index: voter_index, kind })
+            peers.into_iter().map(move |voter_index| VoteMarker { voter_index, kind })
         };
         let votes = &replica.votes;
         Self {
@@ -72,8 +73,8 @@ impl ControlNodeModel {
             name: node.name.clone(),
             role: replica.role,
             learner: replica.membership.learners.contains(node.id),
-            is_non_member: !replica.membership.everybody().contains(node.id),
-            term: vocabulary.ordinal(replica.current_term),
+            is_non_member: !replica.membership.all_members().contains(node.id),
+            term: vocabulary.term_ordinal(replica.current_term),
             term_label: vocabulary.term_label(replica.current_term),
             role_label: vocabulary.role_label(node),
             leased: node.lease.is_some(),
@@ -114,7 +115,7 @@ impl ControlNodeModel {
 
 /// Returns the position of node `index` of `count`, in percent of the ring's box. The first node is
 /// at the top, and the others follow clockwise.
-/*>>ring_position*/ pub fn seat_at(index: usize, count: usize) -> [f64; 2] {
+pub fn ring_position(index: usize, count: usize) -> [f64; 2] {
     if count <= 1 {
         return [50.0, 50.0];
     }
@@ -124,7 +125,7 @@ impl ControlNodeModel {
 
 /// Returns the side of a node on which its name goes: outside the ring, so that no message covers
 /// it.
-/*>>label_side*/ pub fn side_of([x, y]: [f64; 2]) -> &'static str {
+pub fn label_side([x, y]: [f64; 2]) -> &'static str {
     match (x, y) {
         (x, _) if x < 49.0 => "west",
         (x, _) if x > 51.0 => "east",
@@ -134,13 +135,13 @@ impl ControlNodeModel {
 }
 
 /// Returns the position of `ballot` within the icon of node `index`, in the direction of the voter.
-/*>>vote_marker_position*/ pub fn ballot_at(ballot: &Ballot, index: usize, count: usize) -> [f64; 2] {
-    let [x0, y0] = seat_at(index, count);
-    let [x1, y1] = seat_at(ballot.seat_index, count);
+pub fn vote_marker_position(ballot: &VoteMarker, index: usize, count: usize) -> [f64; 2] {
+    let [x0, y0] = ring_position(index, count);
+    let [x1, y1] = ring_position(ballot.voter_index, count);
     let (dx, dy) = (x1 - x0, y1 - y0);
     let distance = (dx * dx + dy * dy).sqrt().max(1e-9);
     // The marker is 21 units from the centre of the icon's 80 by 80 box.
-[40.0 + 21.0 * dx / distance, 40.0 + 21.0 * dy / distance]
+    [40.0 + 21.0 * dx / distance, 40.0 + 21.0 * dy / distance]
 }
 
 /// Returns the lines for the ring's centre: the term, the leader or the candidate's votes, and the
@@ -159,31 +160,31 @@ pub fn centre_label(frame: &Frame, lang: Lang) -> Option<[String; 3]> {
         .max_by_key(|node| node.replica.current_term);
     let committed = nodes.iter().map(|node| node.replica.commit_index.0).max().unwrap_or(0);
     let status = match (leader, candidate) {
-        (Some(leader), _) => lang.fill(Text::RingLeads, &[&leader.name]),
+        (Some(leader), _) => lang.translate_with(Text::RingLeads, &[&leader.name]),
         (None, Some(candidate)) if candidate.details.is_some() => {
-            lang.fill(Text::RingAsks, &[&candidate.name])
+            lang.translate_with(Text::RingTakingOver, &[&candidate.name])
         }
         (None, Some(candidate)) => {
             let votes = &candidate.replica.votes;
             let granted = votes.granted.len();
             let needed = candidate.replica.membership.voters.len() / 2 + 1;
-            lang.fill(
+            lang.translate_with(
                 Text::RingVotes,
                 &[&candidate.name, &granted.to_string(), &needed.to_string()],
             )
         }
-        (None, None) => lang.translate(Text::RingNobody).to_owned(),
+        (None, None) => lang.translate(Text::RingNoLeader).to_owned(),
     };
     Some([
         vocabulary.fill(Text::TermNumber, &[&vocabulary.term_label(term)]),
         status,
-        lang.count(committed, Text::RingCommittedOne, Text::RingCommitted),
+        lang.translate_count(committed, Text::RingCommittedOne, Text::RingCommitted),
     ])
 }
 
 /// Returns the count shown on the control plane (recorded tasks or ready containers), and its
 /// label.
-/*>>control_plane_counter*/ pub fn ledger_count(view: &View) -> (String, Text) {
+pub fn control_plane_counter(view: &View) -> (String, Text) {
     let tally = &view.container_tally;
     if view.classes.is_empty() && !view.services.is_empty() {
         (format!("{}/{}", tally.ready + tally.completed, tally.desired), Text::ContainersReady)
@@ -198,15 +199,15 @@ mod tests {
 
     #[test]
     fn nodes_go_clockwise_from_the_top() {
-        assert_eq!(seat_at(0, 5), [50.0, 50.0 - RADIUS]);
-        let [x, y] = seat_at(1, 4);
+        assert_eq!(ring_position(0, 5), [50.0, 50.0 - RADIUS]);
+        let [x, y] = ring_position(1, 4);
         assert!((x - 50.0 - RADIUS).abs() < 1e-9);
         assert!((y - 50.0).abs() < 1e-9);
-        assert_eq!(seat_at(0, 1), [50.0, 50.0]);
+        assert_eq!(ring_position(0, 1), [50.0, 50.0]);
     }
 
     #[test]
     fn terms_cycle_through_their_colours() {
-        assert_eq!([0, 1, 6, 7].map(term_class), ["t-none", "t-0", "t-5", "t-0"]);
+        assert_eq!([0, 1, 6, 7].map(term_css_class), ["t-none", "t-0", "t-5", "t-0"]);
     }
 }

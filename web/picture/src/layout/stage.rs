@@ -1,7 +1,7 @@
 //! The overall layout of the stage (the diagram of the cluster): the number of worker cards and
 //! columns, and the policy names on the gateway.
 
-use crate::text::{Lang, name_of_key};
+use crate::text::{Lang, policy_name_by_key};
 use switchyard::balance::Balance;
 use switchyard::place::Place;
 use switchyard::queue::Queue;
@@ -29,10 +29,10 @@ pub fn column_counts(workers: usize) -> (usize, usize) {
 }
 
 /// Returns the names of the policy that chooses a node and of the queue policy.
-/*>>policy_names*/ pub fn policies_label(view: &View, lang: Lang) -> [&'static str; 2] {
+pub fn policy_names(view: &View, lang: Lang) -> [&'static str; 2] {
     let balancer = match view.place_policy.key {
-        "balancer" => name_of_key::<Balance>(lang, view.balance_policy.key),
-        key => name_of_key::<Place>(lang, key),
+        "balancer" => policy_name_by_key::<Balance>(lang, view.balance_policy.key),
+        key => policy_name_by_key::<Place>(lang, key),
     };
-    [balancer, name_of_key::<Queue>(lang, view.queue_policy.key)]
+    [balancer, policy_name_by_key::<Queue>(lang, view.queue_policy.key)]
 }

@@ -7,7 +7,7 @@ use std::collections::BTreeMap;
 use switchyard::trace::Site;
 
 /// The space between rows of cards, as in the style sheet.
-/*>>CARD_ROW_GAP*/ pub const GAP: f64 = 14.0;
+pub const CARD_ROW_GAP: f64 = 14.0;
 
 /// The positions of the elements on the stage.
 #[derive(Default)]
@@ -15,9 +15,9 @@ pub struct StageLayout {
     /// The rectangles of the clients, gateway, control nodes and workers.
     pub rects: BTreeMap<Site, Rect>,
     /// The rectangle of the whole control plane, which is a single disc or a ring of nodes.
-    /*>>control_plane*/ pub hub: Rect,
+    pub control_plane: Rect,
     /// The bounding box of all workers.
-    /*>>worker_grid*/ pub grid: Rect,
+    pub worker_grid: Rect,
     /// Whether the clients are arranged in one column.
     pub clients_in_column: bool,
 }
@@ -29,7 +29,7 @@ impl StageLayout {
             self.rects
                 .get(&site)
                 .copied()
-                .or_else(|| matches!(site, Site::Control(_)).then_some(self.hub))
+                .or_else(|| matches!(site, Site::Control(_)).then_some(self.control_plane))
         };
         let start = rect_of(from)?;
         let end = rect_of(to)?;
@@ -40,32 +40,35 @@ impl StageLayout {
             (_, Site::Client(_)) => {
                 (geometry::client_track(end, start, self.clients_in_column), false)
             }
-            (_, Site::Worker(_)) => (geometry::worker_track(start, self.grid, end, GAP), true),
-            (Site::Worker(_), _) => (geometry::worker_track(end, self.grid, start, GAP), false),
-            (Site::Control(_), Site::Control(_)) => (geometry::chord(start, end), true),
-            (Site::Gateway, _) => (geometry::straight(start, end), true),
-            (Site::Control(_), Site::Gateway) => (geometry::straight(end, start), false),
+            (_, Site::Worker(_)) => {
+                (geometry::worker_track(start, self.worker_grid, end, CARD_ROW_GAP), true)
+            }
+            (Site::Worker(_), _) => {
+                (geometry::worker_track(end, self.worker_grid, start, CARD_ROW_GAP), false)
+            }
+            (Site::Control(_), Site::Control(_)) => (geometry::peer_track(start, end), true),
+            (Site::Gateway, _) => (geometry::straight_track(start, end), true),
+            (Site::Control(_), Site::Gateway) => (geometry::straight_track(end, start), false),
         };
         Some(if forward { track } else { track.reversed() })
     }
 
     /// Returns SVG path data for the permanently drawn tracks: from the clients to the gateway, on
     /// to the control plane, and to each worker.
-    /*>>static_tracks_path*/ pub fn rails(&self) -> String {
-        let StageLayout { hub, grid, ref rects, .. } = *self;
+    pub fn static_tracks_path(&self) -> String {
+        let StageLayout { control_plane: hub, worker_grid: grid, ref rects, .. } = *self;
         let gateway = rects.get(&Site::Gateway);
-        let mut path =
-            gateway.map_or_else(String::new, |gateway| geometry::straight(*gateway, hub).path());
+        let mut path = gateway
+            .map_or_else(String::new, |gateway| geometry::straight_track(*gateway, hub).svg_path());
         for (site, rect) in rects {
             match (site, gateway) {
                 (Site::Client(_), Some(gateway)) => {
                     path.push_str(
-                        &geometry::client_track(*rect, *gateway, self.clients_in_column).path(),
+                        &geometry::client_track(*rect, *gateway, self.clients_in_column).svg_path(),
                     );
                 }
-                (Site::Worker(_), _) => {
-                    path.push_str(&geometry::worker_track(hub, grid, *rect, GAP).path())
-                }
+                (Site::Worker(_), _) => path
+                    .push_str(&geometry::worker_track(hub, grid, *rect, CARD_ROW_GAP).svg_path()),
                 _ => {}
             }
         }

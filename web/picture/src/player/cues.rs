@@ -1,12 +1,12 @@
 //! Navigation between cues (the points at which a presentation pauses), for a presenter's remote
 //! control.
 
-use super::{BATCH, Player};
+use super::{BATCH_STEPS, Player};
 use crate::cue::playback_start;
 use crate::speed::TimeRemainder;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
-use switchyard::session::Advanced;
+use switchyard::session::AdvanceOutcome;
 
 impl Player {
     /// Plays to the next cue, or to the end of the run. Only the end of a long interval is played.
@@ -45,7 +45,7 @@ impl Player {
     }
 
     /// Records that the stop `condition` has just paused the run at event `seq`.
-    /*>>add_stop_cue*/ pub fn note_stop(&mut self, condition: &str, seq: Seq) {
+    pub fn add_stop_cue(&mut self, condition: &str, seq: Seq) {
         let now = self.session.borrow().now();
         if let Some(cues) = &mut self.cues {
             cues.add_stop(condition, now, seq);
@@ -62,15 +62,15 @@ impl Player {
     fn next_cue(&mut self, now: Time, mut is_out_of_time: impl FnMut() -> bool) -> Option<Time> {
         let cues = self.cues.as_mut()?;
         let mut session = self.session.borrow_mut();
-        let mut watch = self.watch.clone();
+        let mut watch = self.stop_conditions.clone();
         let found = loop {
             cues.update(session.revision(), session.trace());
             let next_time = cues.next_time(now);
             if next_time.is_some() && watch.is_empty() {
                 break next_time;
             }
-            match session.advance_until(next_time.unwrap_or(Time::NEVER), BATCH, &mut watch) {
-                Advanced::Stopped(hit) => {
+            match session.advance_until(next_time.unwrap_or(Time::NEVER), BATCH_STEPS, &mut watch) {
+                AdvanceOutcome::Stopped(hit) => {
                     let condition = watch
                         .predicates()
                         .nth(hit.sentence)
@@ -79,9 +79,9 @@ impl Player {
                     cues.add_stop(&condition.unwrap_or_default(), session.now(), hit.event);
                     break cues.next_time(now);
                 }
-                Advanced::Paused if !is_out_of_time() => {}
-                Advanced::Paused => break None,
-                Advanced::Arrived => {
+                AdvanceOutcome::Paused if !is_out_of_time() => {}
+                AdvanceOutcome::Paused => break None,
+                AdvanceOutcome::Arrived => {
                     cues.update(session.revision(), session.trace());
                     break cues.next_time(now).or(Some(session.now()).filter(|end| *end > now));
                 }
@@ -103,7 +103,7 @@ mod tests {
     fn presenting_player(key: &str) -> Player {
         let index = library::builtins().position(|(candidate, _)| candidate == key).unwrap();
         let mut player = Player::new(library::builtin(index).unwrap()).unwrap();
-        player.set_easing(false, false, true);
+        player.set_playback_options(false, false, true);
         player.set_playing(false);
         player
     }
@@ -114,16 +114,16 @@ mod tests {
         let word = match frame
             .cues
             .as_ref()
-            .and_then(|cues| cues.last(frame.view.now))
+            .and_then(|cues| cues.latest_at(frame.view.now))
             .map(|cue| &cue.topic)
         {
             None => "start",
-            Some(CueTopic::Leader(_)) => "leader?",
-            Some(CueTopic::Vote(_)) => "vote?",
-            Some(CueTopic::Tasks(_)) => "tasks?",
-            Some(CueTopic::Invariants) => "promises?",
-            Some(CueTopic::Stop(_)) => "stop?",
-            Some(CueTopic::Next(_)) => "next?",
+            Some(CueTopic::LeaderQuestion(_)) => "leader?",
+            Some(CueTopic::ElectionQuestion(_)) => "vote?",
+            Some(CueTopic::LostTasksQuestion(_)) => "tasks?",
+            Some(CueTopic::InvariantsQuestion) => "promises?",
+            Some(CueTopic::StopQuestion(_)) => "stop?",
+            Some(CueTopic::NextTaskQuestion(_)) => "next?",
             Some(CueTopic::StopHit(..)) => "stop",
             Some(CueTopic::Event(_)) => "event",
         };
@@ -167,7 +167,7 @@ mod tests {
         player.seek(Time(1_000_000));
         assert_eq!(describe_cue(&mut player), "event 1");
         let leader = player.frame().leader().unwrap().name.clone();
-        player.act(Input::Crash(leader)).unwrap();
+        player.apply_input(Input::Crash(leader)).unwrap();
         player.seek(Time(1_000_010));
         assert_eq!(describe_cue(&mut player), "leader? 1");
     }
@@ -186,9 +186,9 @@ mod tests {
     fn play_to_cue_animates_and_a_second_call_jumps() {
         let mut player = presenting_player("leader-crash");
         assert!(player.play_to_cue(false, || false));
-        assert!(player.playing());
+        assert!(player.is_playing());
         let mut frames = 0;
-        while player.playing() {
+        while player.is_playing() {
             player.advance(Duration(16_667), || false);
             frames += 1;
         }
@@ -198,7 +198,7 @@ mod tests {
         assert!(player.play_to_cue(false, || false));
         assert!(player.frame().view.now < Time(1_000_000));
         assert!(player.play_to_cue(false, || false));
-        assert!(!player.playing());
+        assert!(!player.is_playing());
         assert_eq!(describe_cue(&mut player), "leader? 6");
     }
 }

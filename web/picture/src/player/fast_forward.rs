@@ -2,7 +2,7 @@
 //! next highlight.
 
 use super::Player;
-use crate::cue::is_exercise;
+use crate::cue::is_textbook_exercise;
 use crate::frame::Frame;
 use crate::speed::Speed;
 use crate::text::Text;
@@ -11,19 +11,20 @@ use switchyard::clock::Time;
 use switchyard::ids::TaskId;
 
 /// The real seconds of normal playback at the start of a run.
-/*>>NORMAL_SECONDS_AT_START*/ const OPENING_S: u64 = 2;
+const NORMAL_SECONDS_AT_START: u64 = 2;
 /// The real seconds of normal playback after a highlight.
-/*>>NORMAL_SECONDS_AFTER*/ const AFTERMATH_S: u64 = 5;
+const NORMAL_SECONDS_AFTER: u64 = 5;
 /// The real seconds of normal playback before a highlight.
-/*>>NORMAL_SECONDS_BEFORE*/ const RUN_UP_S: u64 = 1;
+const NORMAL_SECONDS_BEFORE: u64 = 1;
 /// The target real time for playing an uneventful interval, in microseconds. It may take up to 2.5
 /// times as long.
 const FAST_FORWARD_US: u64 = 1_000_000;
 
 /// The times in a run that are worth watching.
 pub(super) struct Highlights {
-    /// The time before which there is nothing to see: the first arrival or the [`turning_point`], whichever is earlier. It is zero in a run with control nodes or services.
-    /*>>first_activity*/ opening: Time,
+    /// The time before which there is nothing to see: the first arrival or the [`turning_point`],
+    /// whichever is earlier. It is zero in a run with control nodes or services.
+    first_activity: Time,
     /// The times of the highlights, in ascending order.
     times: Vec<Time>,
 }
@@ -37,7 +38,7 @@ impl Highlights {
         let turning_time = turning_point(marks).unwrap_or(Time::NEVER);
         let mut times: Vec<_> =
             marks.iter().map(|mark| mark.at).filter(|at| *at >= turning_time).collect();
-        if is_exercise(session.scenario()) {
+        if is_textbook_exercise(session.scenario()) {
             times.extend(
                 session
                     .spans()
@@ -50,7 +51,7 @@ impl Highlights {
         let arrival = final_frame.timeline.arrival(TaskId(0)).filter(|_| has_only_tasks);
         let opening = arrival.map_or(Time::ZERO, |(_, at, _)| at).min(turning_time);
         switchyard::order::sort_by_key(&mut times, |at| (at.0, 0));
-        Self { opening, times }
+        Self { first_activity: opening, times }
     }
 
     /// Returns the fast-forward speed at `now` and the time until which it applies, if it is faster
@@ -58,12 +59,12 @@ impl Highlights {
     fn speed(&self, now: Time, chosen: Speed) -> Option<(Speed, Time)> {
         let after = |at: Time, seconds| Time(at.0.saturating_add(chosen.simulated_micros(seconds)));
         let (past, coming) = self.times.split_at(self.times.partition_point(|at| *at <= now));
-        let (from, next) = match past.last().filter(|at| **at > self.opening) {
-            _ if now < self.opening => (Time::ZERO, self.opening),
-            Some(last) => (after(*last, AFTERMATH_S), *coming.first()?),
-            None => (after(self.opening, OPENING_S), *coming.first()?),
+        let (from, next) = match past.last().filter(|at| **at > self.first_activity) {
+            _ if now < self.first_activity => (Time::ZERO, self.first_activity),
+            Some(last) => (after(*last, NORMAL_SECONDS_AFTER), *coming.first()?),
+            None => (after(self.first_activity, NORMAL_SECONDS_AT_START), *coming.first()?),
         };
-        let to = Time(next.0.saturating_sub(chosen.simulated_micros(RUN_UP_S)));
+        let to = Time(next.0.saturating_sub(chosen.simulated_micros(NORMAL_SECONDS_BEFORE)));
         let speed = (from..to)
             .contains(&now)
             .then(|| Speed::for_playback_time(to.since(from), FAST_FORWARD_US))?;
@@ -76,7 +77,7 @@ impl Highlights {
 fn turning_point(marks: &[TimelineMark]) -> Option<Time> {
     let is_turning_point = |mark: &&TimelineMark| match mark.kind {
         MarkKind::Crash | MarkKind::Down => true,
-        MarkKind::Change => mark.name != Text::MarkStage && mark.at > Time::ZERO,
+        MarkKind::Change => mark.label != Text::MarkStage && mark.at > Time::ZERO,
         MarkKind::Recovered | MarkKind::Elected => false,
     };
     marks.iter().find(is_turning_point).map(|mark| mark.at)
@@ -85,11 +86,11 @@ fn turning_point(marks: &[TimelineMark]) -> Option<Time> {
 impl Player {
     /// Returns the current playback speed and the latest time until which it applies. Fast-forward
     /// is off once the user has applied an input or chosen a speed.
-    /*>>current_speed_and_end*/ pub(super) fn pace(&self) -> (Speed, Time) {
-        let slowed = self.easing.effective_speed(self.speed);
+    pub(super) fn current_speed_and_end(&self) -> (Speed, Time) {
+        let slowed = self.slow_motion.effective_speed(self.speed);
         let session = self.session.borrow();
         let may_fast_forward = self.playing
-            && self.easing.enabled
+            && self.slow_motion.enabled
             && !self.is_speed_chosen
             && slowed == self.speed
             && session.inputs().is_empty();
@@ -109,13 +110,13 @@ mod tests {
     use super::*;
     use switchyard::builtin;
     use switchyard::clock::Duration;
-    use switchyard_support::scope::cases;
+    use switchyard_support::scope::quick_or_full;
 
     const FRAME: Duration = Duration::from_millis(100);
 
     fn player_and_final_frame(key: &str) -> (Player, Frame) {
         let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
-        player.set_easing(true, false, false);
+        player.set_playback_options(true, false, false);
         let final_frame = player
             .frame_after_lookahead()
             .final_frame
@@ -125,9 +126,9 @@ mod tests {
     }
 
     /// Plays up to `until` and returns the real time that it took.
-    /*>>play_until*/ fn watch(player: &mut Player, until: Time) -> Duration {
+    fn play_until(player: &mut Player, until: Time) -> Duration {
         let mut watched = Duration::ZERO;
-        while player.playing() && player.frame().view.now < until {
+        while player.is_playing() && player.frame().view.now < until {
             player.advance(FRAME, || false);
             watched += FRAME;
         }
@@ -140,11 +141,11 @@ mod tests {
             let (mut player, final_frame) = player_and_final_frame(key);
             let first = final_frame.timeline.arrival(TaskId(0)).map(|(_, at, _)| at);
             let watched =
-                watch(&mut player, turning_point(final_frame.timeline.marks()).or(first)?);
+                play_until(&mut player, turning_point(final_frame.timeline.marks()).or(first)?);
             (watched > Duration::from_secs(10)).then(|| format!("{key}: {watched}"))
         };
         let late: Vec<_> =
-            builtin::SCENARIOS.iter().step_by(cases(12, 1)).filter_map(late).collect();
+            builtin::SCENARIOS.iter().step_by(quick_or_full(12, 1)).filter_map(late).collect();
         assert_eq!(late, [""; 0]);
     }
 
@@ -158,8 +159,8 @@ mod tests {
         for (key, name) in key_events {
             let (mut player, final_frame) = player_and_final_frame(key);
             let at =
-                final_frame.timeline.marks().iter().find(|mark| mark.name == name).expect(key).at;
-            assert!(watch(&mut player, at) <= Duration::from_secs(10), "{key}");
+                final_frame.timeline.marks().iter().find(|mark| mark.label == name).expect(key).at;
+            assert!(play_until(&mut player, at) <= Duration::from_secs(10), "{key}");
             assert_eq!(player.frame().speed, player.frame().chosen_speed, "{key}");
         }
     }
@@ -170,6 +171,6 @@ mod tests {
         player.seek(Time(10_000_000));
         assert!(player.frame().speed > Speed::default());
         player.set_speed(Speed::default());
-        assert_eq!(watch(&mut player, Time(15_000_000)), Duration::from_secs(5));
+        assert_eq!(play_until(&mut player, Time(15_000_000)), Duration::from_secs(5));
     }
 }

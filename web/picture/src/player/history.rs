@@ -1,20 +1,20 @@
 //! The player's history: undo and redo, branches, stop conditions, and jumps to events.
 
-use super::{BATCH, Player, STOPS_MAX, speed_for};
+use super::{BATCH_STEPS, Player, STOP_CONDITIONS_MAX, initial_speed};
 use crate::speed::TimeRemainder;
 use switchyard::clock::Time;
 use switchyard::ids::Seq;
 use switchyard::predicate::{EventCategory, ParseError, Predicate};
-use switchyard::session::{Advanced, BranchId, Deed, Rejected, Watch};
+use switchyard::session::{ActionRejected, AdvanceOutcome, BranchId, Deed, Watch};
 
 impl Player {
     /// Resets the per-run state after another scenario has been loaded.
     pub(super) fn reset_after_load(&mut self) {
         self.run_id += 1;
         self.carry = TimeRemainder::default();
-        self.is_behind = false;
+        self.cannot_keep_up = false;
         self.stopped_at_violation = false;
-        self.easing.reset();
+        self.slow_motion.reset();
         self.race_lanes = None;
         self.lookahead = None;
         self.baseline = None;
@@ -28,23 +28,26 @@ impl Player {
         let session = self.session.borrow();
         self.picture_kind = switchyard::subject::PictureKind::from_scenario(session.scenario());
         let names = session.names();
-        let remaining =
-            self.watch.predicates().filter(|predicate| predicate.check(&names).is_ok()).cloned();
-        self.watch = Watch::new(remaining.collect::<Vec<_>>());
+        let remaining = self
+            .stop_conditions
+            .predicates()
+            .filter(|predicate| predicate.check_names(&names).is_ok())
+            .cloned();
+        self.stop_conditions = Watch::new(remaining.collect::<Vec<_>>());
     }
 
     /// Undoes the last action, or redoes one if `redo` is set. If there was such an action, pauses
     /// and returns it.
-    /*>>undo_or_redo*/ pub fn undo(&mut self, redo: bool) -> Option<Deed> {
-        let previous_run = self.session.borrow().run();
+    pub fn undo_or_redo(&mut self, redo: bool) -> Option<Deed> {
+        let previous_run = self.session.borrow().run_id();
         let action =
             if redo { self.session.borrow_mut().redo() } else { self.session.borrow_mut().undo() };
         if action.is_some() {
             self.playing = false;
             self.carry = TimeRemainder::default();
         }
-        if self.session.borrow().run() != previous_run {
-            self.speed = speed_for(self.session.borrow().scenario());
+        if self.session.borrow().run_id() != previous_run {
+            self.speed = initial_speed(self.session.borrow().scenario());
             self.reset_after_load();
         }
         action
@@ -55,7 +58,8 @@ impl Player {
         self.run_id
     }
 
-    /// Pauses the run when `condition` becomes true. A new condition is ignored if there are already [`STOPS_MAX`].
+    /// Pauses the run when `condition` becomes true. A new condition is ignored if there are
+    /// already [`STOP_CONDITIONS_MAX`].
     ///
     /// # Errors
     /// Returns an error, with its position, if `condition` cannot be parsed or uses an unknown
@@ -63,23 +67,28 @@ impl Player {
     pub fn stop_when(&mut self, condition: &str) -> Result<(), ParseError> {
         let predicate = Predicate::parse(condition)?;
         let session = self.session.borrow();
-        predicate.check(&session.names())?;
-        let others =
-            self.watch.predicates().filter(|other| other.text() != predicate.text()).cloned();
-        self.watch =
-            Watch::new(others.chain([predicate.clone()]).take(STOPS_MAX).collect::<Vec<_>>());
+        predicate.check_names(&session.names())?;
+        let others = self
+            .stop_conditions
+            .predicates()
+            .filter(|other| other.text() != predicate.text())
+            .cloned();
+        self.stop_conditions = Watch::new(
+            others.chain([predicate.clone()]).take(STOP_CONDITIONS_MAX).collect::<Vec<_>>(),
+        );
         Ok(())
     }
 
     /// Returns the stop conditions as the user wrote them.
     pub fn stop_conditions(&self) -> impl Iterator<Item = &str> {
-        self.watch.predicates().map(Predicate::text)
+        self.stop_conditions.predicates().map(Predicate::text)
     }
 
     /// Removes the stop condition at `index`.
-    /*>>remove_stop_condition*/ pub fn remove_stop(&mut self, index: usize) {
-        let remaining = self.watch.predicates().enumerate().filter(|(other, _)| *other != index);
-        self.watch =
+    pub fn remove_stop_condition(&mut self, index: usize) {
+        let remaining =
+            self.stop_conditions.predicates().enumerate().filter(|(other, _)| *other != index);
+        self.stop_conditions =
             Watch::new(remaining.map(|(_, predicate)| predicate.clone()).collect::<Vec<_>>());
     }
 
@@ -90,7 +99,7 @@ impl Player {
 
     /// Jumps to the next or previous event of `kind`, and pauses. Returns `None` if there is none,
     /// or if none was found before `is_out_of_time` returned true.
-    /*>>jump_to_event*/ pub fn jump(
+    pub fn jump_to_event(
         &mut self,
         kind: EventCategory,
         forward: bool,
@@ -100,19 +109,20 @@ impl Player {
         self.seek_target = None;
         self.carry = TimeRemainder::default();
         let mut session = self.session.borrow_mut();
-        let recorded = if forward { session.next_known(kind) } else { session.last_known(kind) };
+        let recorded =
+            if forward { session.next_simulated_event(kind) } else { session.previous_event(kind) };
         if recorded.is_some() || !forward {
             if let Some(seq) = recorded {
-                session.visit(seq);
+                session.seek_to_event(seq);
             }
             return recorded;
         }
         let start_time = session.now();
-        let mut watch = Watch::new([Predicate::on(kind)]);
+        let mut watch = Watch::new([Predicate::on_event(kind)]);
         loop {
-            match session.advance_until(Time::NEVER, BATCH, &mut watch) {
-                Advanced::Stopped(hit) => return Some(hit.event),
-                Advanced::Paused if !is_out_of_time() => {}
+            match session.advance_until(Time::NEVER, BATCH_STEPS, &mut watch) {
+                AdvanceOutcome::Stopped(hit) => return Some(hit.event),
+                AdvanceOutcome::Paused if !is_out_of_time() => {}
                 _ => break,
             }
         }
@@ -122,7 +132,7 @@ impl Player {
 
     /// Shows another branch.
     pub fn switch_branch(&mut self, branch: BranchId) {
-        self.session.borrow_mut().switch(branch);
+        self.session.borrow_mut().switch_branch(branch);
     }
 
     /// Creates a branch at the current time.
@@ -134,16 +144,16 @@ impl Player {
     ///
     /// # Errors
     /// Returns an error if the session rejects the name.
-    pub fn rename_branch(&mut self, branch: BranchId, name: &str) -> Result<(), Rejected> {
-        self.session.borrow_mut().rename(branch, name)
+    pub fn rename_branch(&mut self, branch: BranchId, name: &str) -> Result<(), ActionRejected> {
+        self.session.borrow_mut().rename_branch(branch, name)
     }
 
     /// Deletes a branch.
     ///
     /// # Errors
     /// Returns an error if the branch cannot be deleted.
-    pub fn delete_branch(&mut self, branch: BranchId) -> Result<(), Rejected> {
-        self.session.borrow_mut().delete(branch)
+    pub fn delete_branch(&mut self, branch: BranchId) -> Result<(), ActionRejected> {
+        self.session.borrow_mut().delete_branch(branch)
     }
 
     /// Compares the current branch with `branch`, or ends the comparison if it is `None`.

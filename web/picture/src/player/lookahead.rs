@@ -4,7 +4,7 @@
 //! The lookahead runs on the page's thread, because the web worker is a separate download that a
 //! first visit would have to wait for.
 
-use super::{BATCH, Player, fast_forward::Highlights};
+use super::{BATCH_STEPS, Player, fast_forward::Highlights};
 use crate::frame::Frame;
 use switchyard::clock::Time;
 use switchyard::scenario::{RunConfig, Step};
@@ -38,15 +38,15 @@ impl Lookahead {
     }
 
     /// Simulates some batches. Returns whether the lookahead has finished or given up.
-    /*>>advance*/ fn work(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
+    fn advance(&mut self, is_out_of_time: &mut dyn FnMut() -> bool) -> bool {
         for _ in 0..BATCHES_MAX {
             let Some(player) = self.player.as_mut() else { break };
             let mut session = player.session.borrow_mut();
-            let is_over = session.advance(Time::NEVER, BATCH) || session.is_over();
+            let is_over = session.advance(Time::NEVER, BATCH_STEPS) || session.is_over();
             // The trace discards old events, so collect the timeline marks after every batch.
             player.timeline.catch_up(session.revision(), session.trace());
             drop(session);
-            self.steps += BATCH;
+            self.steps += BATCH_STEPS;
             if is_over {
                 let frame = player.frame();
                 self.final_frame = Some((frame.clone(), Highlights::from_final_frame(&frame)));
@@ -68,7 +68,7 @@ impl Lookahead {
 impl Player {
     /// Enables the lookahead, restarting it if the scenario or inputs have changed. If `enabled` is
     /// false, discards it.
-    /*>>set_lookahead_enabled*/ pub fn look_ahead(&mut self, enabled: bool) {
+    pub fn set_lookahead_enabled(&mut self, enabled: bool) {
         let session = self.session.borrow();
         let is_current =
             |ahead: &Lookahead| ahead.run_id == self.run_id && ahead.inputs == session.inputs();
@@ -85,13 +85,13 @@ impl Player {
 
     /// Simulates ahead until `is_out_of_time` returns true. Returns whether this call finished the
     /// work.
-    /*>>advance_lookahead*/ pub fn work_ahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
+    pub fn advance_lookahead(&mut self, mut is_out_of_time: impl FnMut() -> bool) -> bool {
         self.is_looking_ahead()
             && self
                 .lookahead
                 .iter_mut()
                 .chain(&mut self.baseline)
-                .all(|run| run.work(&mut is_out_of_time))
+                .all(|run| run.advance(&mut is_out_of_time))
     }
 
     /// Compares the run with `origin`, from which it differs in one setting.
@@ -106,7 +106,7 @@ impl Player {
     /// Returns an error if `config` is invalid, like [`Player::load`].
     pub fn load_variant(&mut self, config: RunConfig, origin: RunConfig) -> Result<(), String> {
         let follows_variant = self.variant_run_id == Some(self.run_id)
-            && self.session.borrow().undoable() == Some(&Deed::Edited);
+            && self.session.borrow().next_undo_action() == Some(&Deed::Edited);
         let computed = [self.baseline.take(), self.lookahead.take()];
         let is_varied = config != origin;
         if let Err(problem) = self.load(config) {
@@ -135,9 +135,9 @@ impl Player {
     /// Returns the frame after the lookahead has finished, however long that takes.
     #[cfg(test)]
     pub(crate) fn frame_after_lookahead(&mut self) -> Frame {
-        self.look_ahead(true);
+        self.set_lookahead_enabled(true);
         while self.is_looking_ahead() {
-            self.work_ahead(|| false);
+            self.advance_lookahead(|| false);
         }
         self.frame()
     }
@@ -152,21 +152,21 @@ mod tests {
     #[test]
     fn lookahead_finds_the_end_and_restarts_after_user_input() {
         let mut player = Player::new(builtin::scenario("leader-crash").unwrap()).unwrap();
-        player.look_ahead(true);
-        assert!(!player.work_ahead(|| true));
+        player.set_lookahead_enabled(true);
+        assert!(!player.advance_lookahead(|| true));
         assert!(player.frame().final_frame.is_none());
         let untouched = player.frame_after_lookahead().final_frame.clone().unwrap();
         assert!(player.view().now == Time::ZERO);
         assert!(untouched.view.over);
         player.seek(Time(2_000_000));
-        player.act(Input::Crash("w1".to_owned())).unwrap();
+        player.apply_input(Input::Crash("w1".to_owned())).unwrap();
         let final_frame = player.frame_after_lookahead().final_frame.clone().unwrap();
         player.seek(Time::NEVER);
         let fingerprints =
             [&untouched, &final_frame, &player.frame()].map(|frame| frame.session().fingerprint());
         assert!(fingerprints[0] != fingerprints[1]);
         assert!(fingerprints[1] == fingerprints[2]);
-        player.look_ahead(false);
+        player.set_lookahead_enabled(false);
         assert!(player.frame().final_frame.is_none());
     }
 
@@ -178,7 +178,7 @@ mod tests {
             let variant = origin.with(&[("policies.queue", queue)]).unwrap();
             player.load_variant(variant.into(), origin.clone().into()).unwrap();
         }
-        assert!(player.undo(false).is_some());
+        assert!(player.undo_or_redo(false).is_some());
         assert!(*player.frame().session().scenario() == origin);
     }
 
@@ -190,7 +190,7 @@ mod tests {
         let mut player = Player::new(reloaded.clone()).unwrap();
         player.set_baseline(origin.clone().into());
         player.load_variant(variant.into(), origin.into()).unwrap();
-        assert!(player.undo(false).is_some());
+        assert!(player.undo_or_redo(false).is_some());
         assert!(*player.frame().session().scenario() == reloaded);
     }
 
@@ -213,7 +213,7 @@ mod tests {
             player.frame_after_lookahead().baseline.is_some(),
             "a value that is refused leaves the comparison"
         );
-        player.act(Input::Pause(player.view().workers[0].name.clone())).unwrap();
+        player.apply_input(Input::Pause(player.view().workers[0].name.clone())).unwrap();
         assert!(player.frame_after_lookahead().baseline.is_none());
     }
 }

@@ -23,7 +23,10 @@ impl NotesCache {
         if self.key != key {
             *self = Self {
                 key,
-                notes: session.world().notes_after(session.config().notes_at(now, inputs)).into(),
+                notes: session
+                    .world()
+                    .append_skipped_step_notes(session.config().notes_at(now, inputs))
+                    .into(),
             };
         }
         Rc::clone(&self.notes)
@@ -46,7 +49,12 @@ mod tests {
         {
             player.session.borrow_mut().seek(Time(seconds * 1_000_000));
             assert_eq!(
-                player.frame().notes.iter().map(|note| &*note.path).collect::<Vec<_>>(),
+                player
+                    .frame()
+                    .unused_setting_notes
+                    .iter()
+                    .map(|note| &*note.path)
+                    .collect::<Vec<_>>(),
                 paths,
                 "{seconds} s"
             );

@@ -3,16 +3,16 @@
 
 use super::Player;
 use crate::frame::{Frame, FrameData, StageSide};
-use crate::race::{LaneState, Lanes};
+use crate::race::{LaneSessions, LaneSnapshot};
 use crate::timeline::Timeline;
 use std::rc::Rc;
 use switchyard::consensus::ControlPolicy;
-use switchyard::race::of_protocols;
+use switchyard::race::settings_from_protocols;
 use switchyard::scenario::{Input, Step};
-use switchyard::session::Rejected;
+use switchyard::session::ActionRejected;
 
 pub(super) struct ProtocolLanes {
-    pub lanes: Lanes,
+    pub lanes: LaneSessions,
     /// The ID of the run that the lanes were built from. Together with `inputs` it shows whether
     /// they are current.
     run_id: u32,
@@ -27,15 +27,15 @@ impl Player {
         if existing.is_some_and(|existing| existing.inputs == session.inputs()) {
             return;
         }
-        let settings = of_protocols(session.scenario());
+        let settings = settings_from_protocols(session.scenario());
         let lanes = if settings.is_empty() {
             None
         } else {
-            Lanes::from_settings(&session.to_config(), &settings).ok()
+            LaneSessions::from_settings(&session.to_config(), &settings).ok()
         };
         self.protocols = lanes.map(|lanes| ProtocolLanes {
             lanes: match existing {
-                Some(existing) => lanes.inherit_shown(&existing.lanes),
+                Some(existing) => lanes.inherit_snapshots(&existing.lanes),
                 None => lanes,
             },
             run_id: self.run_id,
@@ -45,27 +45,28 @@ impl Player {
 
     /// Checks that every compared protocol supports `input`, because an input goes to all lanes or
     /// to none.
-    /*>>check_protocols_support*/ pub(super) fn check_in_lanes(&self, input: &Input) -> Result<(), Rejected> {
-        let compared = self.session.borrow().scenario().compared();
+    pub(super) fn check_protocols_support(&self, input: &Input) -> Result<(), ActionRejected> {
+        let compared = self.session.borrow().scenario().compared_protocols();
         let mut all_abilities = compared.iter().filter_map(ControlPolicy::abilities);
         all_abilities
-            .try_for_each(|abilities| input.is_supported(abilities))
-            .map_err(|reason| Rejected(reason.to_owned()))
+            .try_for_each(|abilities| input.check_supported(abilities))
+            .map_err(|reason| ActionRejected(reason.to_owned()))
     }
 }
 
 impl ProtocolLanes {
     /// Returns a frame for each lane, so that code which draws a run can also draw a lane.
     pub fn frames(&self, run: &FrameData) -> Vec<Frame> {
-        let frame = |(index, lane): (u8, &LaneState)| {
+        let frame = |(index, lane): (u8, &LaneSnapshot)| {
             let branch = lane.session().branch();
-            let data = run.for_side(StageSide::Lane(index), lane.view.clone(), Timeline::new(0));
+            let data =
+                run.for_side(StageSide::Protocol(index), lane.view.clone(), Timeline::new(0));
             Frame(Rc::new(FrameData { branch, session: Rc::clone(&lane.session), ..data }))
         };
-        (0..).zip(self.lanes.shown().iter()).map(frame).collect()
+        (0..).zip(self.lanes.snapshots().iter()).map(frame).collect()
     }
 
     pub fn has_violation(&self) -> bool {
-        self.lanes.shown().iter().any(|lane| lane.view.broken.is_some())
+        self.lanes.snapshots().iter().any(|lane| lane.view.broken.is_some())
     }
 }

@@ -1,12 +1,12 @@
 //! Seeking. A policy script can make every event slow, and a script from a link is untrusted, so a
 //! scripted run seeks incrementally.
 
-use super::{BATCH, Player};
+use super::{BATCH_STEPS, Player};
 use crate::speed::TimeRemainder;
 use switchyard::clock::Time;
 use switchyard::hint;
 use switchyard::link::RunLink;
-use switchyard::session::{Departure, Mark};
+use switchyard::session::{IntermediateHash, ReplayDivergence};
 
 /// The number of steps that an incremental seek takes immediately.
 const SEEK_BATCH: u64 = 50_000;
@@ -16,7 +16,7 @@ const SEEK_BATCH: u64 = 50_000;
 pub(super) struct LinkFingerprints {
     at: Time,
     hash: u64,
-    marks: Vec<Mark>,
+    marks: Vec<IntermediateHash>,
     engine: String,
 }
 
@@ -27,7 +27,7 @@ impl Player {
         let link = &mut run_link.link;
         let at = link.at;
         let marks = std::mem::take(&mut link.marks);
-        let engine = hint::short(&link.engine);
+        let engine = hint::truncate_for_message(&link.engine);
         let link_fingerprints =
             link.fingerprint.take().map(|hash| LinkFingerprints { at, hash, marks, engine });
         let deferred_seek = link.has_script().then(|| std::mem::take(&mut link.at));
@@ -41,7 +41,7 @@ impl Player {
 
     /// Returns where the run differs from the shared one, and the engine version that shared it.
     /// The check is made only once, on reaching the link's time.
-    pub fn take_divergence(&mut self) -> Option<(Departure, String)> {
+    pub fn take_divergence(&mut self) -> Option<(ReplayDivergence, String)> {
         let LinkFingerprints { at, hash, marks, engine } =
             self.link_fingerprints.take_if(|_| self.seek_target.is_none())?;
         let session = self.session.borrow();
@@ -50,8 +50,8 @@ impl Player {
             .then(|| (session.find_divergence(&marks), engine))
     }
 
-    /// Seeks to `to`, but not beyond the end of the run. A scripted run may [lag](Self::is_lagging)
-    /// for a while.
+    /// Seeks to `to`, but not beyond the end of the run. A scripted run may
+    /// [lag](Self::is_catching_up) for a while.
     pub fn seek(&mut self, to: Time) {
         let has_script = {
             let session = self.session.borrow();
@@ -81,14 +81,14 @@ impl Player {
     fn seek_within(&mut self, to: Time, steps: u64) {
         self.carry = TimeRemainder::default();
         self.target_cue = None;
-        self.easing.reset();
+        self.slow_motion.reset();
         let mut session = self.session.borrow_mut();
         self.seek_target = (!session.advance(to, steps) && !session.is_over()).then_some(to);
     }
 
     /// Returns the target of the current seek, or else the current time. Returns [`Time::NEVER`] at
     /// the normal end of the run.
-    /*>>target_time*/ pub fn destination(&self) -> Time {
+    pub fn target_time(&self) -> Time {
         let session = self.session.borrow();
         let has_ended = session.is_over() && session.world().script_fault().is_none();
         self.seek_target.unwrap_or(if has_ended { Time::NEVER } else { session.now() })
@@ -101,7 +101,7 @@ impl Player {
         is_out_of_time: &mut dyn FnMut() -> bool,
     ) -> bool {
         let mut session = self.session.borrow_mut();
-        while !session.advance(to, BATCH) && !session.is_over() {
+        while !session.advance(to, BATCH_STEPS) && !session.is_over() {
             if is_out_of_time() {
                 return false;
             }
@@ -122,32 +122,33 @@ mod tests {
     fn seek_end_of_a_long_run_is_incremental() {
         let mut player = Player::new(builtin::scenario("two-choices").unwrap()).unwrap();
         player.seek_end();
-        assert!(player.is_lagging());
+        assert!(player.is_catching_up());
         assert!(!player.catch_up(|| true));
         assert!(!player.frame().at_end());
         assert!(player.catch_up(|| false));
         assert!(player.frame().at_end());
-        assert!(!player.playing());
+        assert!(!player.is_playing());
     }
 
     #[test]
     fn link_with_a_slow_script_seeks_incrementally() {
         switchyard_script::install();
         let slow = Script::new("fn key(task, now) { for i in 0..10000 {} task.work }");
-        let scenario = builtin::scenario("single-queue").unwrap().scripted(Role::Queue, slow);
+        let scenario = builtin::scenario("single-queue").unwrap().with_script(Role::Queue, slow);
         let at = Time(200_000_000);
-        let mut player =
-            crate::share::read(&Link { at, fingerprint: Some(1), ..Link::to(scenario) }.encode())
-                .unwrap()
-                .player;
+        let mut player = crate::share::open_link(
+            &Link { at, fingerprint: Some(1), ..Link::from_scenario(scenario) }.encode(),
+        )
+        .unwrap()
+        .player;
         let opened = player.view().now;
-        assert!(player.is_lagging(), "{opened}");
+        assert!(player.is_catching_up(), "{opened}");
         assert!(opened < at, "{opened}");
-        assert!(player.destination() == at, "{opened}");
+        assert!(player.target_time() == at, "{opened}");
         assert!(!player.catch_up(|| true));
         assert!(player.view().now < at);
         assert!(player.catch_up(|| false));
-        assert!(!player.is_lagging());
+        assert!(!player.is_catching_up());
         assert_eq!(player.view().now, at);
         assert!(player.take_divergence().is_some());
         assert!(player.take_divergence().is_none());

@@ -4,7 +4,7 @@
 //! [`SLOW_MOTION_MAX`] of real time.
 
 use crate::quorum::can_elect;
-use crate::race::LaneState;
+use crate::race::LaneSnapshot;
 use crate::speed::Speed;
 use crate::timeline::{MarkKind, Timeline};
 use switchyard::clock::Duration;
@@ -14,10 +14,10 @@ use switchyard::view::{Health, View};
 
 /// The real time over which one election timeout is played, at least, while the control nodes wait
 /// for a leader.
-/*>>WAITING_PLAYBACK_US*/ const WAITING_US: u64 = 2_000_000;
+const WAITING_PLAYBACK_US: u64 = 2_000_000;
 /// The real time over which one election timeout is played, at least, while votes are in flight.
 /// Voting takes only a fraction of a timeout.
-/*>>VOTING_PLAYBACK_US*/ const VOTING_US: u64 = 12_000_000;
+const VOTING_PLAYBACK_US: u64 = 12_000_000;
 
 /// The simulated time for which an election is slowed down when protocols are compared side by
 /// side.
@@ -31,7 +31,7 @@ const ELECTION_GAP: Duration = Duration::SECOND;
 
 /// The state of automatic slow motion.
 #[derive(Clone, Copy, Debug, Default)]
-/*>>SlowMotion*/ pub(super) struct Easing {
+pub(super) struct SlowMotion {
     /// Whether slow motion, and with it automatic fast-forward, is enabled.
     pub enabled: bool,
     /// The slow-motion speed, or `None` outside an election.
@@ -44,7 +44,7 @@ const ELECTION_GAP: Duration = Duration::SECOND;
     since_election: Duration,
 }
 
-impl Easing {
+impl SlowMotion {
     /// Returns the actual playback speed, given the user's `chosen` speed.
     pub fn effective_speed(&self, chosen: Speed) -> Speed {
         match self.slow {
@@ -79,14 +79,14 @@ impl Easing {
 
     /// Updates slow motion for a protocol comparison. It lasts from the first campaign after a
     /// fault until all protocols answer again, but at most `CAMPAIGN` for each.
-    pub fn observe_lanes(&mut self, lanes: &[LaneState]) {
-        let since_campaign = |lane: &LaneState| {
+    pub fn observe_lanes(&mut self, lanes: &[LaneSnapshot]) {
+        let since_campaign = |lane: &LaneSnapshot| {
             let failover =
                 lane.view.metrics.probe?.failover.filter(|failover| failover.answered.is_none())?;
             Some(lane.view.now.since(failover.phases.into_iter().flatten().next()?))
         };
         let is_electing = lanes.iter().filter_map(since_campaign).any(|elapsed| elapsed < CAMPAIGN);
-        self.slow = is_electing.then(|| Speed::for_playback_time(CAMPAIGN, VOTING_US));
+        self.slow = is_electing.then(|| Speed::for_playback_time(CAMPAIGN, VOTING_PLAYBACK_US));
         self.overridden &= is_electing;
     }
 
@@ -103,10 +103,8 @@ fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
     let live_nodes = || view.control.iter().filter(|node| node.health != Health::Crashed);
     let has_leader = live_nodes().any(|node| node.replica.role == Role::Leader && !node.stale);
     // Do not slow down the first election of a run with tasks: the viewer is waiting for the tasks.
-    let is_first_election = !timeline
-        .marks()
-        .iter()
-        .any(|mark| mark.kind == MarkKind::Elected && mark.seq < view.next);
+    let is_first_election =
+        !timeline.marks().iter().any(|mark| mark.kind == MarkKind::Elected && mark.seq < view.next);
     if view.control.len() < 2
         || has_leader
         || (is_first_election && !view.classes.is_empty())
@@ -126,7 +124,10 @@ fn slow_speed(view: &View, timeline: &Timeline) -> Option<Speed> {
     let is_voting = has_activity
         && live_nodes()
             .any(|node| matches!(node.replica.role, Role::Candidate | Role::PreCandidate));
-    Some(Speed::for_playback_time(timeout, if is_voting { VOTING_US } else { WAITING_US }))
+    Some(Speed::for_playback_time(
+        timeout,
+        if is_voting { VOTING_PLAYBACK_US } else { WAITING_PLAYBACK_US },
+    ))
 }
 
 #[cfg(test)]
@@ -142,13 +143,13 @@ mod tests {
 
     /// Plays a run to its end. Returns the total real time in slow motion, and the number of
     /// leaders elected during it.
-    /*>>measure_slow_motion*/ fn watch(scenario: Scenario) -> (Duration, usize) {
+    fn measure_slow_motion(scenario: Scenario) -> (Duration, usize) {
         let mut player = Player::new(scenario).unwrap();
-        player.set_easing(true, true, false);
+        player.set_playback_options(true, true, false);
         let mut slowed = Duration::ZERO;
         let mut elected = 0;
         let mut frame = player.frame();
-        while player.playing() {
+        while player.is_playing() {
             player.advance(FRAME, || false);
             let before = std::mem::replace(&mut frame, player.frame());
             if before.speed < before.chosen_speed {
@@ -164,17 +165,17 @@ mod tests {
     fn elections_that_cannot_succeed_do_not_hold_the_run() {
         // No election can succeed from 6 s to 8 s. Two succeed: when the network heals, and after
         // the leader crashes.
-        let (slowed, elected) = watch(builtin::scenario("corrupt-disk").unwrap());
+        let (slowed, elected) = measure_slow_motion(builtin::scenario("corrupt-disk").unwrap());
         assert!(slowed <= SLOW_MOTION_MAX + SLOW_MOTION_MAX, "{elected} in {slowed}");
         assert!(elected == 2, "{elected} in {slowed}");
         let late_votes = "{version: 1, until: 10s, control: raft, nodes: [], network: {latency: {fixed: 400ms}}}";
-        assert_eq!(watch(Scenario::parse(late_votes).unwrap()), (SLOW_MOTION_MAX, 0));
+        assert_eq!(measure_slow_motion(Scenario::parse(late_votes).unwrap()), (SLOW_MOTION_MAX, 0));
     }
 
     #[test]
     fn an_ordinary_election_is_slow_until_it_is_won() {
         for (key, elections) in [("first-election", 1), ("split-vote", 1), ("leader-crash", 2)] {
-            let (slowed, elected) = watch(builtin::scenario(key).unwrap());
+            let (slowed, elected) = measure_slow_motion(builtin::scenario(key).unwrap());
             assert!(slowed > Duration::SECOND, "{key}: {elected} in {slowed}");
             assert!(elected == elections, "{key}: {elected} in {slowed}");
         }
@@ -183,11 +184,11 @@ mod tests {
     #[test]
     fn election_is_slowed_unless_the_user_chooses_a_speed() {
         let mut player = Player::new(library::builtin(0).unwrap()).unwrap();
-        player.set_easing(true, true, false);
+        player.set_playback_options(true, true, false);
         player.seek(Time(4_000_000));
         let chosen = player.frame().speed;
         let leader = player.frame().leader().unwrap().name.clone();
-        player.act(Input::Crash(leader)).unwrap();
+        player.apply_input(Input::Crash(leader)).unwrap();
         let mut frames = 0;
         while player.frame().leader().is_none_or(|leader| leader.stale) {
             assert!(player.frame().speed < chosen);
@@ -198,7 +199,7 @@ mod tests {
         assert_eq!(player.frame().speed, chosen);
 
         let second = player.frame().leader().unwrap().name.clone();
-        player.act(Input::Crash(second)).unwrap();
+        player.apply_input(Input::Crash(second)).unwrap();
         assert!(player.frame().speed < chosen);
         player.set_speed(chosen);
         assert_eq!(player.frame().speed, chosen);

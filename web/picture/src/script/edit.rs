@@ -1,10 +1,10 @@
 //! The edits that key presses and suggested fixes make in the script editor. Ranges are byte
-//! offsets; [`to_bytes`] and [`to_utf16`] convert from and to the UTF-16 offsets of a browser's
-//! text field.
+//! offsets; [`to_byte_offset`] and [`to_utf16_offset`] convert from and to the UTF-16 offsets of a
+//! browser's text field.
 
-use super::tokens::is_word;
+use super::tokens::is_identifier_char;
 use std::ops::Range;
-use switchyard::script::Fault;
+use switchyard::script::ScriptError;
 
 const INDENT: &str = "    ";
 
@@ -21,7 +21,7 @@ pub struct Edit {
 
 impl Edit {
     /// Creates a replacement that leaves the caret after the new text.
-    /*>>replacement*/ fn typed(range: Range<usize>, text: String) -> Self {
+    fn replacement(range: Range<usize>, text: String) -> Self {
         let caret = range.start + text.len();
         Self { range, text, selection: caret..caret }
     }
@@ -40,11 +40,11 @@ pub fn edit_for_key(key: &str, source: &str, selection: Range<usize>) -> Option<
     let indent = &before[..before.len() - before.trim_start().len()];
     match key {
         "Enter" => Some(new_line(indent, before, &source[selection.end..], selection)),
-        "Tab" if selection.is_empty() => Some(Edit::typed(selection, INDENT.to_owned())),
+        "Tab" if selection.is_empty() => Some(Edit::replacement(selection, INDENT.to_owned())),
         "Tab" => Some(shift_lines(source, start, selection, |line| [INDENT, line].concat())),
         "Shift+Tab" => Some(shift_lines(source, start, selection, |line| outdent(line).to_owned())),
         "}" if indent == before && !indent.is_empty() => {
-            Some(Edit::typed(start..selection.end, [outdent(indent), "}"].concat()))
+            Some(Edit::replacement(start..selection.end, [outdent(indent), "}"].concat()))
         }
         _ => None,
     }
@@ -52,7 +52,8 @@ pub fn edit_for_key(key: &str, source: &str, selection: Range<usize>) -> Option<
 
 fn new_line(indent: &str, before: &str, after: &str, selection: Range<usize>) -> Edit {
     let opens = before.trim_end().ends_with(['{', '(', '[']);
-    let mut edit = Edit::typed(selection, ["\n", indent, if opens { INDENT } else { "" }].concat());
+    let mut edit =
+        Edit::replacement(selection, ["\n", indent, if opens { INDENT } else { "" }].concat());
     if opens && after.starts_with(['}', ')', ']']) {
         edit.text.extend(["\n", indent]);
     }
@@ -82,7 +83,7 @@ fn outdent(line: &str) -> &str {
 /// Returns the byte range that a script error refers to. If the error suggests a fix, that is the
 /// occurrence of the misspelled word nearest to its column; otherwise it is the word or symbol at
 /// its column.
-/*>>error_range*/ pub fn fault_range(source: &str, fault: &Fault) -> Option<Range<usize>> {
+pub fn error_range(source: &str, fault: &ScriptError) -> Option<Range<usize>> {
     let line_index = (fault.line as usize).checked_sub(1)?;
     let start: usize = source.split('\n').take(line_index).map(|line| line.len() + 1).sum();
     let line = source.split('\n').nth(line_index)?;
@@ -92,8 +93,9 @@ fn outdent(line: &str) -> &str {
         .map_or(line.len(), |(offset, _)| offset);
     let (offset, length) = match &fault.fix {
         Some((misspelled, _)) => {
-            let joins =
-                |left: &str, right: &str| left.ends_with(is_word) && right.starts_with(is_word);
+            let joins = |left: &str, right: &str| {
+                left.ends_with(is_identifier_char) && right.starts_with(is_identifier_char)
+            };
             let is_whole_word = |offset: &usize| {
                 !joins(&line[..*offset], misspelled)
                     && !joins(misspelled, &line[offset + misspelled.len()..])
@@ -109,7 +111,7 @@ fn outdent(line: &str) -> &str {
             let rest = &line[column..];
             (
                 column,
-                rest.find(|it| !is_word(it))
+                rest.find(|it| !is_identifier_char(it))
                     .unwrap_or(rest.len())
                     .max(rest.chars().next()?.len_utf8()),
             )
@@ -120,12 +122,12 @@ fn outdent(line: &str) -> &str {
 
 /// Returns the edit that a script error suggests, or `None` if there is no suggestion or the word
 /// is no longer there.
-/*>>suggested_fix*/ pub fn fix(source: &str, fault: &Fault) -> Option<Edit> {
-    Some(Edit::typed(fault_range(source, fault)?, fault.fix.as_ref()?.1.clone()))
+pub fn suggested_fix(source: &str, fault: &ScriptError) -> Option<Edit> {
+    Some(Edit::replacement(error_range(source, fault)?, fault.fix.as_ref()?.1.clone()))
 }
 
 /// Converts an offset in UTF-16 code units to a byte offset.
-/*>>to_byte_offset*/ pub fn to_bytes(source: &str, units: u32) -> usize {
+pub fn to_byte_offset(source: &str, units: u32) -> usize {
     let mut units_seen = 0;
     let found = source.char_indices().find(|(_, character)| {
         units_seen += character.len_utf16();
@@ -135,7 +137,7 @@ fn outdent(line: &str) -> &str {
 }
 
 /// Converts a byte offset to an offset in UTF-16 code units.
-/*>>to_utf16_offset*/ pub fn to_utf16(source: &str, bytes: usize) -> u32 {
+pub fn to_utf16_offset(source: &str, bytes: usize) -> u32 {
     source[..bytes].encode_utf16().count() as u32
 }
 
@@ -145,7 +147,7 @@ mod tests {
 
     /// Returns the source after pressing `key`. One `|` marks the caret, and two enclose a
     /// selection.
-    /*>>after_key_press*/ fn pressed(key: &str, marked: &str) -> String {
+    fn after_key_press(key: &str, marked: &str) -> String {
         let source = marked.replace('|', "");
         let from = marked.find('|').unwrap();
         let to = marked.rfind('|').unwrap().saturating_sub(1).max(from);
@@ -171,24 +173,31 @@ mod tests {
             ("Shift+Tab", "a\n      b|b", "a\n  b|b"),
             ("Shift+Tab", "a\n |   b", "a\n|b"),
         ] {
-            assert_eq!(pressed(key, before), after, "{key} in {before:?}");
+            assert_eq!(after_key_press(key, before), after, "{key} in {before:?}");
         }
     }
 
     #[test]
     fn a_fix_replaces_the_whole_word_on_its_line() {
-        let fault = |line| Fault::new(line, "").fixing("wor", Some("work"));
+        let fault = |line| ScriptError::new(line, "").with_suggestion("wor", Some("work"));
         let source = "// 等 wor\nworth + task.wor";
-        assert_eq!(fix(source, &fault(2)).unwrap().apply(source), "// 等 wor\nworth + task.work");
         assert_eq!(
-            [fix("worth", &fault(1)), fix(source, &fault(3)), fix(source, &fault(0))],
+            suggested_fix(source, &fault(2)).unwrap().apply(source),
+            "// 等 wor\nworth + task.work"
+        );
+        assert_eq!(
+            [
+                suggested_fix("worth", &fault(1)),
+                suggested_fix(source, &fault(3)),
+                suggested_fix(source, &fault(0))
+            ],
             [None, None, None]
         );
     }
 
     #[test]
     fn offsets_of_a_text_field_count_utf_16() {
-        assert_eq!([0, 1, 3, 4, 9].map(|units| to_bytes("等😀a", units)), [0, 3, 7, 8, 8]);
-        assert_eq!([0, 3, 7, 8].map(|bytes| to_utf16("等😀a", bytes)), [0, 1, 3, 4]);
+        assert_eq!([0, 1, 3, 4, 9].map(|units| to_byte_offset("等😀a", units)), [0, 3, 7, 8, 8]);
+        assert_eq!([0, 3, 7, 8].map(|bytes| to_utf16_offset("等😀a", bytes)), [0, 1, 3, 4]);
     }
 }

@@ -5,7 +5,7 @@
 
 /// The highlighting category of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>TokenKind*/ pub enum Kind {
+pub enum TokenKind {
     /// Names, operators and space.
     Plain,
     /// A Rhai keyword.
@@ -22,7 +22,7 @@
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Token<'a> {
     /// The highlighting category.
-    pub kind: Kind,
+    pub kind: TokenKind,
     /// The source text.
     pub text: &'a str,
 }
@@ -30,7 +30,7 @@ pub struct Token<'a> {
 const KEYWORDS: &str = "fn let const if else switch for in while loop do until break continue return throw try catch this";
 
 /// Returns the tokens of each line of `source`.
-/*>>tokenise_lines*/ pub fn lines(source: &str) -> Vec<Vec<Token<'_>>> {
+pub fn tokenise_lines(source: &str) -> Vec<Vec<Token<'_>>> {
     let mut lines = Vec::new();
     let mut line = Vec::new();
     let mut rest = source;
@@ -49,43 +49,43 @@ const KEYWORDS: &str = "fn let const if else switch for in while loop do until b
 }
 
 /// Returns whether `character` can be part of an identifier.
-/*>>is_identifier_char*/ pub fn is_word(character: char) -> bool {
+pub fn is_identifier_char(character: char) -> bool {
     character.is_alphanumeric() || character == '_'
 }
 
 /// Returns the kind and the length in bytes of the token at the start of `rest`.
-fn token(first: char, rest: &str, before: &str) -> (Kind, usize) {
+fn token(first: char, rest: &str, before: &str) -> (TokenKind, usize) {
     let length_while = |predicate: fn(char) -> bool| {
         rest.find(|character| !predicate(character)).unwrap_or(rest.len())
     };
     match first {
         '/' if rest.starts_with("//") => {
-            (Kind::Comment, length_while(|character| character != '\n'))
+            (TokenKind::Comment, length_while(|character| character != '\n'))
         }
         '/' if rest.starts_with("/*") => {
-            (Kind::Comment, rest[2..].find("*/").map_or(rest.len(), |end| end + 4))
+            (TokenKind::Comment, rest[2..].find("*/").map_or(rest.len(), |end| end + 4))
         }
-        '"' | '\'' | '`' => (Kind::Literal, string_length(first, rest)),
-        _ if first.is_whitespace() => (Kind::Plain, length_while(char::is_whitespace)),
-        _ if is_word(first) => {
-            let word = &rest[..length_while(is_word)];
+        '"' | '\'' | '`' => (TokenKind::Literal, string_length(first, rest)),
+        _ if first.is_whitespace() => (TokenKind::Plain, length_while(char::is_whitespace)),
+        _ if is_identifier_char(first) => {
+            let word = &rest[..length_while(is_identifier_char)];
             let kind = if first.is_ascii_digit() || word == "true" || word == "false" {
-                Kind::Literal
+                TokenKind::Literal
             } else if before.ends_with('.') && !before.ends_with("..") {
-                Kind::Field
+                TokenKind::Field
             } else if KEYWORDS.split(' ').any(|keyword| keyword == word) {
-                Kind::Keyword
+                TokenKind::Keyword
             } else {
-                Kind::Plain
+                TokenKind::Plain
             };
             (kind, word.len())
         }
         '.' if before.ends_with(|ch: char| ch.is_ascii_digit())
             && rest[1..].starts_with(|ch: char| ch.is_ascii_digit()) =>
         {
-            (Kind::Literal, 1)
+            (TokenKind::Literal, 1)
         }
-        _ => (Kind::Plain, first.len_utf8()),
+        _ => (TokenKind::Plain, first.len_utf8()),
     }
 }
 
@@ -109,12 +109,12 @@ mod tests {
 
     /// Returns `source` with each highlighted token in brackets, prefixed by the initial of its
     /// kind.
-    /*>>mark_tokens*/ fn marked(source: &str) -> String {
+    fn mark_tokens(source: &str) -> String {
         let token = |token: &Token| match token.kind {
-            Kind::Plain => token.text.to_owned(),
+            TokenKind::Plain => token.text.to_owned(),
             kind => format!("{}[{}]", &format!("{kind:?}")[..1], token.text),
         };
-        lines(source)
+        tokenise_lines(source)
             .iter()
             .map(|line| line.iter().map(token).collect::<String>())
             .collect::<Vec<_>>()
@@ -124,18 +124,18 @@ mod tests {
     #[test]
     fn tokens_have_their_kinds() {
         assert_eq!(
-            marked("fn f(t) { t.work * 2 } // if"),
+            mark_tokens("fn f(t) { t.work * 2 } // if"),
             "K[fn] f(t) { t.F[work] * L[2] } C[// if]"
         );
-        assert_eq!(marked("for i in 0..n { 1.5 }"), "K[for] i K[in] L[0]..n { L[1]L[.]L[5] }");
-        assert_eq!(marked(r#""a\"// b" iffy"#), r#"L["a\"// b"] iffy"#);
-        assert_eq!(marked("/* a\nb */ \"open\nlet"), "C[/* a]\nC[b */] L[\"open]\nK[let]");
+        assert_eq!(mark_tokens("for i in 0..n { 1.5 }"), "K[for] i K[in] L[0]..n { L[1]L[.]L[5] }");
+        assert_eq!(mark_tokens(r#""a\"// b" iffy"#), r#"L["a\"// b"] iffy"#);
+        assert_eq!(mark_tokens("/* a\nb */ \"open\nlet"), "C[/* a]\nC[b */] L[\"open]\nK[let]");
     }
 
     #[test]
     fn tokens_concatenate_to_the_source() {
         for source in ["", "\n\n", "/*/", "'", "`a\n\n", "等待 “x” 😀.é\t1.", "\"\\"] {
-            let texts = lines(source)
+            let texts = tokenise_lines(source)
                 .into_iter()
                 .map(|line| line.iter().map(|token| token.text).collect::<String>());
             assert_eq!(texts.collect::<Vec<_>>().join("\n"), source);

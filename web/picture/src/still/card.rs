@@ -1,15 +1,15 @@
 //! Draws a worker's card in the static cluster diagram, as it looks on the live page.
 
-use super::legend::{Legend, Symbol, add_to_legend, chip, container};
+use super::legend::{Legend, Symbol, add_to_legend, draw_class_symbol, draw_container};
 use super::text_fit::{self, truncate};
-use crate::layout::card::{Chip, WorkerModel};
+use crate::layout::card::{TaskChip, WorkerModel};
 use crate::layout::geometry::Rect;
 use crate::text::{Lang, Text};
 use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 
 /// Draws a worker's card so that it fills `rect`.
-/*>>draw_worker_card*/ pub fn card(
+pub fn draw_worker_card(
     svg: &mut SvgBuilder,
     lang: Lang,
     model: &WorkerModel,
@@ -67,13 +67,19 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
         Style::line(Colour::Line, 1.0)
     };
     svg.rect([x, y, width, height], 12.0, edge);
-    header(svg, lang, model, health_class, rect);
+    draw_header(svg, lang, model, health_class, rect);
     let opacity = if health_class == "crashed" { 0.45 } else { 1.0 };
     let pad = if is_compact { 8.0 } else { 12.0 };
     let left = x + pad;
     let inner_width = width - 2.0 * pad;
     if is_compact {
-        bars(svg, model, worker, [left, y + height - 16.0, inner_width, 8.0], opacity);
+        draw_progress_bars(
+            svg,
+            model,
+            worker,
+            [left, y + height - 16.0, inner_width, 8.0],
+            opacity,
+        );
         return;
     }
     let gauges_height = model.used_percent.iter().flatten().count() as f64 * 8.0;
@@ -84,13 +90,18 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
             model,
             [left, y + 34.0, inner_width, height - 34.0 - gauges_height - 12.0],
         );
-        return gauges(svg, model, [left, y + height - gauges_height - 3.0, inner_width], opacity);
+        return draw_gauges(
+            svg,
+            model,
+            [left, y + height - gauges_height - 3.0, inner_width],
+            opacity,
+        );
     }
     let has_containers = model.container_count.is_some_and(|count| count > 0);
     let footer_height = 14.0 + gauges_height + 22.0 + if has_containers { 24.0 } else { 0.0 };
     let bar_height = (height - 32.0 - footer_height).clamp(8.0, 44.0);
     let top = y + 32.0 + ((height - 32.0 - footer_height - bar_height) / 2.0).max(0.0);
-    bars(svg, model, worker, [left, top, inner_width, bar_height], opacity);
+    draw_progress_bars(svg, model, worker, [left, top, inner_width, bar_height], opacity);
     queue_slots(
         svg,
         lang,
@@ -103,11 +114,11 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
     if has_containers {
         container_boxes(svg, lang, model, [left, y + height - gauges_height - 22.0], inner_width);
     }
-    gauges(svg, model, [left, y + height - gauges_height - 3.0, inner_width], opacity);
+    draw_gauges(svg, model, [left, y + height - gauges_height - 3.0, inner_width], opacity);
 }
 
 /// Draws the gauges of CPU and memory usage.
-/*>>draw_gauges*/ fn gauges(svg: &mut SvgBuilder, model: &WorkerModel, [x, y, width]: [f64; 3], opacity: f64) {
+fn draw_gauges(svg: &mut SvgBuilder, model: &WorkerModel, [x, y, width]: [f64; 3], opacity: f64) {
     for (index, used) in model.used_percent.iter().flatten().enumerate() {
         let top = y + index as f64 * 8.0;
         let colour = if index == 0 { Colour::Soft } else { Colour::Strong };
@@ -124,7 +135,13 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 }
 
 /// Draws the worker's name, and its current activity or fault.
-/*>>draw_header*/ fn header(svg: &mut SvgBuilder, lang: Lang, model: &WorkerModel, health_class: &str, rect: Rect) {
+fn draw_header(
+    svg: &mut SvgBuilder,
+    lang: Lang,
+    model: &WorkerModel,
+    health_class: &str,
+    rect: Rect,
+) {
     let is_compact = rect.height < 70.0;
     let pad = if is_compact { 8.0 } else { 12.0 };
     let left = rect.x + pad;
@@ -134,7 +151,7 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
         truncate(&model.name, 13.0, (rect.width - 2.0 * pad) * if is_compact { 1.0 } else { 0.55 });
     let state_width = right
         - left
-        - text_fit::width_of(&name, 13.0)
+        - text_fit::plain_text_width(&name, 13.0)
         - if model.unreachable_label.is_some() { 26.0 } else { 8.0 };
     svg.text(left, baseline, TextStyle::new(13.0, Colour::Text).bold(), &name);
     let is_unavailable = matches!(health_class, "crashed" | "suspected");
@@ -154,21 +171,21 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
         TextStyle::new(12.0, Colour::Soft)
     };
     let end = if model.unreachable_label.is_some() { right - 18.0 } else { right };
-    svg.text(end, baseline, style.end(), &truncate(&state, 12.0, state_width));
+    svg.text(end, baseline, style.right_aligned(), &truncate(&state, 12.0, state_width));
     if model.unreachable_label.is_some() {
-        partition_mark(svg, [right - 7.0, baseline - 4.5]);
+        draw_partition_mark(svg, [right - 7.0, baseline - 4.5]);
     }
 }
 
 /// Draws a broken line, the symbol for a node that is cut off from a control node.
-/*>>draw_partition_mark*/ pub fn partition_mark(svg: &mut SvgBuilder, [x, y]: [f64; 2]) {
+pub fn draw_partition_mark(svg: &mut SvgBuilder, [x, y]: [f64; 2]) {
     svg.line([x - 7.0, y, x - 2.5, y], Style::line(Colour::Bad, 2.0));
     svg.line([x + 2.5, y, x + 7.0, y], Style::line(Colour::Bad, 2.0));
     svg.line([x - 2.0, y + 5.0, x + 2.0, y - 5.0], Style::line(Colour::Bad, 1.6));
 }
 
 /// Draws a progress bar for each running task.
-/*>>draw_progress_bars*/ fn bars(
+fn draw_progress_bars(
     svg: &mut SvgBuilder,
     model: &WorkerModel,
     worker: &WorkerView,
@@ -190,7 +207,7 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
         let progress =
             task.map_or(1.0, |task| 1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64);
         let top = y + index as f64 * (bar_height + 2.0);
-        let colour = Colour::class(run.class);
+        let colour = Colour::for_class(run.class);
         svg.rect(
             [x, top, width, bar_height],
             bar_height.min(8.0) / 2.0,
@@ -225,14 +242,14 @@ fn queue_slots(
     let mut index = 0;
     let middle = |index: usize| [x + 6.0 + index as f64 * 17.0, y];
     for waiting in model.waiting.iter().take(capacity) {
-        task(svg, waiting, middle(index), lang, legend);
+        draw_waiting_task(svg, waiting, middle(index), lang, legend);
         index += 1;
     }
     for blocked in model.blocked.iter().take(capacity.saturating_sub(index)) {
-        chip(svg, blocked.class, middle(index), 12.0, |colour| {
-            Style::fill(colour).fill_opacity(0.25).edge(colour, 1.0).dash("2 1.5")
+        draw_class_symbol(svg, blocked.class, middle(index), 12.0, |colour| {
+            Style::fill(colour).fill_opacity(0.25).with_outline(colour, 1.0).dash("2 1.5")
         });
-        add_to_legend(legend, lang, Symbol::Hollow(blocked.class), Text::DoingIo);
+        add_to_legend(legend, lang, Symbol::BlockedOnIo(blocked.class), Text::DoingIo);
         index += 1;
     }
     let hidden_count = model.waiting_count + model.blocked.len()
@@ -246,34 +263,41 @@ fn queue_slots(
         );
     }
     if hidden_count > 0 && overflows {
-        let text = lang.fill(Text::MoreTasks, &[&hidden_count.to_string()]);
+        let text = lang.translate_with(Text::MoreTasks, &[&hidden_count.to_string()]);
         svg.text(x + index as f64 * 17.0, y + 4.0, TextStyle::new(11.0, Colour::Soft), &text);
     }
 }
 
-/// Draws a waiting task, with a red outline that thickens as the task waits longer. An abandoned task is drawn as a crossed-out box.
-/*>>draw_waiting_task*/ pub fn task(
+/// Draws a waiting task, with a red outline that thickens as the task waits longer. An abandoned
+/// task is drawn as a crossed-out box.
+pub fn draw_waiting_task(
     svg: &mut SvgBuilder,
-    waiting: &Chip,
+    waiting: &TaskChip,
     [x, y]: [f64; 2],
     lang: Lang,
     legend: &mut Legend,
 ) {
-    if waiting.age == Chip::ABANDONED {
+    if waiting.wait_level == TaskChip::ABANDONED {
         svg.line([x - 5.0, y + 5.0, x + 5.0, y - 5.0], Style::line(Colour::Strong, 1.5));
         return svg.rect([x - 5.5, y - 5.5, 11.0, 11.0], 3.0, Style::line(Colour::Strong, 1.5));
     }
-    if waiting.age > 0 {
-        let (padding, line_width) = if waiting.age > 1 { (2.4, 2.2) } else { (2.0, 1.0) };
+    if waiting.wait_level > 0 {
+        let (padding, line_width) = if waiting.wait_level > 1 { (2.4, 2.2) } else { (2.0, 1.0) };
         let side = 12.0 + 2.0 * padding;
         svg.rect(
             [x - side / 2.0, y - side / 2.0, side, side],
             4.5,
             Style::line(Colour::Bad, line_width),
         );
-        add_to_legend(legend, lang, Symbol::Aged(waiting.class), Text::WaitsLong);
+        add_to_legend(legend, lang, Symbol::LongWait(waiting.class), Text::WaitsLong);
     }
-    chip(svg, waiting.class, [x, y], if waiting.age > 0 { 10.5 } else { 12.0 }, Style::fill);
+    draw_class_symbol(
+        svg,
+        waiting.class,
+        [x, y],
+        if waiting.wait_level > 0 { 10.5 } else { 12.0 },
+        Style::fill,
+    );
 }
 
 /// Draws a box for each container, styled by its service and status.
@@ -286,12 +310,12 @@ fn container_boxes(
 ) {
     let capacity = ((width / 17.0) as usize).saturating_sub(2).max(1);
     for (index, entry) in model.containers.iter().take(capacity).enumerate() {
-        container(svg, entry.status, entry.service, [x + index as f64 * 17.0, y]);
+        draw_container(svg, entry.status, entry.service, [x + index as f64 * 17.0, y]);
     }
     let hidden_count =
         model.container_count.unwrap_or(0).saturating_sub(capacity.min(model.containers.len()));
     if hidden_count > 0 {
-        let text = lang.fill(Text::MoreTasks, &[&hidden_count.to_string()]);
+        let text = lang.translate_with(Text::MoreTasks, &[&hidden_count.to_string()]);
         svg.text(x + capacity as f64 * 17.0, y + 10.0, TextStyle::new(11.0, Colour::Soft), &text);
     }
 }
@@ -309,7 +333,7 @@ fn container_list(
     let shown = if count > rows { rows - 1 } else { rows };
     for (index, entry) in model.containers.iter().take(shown).enumerate() {
         let top = y + index as f64 * 17.0;
-        container(svg, entry.status, entry.service, [x, top]);
+        draw_container(svg, entry.status, entry.service, [x, top]);
         svg.text(
             x + 19.0,
             top + 10.2,
@@ -319,7 +343,7 @@ fn container_list(
     }
     let hidden_count = count.saturating_sub(shown.min(model.containers.len()));
     if hidden_count > 0 {
-        let text = lang.fill(Text::MoreTasks, &[&hidden_count.to_string()]);
+        let text = lang.translate_with(Text::MoreTasks, &[&hidden_count.to_string()]);
         svg.text(x, y + shown as f64 * 17.0 + 10.2, TextStyle::new(11.0, Colour::Soft), &text);
     }
 }

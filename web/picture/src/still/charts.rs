@@ -1,7 +1,7 @@
 //! Static versions of the page's charts of metrics over time: queue lengths, turnaround,
 //! utilisation and throughput.
 
-use crate::chart::metrics::{self, Chart};
+use crate::chart::metrics::{self, MetricChart};
 use crate::frame::Frame;
 use crate::text::Lang;
 use switchyard::clock::Time;
@@ -11,7 +11,7 @@ const MARGIN: f64 = 20.0;
 const ROW_HEIGHT: f64 = 182.0;
 
 /// Draws the charts; returns their height.
-/*>>draw*/ pub fn charts(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
+pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let charts = charts_for(frame);
     let columns = if width < 640.0 { 1 } else { 2 };
     let rows = charts.len().div_ceil(columns);
@@ -29,7 +29,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 
 /// Returns the charts to draw. A run with clients or a failure detector gets their charts and the
 /// queue chart; other runs get all standard charts.
-fn charts_for(frame: &Frame) -> Vec<Chart> {
+fn charts_for(frame: &Frame) -> Vec<MetricChart> {
     let metrics = &frame.view.metrics;
     let axis_end = frame.view.now.max(Time(1));
     let resilience = metrics::resilience_charts(metrics, axis_end);

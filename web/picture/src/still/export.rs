@@ -1,7 +1,7 @@
 //! Export requests to the background worker, which renders a figure or a data file for a run
 //! encoded as a share link.
 
-use super::{Kind, Request, draw};
+use super::{FigureKind, FigureOptions, draw};
 use crate::player::Player;
 use crate::text::{Lang, Text};
 use base64::Engine as _;
@@ -12,15 +12,15 @@ use switchyard::builtin;
 use switchyard::clock::Time;
 use switchyard::export::gantt::Bars;
 use switchyard::export::metrics;
-use switchyard::export::ndjson::Lines;
-use switchyard::export::shiviz::Clocks;
+use switchyard::export::ndjson::NdjsonWriter;
+use switchyard::export::shiviz::VectorClockLog;
 use switchyard::export::tasks::Table;
 use switchyard::link::RunLink;
+use switchyard::session::BranchTree;
 use switchyard::session::Session;
-use switchyard::session::Tree;
 use switchyard::trace::Sink;
 use switchyard::world::World;
-use switchyard_database::{SaveFailure, save};
+use switchyard_database::{SaveFailure, save_run};
 use switchyard_diagram::svg::ColourScheme;
 
 /// A format in which the data of a run can be exported.
@@ -76,9 +76,11 @@ impl DataExport {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct ExportRequest {
     /// The run and the time to export, encoded as the fragment of a share link.
-    /*>>run_fragment*/ pub run: String,
-    /// The export format: the key of a [`Kind`], or the extension of a [`DataExport`].
-    /*>>format*/ pub what: String,
+    #[serde(rename = "run")]
+    pub run_fragment: String,
+    /// The export format: the key of a [`FigureKind`], or the extension of a [`DataExport`].
+    #[serde(rename = "what")]
+    pub format: String,
     /// The tag of a language.
     pub lang: String,
     /// The key of a [`ColourScheme`].
@@ -97,12 +99,13 @@ impl ExportRequest {
     /// # Errors
     /// Returns an error if the run cannot be opened or exported, or the format is unknown.
     pub fn render(self) -> Result<String, String> {
-        let (session, at) = self.session()?;
-        if let Some(data) = DataExport::ALL.into_iter().find(|data| data.extension() == self.what) {
+        let (session, at) = self.open_session()?;
+        if let Some(data) = DataExport::ALL.into_iter().find(|data| data.extension() == self.format)
+        {
             return export_data(data, &session, at, Lang::from_tag(&self.lang))
                 .map_err(|error| error.to_string());
         }
-        Ok(draw(&mut Player::from_session(session), at, &self.request()?))
+        Ok(draw(&mut Player::from_session(session), at, &self.into_figure_options()?))
     }
 
     /// Renders the figure at each of `times`, as the frames of a video clip. The run is simulated
@@ -114,24 +117,25 @@ impl ExportRequest {
         self,
         times: impl Iterator<Item = Time>,
     ) -> Result<impl Iterator<Item = String>, String> {
-        let mut player = Player::from_session(self.session()?.0);
-        let request = self.request()?;
+        let mut player = Player::from_session(self.open_session()?.0);
+        let request = self.into_figure_options()?;
         Ok(times.map(move |at| draw(&mut player, at, &request)))
     }
 
-    /*>>open_session*/ fn session(&self) -> Result<(Session, Time), String> {
-        let mut run_link = RunLink::decode(&self.run).map_err(|error| error.to_string())?;
+    fn open_session(&self) -> Result<(Session, Time), String> {
+        let mut run_link =
+            RunLink::decode(&self.run_fragment).map_err(|error| error.to_string())?;
         let link = &mut run_link.link;
-        link.tree = Tree::single_branch(link.inputs().to_vec());
+        link.tree = BranchTree::single_branch(link.inputs().to_vec());
         link.fingerprint = None;
         let at = std::mem::take(&mut link.at);
         Ok((run_link.open().map_err(|problem| problem.to_string())?.0, at))
     }
 
-    /*>>into_figure_options*/ fn request(self) -> Result<Request, String> {
-        let kind = Kind::ALL.into_iter().find(|kind| kind.key() == self.what);
-        Ok(Request {
-            kind: kind.ok_or_else(|| format!("there is no figure {:?}", self.what))?,
+    fn into_figure_options(self) -> Result<FigureOptions, String> {
+        let kind = FigureKind::ALL.into_iter().find(|kind| kind.key() == self.format);
+        Ok(FigureOptions {
+            kind: kind.ok_or_else(|| format!("there is no figure {:?}", self.format))?,
             lang: Lang::from_tag(&self.lang),
             colour_scheme: ColourScheme::ALL
                 .into_iter()
@@ -140,14 +144,14 @@ impl ExportRequest {
             width: self.width,
             caption: self.caption,
             link: self.link,
-            ..Request::default()
+            ..FigureOptions::default()
         })
     }
 }
 
 /// The number of steps per batch. Names are collected after each batch, before the world discards
 /// them.
-/*>>BATCH_STEPS*/ const STEPS: u64 = 1_000;
+const BATCH_STEPS: u64 = 1_000;
 
 /// Simulates the run up to `at` and returns its data in the format `data`.
 fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io::Result<String> {
@@ -157,18 +161,20 @@ fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io:
     let mut out = Vec::new();
     match data {
         DataExport::Events => {
-            let mut lines = Lines::new(&mut out);
+            let mut lines = NdjsonWriter::new(&mut out);
             run_in_batches(&mut world, at, &mut lines, |_, _| ());
             lines.check()?;
         }
         DataExport::Tasks => {
             let mut table = Table::default();
-            run_in_batches(&mut world, at, &mut table, |world, table| table.learn_names(world));
+            run_in_batches(&mut world, at, &mut table, |world, table| {
+                table.record_task_names(world)
+            });
             table.write(&world, &mut out)?;
         }
         DataExport::Bars => {
             let mut bars = Bars::default();
-            run_in_batches(&mut world, at, &mut bars, |world, bars| bars.learn_names(world));
+            run_in_batches(&mut world, at, &mut bars, |world, bars| bars.record_task_names(world));
             bars.write(&world, &mut out)?;
         }
         DataExport::Metrics => {
@@ -177,12 +183,12 @@ fn export_data(data: DataExport, session: &Session, at: Time, lang: Lang) -> io:
             metrics::write(&view.metrics.series, view.now, &mut out)?;
         }
         DataExport::Shiviz => {
-            let mut clocks = Clocks::default();
+            let mut clocks = VectorClockLog::default();
             run_in_batches(&mut world, at, &mut clocks, |_, _| ());
             clocks.write(&world, &mut out)?;
         }
         DataExport::Database => {
-            return match save(
+            return match save_run(
                 config.as_scenario().and_then(builtin::key_of).unwrap_or("page"),
                 &config,
                 at,
@@ -204,7 +210,7 @@ fn run_in_batches<S: Sink>(
     sink: &mut S,
     mut after_batch: impl FnMut(&World, &mut S),
 ) {
-    while !world.run_some(to, STEPS, sink) {
+    while !world.run_with_step_limit(to, BATCH_STEPS, sink) {
         after_batch(world, sink);
     }
     after_batch(world, sink);
@@ -218,8 +224,8 @@ mod tests {
         let mut session = Session::new(builtin::scenario("playground").unwrap()).unwrap();
         session.seek(Time(4_000_000));
         ExportRequest {
-            run: RunLink::from_branch(&session, session.now(), None).encode(),
-            what: format.to_owned(),
+            run_fragment: RunLink::from_branch(&session, session.now(), None).encode(),
+            format: format.to_owned(),
             lang: "en".to_owned(),
             colour_scheme: "light".to_owned(),
             width: 960,
@@ -231,8 +237,12 @@ mod tests {
     #[test]
     fn exported_figure_equals_the_directly_drawn_one() {
         let mut player = Player::new(builtin::scenario("playground").unwrap()).unwrap();
-        for kind in Kind::ALL {
-            let drawn = draw(&mut player, Time(4_000_000), &Request { kind, ..Request::default() });
+        for kind in FigureKind::ALL {
+            let drawn = draw(
+                &mut player,
+                Time(4_000_000),
+                &FigureOptions { kind, ..FigureOptions::default() },
+            );
             assert_eq!(export_request(kind.key()).render().unwrap(), drawn, "{kind:?}");
         }
     }
@@ -263,7 +273,7 @@ mod tests {
     fn unknown_format_and_invalid_link_are_rejected() {
         assert!(export_request("hologram").render().unwrap_err().contains("hologram"));
         assert!(
-            ExportRequest { run: "nonsense".to_owned(), ..export_request("stage") }
+            ExportRequest { run_fragment: "nonsense".to_owned(), ..export_request("stage") }
                 .render()
                 .is_err()
         );

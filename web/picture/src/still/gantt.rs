@@ -1,7 +1,7 @@
 //! A static Gantt chart up to the figure's time, with node names and a legend.
 
 use super::legend::{self, Legend, Symbol, add_to_legend};
-use super::text_fit::{truncate, width_of};
+use super::text_fit::{plain_text_width, truncate};
 use crate::chart::Scale;
 use crate::chart::gantt::{Gantt, lane_count, rows, visible_spans};
 use crate::frame::Frame;
@@ -14,7 +14,7 @@ const MARGIN: f64 = 20.0;
 const TOP: f64 = 16.0;
 
 /// Draws the chart; returns its height.
-/*>>draw*/ pub fn gantt(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
+pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let session = frame.session();
     let now = frame.view.now;
     if session.spans().is_empty() {
@@ -31,12 +31,13 @@ const TOP: f64 = 16.0;
     spans.retain(|span| span.start < now);
     let lanes = f64::from(lane_count(&rows));
     let names_width =
-        rows.iter().map(|row| width_of(&row.name, 12.0)).fold(24.0, f64::max).min(120.0) + 14.0;
+        rows.iter().map(|row| plain_text_width(&row.name, 12.0)).fold(24.0, f64::max).min(120.0)
+            + 14.0;
     let height = lanes * (360.0 / lanes).clamp(9.0, 26.0).floor();
     let area = Area::new(MARGIN + names_width, TOP, width - 2.0 * MARGIN - names_width, height);
     let scale = Scale::new(area, (window.from, window.to.min(now).max(window.from + Duration(1))));
     let caption = &|span: &Span| frame.task_name(span.task);
-    let chart = Gantt { scale, rows: &rows, now, known_until: now, caption, group: None };
+    let chart = Gantt { scale, rows: &rows, now, known_until: now, caption, wrap_bar: None };
     let mut legend = Legend::new();
     if chart.draw(svg, frame, &spans) {
         add_to_legend(&mut legend, lang, Symbol::Down, Text::Crashed);
@@ -44,7 +45,7 @@ const TOP: f64 = 16.0;
     for row in &rows {
         let name = truncate(&row.name, 12.0, names_width - 8.0);
         let y = chart.row_area(row).middle().1 + 4.2;
-        svg.text(area.x - 10.0, y, TextStyle::new(12.0, Colour::Text).end(), &name);
+        svg.text(area.x - 10.0, y, TextStyle::new(12.0, Colour::Text).right_aligned(), &name);
     }
     for span in spans {
         if span.outcome == Outcome::Lost {
@@ -55,11 +56,11 @@ const TOP: f64 = 16.0;
                 Text::FigureLostRun,
             );
         } else if span.stretch == TaskPhase::Io {
-            add_to_legend(&mut legend, lang, Symbol::Hollow(span.class.0), Text::DoingIo);
+            add_to_legend(&mut legend, lang, Symbol::BlockedOnIo(span.class.0), Text::DoingIo);
         }
     }
     let mut full_legend = legend::class_legend(frame, lang);
     let y = area.bottom() + 30.0;
     full_legend.extend(legend);
-    y + legend::legend(svg, &full_legend, [MARGIN, y], width - 2.0 * MARGIN, Colour::Panel)
+    y + legend::draw_legend(svg, &full_legend, [MARGIN, y], width - 2.0 * MARGIN, Colour::Panel)
 }

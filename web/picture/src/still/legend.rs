@@ -1,28 +1,32 @@
 //! The symbols for tasks and messages, and their legend.
 
-use super::text_fit::width_of;
+use super::text_fit::plain_text_width;
 use crate::frame::Frame;
-use crate::layout::card::container_class;
-use crate::layout::message::{Hue, MINUS, PLUS, shape_of};
+use crate::layout::card::container_css_class;
+use crate::layout::message::{ColourSource, MINUS_SIGN_PATH, PLUS_SIGN_PATH, shape_css_classes};
 use crate::text::{Lang, Text};
 use switchyard::trace::MessageKind;
 use switchyard::view::{ClassView, ContainerStatus};
 use switchyard_diagram::svg::{self, Colour, Style, SvgBuilder, TextStyle};
 
 /// Draws the symbol of a task class with the given `size`, centred on a point.
-/*>>draw_class_symbol*/ pub fn chip(
+pub fn draw_class_symbol(
     svg: &mut SvgBuilder,
     class: u16,
     [x, y]: [f64; 2],
     size: f64,
     make_style: fn(Colour) -> Style,
 ) {
-    let style = make_style(Colour::class(class));
+    let style = make_style(Colour::for_class(class));
     let half = size / 2.0;
     let mut path = |data: &[(f64, f64)]| {
         let points = data.iter().enumerate().map(|(index, (dx, dy))| {
             let command = if index == 0 { "M" } else { "L" };
-            format!("{command}{} {}", svg::number(x + dx * half), svg::number(y + dy * half))
+            format!(
+                "{command}{} {}",
+                svg::svg_number(x + dx * half),
+                svg::svg_number(y + dy * half)
+            )
         });
         let data = points.collect::<String>() + "Z";
         svg.path(&data, style);
@@ -40,35 +44,38 @@ use switchyard_diagram::svg::{self, Colour, Style, SvgBuilder, TextStyle};
 }
 
 /// Draws a message. The shape shows its `kind`, and the colour shows its term or task class.
-/*>>draw_message_symbol*/ pub fn message(
+pub fn draw_message_symbol(
     svg: &mut SvgBuilder,
     kind: MessageKind,
-    hue: Hue,
+    hue: ColourSource,
     lost: bool,
     granted: Option<bool>,
     [x, y]: [f64; 2],
     background: Colour,
 ) {
     let colour = match hue {
-        Hue::Term(term) => Colour::term(term),
-        Hue::Class(class) => Colour::class(class),
-        Hue::None => Colour::Soft,
+        ColourSource::Term(term) => Colour::for_term(term),
+        ColourSource::Class(class) => Colour::for_class(class),
+        ColourSource::None => Colour::Soft,
     };
-    let shape = shape_of(kind);
+    let shape = shape_css_classes(kind);
     let extra_radius = if shape.contains("vote") { 0.5 } else { 0.0 };
     let (radius, style) = match shape.split(' ').next() {
-        Some("request") => (5.0 + extra_radius, Style::fill(colour).edge(background, 1.5)),
+        Some("request") => (5.0 + extra_radius, Style::fill(colour).with_outline(background, 1.5)),
         Some("heartbeat") => {
-            let colour = if matches!(hue, Hue::Term(_)) { colour } else { Colour::Strong };
-            (2.5, Style::fill(background).edge(colour, 1.2))
+            let colour = if matches!(hue, ColourSource::Term(_)) { colour } else { Colour::Strong };
+            (2.5, Style::fill(background).with_outline(colour, 1.2))
         }
-        _ if shape.contains("small") => (3.5, Style::fill(background).edge(colour, 2.0)),
-        _ => (4.5 + extra_radius, Style::fill(background).edge(colour, 2.0)),
+        _ if shape.contains("small") => (3.5, Style::fill(background).with_outline(colour, 2.0)),
+        _ => (4.5 + extra_radius, Style::fill(background).with_outline(colour, 2.0)),
     };
     svg.circle(x, y, radius, if lost { style.opacity(0.45).dash("2 2") } else { style });
     if let Some(granted) = granted {
         svg.transformed(x, y, 1.0, |svg| {
-            svg.path(if granted { PLUS } else { MINUS }, Style::line(Colour::Text, 1.5))
+            svg.path(
+                if granted { PLUS_SIGN_PATH } else { MINUS_SIGN_PATH },
+                Style::line(Colour::Text, 1.5),
+            )
         });
     }
 }
@@ -78,7 +85,7 @@ use switchyard_diagram::svg::{self, Colour, Style, SvgBuilder, TextStyle};
 #[derive(Clone, Debug, PartialEq)]
 pub enum Symbol {
     Class(u16),
-    /*>>LongWait*/ Aged(u16),
+    LongWait(u16),
     Message(MessageKind, Option<bool>),
     Term(u64),
     Crown(u64),
@@ -87,11 +94,11 @@ pub enum Symbol {
     Down,
     Cut,
     Lost,
-    /*>>Uncommitted*/ Dashed(u64),
+    Uncommitted(u64),
     Applied(u64),
     Glyph(&'static str),
     Stroke(Colour, &'static str),
-    /*>>BlockedOnIo*/ Hollow(u16),
+    BlockedOnIo(u16),
     Container(ContainerStatus),
 }
 
@@ -120,7 +127,7 @@ const ROW_HEIGHT: f64 = 20.0;
 const FONT_SIZE: f64 = 12.0;
 
 /// Draws a legend within `width` and returns its height.
-/*>>draw_legend*/ pub fn legend(
+pub fn draw_legend(
     svg: &mut SvgBuilder,
     legend: &Legend,
     [left, top]: [f64; 2],
@@ -130,12 +137,12 @@ const FONT_SIZE: f64 = 12.0;
     let mut x = 0.0;
     let mut y = 0.0;
     for (symbol, label) in legend {
-        let entry_width = 20.0 + width_of(label, FONT_SIZE);
+        let entry_width = 20.0 + plain_text_width(label, FONT_SIZE);
         if x > 0.0 && x + entry_width > width {
             x = 0.0;
             y += ROW_HEIGHT;
         }
-        mark(svg, symbol, [left + x + 7.0, top + y + ROW_HEIGHT / 2.0], background);
+        draw_symbol(svg, symbol, [left + x + 7.0, top + y + ROW_HEIGHT / 2.0], background);
         svg.text(
             left + x + 20.0,
             top + y + ROW_HEIGHT / 2.0 + 4.2,
@@ -147,45 +154,47 @@ const FONT_SIZE: f64 = 12.0;
     if legend.is_empty() { 0.0 } else { y + ROW_HEIGHT }
 }
 
-/*>>draw_symbol*/ fn mark(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Colour) {
+fn draw_symbol(svg: &mut SvgBuilder, symbol: &Symbol, [x, y]: [f64; 2], background: Colour) {
     let cell = [x - 7.0, y - 6.0, 14.0, 12.0];
     match *symbol {
-        Symbol::Class(class) => chip(svg, class, [x, y], 10.0, Style::fill),
-        Symbol::Hollow(class) => chip(svg, class, [x, y], 10.0, |colour| {
-            Style::fill(colour).fill_opacity(0.25).edge(colour, 1.0)
+        Symbol::Class(class) => draw_class_symbol(svg, class, [x, y], 10.0, Style::fill),
+        Symbol::BlockedOnIo(class) => draw_class_symbol(svg, class, [x, y], 10.0, |colour| {
+            Style::fill(colour).fill_opacity(0.25).with_outline(colour, 1.0)
         }),
-        Symbol::Aged(class) => {
-            chip(svg, class, [x, y], 9.0, Style::fill);
+        Symbol::LongWait(class) => {
+            draw_class_symbol(svg, class, [x, y], 9.0, Style::fill);
             svg.rect([x - 7.0, y - 7.0, 14.0, 14.0], 4.0, Style::line(Colour::Bad, 2.0));
         }
         Symbol::Message(kind, granted) => {
-            message(svg, kind, Hue::None, false, granted, [x, y], background)
+            draw_message_symbol(svg, kind, ColourSource::None, false, granted, [x, y], background)
         }
-        Symbol::Term(term) => svg.rect(cell, 3.0, Style::fill(Colour::term(term))),
-        Symbol::Dashed(term) => {
-            let colour = Colour::term(term);
+        Symbol::Term(term) => svg.rect(cell, 3.0, Style::fill(Colour::for_term(term))),
+        Symbol::Uncommitted(term) => {
+            let colour = Colour::for_term(term);
             svg.rect(
                 cell,
                 3.0,
-                Style::fill(colour).fill_opacity(0.26).edge(colour, 1.0).dash("3 2"),
+                Style::fill(colour).fill_opacity(0.26).with_outline(colour, 1.0).dash("3 2"),
             );
         }
         Symbol::Applied(term) => {
-            svg.rect(cell, 3.0, Style::fill(Colour::term(term)));
+            svg.rect(cell, 3.0, Style::fill(Colour::for_term(term)));
             svg.line([x - 4.0, y + 3.0, x + 4.0, y + 3.0], Style::line(Colour::OnTerm, 2.0));
         }
         Symbol::Crown(term) => {
             let data = "M-6 5l-1-9 4 3.5 3-6 3 6 4-3.5-1 9z";
-            svg.transformed(x, y, 1.0, |svg| svg.path(data, Style::fill(Colour::term(term))));
+            svg.transformed(x, y, 1.0, |svg| svg.path(data, Style::fill(Colour::for_term(term))));
         }
         Symbol::Candidate(term) => {
-            svg.circle(x, y, 7.0, Style::fill(Colour::term(term)));
+            svg.circle(x, y, 7.0, Style::fill(Colour::for_term(term)));
             svg.circle(x - 2.6, y, 2.0, Style::fill(Colour::OnTerm));
             svg.circle(x + 2.6, y, 1.7, Style::line(Colour::OnTerm, 0.9).dash("1.5 1"));
         }
         Symbol::Timer(term) => {
             let data = "M0 -6A6 6 0 1 1 -6 0";
-            svg.transformed(x, y, 1.0, |svg| svg.path(data, Style::line(Colour::term(term), 2.4)));
+            svg.transformed(x, y, 1.0, |svg| {
+                svg.path(data, Style::line(Colour::for_term(term), 2.4))
+            });
         }
         Symbol::Down => {
             svg.rect(cell, 3.0, Style::line(Colour::Strong, 1.0).dash("3 2"));
@@ -194,11 +203,11 @@ const FONT_SIZE: f64 = 12.0;
         Symbol::Cut => {
             svg.line([x - 7.0, y, x + 7.0, y], Style::line(Colour::Bad, 2.4).dash("4 2"))
         }
-        Symbol::Lost => cross(svg, [x, y], 3.6, 2.0),
+        Symbol::Lost => draw_cross(svg, [x, y], 3.6, 2.0),
         Symbol::Glyph(glyph) => {
-            svg.text(x, y + 4.2, TextStyle::new(FONT_SIZE, Colour::Text).middle(), glyph)
+            svg.text(x, y + 4.2, TextStyle::new(FONT_SIZE, Colour::Text).centred(), glyph)
         }
-        Symbol::Container(status) => container(svg, status, 0, [x - 6.0, y - 6.0]),
+        Symbol::Container(status) => draw_container(svg, status, 0, [x - 6.0, y - 6.0]),
         Symbol::Stroke(colour, dash) => {
             svg.line([x - 7.0, y, x + 7.0, y], Style::line(colour, 2.0).dash(dash))
         }
@@ -206,12 +215,17 @@ const FONT_SIZE: f64 = 12.0;
 }
 
 /// Draws a container of `service`, with its top left corner at the given point.
-/*>>draw_container*/ pub fn container(svg: &mut SvgBuilder, status: ContainerStatus, service: u16, [x, y]: [f64; 2]) {
-    let colour = Colour::class(service);
-    let style = match container_class(status) {
+pub fn draw_container(
+    svg: &mut SvgBuilder,
+    status: ContainerStatus,
+    service: u16,
+    [x, y]: [f64; 2],
+) {
+    let colour = Colour::for_class(service);
+    let style = match container_css_class(status) {
         "ready" | "completed" => Style::fill(colour),
-        "started" => Style::fill(colour).fill_opacity(0.45).edge(colour, 1.0),
-        "failing" => Style::fill(colour).fill_opacity(0.2).edge(Colour::Bad, 2.0),
+        "started" => Style::fill(colour).fill_opacity(0.45).with_outline(colour, 1.0),
+        "failing" => Style::fill(colour).fill_opacity(0.2).with_outline(Colour::Bad, 2.0),
         "ending" => Style::line(colour, 1.0).opacity(0.6),
         _ => Style::line(colour, 1.2).dash("2.5 2"),
     };
@@ -219,7 +233,7 @@ const FONT_SIZE: f64 = 12.0;
 }
 
 /// Draws a cross, the symbol for a loss or a failure.
-/*>>draw_cross*/ pub fn cross(svg: &mut SvgBuilder, [x, y]: [f64; 2], arm: f64, width: f64) {
-    let [l, r, t, b] = [x - arm, x + arm, y - arm, y + arm].map(svg::number);
+pub fn draw_cross(svg: &mut SvgBuilder, [x, y]: [f64; 2], arm: f64, width: f64) {
+    let [l, r, t, b] = [x - arm, x + arm, y - arm, y + arm].map(svg::svg_number);
     svg.path(&format!("M{l} {t}L{r} {b}M{l} {b}L{r} {t}"), Style::line(Colour::Bad, width));
 }

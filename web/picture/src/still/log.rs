@@ -4,7 +4,7 @@
 use super::legend::{self, Legend, Symbol, add_to_legend};
 use super::text_fit::truncate;
 use crate::frame::Frame;
-use crate::layout::log::{LogCell, entry};
+use crate::layout::log::{LogCell, log_cell_at};
 use crate::text::{Lang, Text};
 use crate::wording::vocabulary::Vocabulary;
 use switchyard::view::{ControlView, Health};
@@ -17,7 +17,7 @@ const COLUMN_WIDTH: f64 = 34.0;
 const ROW_HEIGHT: f64 = 30.0;
 
 /// Draws the table and returns its height.
-/*>>draw*/ pub fn log(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
+pub fn draw(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, width: f64) -> f64 {
     let nodes = &frame.view.control;
     if nodes.is_empty() {
         svg.text(MARGIN, TOP, TextStyle::new(13.0, Colour::Soft), lang.translate(Text::NoLog));
@@ -36,13 +36,13 @@ const ROW_HEIGHT: f64 = 30.0;
         svg.text(
             x,
             TOP - 12.0,
-            TextStyle::new(11.0, Colour::Soft).middle(),
+            TextStyle::new(11.0, Colour::Soft).centred(),
             &(start + column).to_string(),
         );
     }
     for (row, node) in nodes.iter().enumerate() {
         let y = TOP + row as f64 * ROW_HEIGHT;
-        name(svg, vocabulary, node, leader, y);
+        draw_node_name(svg, vocabulary, node, leader, y);
         let peer_progress =
             leader.and_then(|leader| leader.replica.peers.iter().find(|peer| peer.id == node.id));
         for column in 0..columns {
@@ -53,16 +53,16 @@ const ROW_HEIGHT: f64 = 30.0;
                 COLUMN_WIDTH - 4.0,
                 ROW_HEIGHT - 4.0,
             ];
-            let drawn = cell(svg, vocabulary, node, index, rect, &mut legend);
+            let drawn = draw_cell(svg, vocabulary, node, index, rect, &mut legend);
             if peer_progress.is_some_and(|peer| peer.match_index.0 == index) {
                 let [left, top, cell_width, _] = rect;
-let [x, y] = [left + cell_width - 2.0, top + 2.0];
+                let [x, y] = [left + cell_width - 2.0, top + 2.0];
                 svg.circle(x, y, 4.6, Style::fill(Colour::Panel));
                 svg.circle(x, y, 3.2, Style::fill(Colour::Text));
                 add_to_legend(&mut legend, lang, Symbol::Glyph("●"), Text::FigureMatch);
             }
             if !drawn && peer_progress.is_some_and(|peer| peer.next_index.0 == index) {
-                arrow(svg, rect);
+                draw_next_index_arrow(svg, rect);
                 add_to_legend(&mut legend, lang, Symbol::Glyph("↑"), Text::FigureNext);
             }
         }
@@ -70,17 +70,23 @@ let [x, y] = [left + cell_width - 2.0, top + 2.0];
     let bottom = TOP + nodes.len() as f64 * ROW_HEIGHT;
     bottom
         + 14.0
-        + legend::legend(svg, &legend, [MARGIN, bottom + 14.0], width - 2.0 * MARGIN, Colour::Panel)
+        + legend::draw_legend(
+            svg,
+            &legend,
+            [MARGIN, bottom + 14.0],
+            width - 2.0 * MARGIN,
+            Colour::Panel,
+        )
 }
 
-/*>>draw_node_name*/ fn name(
+fn draw_node_name(
     svg: &mut SvgBuilder,
     vocabulary: Vocabulary,
     node: &ControlView,
     leader: Option<&ControlView>,
     y: f64,
 ) {
-    let colour = Colour::term(vocabulary.ordinal(node.replica.current_term));
+    let colour = Colour::for_term(vocabulary.term_ordinal(node.replica.current_term));
     let middle = y + ROW_HEIGHT / 2.0;
     let is_crashed = node.health == Health::Crashed;
     let style = Style::fill(colour).opacity(if is_crashed { 0.45 } else { 1.0 });
@@ -102,7 +108,7 @@ let [x, y] = [left + cell_width - 2.0, top + 2.0];
 }
 
 /// Draws the cell for one log index of `node`. Returns false if the cell is empty.
-/*>>draw_cell*/ fn cell(
+fn draw_cell(
     svg: &mut SvgBuilder,
     vocabulary: Vocabulary,
     node: &ControlView,
@@ -114,13 +120,13 @@ let [x, y] = [left + cell_width - 2.0, top + 2.0];
     let lang = vocabulary.lang;
     let [x, y, width, height] = rect;
     let opacity = if node.health == Health::Crashed { 0.45 } else { 1.0 };
-    match entry(node, vocabulary, index) {
+    match log_cell_at(node, vocabulary, index) {
         LogCell::Hole => {
             svg.circle(x + width / 2.0, y + height / 2.0, 4.0, Style::line(Colour::Soft, 1.2))
         }
-        LogCell::Nothing => return false,
+        LogCell::Empty => return false,
         LogCell::Snapshot { term } => {
-            let colour = Colour::term(term);
+            let colour = Colour::for_term(term);
             svg.rect(rect, 6.0, Style::fill(colour).fill_opacity(0.3).opacity(opacity));
             svg.hatch(
                 [x + 2.0, y + 2.0, width - 4.0, height - 4.0],
@@ -130,22 +136,22 @@ let [x, y] = [left + cell_width - 2.0, top + 2.0];
             add_to_legend(legend, lang, Symbol::Down, Text::FigureSnapshot);
         }
         LogCell::Entry { term, text, is_uncommitted } => {
-            let colour = Colour::term(term);
+            let colour = Colour::for_term(term);
             let style = if is_uncommitted {
-                Style::fill(colour).fill_opacity(0.22).edge(colour, 1.2).dash("4 3")
+                Style::fill(colour).fill_opacity(0.22).with_outline(colour, 1.2).dash("4 3")
             } else {
                 Style::fill(colour)
             };
             svg.rect(rect, 6.0, style.opacity(opacity));
             let foreground = if is_uncommitted { Colour::Text } else { Colour::OnTerm };
-            let text_style = TextStyle::new(12.5, foreground).bold().middle();
+            let text_style = TextStyle::new(12.5, foreground).bold().centred();
             svg.text(x + width / 2.0, y + height / 2.0 + 4.4, text_style, &text);
             if index <= replica.last_applied.0 {
                 let line = [x + 6.0, y + height - 4.0, x + width - 6.0, y + height - 4.0];
                 svg.line(line, Style::line(foreground, 2.0).opacity(0.6));
                 add_to_legend(legend, lang, Symbol::Applied(term), Text::FigureApplied);
             } else if is_uncommitted {
-                add_to_legend(legend, lang, Symbol::Dashed(term), Text::FigureOpen);
+                add_to_legend(legend, lang, Symbol::Uncommitted(term), Text::FigureUncommitted);
             } else {
                 add_to_legend(legend, lang, Symbol::Term(term), Text::FigureCommitted);
             }
@@ -154,7 +160,7 @@ let [x, y] = [left + cell_width - 2.0, top + 2.0];
     true
 }
 
-/*>>draw_next_index_arrow*/ fn arrow(svg: &mut SvgBuilder, [x, y, width, height]: [f64; 4]) {
+fn draw_next_index_arrow(svg: &mut SvgBuilder, [x, y, width, height]: [f64; 4]) {
     let data = "M0 6V-6M-4 -2L0 -6L4 -2";
     svg.transformed(x + width / 2.0, y + height / 2.0, 1.0, |svg| {
         svg.path(data, Style::line(Colour::Soft, 1.6))

@@ -13,17 +13,17 @@ use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 const MARGIN: f64 = 24.0;
 const LINE_HEIGHT: f64 = 16.0;
 /// The width and height in which a ring and its node names are drawn before scaling.
-/*>>RING_BOX_SIZE*/ const BOX: [f64; 2] = [370.0, 290.0];
+const RING_BOX_SIZE: [f64; 2] = [370.0, 290.0];
 
 /// Draws a column for each protocol that `run` compares, and returns the total height.
-/*>>draw*/ pub fn protocols(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
+pub fn draw(svg: &mut SvgBuilder, run: &Frame, lang: Lang, width: f64) -> f64 {
     let lanes = &run.protocol_frames;
     let label_width = (width * 0.18).min(220.0);
     let column_width = (width - 2.0 * MARGIN - label_width) / lanes.len() as f64;
     let left = |index: usize| MARGIN + label_width + index as f64 * column_width;
-    let scale = (column_width / BOX[0]).min(1.0);
+    let scale = (column_width / RING_BOX_SIZE[0]).min(1.0);
     for (index, (lane, name)) in lanes.iter().zip(protocols::lane_names(lanes, lang)).enumerate() {
-        let status = protocols::status(lane, lang);
+        let status = protocols::availability_cell(lane, lang);
         svg.text(
             left(index),
             34.0,
@@ -38,25 +38,36 @@ const LINE_HEIGHT: f64 = 16.0;
             &truncate(&status.text, 12.0, column_width - 8.0),
         );
         svg.transformed(left(index) - 20.0 * scale, 60.0, scale, |svg| {
-            control_plane(svg, lane, lang)
+            draw_control_plane(svg, lane, lang)
         });
     }
-    let mut y = 68.0 + BOX[1] * scale;
+    let mut y = 68.0 + RING_BOX_SIZE[1] * scale;
     for row in rows(lanes, lang) {
         svg.line([MARGIN, y, width - MARGIN, y], Style::line(Colour::Line, 1.0));
-        let mut height =
-            block(svg, [MARGIN, y], label_width, TextStyle::new(12.0, Colour::Soft), row.label);
+        let mut height = draw_wrapped_text(
+            svg,
+            [MARGIN, y],
+            label_width,
+            TextStyle::new(12.0, Colour::Soft),
+            row.label,
+        );
         for (index, cell) in row.cells.iter().enumerate() {
             let style = match cell {
                 Cell { is_bad: true, .. } => TextStyle::new(12.0, Colour::Bad).bold(),
                 Cell { is_current: true, .. } => TextStyle::new(12.0, Colour::Accent).bold(),
                 _ => TextStyle::new(12.0, Colour::Text),
             };
-            height = height.max(block(svg, [left(index), y], column_width, style, &text(cell)));
+            height = height.max(draw_wrapped_text(
+                svg,
+                [left(index), y],
+                column_width,
+                style,
+                &cell_text(cell),
+            ));
         }
         y += height + 8.0;
     }
-    y + block(
+    y + draw_wrapped_text(
         svg,
         [MARGIN, y],
         width - 2.0 * MARGIN,
@@ -70,7 +81,7 @@ pub fn describe(lanes: &[Frame], lang: Lang) -> Vec<String> {
     let names = protocols::lane_names(lanes, lang);
     let sentence = |row: Row| {
         let cells =
-            names.iter().zip(&row.cells).map(|(name, cell)| format!("{name} {}", text(cell)));
+            names.iter().zip(&row.cells).map(|(name, cell)| format!("{name} {}", cell_text(cell)));
         format!("{}: {}", row.label, cells.collect::<Vec<_>>().join("; "))
     };
     rows(lanes, lang).map(sentence).collect()
@@ -78,7 +89,8 @@ pub fn describe(lanes: &[Frame], lang: Lang) -> Vec<String> {
 
 fn rows(lanes: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
     let log_cell = |lane| {
-        let entries = protocols::most_advanced(lane).map_or(&[][..], protocols::last_entries);
+        let entries =
+            protocols::most_up_to_date_node(lane).map_or(&[][..], protocols::last_entries);
         let values: Vec<_> =
             entries.iter().filter_map(|entry| entry.letter).map(String::from).collect();
         Cell { text: values.join(" "), ..Cell::default() }
@@ -94,7 +106,7 @@ fn rows(lanes: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
         .chain(protocols::cost_rows(lanes, lang))
 }
 
-/*>>cell_text*/ fn text(cell: &Cell) -> String {
+fn cell_text(cell: &Cell) -> String {
     match cell.note.as_str() {
         "" => cell.text.clone(),
         note => format!("{} · {note}", cell.text),
@@ -102,17 +114,23 @@ fn rows(lanes: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
 }
 
 /// Draws wrapped text below a point and returns its height.
-/*>>draw_wrapped_text*/ fn block(svg: &mut SvgBuilder, [x, y]: [f64; 2], width: f64, style: TextStyle, text: &str) -> f64 {
+fn draw_wrapped_text(
+    svg: &mut SvgBuilder,
+    [x, y]: [f64; 2],
+    width: f64,
+    style: TextStyle,
+    text: &str,
+) -> f64 {
     wrap(text, 12.0, width - 12.0, 8).iter().fold(0.0, |height, line| {
         svg.text(x, y + height + LINE_HEIGHT, style, line);
         height + LINE_HEIGHT
     })
 }
 
-/*>>draw_control_plane*/ fn control_plane(svg: &mut SvgBuilder, lane: &Frame, lang: Lang) {
+fn draw_control_plane(svg: &mut SvgBuilder, lane: &Frame, lang: Lang) {
     let area = Rect { x: 60.0, y: 30.0, width: 250.0, height: 250.0 };
-    ring::mesh(svg, lane, lang, area, &mut Vec::new());
-    ring::glyphs(svg, lane, lang, area, &mut Vec::new());
+    ring::draw_links_and_centre(svg, lane, lang, area, &mut Vec::new());
+    ring::draw_nodes(svg, lane, lang, area, &mut Vec::new());
     let layout = StageLayout {
         rects: ring::node_rects(&lane.view.control, area).into_iter().collect(),
         ..StageLayout::default()
@@ -120,5 +138,5 @@ fn rows(lanes: &[Frame], lang: Lang) -> impl Iterator<Item = Row> {
     lane.view
         .messages
         .iter()
-        .for_each(|message| stage::message_in_flight(svg, &lane.view, &layout, message));
+        .for_each(|message| stage::draw_message_in_flight(svg, &lane.view, &layout, message));
 }

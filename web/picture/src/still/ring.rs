@@ -2,12 +2,13 @@
 //! it is not replicated.
 
 use super::legend::{self, Legend, Symbol, add_legend_label, add_to_legend};
-use super::text_fit::width_of;
+use super::text_fit::plain_text_width;
 use crate::frame::Frame;
 use crate::layout::geometry::Rect;
 use crate::layout::partitions;
 use crate::layout::ring::{
-    self, CROWN, ControlNodeModel, ballot_at, centre_label, seat_at, side_of,
+    self, CROWN_PATH, ControlNodeModel, centre_label, label_side, ring_position,
+    vote_marker_position,
 };
 use crate::text::{Lang, Text};
 use crate::wording::vocabulary::Vocabulary;
@@ -15,14 +16,14 @@ use std::f64::consts::TAU;
 use switchyard::consensus::Role;
 use switchyard::trace::Site;
 use switchyard::view::{ControlView, Health};
-use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle, number};
+use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle, svg_number};
 
 /// Returns the rectangles of the nodes in a ring that fills `area`.
 pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
     let count = nodes.len();
     let size = area.width * if count > 5 { 0.16 } else { 0.19 };
     let node_rect = |(index, node): (usize, &ControlView)| {
-        let [x, y] = point(area, seat_at(index, count));
+        let [x, y] = percent_to_pixels(area, ring_position(index, count));
         (
             Site::Control(node.id),
             Rect { x: x - size / 2.0, y: y - size / 2.0, width: size, height: size },
@@ -32,25 +33,31 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
 }
 
 /// Converts a position in percent of `area` to pixels.
-/*>>percent_to_pixels*/ fn point(area: Rect, [x, y]: [f64; 2]) -> [f64; 2] {
+fn percent_to_pixels(area: Rect, [x, y]: [f64; 2]) -> [f64; 2] {
     [area.x + area.width * x / 100.0, area.y + area.height * y / 100.0]
 }
 
 /// Draws the links between nodes, the partition lines, and the label in the centre.
-/*>>draw_links_and_centre*/ pub fn mesh(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
+pub fn draw_links_and_centre(
+    svg: &mut SvgBuilder,
+    frame: &Frame,
+    lang: Lang,
+    area: Rect,
+    legend: &mut Legend,
+) {
     let view = &frame.view;
     let nodes = &frame.view.control;
     let count = nodes.len();
     let unit = area.width / 100.0;
-    let [x, y] = point(area, [50.0, 50.0]);
+    let [x, y] = percent_to_pixels(area, [50.0, 50.0]);
     svg.circle(x, y, area.width * 0.36, Style::line(Colour::Line, 1.0));
-    let groups = partitions::groups(view);
+    let groups = partitions::connected_components(view);
     let is_cut = |from: usize, to: usize| {
         view.cuts.contains(&(Site::Control(nodes[from].id), Site::Control(nodes[to].id)))
     };
     let to_pixels = |line: [f64; 4]| {
-        let [x1, y1] = point(area, [line[0], line[1]]);
-        let [x2, y2] = point(area, [line[2], line[3]]);
+        let [x1, y1] = percent_to_pixels(area, [line[0], line[1]]);
+        let [x2, y2] = percent_to_pixels(area, [line[2], line[3]]);
         [x1, y1, x2, y2]
     };
     for (a, b) in (0..count).flat_map(|a| (a + 1..count).map(move |b| (a, b))) {
@@ -58,8 +65,8 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
         if groups[a] != groups[b] {
             continue;
         }
-        let [x1, y1] = seat_at(a, count);
-        let [x2, y2] = seat_at(b, count);
+        let [x1, y1] = ring_position(a, count);
+        let [x2, y2] = ring_position(b, count);
         let (ab, ba) = (is_cut(a, b), is_cut(b, a));
         let style = match (ab, ba) {
             (false, false) => Style::line(Colour::Link, 1.0),
@@ -77,8 +84,8 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
             } else {
                 [x1, y1, x2, y2]
             });
-            let [x, y] = point(area, [x, y]);
-            arrowhead(svg, [x, y], angle, 7.0, Colour::Bad);
+            let [x, y] = percent_to_pixels(area, [x, y]);
+            draw_arrowhead(svg, [x, y], angle, 7.0, Colour::Bad);
         }
     }
     for divider in partitions::partition_lines(&groups) {
@@ -92,23 +99,29 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
     // A small ring has no space for the line with the number of committed entries.
     let lines = [(&status, 6.0), (&committed, 24.0)];
     for (line, dy) in &lines[..if area.width < 260.0 { 1 } else { 2 }] {
-        let width = width_of(line, 12.0);
+        let width = plain_text_width(line, 12.0);
         svg.rect([x - width / 2.0, y + dy - 2.0, width, 17.0], 6.0, Style::fill(Colour::Stage));
-        svg.text(x, y + dy + 11.0, TextStyle::new(12.0, Colour::Soft).middle(), line);
+        svg.text(x, y + dy + 11.0, TextStyle::new(12.0, Colour::Soft).centred(), line);
     }
-    let width = width_of(&term, 20.0);
+    let width = plain_text_width(&term, 20.0);
     svg.rect([x - width / 2.0, y - 22.0, width, 22.0], 6.0, Style::fill(Colour::Stage));
-    svg.text(x, y - 6.0, TextStyle::new(20.0, Colour::Text).bold().middle(), &term);
+    svg.text(x, y - 6.0, TextStyle::new(20.0, Colour::Text).bold().centred(), &term);
 }
 
 /// Draws an arrowhead that points at `angle`, in degrees.
-/*>>draw_arrowhead*/ pub fn arrowhead(svg: &mut SvgBuilder, [x, y]: [f64; 2], angle: f64, size: f64, colour: Colour) {
+pub fn draw_arrowhead(
+    svg: &mut SvgBuilder,
+    [x, y]: [f64; 2],
+    angle: f64,
+    size: f64,
+    colour: Colour,
+) {
     let (sin, cos) = libm::sincos(angle * TAU / 360.0);
     let rotated = |along: f64, across: f64| {
         format!(
             "{} {}",
-            number(x + along * cos - across * sin),
-            number(y + along * sin + across * cos)
+            svg_number(x + along * cos - across * sin),
+            svg_number(y + along * sin + across * cos)
         )
     };
     let half = size / 2.0;
@@ -119,16 +132,22 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
 }
 
 /// Draws the icons of all nodes, with their names.
-/*>>draw_nodes*/ pub fn glyphs(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, area: Rect, legend: &mut Legend) {
+pub fn draw_nodes(
+    svg: &mut SvgBuilder,
+    frame: &Frame,
+    lang: Lang,
+    area: Rect,
+    legend: &mut Legend,
+) {
     let nodes = &frame.view.control;
     let count = nodes.len();
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     for (index, (node, (_, rect))) in nodes.iter().zip(node_rects(nodes, area)).enumerate() {
         let model = ControlNodeModel::new(node, nodes, vocabulary);
         svg.transformed(rect.x, rect.y, rect.width / 80.0, |svg| {
-            glyph(svg, frame, node, &model, index, count)
+            draw_node_icon(svg, frame, node, &model, index, count)
         });
-        name(svg, lang, &model, side_of(seat_at(index, count)), rect);
+        draw_node_name(svg, lang, &model, label_side(ring_position(index, count)), rect);
         let term = model.term;
         match model.role {
             _ if model.health == Health::Crashed => {
@@ -149,14 +168,14 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
                 legend,
                 lang,
                 Symbol::Timer(term),
-                if model.leased { Text::Lease } else { Text::ElectionIn },
+                if model.leased { Text::Lease } else { Text::ElectionTimer },
             );
         }
     }
 }
 
 /// Draws a node's icon in a box of 80 by 80.
-/*>>draw_node_icon*/ fn glyph(
+fn draw_node_icon(
     svg: &mut SvgBuilder,
     frame: &Frame,
     node: &ControlView,
@@ -164,7 +183,7 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
     index: usize,
     count: usize,
 ) {
-    let colour = Colour::term(model.term);
+    let colour = Colour::for_term(model.term);
     let shape = model.shape_class();
     let is_leader = model.role == Role::Leader && model.health != Health::Crashed;
     let crashed = model.health == Health::Crashed;
@@ -181,18 +200,18 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
     {
         let remaining =
             timer.due.since(frame.view.now).0 as f64 / timer.due.since(timer.set).0.max(1) as f64;
-        arc(svg, remaining.clamp(0.0, 1.0), colour);
+        draw_timer_arc(svg, remaining.clamp(0.0, 1.0), colour);
     }
     let (body, pale) = match (shape, model.health) {
         (_, Health::Crashed) => {
-            (Style::fill(Colour::Line).edge(Colour::Strong, 1.2).dash("4 3"), true)
+            (Style::fill(Colour::Line).with_outline(Colour::Strong, 1.2).dash("4 3"), true)
         }
         (_, Health::Paused) => {
-            (Style::fill(colour).fill_opacity(0.5).edge(colour, 2.0).dash("9 5"), true)
+            (Style::fill(colour).fill_opacity(0.5).with_outline(colour, 2.0).dash("9 5"), true)
         }
         ("leader stale", _) => (Style::fill(colour).fill_opacity(0.45), true),
         ("candidate asking", _) => {
-            (Style::fill(colour).fill_opacity(0.35).edge(colour, 1.2).dash("3 3"), true)
+            (Style::fill(colour).fill_opacity(0.35).with_outline(colour, 1.2).dash("3 3"), true)
         }
         (_, Health::Slow) => (Style::fill(colour).fill_opacity(0.72), false),
         _ => (Style::fill(colour), false),
@@ -203,12 +222,12 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
     }
     let foreground = if pale { Colour::Text } else { Colour::OnTerm };
     for ballot in &model.ballots {
-        let [x, y] = ballot_at(ballot, index, count);
+        let [x, y] = vote_marker_position(ballot, index, count);
         match ballot.kind {
             "granted" => svg.circle(x, y, 4.2, Style::fill(foreground)),
             "refused" => {
                 svg.circle(x, y, 4.2, Style::line(foreground, 1.3));
-                let [l, r, t, b] = [x - 2.0, x + 2.0, y - 2.0, y + 2.0].map(number);
+                let [l, r, t, b] = [x - 2.0, x + 2.0, y - 2.0, y + 2.0].map(svg_number);
                 svg.path(
                     &format!("M{l} {t}L{r} {b}M{l} {b}L{r} {t}"),
                     Style::line(foreground, 1.4),
@@ -222,16 +241,16 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
     svg.text(
         40.0,
         40.0 + size * 0.36,
-        TextStyle::new(size, foreground).bold().middle(),
+        TextStyle::new(size, foreground).bold().centred(),
         &model.term_label,
     );
     if is_leader {
         svg.transformed(0.0, -13.0, 1.0, |svg| {
-            svg.path(CROWN, Style::line(Colour::Stage, 3.0));
+            svg.path(CROWN_PATH, Style::line(Colour::Stage, 3.0));
             svg.path(
-                CROWN,
+                CROWN_PATH,
                 if model.stale {
-                    Style::fill(Colour::Stage).edge(colour, 1.6)
+                    Style::fill(Colour::Stage).with_outline(colour, 1.6)
                 } else {
                     Style::fill(colour)
                 },
@@ -239,25 +258,31 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
         });
     }
     if crashed {
-        svg.circle(64.0, 16.0, 10.0, Style::fill(Colour::Stage).edge(Colour::Bad, 2.0));
-        legend::cross(svg, [64.0, 16.0], 4.0, 2.4);
+        svg.circle(64.0, 16.0, 10.0, Style::fill(Colour::Stage).with_outline(Colour::Bad, 2.0));
+        legend::draw_cross(svg, [64.0, 16.0], 4.0, 2.4);
     }
 }
 
 /// Draws the `remaining` fraction of an election timer or lease as an arc, clockwise from the top.
-/*>>draw_timer_arc*/ fn arc(svg: &mut SvgBuilder, remaining: f64, colour: Colour) {
+fn draw_timer_arc(svg: &mut SvgBuilder, remaining: f64, colour: Colour) {
     let style = Style::line(colour, 4.0);
     if remaining > 0.999 {
         svg.circle(40.0, 40.0, 36.0, style);
     } else if remaining > 0.001 {
         let (sin, cos) = libm::sincos(TAU * remaining);
-        let [x, y] = [40.0 + 36.0 * sin, 40.0 - 36.0 * cos].map(number);
+        let [x, y] = [40.0 + 36.0 * sin, 40.0 - 36.0 * cos].map(svg_number);
         svg.path(&format!("M40 4A36 36 0 {} 1 {x} {y}", u8::from(remaining > 0.5)), style);
     }
 }
 
 /// Draws a node's name outside the ring, with its role or its fault.
-/*>>draw_node_name*/ fn name(svg: &mut SvgBuilder, lang: Lang, model: &ControlNodeModel, side: &str, rect: Rect) {
+fn draw_node_name(
+    svg: &mut SvgBuilder,
+    lang: Lang,
+    model: &ControlNodeModel,
+    side: &str,
+    rect: Rect,
+) {
     let (_, condition) = model.health_label();
     let status = condition.map_or(model.role_label, |text| lang.translate(text));
     let status_style = match model.health {
@@ -270,46 +295,48 @@ pub fn node_rects(nodes: &[ControlView], area: Rect) -> Vec<(Site, Rect)> {
         if model.role == Role::Leader && model.health != Health::Crashed { 9.0 } else { 0.0 };
     let (x, y, name_style, status_style) = match side {
         "north" => {
-            (middle.x, rect.y - 19.0 - crown_height, name_style.middle(), status_style.middle())
+            (middle.x, rect.y - 19.0 - crown_height, name_style.centred(), status_style.centred())
         }
         "south" => {
-            (middle.x, rect.y + rect.height + 16.0, name_style.middle(), status_style.middle())
+            (middle.x, rect.y + rect.height + 16.0, name_style.centred(), status_style.centred())
         }
         "east" => (rect.x + rect.width + 8.0, middle.y - 1.0, name_style, status_style),
-        _ => (rect.x - 8.0, middle.y - 1.0, name_style.end(), status_style.end()),
+        _ => {
+            (rect.x - 8.0, middle.y - 1.0, name_style.right_aligned(), status_style.right_aligned())
+        }
     };
     svg.text(x, y, name_style, &model.name);
     svg.text(x, y + 13.5, status_style, status);
 }
 
 /// Draws an unreplicated control plane as a single disc.
-/*>>draw_unreplicated*/ pub fn disc(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: Rect) {
+pub fn draw_unreplicated(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, rect: Rect) {
     let middle = rect.middle();
-    let (count, label) = ring::ledger_count(&frame.view);
+    let (count, label) = ring::control_plane_counter(&frame.view);
     svg.circle(
         middle.x,
         middle.y,
         rect.width / 2.0 + 6.5,
-        Style::fill(Colour::Stage).edge(Colour::Line, 1.0),
+        Style::fill(Colour::Stage).with_outline(Colour::Line, 1.0),
     );
     svg.circle(
         middle.x,
         middle.y,
         rect.width / 2.0,
-        Style::fill(Colour::Panel).edge(Colour::Line, 1.0),
+        Style::fill(Colour::Panel).with_outline(Colour::Line, 1.0),
     );
     svg.text(
         middle.x,
         middle.y - 18.0,
-        TextStyle::new(12.0, Colour::Soft).bold().middle(),
+        TextStyle::new(12.0, Colour::Soft).bold().centred(),
         lang.translate(Text::Ledger),
     );
     let size = if count.chars().count() > 7 { 19.0 } else { 26.0 };
-    svg.text(middle.x, middle.y + 9.0, TextStyle::new(size, Colour::Text).bold().middle(), &count);
+    svg.text(middle.x, middle.y + 9.0, TextStyle::new(size, Colour::Text).bold().centred(), &count);
     svg.text(
         middle.x,
         middle.y + 27.0,
-        TextStyle::new(11.5, Colour::Soft).middle(),
+        TextStyle::new(11.5, Colour::Soft).centred(),
         lang.translate(label),
     );
 }

@@ -4,19 +4,19 @@
 //! The live page leaves positions to its style sheet, whereas this module computes them. Message
 //! tracks, icons and card contents are shared with the page.
 
-use super::legend::{self, Legend, Symbol, add_to_legend, chip};
+use super::legend::{self, Legend, Symbol, add_to_legend, draw_class_symbol};
 use super::text_fit::truncate;
 use super::{card, ring};
 use crate::frame::Frame;
-use crate::layout::card::{CardSpace, Chip, WorkerModel};
+use crate::layout::card::{CardLimits, TaskChip, WorkerModel};
 use crate::layout::geometry::Rect;
-use crate::layout::map::MapLayout as Map;
-use crate::layout::message::{self, hue_of, shape_of};
+use crate::layout::heat_map::MapLayout as Map;
+use crate::layout::message::{self, colour_source_of, shape_css_classes};
 use crate::layout::partitions;
 use crate::layout::stage::{
-    CARDS_MAX, CENTRAL_TASKS_MAX, FEW_WORKERS, MANY_WORKERS, column_counts, policies_label,
+    CARDS_MAX, CENTRAL_TASKS_MAX, FEW_WORKERS, MANY_WORKERS, column_counts, policy_names,
 };
-use crate::layout::tracks::{GAP, StageLayout};
+use crate::layout::tracks::{CARD_ROW_GAP, StageLayout};
 use crate::numbers;
 use crate::text::{Lang, Text};
 use crate::wording::container::status_text;
@@ -37,18 +37,18 @@ const TOP: f64 = 46.0;
 /// below it, as on a phone.
 const SIDE_BY_SIDE_WIDTH: f64 = 640.0;
 /// The height of the workers' heading when they are below the control plane.
-/*>>HEADING_HEIGHT*/ const HEADING: f64 = 40.0;
+const HEADING_HEIGHT: f64 = 40.0;
 
 /// The grid of worker cards: the number of columns, and each card's size and capacity.
-/*>>CardGrid*/ struct Cards {
+struct CardGrid {
     columns: usize,
     width: f64,
     height: f64,
-    space: CardSpace,
+    space: CardLimits,
 }
 
 /// Draws the stage and returns its height.
-/*>>draw_stage*/ pub fn stage(
+pub fn draw_stage(
     svg: &mut SvgBuilder,
     frame: &Frame,
     lang: Lang,
@@ -63,29 +63,29 @@ const SIDE_BY_SIDE_WIDTH: f64 = 640.0;
     let mut legend = Legend::new();
     let (layout, bottom) = lay_out(view, &workers, width, control_only);
     if !control_only {
-        headings(svg, lang, &layout, width);
-        svg.path(&layout.rails(), Style::line(Colour::Link, 1.2));
-        sources(svg, frame, lang, &layout);
+        draw_headings(svg, lang, &layout, width);
+        svg.path(&layout.static_tracks_path(), Style::line(Colour::Link, 1.2));
+        draw_clients_and_gateway(svg, frame, lang, &layout);
     }
     let hub = ring_area(&layout);
     if view.control.is_empty() {
-        ring::disc(svg, frame, lang, layout.hub)
+        ring::draw_unreplicated(svg, frame, lang, layout.control_plane)
     } else {
-        ring::mesh(svg, frame, lang, hub, &mut legend)
+        ring::draw_links_and_centre(svg, frame, lang, hub, &mut legend)
     }
     if !control_only && view.binding == Binding::Late {
-        central_queue(svg, frame, lang, &layout, &mut legend);
+        draw_central_queue(svg, frame, lang, &layout, &mut legend);
     }
     if workers.len() > CARDS_MAX {
-        map(svg, &layout, &workers)
+        draw_heat_map(svg, &layout, &workers)
     } else {
-        cards(svg, frame, lang, &layout, &workers, &mut legend)
+        draw_worker_cards(svg, frame, lang, &layout, &workers, &mut legend)
     }
     if !view.control.is_empty() {
-        ring::glyphs(svg, frame, lang, hub, &mut legend);
+        ring::draw_nodes(svg, frame, lang, hub, &mut legend);
     }
     for message in &view.messages {
-        message_in_flight(svg, view, &layout, message);
+        draw_message_in_flight(svg, view, &layout, message);
     }
     if !with_legend {
         return bottom + 12.0;
@@ -98,7 +98,7 @@ const SIDE_BY_SIDE_WIDTH: f64 = 640.0;
     }
     bottom
         + 14.0
-        + legend::legend(
+        + legend::draw_legend(
             svg,
             &full_legend,
             [MARGIN, bottom + 14.0],
@@ -107,10 +107,16 @@ const SIDE_BY_SIDE_WIDTH: f64 = 640.0;
         )
 }
 
-/// Returns the ring's bounding box, in which the control plane's rectangle is inset by 14 % on each side.
+/// Returns the ring's bounding box, in which the control plane's rectangle is inset by 14 % on each
+/// side.
 fn ring_area(layout: &StageLayout) -> Rect {
-    let side = layout.hub.width / 0.72;
-    Rect { x: layout.hub.x - side * 0.14, y: layout.hub.y - side * 0.14, width: side, height: side }
+    let side = layout.control_plane.width / 0.72;
+    Rect {
+        x: layout.control_plane.x - side * 0.14,
+        y: layout.control_plane.y - side * 0.14,
+        width: side,
+        height: side,
+    }
 }
 
 /// Returns the positions of all elements, and the y of the bottom edge.
@@ -152,13 +158,13 @@ fn lay_out(
     };
     let grid_x = if is_stacked { MARGIN } else { left + control_width + COLUMN_GAP };
     let grid_width = width - MARGIN - grid_x;
-    let sizes = sizes(workers.len(), grid_width, ring_height, view, is_stacked);
+    let sizes = card_grid(workers.len(), grid_width, ring_height, view, is_stacked);
     let rows = workers.len().div_ceil(sizes.columns.max(1)) as f64;
     let grid_height = match workers.len() {
         _ if control_only => 0.0,
         0 => 0.0,
         count if count > CARDS_MAX => ring_height.max(260.0),
-        _ => rows * (sizes.height + GAP) - GAP,
+        _ => rows * (sizes.height + CARD_ROW_GAP) - CARD_ROW_GAP,
     };
     let queue_height = if view.binding == Binding::Late { 70.0 } else { 0.0 };
     let sources_height = view.classes.len().min(CLIENTS_MAX) as f64 * 26.0 + 130.0;
@@ -177,7 +183,7 @@ fn lay_out(
             width: side,
             height: side,
         };
-        layout.hub = Rect {
+        layout.control_plane = Rect {
             x: area.x + side * 0.14,
             y: area.y + side * 0.14,
             width: side * 0.72,
@@ -185,7 +191,7 @@ fn lay_out(
         };
         layout.rects.extend(ring::node_rects(&view.control, area));
     } else {
-        layout.hub = Rect {
+        layout.control_plane = Rect {
             x: left + (control_width - side) / 2.0,
             y: TOP + y_offset + 10.0,
             width: side,
@@ -195,16 +201,16 @@ fn lay_out(
     if control_only {
         return (layout, TOP + body_height);
     }
-    let grid_top = if is_stacked { TOP + body_height + HEADING } else { TOP };
+    let grid_top = if is_stacked { TOP + body_height + HEADING_HEIGHT } else { TOP };
     let bottom =
         if is_stacked && grid_height > 0.0 { grid_top + grid_height } else { TOP + body_height };
-    layout.grid = Rect { x: grid_x, y: grid_top, width: grid_width, height: grid_height };
+    layout.worker_grid = Rect { x: grid_x, y: grid_top, width: grid_width, height: grid_height };
     if workers.len() <= CARDS_MAX {
         for (index, worker) in workers.iter().enumerate() {
             let column = (index % sizes.columns) as f64;
             let row = (index / sizes.columns) as f64;
-            let x = grid_x + column * (sizes.width + GAP);
-            let y = grid_top + row * (sizes.height + GAP);
+            let x = grid_x + column * (sizes.width + CARD_ROW_GAP);
+            let y = grid_top + row * (sizes.height + CARD_ROW_GAP);
             layout.rects.insert(
                 Site::Worker(worker.id),
                 Rect { x, y, width: sizes.width, height: sizes.height },
@@ -232,21 +238,27 @@ fn lay_out(
     (layout, bottom)
 }
 
-/*>>card_grid*/ fn sizes(count: usize, width: f64, target_height: f64, view: &View, is_stacked: bool) -> Cards {
-    let mut space = if count < FEW_WORKERS { CardSpace::LARGE } else { CardSpace::SMALL };
+fn card_grid(
+    count: usize,
+    width: f64,
+    target_height: f64,
+    view: &View,
+    is_stacked: bool,
+) -> CardGrid {
+    let mut space = if count < FEW_WORKERS { CardLimits::LARGE } else { CardLimits::SMALL };
     if view.binding == Binding::Late {
         space.slots = 0;
     }
     if count > MANY_WORKERS {
-        let columns = (((width + GAP) / (84.0 + GAP)) as usize).max(1);
-        return Cards {
+        let columns = (((width + CARD_ROW_GAP) / (84.0 + CARD_ROW_GAP)) as usize).max(1);
+        return CardGrid {
             columns,
-            width: (width - (columns - 1) as f64 * GAP) / columns as f64,
+            width: (width - (columns - 1) as f64 * CARD_ROW_GAP) / columns as f64,
             height: 46.0,
             space,
         };
     }
-    let max_columns = (((width + GAP) / (118.0 + GAP)) as usize).max(1);
+    let max_columns = (((width + CARD_ROW_GAP) / (118.0 + CARD_ROW_GAP)) as usize).max(1);
     let preferred_columns = if is_stacked {
         count.div_ceil(count.div_ceil(max_columns).max(1))
     } else if count < FEW_WORKERS {
@@ -257,20 +269,25 @@ fn lay_out(
     let columns = preferred_columns.min(max_columns).max(1);
     let rows = count.div_ceil(columns).max(1) as f64;
     let min_height = if view.services.is_empty() { 104.0 } else { 122.0 };
-    let height = ((target_height - (rows - 1.0) * GAP) / rows).clamp(min_height, 150.0);
-    Cards { columns, width: (width - (columns - 1) as f64 * GAP) / columns as f64, height, space }
+    let height = ((target_height - (rows - 1.0) * CARD_ROW_GAP) / rows).clamp(min_height, 150.0);
+    CardGrid {
+        columns,
+        width: (width - (columns - 1) as f64 * CARD_ROW_GAP) / columns as f64,
+        height,
+        space,
+    }
 }
 
-/*>>draw_headings*/ fn headings(svg: &mut SvgBuilder, lang: Lang, layout: &StageLayout, width: f64) {
-    let style = TextStyle::new(12.0, Colour::Soft).bold().middle();
+fn draw_headings(svg: &mut SvgBuilder, lang: Lang, layout: &StageLayout, width: f64) {
+    let style = TextStyle::new(12.0, Colour::Soft).bold().centred();
     if layout.rects.contains_key(&Site::Gateway) {
         svg.text(MARGIN + SOURCES_WIDTH / 2.0, 28.0, style, lang.translate(Text::Arrivals));
     }
-    svg.text(layout.hub.middle().x, 28.0, style, lang.translate(Text::ControlPlane));
-    if layout.grid.height > 0.0 {
-        let x = (layout.grid.x + width - MARGIN) / 2.0;
-        let y = layout.grid.y - TOP + 28.0;
-        if layout.grid.y > TOP {
+    svg.text(layout.control_plane.middle().x, 28.0, style, lang.translate(Text::ControlPlane));
+    if layout.worker_grid.height > 0.0 {
+        let x = (layout.worker_grid.x + width - MARGIN) / 2.0;
+        let y = layout.worker_grid.y - TOP + 28.0;
+        if layout.worker_grid.y > TOP {
             svg.text(
                 MARGIN,
                 y,
@@ -284,12 +301,12 @@ fn lay_out(
 }
 
 /// Draws the clients, and the gateway with the current policies.
-/*>>draw_clients_and_gateway*/ fn sources(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, layout: &StageLayout) {
+fn draw_clients_and_gateway(svg: &mut SvgBuilder, frame: &Frame, lang: Lang, layout: &StageLayout) {
     let view = &frame.view;
     for class in view.classes.iter().take(CLIENTS_MAX) {
         let Some(rect) = layout.rects.get(&Site::Client(class.id)) else { continue };
         svg.rect([rect.x, rect.y, rect.width, rect.height], 0.0, Style::fill(Colour::Stage));
-        chip(svg, class.id.0, [rect.x + 10.0, rect.y + 10.0], 12.0, Style::fill);
+        draw_class_symbol(svg, class.id.0, [rect.x + 10.0, rect.y + 10.0], 12.0, Style::fill);
         svg.text(
             rect.x + 24.0,
             rect.y + 14.2,
@@ -302,32 +319,32 @@ fn lay_out(
     svg.rect(
         [rect.x, rect.y, rect.width, rect.height],
         12.0,
-        Style::fill(Colour::Panel).edge(Colour::Line, 1.0),
+        Style::fill(Colour::Panel).with_outline(Colour::Line, 1.0),
     );
     svg.text(
         x,
         rect.y + 22.0,
-        TextStyle::new(13.5, Colour::Text).bold().middle(),
+        TextStyle::new(13.5, Colour::Text).bold().centred(),
         lang.translate(Text::Gateway),
     );
-    let [balancer, queue] = policies_label(view, lang);
-    let rate =
-        lang.fill(Text::GatewayThroughput, &[&numbers::format_rate(view.metrics.throughput)]);
+    let [balancer, queue] = policy_names(view, lang);
+    let rate = lang
+        .translate_with(Text::GatewayThroughput, &[&numbers::format_rate(view.metrics.throughput)]);
     for (index, line) in [balancer, queue, &rate].into_iter().enumerate() {
         let y = rect.y + 41.0 + index as f64 * 18.0;
         svg.text(
             x,
             y,
-            TextStyle::new(12.0, Colour::Soft).middle(),
+            TextStyle::new(12.0, Colour::Soft).centred(),
             &truncate(line, 12.0, rect.width - 12.0),
         );
     }
-    if partitions::unreachable(view).contains_key(&Site::Gateway) {
-        card::partition_mark(svg, [rect.x + rect.width - 16.0, rect.y + 17.0]);
+    if partitions::unreachable_replicas(view).contains_key(&Site::Gateway) {
+        card::draw_partition_mark(svg, [rect.x + rect.width - 16.0, rect.y + 17.0]);
     }
 }
 
-/*>>draw_worker_cards*/ fn cards(
+fn draw_worker_cards(
     svg: &mut SvgBuilder,
     frame: &Frame,
     lang: Lang,
@@ -335,17 +352,17 @@ fn lay_out(
     workers: &[&WorkerView],
     legend: &mut Legend,
 ) {
-    let unreachable = partitions::unreachable(&frame.view);
-    let space = sizes(workers.len(), layout.grid.width, 0.0, &frame.view, false).space;
+    let unreachable = partitions::unreachable_replicas(&frame.view);
+    let space = card_grid(workers.len(), layout.worker_grid.width, 0.0, &frame.view, false).space;
     let containers_only = frame.view.classes.is_empty() && !frame.view.services.is_empty();
     for worker in workers {
         let site = Site::Worker(worker.id);
         let unreachable_label = unreachable.get(&site).map(|ids| {
             let names: Vec<String> = ids.iter().map(|id| frame.replica_name(*id)).collect();
-            lang.fill(Text::CutFrom, &[&names.join(" ")])
+            lang.translate_with(Text::CutFrom, &[&names.join(" ")])
         });
         if let Some(rect) = layout.rects.get(&site) {
-            card::card(
+            card::draw_worker_card(
                 svg,
                 lang,
                 &WorkerModel::new(worker, &frame.view, space, unreachable_label),
@@ -359,24 +376,24 @@ fn lay_out(
 }
 
 /// Draws the workers as a heat map, for clusters that are too large for cards.
-/*>>draw_heat_map*/ fn map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerView]) {
-    use crate::layout::map::Heat;
-    let grid = layout.grid;
+fn draw_heat_map(svg: &mut SvgBuilder, layout: &StageLayout, workers: &[&WorkerView]) {
+    use crate::layout::heat_map::LoadLevel;
+    let grid = layout.worker_grid;
     let regions =
         workers.iter().map(|worker| (worker.id, worker.region, worker.region_name.as_str()));
     let map = Map::new(regions, grid.width - 16.0, grid.height - 16.0);
     svg.rect(
         [grid.x, grid.y, grid.width, grid.height],
         8.0,
-        Style::fill(Colour::Panel).edge(Colour::Line, 1.0),
+        Style::fill(Colour::Panel).with_outline(Colour::Line, 1.0),
     );
     for (tile, worker) in map.tiles.iter().zip(workers) {
-        let (colour, opacity) = match Heat::from_worker(worker) {
-            Heat::Down => (Colour::Bad, 0.85),
-            Heat::Idle => (Colour::Soft, 0.18),
-            Heat::Busy => (Colour::Accent, 0.42),
-            Heat::Warm => (Colour::Class1, 0.75),
-            Heat::Hot => (Colour::Class1, 1.0),
+        let (colour, opacity) = match LoadLevel::from_worker(worker) {
+            LoadLevel::Down => (Colour::Bad, 0.85),
+            LoadLevel::Idle => (Colour::Soft, 0.18),
+            LoadLevel::Busy => (Colour::Accent, 0.42),
+            LoadLevel::Warm => (Colour::Class1, 0.75),
+            LoadLevel::Hot => (Colour::Class1, 1.0),
         };
         let side = tile.side();
         let rect = [grid.x + 8.0 + tile.x, grid.y + 8.0 + tile.y, side, side];
@@ -386,13 +403,13 @@ fn lay_out(
             Style::fill(colour).fill_opacity(opacity),
         );
     }
-    for (name, x, y) in &map.names {
+    for (name, x, y) in &map.region_labels {
         svg.text(grid.x + 8.0 + x, grid.y + 8.0 + y, TextStyle::new(11.0, Colour::Soft), name);
     }
 }
 
 /// Draws the central queue, which is used when tasks are bound to nodes late.
-/*>>draw_central_queue*/ fn central_queue(
+fn draw_central_queue(
     svg: &mut SvgBuilder,
     frame: &Frame,
     lang: Lang,
@@ -402,17 +419,20 @@ fn lay_out(
     let queue = &frame.view.central;
     let area = ring_area(layout);
     let (x, y) = if frame.view.control.is_empty() {
-        (layout.hub.middle().x, layout.hub.y + layout.hub.height + 28.0)
+        (
+            layout.control_plane.middle().x,
+            layout.control_plane.y + layout.control_plane.height + 28.0,
+        )
     } else {
         (area.middle().x, area.y + area.height * 0.92 + 14.0)
     };
-    let shown: Vec<Chip> = queue
+    let shown: Vec<TaskChip> = queue
         .tasks
         .iter()
         .take(CENTRAL_TASKS_MAX)
-        .map(|task| Chip::new(task, frame.view.now))
+        .map(|task| TaskChip::new(task, frame.view.now))
         .collect();
-    if layout.grid.y > TOP {
+    if layout.worker_grid.y > TOP {
         // Cover the track to the workers, which passes behind the queue.
         svg.rect(
             [x - 86.0, y - 12.0, 172.0, 28.0 + shown.len().div_ceil(10) as f64 * 17.0],
@@ -425,18 +445,24 @@ fn lay_out(
         let column = index % 10;
         let row_length = shown.len().saturating_sub(row * 10).min(10) as f64;
         let left = x - (row_length - 1.0) * 8.5;
-        card::task(svg, task, [left + column as f64 * 17.0, y + row as f64 * 17.0], lang, legend);
+        card::draw_waiting_task(
+            svg,
+            task,
+            [left + column as f64 * 17.0, y + row as f64 * 17.0],
+            lang,
+            legend,
+        );
     }
     let label = match queue.length {
         0 => lang.translate(Text::NoneWaitsHere).to_owned(),
-        count => lang.fill(Text::CentralQueue, &[&count.to_string()]),
+        count => lang.translate_with(Text::CentralQueue, &[&count.to_string()]),
     };
     let y = y + shown.len().div_ceil(10) as f64 * 17.0 + 8.0;
-    svg.text(x, y, TextStyle::new(11.5, Colour::Soft).middle(), &label);
+    svg.text(x, y, TextStyle::new(11.5, Colour::Soft).centred(), &label);
 }
 
 /// Draws a message at its current position, with an arrow for its direction.
-/*>>draw_message_in_flight*/ pub fn message_in_flight(
+pub fn draw_message_in_flight(
     svg: &mut SvgBuilder,
     view: &View,
     layout: &StageLayout,
@@ -445,19 +471,19 @@ fn lay_out(
     let Some(track) = layout.track(message.from, message.to) else { return };
     let progress =
         view.now.since(message.sent).0 as f64 / message.due.since(message.sent).0.max(1) as f64;
-    let position = track.at(progress);
-    let before = track.at((progress - 0.01).max(0.0));
-    let after = track.at((progress + 0.01).min(1.0));
+    let position = track.point_at(progress);
+    let before = track.point_at((progress - 0.01).max(0.0));
+    let after = track.point_at((progress + 0.01).min(1.0));
     let (dx, dy) = (after.x - before.x, after.y - before.y);
     let length = (dx * dx + dy * dy).sqrt();
-    if length > 1e-6 && shape_of(message.what) != "heartbeat" {
+    if length > 1e-6 && shape_css_classes(message.what) != "heartbeat" {
         let angle = libm::atan2(dy, dx).to_degrees();
-        let colour = match hue_of(message, view) {
-            message::Hue::Term(term) => Colour::term(term),
-            message::Hue::Class(class) => Colour::class(class),
-            message::Hue::None => Colour::Soft,
+        let colour = match colour_source_of(message, view) {
+            message::ColourSource::Term(term) => Colour::for_term(term),
+            message::ColourSource::Class(class) => Colour::for_class(class),
+            message::ColourSource::None => Colour::Soft,
         };
-        ring::arrowhead(
+        ring::draw_arrowhead(
             svg,
             [position.x + dx / length * 10.0, position.y + dy / length * 10.0],
             angle,
@@ -465,9 +491,9 @@ fn lay_out(
             colour,
         );
     }
-    let hue = hue_of(message, view);
+    let hue = colour_source_of(message, view);
     let granted = message.granted;
-    legend::message(
+    legend::draw_message_symbol(
         svg,
         message.what,
         hue,
@@ -494,7 +520,7 @@ fn message_legend(lang: Lang, messages: &[MessageView]) -> Legend {
         ("reply", MessageKind::Reply, Text::Reply),
         ("heartbeat", MessageKind::Heartbeat, Text::Heartbeat),
     ] {
-        if messages.iter().any(|message| shape_of(message.what).starts_with(shape)) {
+        if messages.iter().any(|message| shape_css_classes(message.what).starts_with(shape)) {
             add_to_legend(&mut legend, lang, Symbol::Message(message_kind, None), text);
         }
     }
@@ -515,7 +541,7 @@ fn message_legend(lang: Lang, messages: &[MessageView]) -> Legend {
 mod tests {
     use super::*;
     use crate::player::Player;
-    use crate::still::WIDTHS;
+    use crate::still::WIDTH_RANGE;
     use switchyard::builtin;
     use switchyard::clock::Time;
 
@@ -533,7 +559,7 @@ mod tests {
             player.seek(Time(6_000_000));
             let view = &player.frame().view;
             let workers: Vec<_> = view.workers.iter().collect();
-            for width in [*WIDTHS.start(), 560, 639, 640, 800, 1_200].map(f64::from) {
+            for width in [*WIDTH_RANGE.start(), 560, 639, 640, 800, 1_200].map(f64::from) {
                 let (layout, bottom) = lay_out(view, &workers, width, false);
                 for (site, rect) in &layout.rects {
                     let inside = rect.x >= 0.0

@@ -4,7 +4,7 @@
 //! the second, and so on until the storyboard is full. They are shown in chronological order. The
 //! choice is deterministic.
 
-use super::stage::stage;
+use super::stage::draw_stage;
 use super::text_fit::wrap;
 use crate::frame::Frame;
 use crate::numbers::format_time;
@@ -13,7 +13,7 @@ use crate::text::Lang;
 use crate::wording;
 use std::collections::BTreeSet;
 use switchyard::clock::Time;
-use switchyard::consensus::{Milestone, Role};
+use switchyard::consensus::{DecisionKind, Role};
 use switchyard::ids::Seq;
 use switchyard::trace::{DropReason, Event, EventKind, Trace};
 use switchyard_diagram::svg::{Colour, ColourScheme, Style, SvgBuilder, TextStyle};
@@ -34,13 +34,13 @@ fn event_rank(event: &EventKind) -> Option<usize> {
         EventKind::Broken { .. } => 0,
         EventKind::ReplicaCrashed { .. } => 1,
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => match event.milestone() {
-            Some(Milestone::Became(Role::Leader, _)) => LEADER,
-            Some(Milestone::Became(Role::Candidate, _)) => 7,
+            Some(DecisionKind::Became(Role::Leader, _)) => FIRST_ELECTION_RANK,
+            Some(DecisionKind::Became(Role::Candidate, _)) => 7,
             _ => return None,
         },
         EventKind::NetworkCut { .. } => 4,
         EventKind::NodeCrashed { .. } => 5,
-        EventKind::TaskCompleted { .. } => COMPLETION,
+        EventKind::TaskCompleted { .. } => COMPLETION_RANK,
         EventKind::NetworkHealed
         | EventKind::NodeRestarted { .. }
         | EventKind::ReplicaRestarted => 8,
@@ -59,8 +59,8 @@ fn event_rank(event: &EventKind) -> Option<usize> {
 const RANK_COUNT: usize = 15;
 /// The rank of the first leader election. Later elections, which change the leader, have the next
 /// rank.
-/*>>FIRST_ELECTION_RANK*/ const LEADER: usize = 2;
-/*>>COMPLETION_RANK*/ const COMPLETION: usize = 6;
+const FIRST_ELECTION_RANK: usize = 2;
+const COMPLETION_RANK: usize = 6;
 /// The first rank whose events are so common that a second one adds nothing.
 const FIRST_ROUTINE_RANK: usize = 13;
 
@@ -70,7 +70,11 @@ pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
     let mut by_rank: [Vec<(Time, Seq)>; RANK_COUNT] = Default::default();
     for Event { seq, at, kind: event_kind, .. } in trace.until(end) {
         let adjust_rank = |rank: usize| {
-            if rank == LEADER && !by_rank[LEADER].is_empty() { LEADER + 1 } else { rank }
+            if rank == FIRST_ELECTION_RANK && !by_rank[FIRST_ELECTION_RANK].is_empty() {
+                FIRST_ELECTION_RANK + 1
+            } else {
+                rank
+            }
         };
         if let Some(rank) = event_rank(event_kind)
             .map(adjust_rank)
@@ -83,10 +87,9 @@ pub fn key_events(trace: &Trace, end: Seq, max_count: usize) -> Vec<Seq> {
     let mut chosen = BTreeSet::new();
     for round in 0..PER_KIND_MAX {
         // One completion is representative of all, so later rounds prefer rarer events.
-        let ranks = by_rank
-            .iter()
-            .enumerate()
-            .filter(|(rank, _)| round == 0 || (*rank != COMPLETION && *rank < FIRST_ROUTINE_RANK));
+        let ranks = by_rank.iter().enumerate().filter(|(rank, _)| {
+            round == 0 || (*rank != COMPLETION_RANK && *rank < FIRST_ROUTINE_RANK)
+        });
         for (at, seq) in ranks.filter_map(|(_, events)| events.get(round)) {
             if chosen.len() < max_count && times.insert(*at) {
                 chosen.insert(*seq);
@@ -106,7 +109,7 @@ pub fn panel_caption(frame: &Frame, lang: Lang, event: Seq) -> String {
 }
 
 /// Draws the panels and returns their total height. Leaves `player` at the last panel's event.
-/*>>draw*/ pub fn storyboard(
+pub fn draw(
     svg: &mut SvgBuilder,
     player: &mut Player,
     lang: Lang,
@@ -124,12 +127,12 @@ pub fn panel_caption(frame: &Frame, lang: Lang, event: Seq) -> String {
     let scale = panel_width / STAGE_WIDTH;
     let mut panels = Vec::new();
     for event in events {
-        player.session().borrow_mut().visit(*event);
+        player.session().borrow_mut().seek_to_event(*event);
         let frame = player.frame();
         let caption_lines =
             wrap(&panel_caption(&frame, lang, *event), 12.0, panel_width - 100.0, 2);
         let height =
-            stage(&mut SvgBuilder::new(ColourScheme::Light), &frame, lang, STAGE_WIDTH, false)
+            draw_stage(&mut SvgBuilder::new(ColourScheme::Light), &frame, lang, STAGE_WIDTH, false)
                 * scale;
         panels.push((frame, caption_lines, height));
     }
@@ -142,15 +145,15 @@ pub fn panel_caption(frame: &Frame, lang: Lang, event: Seq) -> String {
             svg.rect(
                 [x, top, panel_width, height],
                 10.0,
-                Style::fill(Colour::Stage).edge(Colour::Line, 1.0),
+                Style::fill(Colour::Stage).with_outline(Colour::Line, 1.0),
             );
             svg.transformed(x, top, scale, |svg| {
-                stage(svg, frame, lang, STAGE_WIDTH, false);
+                draw_stage(svg, frame, lang, STAGE_WIDTH, false);
             });
             let number = (row * columns + column + 1).to_string();
             let y = top + height + 20.0;
             svg.circle(x + 9.0, y - 4.0, 9.0, Style::fill(Colour::Text));
-            svg.text(x + 9.0, y, TextStyle::new(11.0, Colour::Panel).bold().middle(), &number);
+            svg.text(x + 9.0, y, TextStyle::new(11.0, Colour::Panel).bold().centred(), &number);
             svg.text(
                 x + 26.0,
                 y,
@@ -186,10 +189,10 @@ mod tests {
             events.iter().map(|seq| event_rank(&session.trace().get(*seq).unwrap().kind)).collect();
         assert_eq!(events.len(), 6);
         assert!(events.is_sorted(), "{events:?}");
-        let leaders = ranks.iter().filter(|rank| **rank == Some(LEADER)).count();
+        let leaders = ranks.iter().filter(|rank| **rank == Some(FIRST_ELECTION_RANK)).count();
         assert!(leaders == 2, "{ranks:?}");
         assert!(ranks.contains(&Some(1)), "{ranks:?}");
-        assert!(ranks.contains(&Some(COMPLETION)), "{ranks:?}");
+        assert!(ranks.contains(&Some(COMPLETION_RANK)), "{ranks:?}");
         assert_eq!(key_events(session.trace(), session.view().next, 6), events);
     }
 

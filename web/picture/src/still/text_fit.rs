@@ -3,7 +3,7 @@
 use switchyard_diagram::svg::Font;
 
 /// Returns the width of `text` at font `size`, assuming a wide typeface.
-/*>>plain_text_width*/ pub fn width_of(text: &str, size: f64) -> f64 {
+pub fn plain_text_width(text: &str, size: f64) -> f64 {
     Font::plain(size).width(text)
 }
 

@@ -1,9 +1,9 @@
 //! A figure's transcript: its text alternative.
 
-use super::{Kind, Request, charts, protocols, storyboard};
+use super::{FigureKind, FigureOptions, charts, protocols, storyboard};
 use crate::chart::gantt::visible_spans;
 use crate::frame::Frame;
-use crate::layout::card::{CardSpace, WorkerModel};
+use crate::layout::card::{CardLimits, WorkerModel};
 use crate::numbers::format_time;
 use crate::player::Player;
 use crate::subject::Picture;
@@ -21,7 +21,7 @@ const ITEMS_MAX: usize = 24;
 pub fn transcript(
     player: &mut Player,
     frame: &Frame,
-    request: &Request,
+    request: &FigureOptions,
     events: &[Seq],
     caption: String,
 ) -> String {
@@ -29,26 +29,26 @@ pub fn transcript(
     let mut sentences = vec![caption];
     sentences.extend(super::broken_rules(frame, lang));
     match request.kind {
-        Kind::Stage if !frame.protocol_frames.is_empty() => {
+        FigureKind::Stage if !frame.protocol_frames.is_empty() => {
             sentences.extend(protocols::describe(&frame.protocol_frames, lang))
         }
-        Kind::Stage => {
-            sentences.extend(control(frame, lang));
-            sentences.extend(workers(frame, lang));
-            sentences.extend(messages(frame, lang));
+        FigureKind::Stage => {
+            sentences.extend(describe_control_nodes(frame, lang));
+            sentences.extend(describe_workers(frame, lang));
+            sentences.extend(describe_messages(frame, lang));
         }
-        Kind::Subject => sentences.extend(
+        FigureKind::Subject => sentences.extend(
             Picture::of_kind(frame.picture_kind)
                 .into_iter()
                 .flat_map(|it| (it.describe)(frame, lang)),
         ),
-        Kind::Lanes => sentences.extend(latest(frame, lang)),
-        Kind::Gantt => sentences.extend(bars(frame, lang)),
-        Kind::Log => sentences.extend(logs(frame, lang)),
-        Kind::Charts => sentences.extend(charts::describe(frame, lang)),
-        Kind::Storyboard => {
+        FigureKind::Lanes => sentences.extend(describe_latest_events(frame, lang)),
+        FigureKind::Gantt => sentences.extend(describe_bars(frame, lang)),
+        FigureKind::Log => sentences.extend(describe_logs(frame, lang)),
+        FigureKind::Charts => sentences.extend(charts::describe(frame, lang)),
+        FigureKind::Storyboard => {
             for event in events {
-                player.session().borrow_mut().visit(*event);
+                player.session().borrow_mut().seek_to_event(*event);
                 let frame = player.frame();
                 sentences.push(format!(
                     "{} {}",
@@ -70,7 +70,7 @@ pub fn transcript(
 }
 
 /// Describes each control node: its term, and its role or that it has crashed.
-/*>>describe_control_nodes*/ fn control(frame: &Frame, lang: Lang) -> Vec<String> {
+fn describe_control_nodes(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes = frame.view.control.iter();
     nodes
         .map(|node| {
@@ -89,23 +89,26 @@ pub fn transcript(
         .collect()
 }
 
-/*>>describe_workers*/ fn workers(frame: &Frame, lang: Lang) -> Vec<String> {
+fn describe_workers(frame: &Frame, lang: Lang) -> Vec<String> {
     let workers = frame.view.workers.iter().filter(|worker| worker.health != Health::Removed);
     workers
         .take(ITEMS_MAX)
         .map(|worker| {
-            let model = WorkerModel::new(worker, &frame.view, CardSpace::SMALL, None);
+            let model = WorkerModel::new(worker, &frame.view, CardLimits::SMALL, None);
             let counts =
                 [worker.running.len(), worker.queue.length, usize::from(model.busy_percent)]
                     .map(|n| n.to_string());
             let state = lang.translate(model.health_label().1);
-            lang.fill(Text::WorkerLabel, &[&worker.name, state, &counts[0], &counts[1], &counts[2]])
+            lang.translate_with(
+                Text::WorkerLabel,
+                &[&worker.name, state, &counts[0], &counts[1], &counts[2]],
+            )
         })
         .collect()
 }
 
 /// Describes the messages in flight, using the events that sent them.
-/*>>describe_messages*/ fn messages(frame: &Frame, lang: Lang) -> Vec<String> {
+fn describe_messages(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let sent = frame.view.messages.iter().filter_map(|message| session.trace().get(message.id));
     sent.take(ITEMS_MAX).map(|event| wording::sentence(frame, lang, event)).collect()
@@ -113,7 +116,7 @@ pub fn transcript(
 
 /// Describes the latest events, except the sending and delivery of messages, which the diagram
 /// shows as lines.
-/*>>describe_latest_events*/ fn latest(frame: &Frame, lang: Lang) -> Vec<String> {
+fn describe_latest_events(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let is_message = |kind: &EventKind| {
         matches!(kind, EventKind::MessageSent { .. } | EventKind::MessageDelivered { .. })
@@ -131,14 +134,17 @@ pub fn transcript(
     sentences
 }
 
-/*>>describe_bars*/ fn bars(frame: &Frame, lang: Lang) -> Vec<String> {
+fn describe_bars(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let (_, shown) = visible_spans(frame, session.spans());
     let describe = |span: &&switchyard::view::Span| {
         let end = span.end.unwrap_or(frame.view.now).min(frame.view.now);
         let task = frame.task_name(span.task);
         let node = frame.node_name(span.node);
-        lang.fill(Text::GanttBar, &[&task, &node, &format_time(span.start), &format_time(end)])
+        lang.translate_with(
+            Text::GanttBar,
+            &[&task, &node, &format_time(span.start), &format_time(end)],
+        )
     };
     let started: Vec<_> =
         shown.iter().filter(|span| span.start < frame.view.now).copied().collect();
@@ -146,11 +152,11 @@ pub fn transcript(
 }
 
 /// Describes the last index and the commit index of each log.
-/*>>describe_logs*/ fn logs(frame: &Frame, lang: Lang) -> Vec<String> {
+fn describe_logs(frame: &Frame, lang: Lang) -> Vec<String> {
     let describe = |node: &switchyard::view::ControlView| {
         let [last, committed] =
             [node.replica.last_index.0, node.replica.commit_index.0].map(|index| index.to_string());
-        lang.fill(Text::LogAltText, &[&node.name, &last, &committed])
+        lang.translate_with(Text::LogAltText, &[&node.name, &last, &committed])
     };
     frame.view.control.iter().map(describe).collect()
 }

@@ -15,14 +15,14 @@ mod knob;
 mod tests;
 
 use super::{Canvas, Picture};
-use crate::parts::GAP;
-use model::Model;
+use crate::drawing::GAP;
+use model::AutoscaleModel;
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main,
-    main_height: super::MAIN_TALL,
+    main: draw_main_part,
+    main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::for_scenario,
@@ -30,7 +30,7 @@ pub const PICTURE: Picture = Picture {
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
-    let model = Model::new(canvas.frame, &session, canvas.lang);
+    let model = AutoscaleModel::new(canvas.frame, &session, canvas.lang);
     let area = canvas.area;
     let top_height =
         if model.scaler.is_some() { 100.0 + cards::RETURN_ARROW_HEIGHT } else { 100.0 };
@@ -63,14 +63,20 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     area.height
 }
 
-/// Draws only the history: the chart of containers or nodes over time, or the container lifetimes if nothing is autoscaled.
-/*>>draw_main_part*/ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+/// Draws only the history: the chart of containers or nodes over time, or the container lifetimes
+/// if nothing is autoscaled.
+fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
-    draw_history(svg, canvas, &Model::new(canvas.frame, &session, canvas.lang), canvas.area);
+    draw_history(
+        svg,
+        canvas,
+        &AutoscaleModel::new(canvas.frame, &session, canvas.lang),
+        canvas.area,
+    );
     canvas.area.height
 }
 
-fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
+fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, model: &AutoscaleModel, area: Area) {
     match model.elastic {
         Some(elastic) => chart::draw(svg, canvas, model, elastic, area),
         None => lifetimes::draw(svg, model, area),

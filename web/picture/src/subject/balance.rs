@@ -16,14 +16,14 @@ pub(super) mod knob;
 mod tests;
 
 use super::{Canvas, Picture};
-use crate::parts::{GAP, card};
+use crate::drawing::{GAP, draw_card_background};
 use recent::RecentPicks;
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main,
-    main_height: super::MAIN_TALL,
+    main: draw_main_part,
+    main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::knob,
@@ -32,7 +32,7 @@ pub const PICTURE: Picture = Picture {
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let area = canvas.area;
     let recent = RecentPicks::from_frame(canvas.frame);
-    let map = map::Map::from_frame(canvas.frame);
+    let map = map::RegionMap::from_frame(canvas.frame);
     let fits_metrics_card = !canvas.is_short() && (map.is_none() || !canvas.is_narrow());
     let main_area =
         if area.width >= 900.0 || !canvas.is_narrow() && canvas.is_short() && map.is_none() {
@@ -71,7 +71,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 }
 
 /// Draws only the balancer and the workers' queues.
-/*>>draw_main_part*/ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let recent = RecentPicks::from_frame(canvas.frame);
     let (source, rest) = header::draw(svg, canvas, &recent, canvas.area);
     columns::draw(svg, canvas, &recent, rest, Some(source));
@@ -80,14 +80,14 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 /// Draws the card with the latency histogram and, if there is space, the history of decisions.
 fn metrics_card(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
-    let inner = card(svg, area);
+    let inner = draw_card_background(svg, area);
     let (first, second) = if inner.height >= 300.0 {
         inner.split_top(inner.height * 0.44, 18.0)
     } else if inner.width >= 560.0 {
         inner.split_left(inner.width * 0.46, 24.0)
     } else {
-        return charts::latencies(svg, canvas, inner);
+        return charts::draw_latency_histogram(svg, canvas, inner);
     };
-    charts::latencies(svg, canvas, first);
-    charts::history(svg, canvas, recent, second);
+    charts::draw_latency_histogram(svg, canvas, first);
+    charts::draw_decision_history(svg, canvas, recent, second);
 }

@@ -6,7 +6,7 @@ use crate::frame::Frame;
 use crate::text::{Lang, Text};
 use switchyard::clock::Time;
 use switchyard::ids::{ContainerId, NodeId, ReplicaId, TaskId};
-use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, number};
+use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, svg_number};
 
 /// The inputs for drawing a picture.
 pub struct Canvas<'a> {
@@ -58,7 +58,7 @@ impl<'a> Canvas<'a> {
     }
 
     pub(super) fn fill(&self, text: Text, values: &[&str]) -> String {
-        self.lang.fill(text, values)
+        self.lang.translate_with(text, values)
     }
 }
 
@@ -98,7 +98,7 @@ impl ClickAction {
 }
 
 /// Wraps the output of `draw` in a clickable group with an accessible `label`.
-/*>>clickable_group*/ pub(super) fn button(
+pub(super) fn clickable_group(
     svg: &mut SvgBuilder,
     action: ClickAction,
     label: &str,
@@ -111,7 +111,7 @@ impl ClickAction {
         ClickAction::Container(id) => format!("container-{}", id.0),
         ClickAction::Seek(at) => format!("seek-{}", at.0),
     };
-    svg.within(Element::new("g").with("data-touch", value).with("aria-label", label), draw);
+    svg.with_parent(Element::new("g").with("data-touch", value).with("aria-label", label), draw);
 }
 
 /// Wraps the output of `draw` in a group translated to a point, with a `key` that must be unique in
@@ -123,6 +123,6 @@ pub(super) fn keyed_group(
     (x, y): (f64, f64),
     draw: impl FnOnce(&mut SvgBuilder),
 ) {
-    let transform = format!("translate({} {})", number(x), number(y));
-    svg.within(Element::new("g").with("data-key", key).with("transform", transform), draw);
+    let transform = format!("translate({} {})", svg_number(x), svg_number(y));
+    svg.with_parent(Element::new("g").with("data-key", key).with("transform", transform), draw);
 }

@@ -14,20 +14,23 @@ mod tests;
 
 use super::canvas::keyed_group;
 use super::requests::knob::parameter_knob;
-use super::{Canvas, Choice, Knob, Picture};
+use super::{Canvas, Knob, KnobChoice, Picture};
+use crate::drawing::{
+    GAP, draw_card_background, draw_headline_metric, draw_label, heading_style, small_style,
+    text_width,
+};
 use crate::numbers::{format_decimal, format_seconds, format_trimmed};
-use crate::parts::{GAP, card, heading_style, headline_metric, label, small_style, text_width};
 use crate::text::{Lang, Text, policy_name};
-use model::{DetectorModel, Method};
+use model::{DetectionMethod, DetectorModel};
 use switchyard::scenario::Scenario;
 use switchyard::standby::{Standby, StandbyPolicy};
-use switchyard::view::AvailabilityFigures;
+use switchyard::view::AvailabilityMetrics;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main,
-    main_height: super::MAIN_TALL,
+    main: draw_main_part,
+    main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob,
@@ -48,15 +51,15 @@ type Metric = (Text, String, Colour);
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if let Some(metrics) = canvas.frame.view.metrics.availability() {
-        redundancy(svg, canvas, metrics);
+        draw_redundancy(svg, canvas, metrics);
     } else if let Some(model) = DetectorModel::from_frame(canvas.frame) {
-        detection(svg, canvas, &model);
+        draw_detection(svg, canvas, &model);
     }
     canvas.area.height
 }
 
 /// Draws only the nodes, without metrics or charts.
-/*>>draw_main_part*/ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     if canvas.frame.view.metrics.availability().is_some() {
         units::draw(svg, canvas, canvas.area);
     } else if let Some(model) = DetectorModel::from_frame(canvas.frame) {
@@ -65,7 +68,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-/*>>draw_detection*/ fn detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) {
+fn draw_detection(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel) {
     let Some(counts) = canvas.frame.view.metrics.detector() else { return };
     let time =
         if counts.detected > 0 { format_seconds(counts.time_to_detect) } else { "–".to_owned() };
@@ -75,8 +78,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         (Text::FalseAlarms, counts.false_alarms.to_string(), colour),
         (Text::DetectorMessages, format_trimmed(counts.messages, 1), Colour::Text),
     ];
-    let has_heartbeats = model.method == Method::Heartbeats;
-    let chart = if has_heartbeats { curve::draw } else { lanes::opinions };
+    let has_heartbeats = model.method == DetectionMethod::Heartbeats;
+    let chart = if has_heartbeats { curve::draw } else { lanes::draw_opinions };
     let area = canvas.area;
     let is_tall = canvas.area.height >= 480.0;
     if area.width >= 1_000.0 && is_tall {
@@ -84,9 +87,9 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         let right = draw_metrics(svg, canvas, &metrics, right);
         let (upper, lower) = right.split_top(right.height * 0.53, GAP);
         circle::draw(svg, canvas, model, left);
-        let [upper, lower] = [upper, lower].map(|area| card(svg, area));
+        let [upper, lower] = [upper, lower].map(|area| draw_card_background(svg, area));
         chart(svg, canvas, model, upper);
-        return lanes::verdicts(svg, canvas, model, lower);
+        return lanes::draw_verdicts(svg, canvas, model, lower);
     }
     let area = draw_metrics(svg, canvas, &metrics, area);
     match (canvas.is_narrow() || is_tall, canvas.is_short()) {
@@ -99,13 +102,13 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
                 area.split_left(area.width * 0.46, GAP)
             };
             circle::draw(svg, canvas, model, first);
-            let inner = card(svg, second);
+            let inner = draw_card_background(svg, second);
             chart(svg, canvas, model, inner);
         }
     }
 }
 
-/*>>draw_redundancy*/ fn redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityFigures) {
+fn draw_redundancy(svg: &mut SvgBuilder, canvas: &Canvas, counts: &AvailabilityMetrics) {
     let share = |share: f64| format!("{} %", format_decimal(share * 100.0, 3));
     let metrics = [
         (Text::DetectorAvailable, share(counts.measured), Colour::Text),
@@ -121,10 +124,10 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         let (upper, lower) = area.split_top(area.height * 0.53, GAP);
         let (left, right) = upper.split_left(area.width * 0.56, 2.0 * GAP);
         let right = draw_metrics(svg, canvas, &metrics, right);
-        let [right, lower] = [right, lower].map(|area| card(svg, area));
+        let [right, lower] = [right, lower].map(|area| draw_card_background(svg, area));
         units::draw(svg, canvas, left);
         units::draw_spare_options(svg, canvas, counts, right);
-        return units::history(svg, canvas, lower);
+        return units::draw_history(svg, canvas, lower);
     }
     let area = draw_metrics(svg, canvas, &metrics, area);
     let (first, second) = match (canvas.is_narrow() || area.height >= 400.0, canvas.is_short()) {
@@ -133,8 +136,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         (false, _) => area.split_left(area.width * 0.48, GAP),
     };
     units::draw(svg, canvas, first);
-    let inner = card(svg, second);
-    units::history(svg, canvas, inner);
+    let inner = draw_card_background(svg, second);
+    units::draw_history(svg, canvas, inner);
 }
 
 /// Draws `metrics` at the top of `area`, as cards or in one line. Returns the area below them.
@@ -149,8 +152,8 @@ fn draw_metrics(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &[Metric; 3], ar
             TextStyle::new(if row.width < 320.0 { 13.0 } else { 16.0 }, *colour).bold();
         keyed_group(svg, &format!("figure-{index}"), (0.0, 0.0), |svg| {
             if has_cards {
-                let inner = card(svg, row.cell(index, [3, 1], GAP));
-                return headline_metric(
+                let inner = draw_card_background(svg, row.cell(index, [3, 1], GAP));
+                return draw_headline_metric(
                     svg,
                     Area { y: inner.y - 2.0, ..inner },
                     *colour,
@@ -170,14 +173,15 @@ fn draw_metrics(svg: &mut SvgBuilder, canvas: &Canvas, metrics: &[Metric; 3], ar
 
 /// Draws a section title and returns the area below it.
 fn draw_title(svg: &mut SvgBuilder, area: Area, title: &str) -> Area {
-    label(svg, (area.x, area.y + 12.0), heading_style(), area.width, title);
+    draw_label(svg, (area.x, area.y + 12.0), heading_style(), area.width, title);
     area.split_top(20.0, 0.0).1
 }
 
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let Some(redundancy) = scenario.redundancy else {
         let policy = scenario.policies.detector.as_ref()?;
-        let (_, key, presets) = KEY_PARAMS.iter().find(|(detector, ..)| *detector == policy.key())?;
+        let (_, key, presets) =
+            KEY_PARAMS.iter().find(|(detector, ..)| *detector == policy.key())?;
         return parameter_knob(lang, "detect", policy, key, presets);
     };
     let needed = f64::from(redundancy.needed);
@@ -188,7 +192,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         && scenario.script.is_empty()
     {
         let choice = |spares| {
-            Choice::new(
+            KnobChoice::new(
                 format_trimmed(spares, 0),
                 "nodes.0.count",
                 format_trimmed(needed + spares, 0),
@@ -205,7 +209,11 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let presets: Vec<_> =
             (0..5).rev().map(|fewer| count - f64::from(fewer)).filter(|it| *it >= 1.0).collect();
         let choice = |needed| {
-            Choice::new(format_trimmed(needed, 0), "redundancy.needed", format_trimmed(needed, 0))
+            KnobChoice::new(
+                format_trimmed(needed, 0),
+                "redundancy.needed",
+                format_trimmed(needed, 0),
+            )
         };
         return Some(Knob::numeric(lang.translate(Text::DetectorNeeded), needed, &presets, choice));
     }
@@ -217,7 +225,11 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         |key| {
             let name =
                 StandbyPolicy::new(key).map(|policy| policy_name::<Standby>(lang, policy.entry()));
-            Choice::new(name.unwrap_or(lang.translate(Text::KnobOwn)), "policies.standby", key)
+            KnobChoice::new(
+                name.unwrap_or(lang.translate(Text::KnobOriginalValue)),
+                "policies.standby",
+                key,
+            )
         },
     ))
 }

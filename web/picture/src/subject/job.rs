@@ -5,7 +5,7 @@ mod model;
 mod tile;
 mod graph;
 mod stages;
-mod bag;
+mod independent_tasks;
 mod straggler;
 mod chart;
 mod captions;
@@ -14,46 +14,46 @@ mod knob;
 mod tests;
 
 use super::{Canvas, Picture};
-use crate::parts::GAP;
-use model::{Model, Shape};
+use crate::drawing::GAP;
+use model::{JobModel, JobStructure};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
-    main,
-    main_height: super::MAIN_TALL,
+    main: draw_main_part,
+    main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::knob,
 };
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let model = Model::new(canvas.frame, canvas.lang);
+    let model = JobModel::new(canvas.frame, canvas.lang);
     let area = canvas.area;
-    let share = match model.shape {
-        Shape::Graph(_) => 0.52,
-        Shape::Stages(_) if canvas.is_narrow() => 0.2,
+    let share = match model.structure {
+        JobStructure::Graph(_) => 0.52,
+        JobStructure::Stages(_) if canvas.is_narrow() => 0.2,
         _ => 0.3,
     };
     let (parts, lanes) = match (canvas.area.height < 380.0, canvas.is_narrow()) {
         (true, false) => area.split_left(area.width * if share > 0.5 { 0.46 } else { 0.34 }, GAP),
         (_, narrow) => area.split_top(share * area.height, if narrow { 6.0 } else { GAP }),
     };
-    draw_parts(svg, &model, parts);
+    draw_structure(svg, &model, parts);
     chart::draw(svg, canvas, &model, lanes);
     area.height
 }
 
 /// Draws only the structure of the job.
-/*>>draw_main_part*/ fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    draw_parts(svg, &Model::new(canvas.frame, canvas.lang), canvas.area);
+fn draw_main_part(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
+    draw_structure(svg, &JobModel::new(canvas.frame, canvas.lang), canvas.area);
     canvas.area.height
 }
 
-/*>>draw_structure*/ fn draw_parts(svg: &mut SvgBuilder, model: &Model, area: Area) {
-    match &model.shape {
-        Shape::Graph(vertices) => graph::draw(svg, model, vertices, area),
-        Shape::Stages(batch) => stages::draw(svg, model, batch, area),
-        Shape::Bag => bag::draw(svg, model, area),
+fn draw_structure(svg: &mut SvgBuilder, model: &JobModel, area: Area) {
+    match &model.structure {
+        JobStructure::Graph(vertices) => graph::draw(svg, model, vertices, area),
+        JobStructure::Stages(batch) => stages::draw(svg, model, batch, area),
+        JobStructure::Independent => independent_tasks::draw(svg, model, area),
     }
 }

@@ -1,7 +1,7 @@
 //! The knob of a picture: one setting that the user can adjust. Each value reruns the scenario with
 //! the same seed.
 
-use crate::parts::strip_parenthetical;
+use crate::drawing::strip_parenthetical;
 use crate::ticks;
 use switchyard::scenario::{Scenario, ScenarioError};
 
@@ -18,7 +18,7 @@ pub struct Knob {
     /// The name of the setting.
     pub label: String,
     /// The values: 2 to 9 alternatives, or the steps of a numeric setting.
-    pub choices: Vec<Choice>,
+    pub choices: Vec<KnobChoice>,
     /// The index of the scenario's current value in `choices`.
     pub chosen: usize,
     /// Whether the setting is a number rather than a set of named alternatives.
@@ -27,14 +27,14 @@ pub struct Knob {
 
 /// A value of a knob.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>KnobChoice*/ pub struct Choice {
+pub struct KnobChoice {
     /// The value as it is shown, with its unit.
     pub label: String,
     /// The paths and values to set, as for `--set`. Empty for the scenario's current value.
     pub overrides: Vec<(String, String)>,
 }
 
-impl Choice {
+impl KnobChoice {
     pub(super) fn new(label: impl Into<String>, path: &str, value: impl Into<String>) -> Self {
         Self { label: label.into(), overrides: vec![(path.to_owned(), value.into())] }
     }
@@ -62,7 +62,7 @@ impl Choice {
         let mut scenario = scenario.clone();
         scenario.expect.clear();
         scenario.lanes.clear();
-        scenario.changed(&overrides)
+        scenario.into_overridden(&overrides)
     }
 }
 
@@ -84,15 +84,15 @@ impl Knob {
         label: &str,
         current: f64,
         presets: &[f64],
-        choice: impl Fn(f64) -> Choice,
+        choice: impl Fn(f64) -> KnobChoice,
     ) -> Self {
         let (below, above) = presets.split_at(presets.partition_point(|value| *value < current));
         let anchors = [below, &[current], above].concat();
         let integers_only = anchors.iter().all(|value| value.fract() == 0.0);
-        let steps = anchors
-            .windows(2)
-            .flat_map(|pair| between(pair[0], pair[1], integers_only).chain([pair[1]]));
-        let current_choice = Choice { overrides: Vec::new(), ..choice(current) };
+        let steps = anchors.windows(2).flat_map(|pair| {
+            round_values_between(pair[0], pair[1], integers_only).chain([pair[1]])
+        });
+        let current_choice = KnobChoice { overrides: Vec::new(), ..choice(current) };
         let step = |value| {
             Some(choice(value))
                 .filter(|it| it.label != current_choice.label)
@@ -110,18 +110,18 @@ impl Knob {
         label: &str,
         current: &str,
         presets: &[&str],
-        choice: impl Fn(&str) -> Choice,
+        choice: impl Fn(&str) -> KnobChoice,
     ) -> Self {
         let mut choices: Vec<_> =
             presets.iter().filter(|key| **key != current).map(|key| choice(key)).collect();
         let chosen = presets.iter().position(|key| *key == current).unwrap_or(0);
-        choices.insert(chosen, Choice { overrides: Vec::new(), ..choice(current) });
+        choices.insert(chosen, KnobChoice { overrides: Vec::new(), ..choice(current) });
         Self { label: label.to_owned(), choices, chosen, is_numeric: false }
     }
 }
 
 /// Returns round values strictly between `low` and `high`.
-/*>>round_values_between*/ fn between(low: f64, high: f64, integers_only: bool) -> impl Iterator<Item = f64> {
+fn round_values_between(low: f64, high: f64, integers_only: bool) -> impl Iterator<Item = f64> {
     let step = ticks::axis_max((high - low).max(1e-9) / f64::from(STEPS)).max(if integers_only {
         1.0
     } else {
@@ -141,7 +141,7 @@ mod tests {
     fn numeric_knob_has_round_steps_between_its_presets() {
         let labels = |current, presets: &[f64]| {
             let knob = Knob::numeric("", current, presets, |value| {
-                Choice::new(value.to_string(), "path", "value")
+                KnobChoice::new(value.to_string(), "path", "value")
             });
             assert_eq!(knob.choices[knob.chosen].label, current.to_string());
             knob.choices.iter().map(|choice| choice.label.as_str()).collect::<Vec<_>>().join(" ")

@@ -11,15 +11,15 @@ mod captions;
 #[cfg(test)]
 mod tests;
 
-use super::{Choice, Knob, Picture};
+use super::{Knob, KnobChoice, Picture};
 use crate::text::{Lang, Text};
-use switchyard::consensus::{AnyParams, ControlPolicy, Plan};
-use switchyard::scenario::{Checksums, Input, Scenario};
+use switchyard::consensus::{AnyParams, ControlPlaneConfig, ControlPolicy};
+use switchyard::scenario::{ChecksumPolicy, Input, Scenario};
 
 pub const PICTURE: Picture = Picture {
     draw: table::draw,
     main: table::draw,
-    main_height: super::MAIN_TALL,
+    main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob,
@@ -33,7 +33,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         scenario.script.iter().enumerate().find_map(|(index, step)| match &step.input {
             Input::LyingDisk { node, writes } => {
                 let path = format!("script.{index}.lying_disk.writes");
-                let label = lang.fill(Text::LogsKnobLies, &[node]);
+                let label = lang.translate_with(Text::LogsKnobLies, &[node]);
                 Some(count_knob(
                     &label,
                     &path,
@@ -61,7 +61,7 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 fn count_knob(label: &str, path: &str, current: f64, presets: &[f64], zero_label: &str) -> Knob {
     Knob::numeric(label, current, presets, |count| {
         let digits = (count as u64).to_string();
-        Choice::new(if count == 0.0 { zero_label } else { &digits }, path, &*digits)
+        KnobChoice::new(if count == 0.0 { zero_label } else { &digits }, path, &*digits)
     })
 }
 
@@ -81,22 +81,22 @@ fn choice_knob(
             .map_or("", |(_, text)| lang.translate(*text))
     };
     Knob::categorical(lang.translate(label), current, &keys, |key| {
-        Choice::new(name(key), path, key)
+        KnobChoice::new(name(key), path, key)
     })
 }
 
-fn checksums_knob(current: Checksums, lang: Lang) -> Knob {
+fn checksums_knob(current: ChecksumPolicy, lang: Lang) -> Knob {
     let options = [
-        ("none", Text::LogsKnobBelieve),
+        ("none", Text::LogsKnobAcceptCorrupt),
         ("crash", Text::LogsKnobCrash),
         ("truncate", Text::LogsKnobTruncate),
         ("repair", Text::LogsKnobRepair),
     ];
     let current = match current {
-        Checksums::None => "none",
-        Checksums::Crash => "crash",
-        Checksums::Truncate => "truncate",
-        Checksums::Repair => "repair",
+        ChecksumPolicy::None => "none",
+        ChecksumPolicy::Crash => "crash",
+        ChecksumPolicy::Truncate => "truncate",
+        ChecksumPolicy::Repair => "repair",
     };
     choice_knob(Text::LogsKnobCorrupt, "disks.checksums", current, &options, lang)
 }
@@ -105,23 +105,31 @@ fn checksums_knob(current: Checksums, lang: Lang) -> Knob {
 /// leader crashes, so other scenarios get the speed of backtracking.
 fn repair_knob(scenario: &Scenario, control: &ControlPolicy, lang: Lang) -> Option<Knob> {
     const COMMIT_OLD_TERM: &str = "commit_old_term";
-    if let Some(mistake) = control.mistake().filter(|mistake| *mistake != COMMIT_OLD_TERM) {
-        return Some(super::paxos::rule_knob(control.key(), mistake, lang));
+    if let Some(mistake) = control.injected_bug().filter(|mistake| *mistake != COMMIT_OLD_TERM) {
+        return Some(super::paxos::deliberate_bug_knob(control.key(), mistake, lang));
     }
     let plan = (!scenario.logs.is_empty()).then(|| control.build())?;
-    let Plan::Replicas { params: AnyParams::Raft(params), .. } = *plan else { return None };
+    let ControlPlaneConfig::Replicas { params: AnyParams::Raft(params), .. } = *plan else {
+        return None;
+    };
     Some(if scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let options = [("none", Text::LogsKnobNo), (COMMIT_OLD_TERM, Text::LogsKnobYes)];
         choice_knob(
             Text::LogsKnobCounting,
             "control.raft.mistake",
-            control.mistake().unwrap_or("none"),
+            control.injected_bug().unwrap_or("none"),
             &options,
             lang,
         )
     } else {
         let options = [("false", Text::LogsKnobEntry), ("true", Text::LogsKnobTerm)];
         let current = options[usize::from(params.fast_backtracking)].0;
-        choice_knob(Text::LogsKnobBack, "control.raft.fast_backtracking", current, &options, lang)
+        choice_knob(
+            Text::LogsKnobBacktracking,
+            "control.raft.fast_backtracking",
+            current,
+            &options,
+            lang,
+        )
     })
 }

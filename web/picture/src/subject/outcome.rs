@@ -7,21 +7,21 @@ use crate::numbers::{format_duration, format_seconds, format_trimmed};
 use crate::text::{Lang, Text};
 use crate::wording::metrics::{format_value, metric_label};
 use switchyard::clock::{Duration, Time};
-use switchyard::race::{FIGURES, Unit, Work, shortfalls};
+use switchyard::race::{RACE_METRICS, Unit, WorkCounts, shortfalls};
 use switchyard::subject::PictureKind;
 
 /// Metrics that count losses, which a run cannot improve by leaving work unfinished.
 const LOSS_METRICS: [Text; 4] =
-    [Text::DisksBroken, Text::MeasureShardsLost, Text::Outage, Text::MeasureFailed];
+    [Text::DisksSafetyViolations, Text::MetricShardsLost, Text::Outage, Text::MetricFailed];
 
 /// A metric's label and formatted value. Values that are formatted alike count as equal.
 type Metric = (Text, String);
 
 /// The metrics of a finished run, the most relevant first.
 #[derive(Clone, Debug, PartialEq)]
-/*>>FinalMetrics*/ pub struct Outcome {
+pub struct FinalMetrics {
     metrics: Vec<Metric>,
-    work: Work,
+    work: WorkCounts,
     /// Whether the outage was still going on when the run ended. Two such outages cannot be
     /// compared.
     is_outage_open: bool,
@@ -29,18 +29,18 @@ type Metric = (Text, String);
 
 /// A metric in which two outcomes differ.
 #[derive(Clone, Debug, PartialEq, Eq)]
-/*>>MetricChange*/ pub struct Change {
+pub struct MetricChange {
     /// The metric's label.
     pub label: Text,
     /// The formatted values in the current run and in the earlier run, in that order.
     pub values: [String; 2],
 }
 
-impl Outcome {
+impl FinalMetrics {
     /// Computes the outcome of a run from its final frame.
     pub fn from_final_frame(final_frame: &Frame) -> Self {
-        let work = Work::from_view(&final_frame.view);
-        let undone = (Text::MeasureUndone, format_trimmed(work.undone, 0));
+        let work = WorkCounts::from_view(&final_frame.view);
+        let undone = (Text::MetricUndone, format_trimmed(work.undone, 0));
         let is_outage_open =
             final_frame.view.metrics.clients().is_some_and(|clients| !clients.has_recovered());
         let measures =
@@ -61,18 +61,20 @@ impl Outcome {
         self.metrics.iter().filter(move |(label, _)| !(both_outages_open && *label == Text::Outage))
     }
 
-    /// Returns the metrics that differ from `earlier`. Times cover only finished work, so if one run completed markedly less, the unfinished work is listed first, unless the first difference is in a metric that counts losses.
-    pub fn differences(&self, earlier: &Self) -> Vec<Change> {
+    /// Returns the metrics that differ from `earlier`. Times cover only finished work, so if one
+    /// run completed markedly less, the unfinished work is listed first, unless the first
+    /// difference is in a metric that counts losses.
+    pub fn differences(&self, earlier: &Self) -> Vec<MetricChange> {
         let to_change = |(label, value): &Metric| {
             let before = earlier.value(*label).filter(|before| before != value)?;
-            Some(Change { label: *label, values: [value.clone(), before.to_owned()] })
+            Some(MetricChange { label: *label, values: [value.clone(), before.to_owned()] })
         };
         let mut changes: Vec<_> = self.comparable_metrics(earlier).filter_map(to_change).collect();
         let has_shortfall = shortfalls(&[self.work, earlier.work]).iter().any(Option::is_some);
         if has_shortfall
             && changes.first().is_some_and(|first| !LOSS_METRICS.contains(&first.label))
         {
-            let undone = changes.pop_if(|last| last.label == Text::MeasureUndone);
+            let undone = changes.pop_if(|last| last.label == Text::MetricUndone);
             changes.splice(..0, undone);
         }
         changes
@@ -80,7 +82,7 @@ impl Outcome {
 
     /// Returns a headline and a second line that compare this run with `earlier`. `setting` and
     /// `earlier_setting` are the names of the two runs.
-    /*>>comparison_sentences*/ pub fn sentences(
+    pub fn comparison_sentences(
         &self,
         earlier: &Self,
         lang: Lang,
@@ -91,21 +93,24 @@ impl Outcome {
         let format_metric =
             |label: Text, value: &str| format!("{} {}", lang.translate(label), non_breaking(value));
         let describe_change =
-            |text, run_name: &str, Change { label, values: [value, old] }: &Change| {
-                lang.fill(text, &[run_name, &format_metric(*label, value), &non_breaking(old)])
+            |text, run_name: &str, MetricChange { label, values: [value, old] }: &MetricChange| {
+                lang.translate_with(
+                    text,
+                    &[run_name, &format_metric(*label, value), &non_breaking(old)],
+                )
             };
         let differences = self.differences(earlier);
         let (label, value) =
             self.comparable_metrics(earlier).next().expect("undone work is always measured");
         let unchanged_text =
-            || lang.fill(Text::KnobSame, &[setting, &format_metric(*label, value)]);
-        let baseline_text = || lang.fill(Text::KnobAgainst, &[earlier_setting]);
+            || lang.translate_with(Text::KnobSame, &[setting, &format_metric(*label, value)]);
+        let baseline_text = || lang.translate_with(Text::KnobAgainst, &[earlier_setting]);
         [
             differences.first().map_or_else(unchanged_text, |first| {
                 describe_change(Text::KnobDiffers, setting, first)
             }),
             differences.get(1).map_or_else(baseline_text, |second| {
-                describe_change(Text::KnobAlso, earlier_setting, second)
+                describe_change(Text::KnobSecondMetric, earlier_setting, second)
             }),
         ]
     }
@@ -115,7 +120,7 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
     let view = &final_frame.view;
     let metrics = &final_frame.view.metrics;
     let labelled_metric = |label: Text, key: &str| {
-        let definition = FIGURES.iter().find(|definition| definition.key == key)?;
+        let definition = RACE_METRICS.iter().find(|definition| definition.key == key)?;
         Some((label, format_value(definition.unit, definition.value(metrics, &view.tally)?)))
     };
     let metric = |key: &str| labelled_metric(metric_label(key)?, key);
@@ -123,32 +128,32 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
     let time =
         |label: Text, value: f64| (metrics.all.tasks > 0).then(|| (label, format_seconds(value)));
     let wait = metric("wait_mean");
-    let longest_wait = time(Text::MeasureLongestWait, metrics.all.wait.max);
-    let latency = labelled_metric(Text::MeasureLatency, "turnaround_mean");
+    let longest_wait = time(Text::MetricLongestWait, metrics.all.wait.max);
+    let latency = labelled_metric(Text::MetricLatency, "turnaround_mean");
     let p99_latency = labelled_metric(Text::ClientP99, "turnaround_p99");
     let makespan = labelled_metric(Text::Makespan, "makespan");
-    let violations = count(Text::DisksBroken, view.control_tally.broken);
+    let violations = count(Text::DisksSafetyViolations, view.control_tally.broken);
     match final_frame.picture_kind {
         PictureKind::Queue => vec![
-            labelled_metric(Text::MeasureMissed, "missed").filter(|_| metrics.all.due > 0),
+            labelled_metric(Text::MetricMissed, "missed").filter(|_| metrics.all.due > 0),
             longest_wait.clone().filter(|_| view.queue_policy.key == "priority"),
             wait,
-            labelled_metric(Text::MeasureResponse, "response_mean"),
+            labelled_metric(Text::MetricResponse, "response_mean"),
             longest_wait.filter(|_| view.queue_policy.key != "priority"),
-            time(Text::MeasureWeighted, metrics.all.weighted_turnaround),
-            count(Text::MeasurePreemptions, view.tally.preempted),
+            time(Text::MetricWeighted, metrics.all.weighted_turnaround),
+            count(Text::MetricPreemptions, view.tally.preempted),
         ],
         PictureKind::Balance => {
-            vec![labelled_metric(Text::MeasureFailed, "clients_failed"), latency, p99_latency]
+            vec![labelled_metric(Text::MetricFailed, "clients_failed"), latency, p99_latency]
         }
         PictureKind::Ring => vec![
             metrics
                 .elastic
                 .as_ref()
-                .and_then(|elastic| count(Text::MeasureShardsLost, elastic.data?.lost.into())),
+                .and_then(|elastic| count(Text::MetricShardsLost, elastic.data?.lost.into())),
             metric("elastic_moved").or_else(|| {
                 Some((
-                    Text::MeasureKeysMoved,
+                    Text::MetricKeysMoved,
                     format_value(Unit::Share, ring::moved_share(final_frame)?),
                 ))
             }),
@@ -173,13 +178,13 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
             metrics
                 .elastic
                 .as_ref()
-                .map(|elastic| (Text::MeasureBill, format_value(Unit::Money, elastic.bill.total))),
-            count(Text::MeasureRestarts, view.container_tally.restarts),
+                .map(|elastic| (Text::MetricBill, format_value(Unit::Money, elastic.bill.total))),
+            count(Text::MetricRestarts, view.container_tally.restarts),
             view.services
                 .iter()
                 .filter_map(|service| service.time_to_ready)
                 .reduce(f64::max)
-                .map(|seconds| (Text::MeasureReady, format_seconds(seconds))),
+                .map(|seconds| (Text::MetricReady, format_seconds(seconds))),
         ],
         PictureKind::Requests => vec![
             metrics.clients().map(|clients| {
@@ -189,7 +194,7 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
                         .concat(),
                 )
             }),
-            labelled_metric(Text::MeasureFailed, "clients_failed"),
+            labelled_metric(Text::MetricFailed, "clients_failed"),
             metric("clients_p99"),
             metric("clients_amplification"),
             latency,
@@ -208,15 +213,15 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
             (final_frame.picture_kind == PictureKind::Paxos).then(|| {
                 let never = || format!("> {}", format_duration(view.now.since(Time::ZERO)));
                 (
-                    Text::MeasureChosen,
+                    Text::MetricTimeToChoose,
                     paxos::chosen_at(final_frame)
                         .map_or_else(never, |at| format_duration(at.since(Time::ZERO))),
                 )
             }),
             metric("disks_down"),
-            count(Text::MeasureDone, view.tally.completed).filter(|_| view.tally.arrived > 0),
+            count(Text::MetricDone, view.tally.completed).filter(|_| view.tally.arrived > 0),
             Some((
-                Text::MeasureLeaderless,
+                Text::MetricLeaderless,
                 format_duration(Duration(view.control_tally.leaderless_us)),
             )),
         ],
@@ -227,7 +232,7 @@ fn metrics(final_frame: &Frame, is_outage_open: bool) -> Vec<Option<Metric>> {
 mod tests {
     use super::*;
     use crate::subject::Picture;
-    use crate::subject::check::player;
+    use crate::subject::test_support::player;
 
     fn sentences_after_choosing(key: &str, label: &str) -> [String; 2] {
         let mut player = player(key);
@@ -237,20 +242,21 @@ mod tests {
         player.load_variant(choice.apply_to(&original).unwrap().into(), original.into()).unwrap();
         let frame = player.frame_after_lookahead();
         let [current, earlier] = [&frame.final_frame, &frame.baseline]
-            .map(|end| Outcome::from_final_frame(end.as_ref().unwrap()));
+            .map(|end| FinalMetrics::from_final_frame(end.as_ref().unwrap()));
         current
-            .sentences(&earlier, Lang::En, [label, &knob.choices[knob.chosen].label])
+            .comparison_sentences(&earlier, Lang::En, [label, &knob.choices[knob.chosen].label])
             .map(|sentence| sentence.replace('\u{a0}', " "))
     }
 
     #[test]
     fn comparison_skips_outages_that_end_in_neither_run() {
         let mut player = player("metastable");
-        let earlier =
-            Outcome::from_final_frame(player.frame_after_lookahead().final_frame.as_ref().unwrap());
+        let earlier = FinalMetrics::from_final_frame(
+            player.frame_after_lookahead().final_frame.as_ref().unwrap(),
+        );
         let mut current = earlier.clone();
         current.metrics[0].1 = "≥ 1 s".to_owned();
-        let [headline, _] = current.sentences(&earlier, Lang::En, ["A", "B"]);
+        let [headline, _] = current.comparison_sentences(&earlier, Lang::En, ["A", "B"]);
         assert_eq!(headline, "A: failed requests 2400, as before.");
     }
 

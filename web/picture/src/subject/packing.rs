@@ -1,6 +1,9 @@
 //! The picture `packing`: nodes as bins, tasks as blocks to scale, and the processors over time.
 //!
-//! The parts are the queue, the bins, the schedule and a bar for each class, job, tenant or team. The scenario's [`Topic`] selects the main part, which is still shown when space is short. Gangs that hold capacity while they wait get their own layout, with only the bins and a card for each gang.
+//! The parts are the queue, the bins, the schedule and a bar for each class, job, tenant or team.
+//! The scenario's [`Topic`] selects the main part, which is still shown when space is short. Gangs
+//! that hold capacity while they wait get their own layout, with only the bins and a card for each
+//! gang.
 
 mod model;
 mod bins;
@@ -13,14 +16,14 @@ mod knob;
 mod tests;
 
 use super::{Canvas, Picture};
-use crate::parts::GAP;
+use crate::drawing::GAP;
 use model::{Model, Topic};
 use switchyard_diagram::svg::{Area, SvgBuilder};
 
 pub const PICTURE: Picture = Picture {
     draw,
     main,
-    main_height: super::MAIN_TALL,
+    main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::for_scenario,
@@ -32,7 +35,7 @@ const TALL_HEIGHT_MIN: f64 = 440.0;
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let session = canvas.frame.session();
     let model = Model::new(canvas.frame, &session, canvas.lang);
-    if model.topic == Topic::Holding {
+    if model.topic == Topic::GangHoldAndWait {
         gangs::draw(svg, &model, canvas)
     } else if canvas.is_narrow() {
         draw_narrow(svg, &model, canvas)

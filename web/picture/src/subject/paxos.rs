@@ -1,30 +1,31 @@
-//! The picture of single-decree Paxos: proposers, acceptors, the messages between them, and the list of ballots.
+//! The picture of single-decree Paxos: proposers, acceptors, the messages between them, and the
+//! list of ballots.
 //!
 //! Every node is an acceptor, and is drawn a second time as a proposer once it has started a
 //! ballot. If a run has several decrees, the latest is shown.
 
 mod decree;
-mod stage;
+mod message_flow;
 mod nodes;
 mod ballots;
 mod captions;
 #[cfg(test)]
 mod tests;
 
-use super::{Canvas, Choice, Knob, Picture};
+use super::{Canvas, Knob, KnobChoice, Picture};
+use crate::drawing::GAP;
 use crate::numbers::format_duration;
-use crate::parts::GAP;
 use crate::text::{Lang, Text};
-use decree::Decree;
+use decree::DecreeHistory;
 use switchyard::clock::{Duration, Time};
-use switchyard::consensus::{AnyParams, Common, Plan};
+use switchyard::consensus::{AnyParams, CommonParams, ControlPlaneConfig};
 use switchyard::scenario::{Input, Scenario};
 use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture {
     draw,
     main,
-    main_height: super::MAIN_TALL,
+    main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob,
@@ -32,27 +33,27 @@ pub const PICTURE: Picture = Picture {
 
 /// Returns the time at which the latest decree's value was chosen, if it has been.
 pub fn chosen_at(frame: &crate::frame::Frame) -> Option<Time> {
-    Decree::from_frame(frame).chosen()?.chosen_at
+    DecreeHistory::from_frame(frame).chosen()?.chosen_at
 }
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    let decree = Decree::from_frame(canvas.frame);
+    let decree = DecreeHistory::from_frame(canvas.frame);
     let area = canvas.area;
     if area.width >= 900.0 {
         let (stage, side) =
             area.split_left(area.width - (0.26 * area.width).max(290.0) - 2.0 * GAP, 2.0 * GAP);
-        stage::draw(svg, canvas, &decree, stage);
+        message_flow::draw(svg, canvas, &decree, stage);
         ballots::draw_with_verdict(svg, canvas, &decree, side);
         return area.height;
     }
     let (verdict, rest) = area.split_top(if area.height < 440.0 { 28.0 } else { 48.0 }, 6.0);
     ballots::draw_verdict(svg, canvas, &decree, verdict);
     if canvas.is_short() || !canvas.is_narrow() && area.height < 500.0 {
-        stage::draw(svg, canvas, &decree, rest);
+        message_flow::draw(svg, canvas, &decree, rest);
     } else {
         let (stage, below) =
             rest.split_top(rest.height - (0.4 * area.height - 92.0).max(86.0), 8.0);
-        stage::draw(svg, canvas, &decree, stage);
+        message_flow::draw(svg, canvas, &decree, stage);
         ballots::draw_alone(svg, canvas, &decree, below);
     }
     area.height
@@ -60,17 +61,21 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 
 /// Draws only the nodes and their messages, and returns the height used.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
-    stage::draw(svg, canvas, &Decree::from_frame(canvas.frame), canvas.area);
+    message_flow::draw(svg, canvas, &DecreeHistory::from_frame(canvas.frame), canvas.area);
     canvas.area.height
 }
 
-/// Returns the setting that the user can vary. If the scenario deliberately breaks a protocol rule, the knob toggles that rule. If the script starts two proposers and the timeouts are random and too long for a duel, it sets the second proposer's start time. Otherwise it sets the random backoff.
+/// Returns the setting that the user can vary. If the scenario deliberately breaks a protocol rule,
+/// the knob toggles that rule. If the script starts two proposers and the timeouts are random and
+/// too long for a duel, it sets the second proposer's start time. Otherwise it sets the random
+/// backoff.
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let control = scenario.control.as_ref()?;
-    if let Some(mistake) = control.mistake() {
-        return Some(rule_knob(control.key(), mistake, lang));
+    if let Some(mistake) = control.injected_bug() {
+        return Some(deliberate_bug_knob(control.key(), mistake, lang));
     }
-    let Plan::Replicas { params: AnyParams::Paxos(params), .. } = *control.build() else {
+    let ControlPlaneConfig::Replicas { params: AnyParams::Paxos(params), .. } = *control.build()
+    else {
         return None;
     };
     let [min_timeout, max_timeout] = params.common.timeout;
@@ -82,21 +87,21 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     if let Some(((_, first_start, _), (index, second_start, name))) =
         starts.next().zip(starts.next())
         && min_timeout < max_timeout
-        && min_timeout >= Common::default().timeout[0]
+        && min_timeout >= CommonParams::default().timeout[0]
     {
-        let presets =
-            [5_000, 15_000, 25_000, 45_000].map(|delay_micros| (first_start + Duration(delay_micros)).0 as f64);
+        let presets = [5_000, 15_000, 25_000, 45_000]
+            .map(|delay_micros| (first_start + Duration(delay_micros)).0 as f64);
         let presets: Vec<_> = presets
             .into_iter()
             .filter(|at| scenario.until.is_none_or(|end| *at < end.0 as f64))
             .collect();
         let choice = |at: f64| {
             let at = Time(at as u64).since(Time::ZERO);
-            Choice::new(format_duration(at), &format!("script.{index}.at"), at.to_string())
+            KnobChoice::new(format_duration(at), &format!("script.{index}.at"), at.to_string())
         };
         if presets.len() > 1 {
             return Some(Knob::numeric(
-                &lang.fill(Text::PaxosKnobStart, &[name]),
+                &lang.translate_with(Text::PaxosKnobStart, &[name]),
                 second_start.0 as f64,
                 &presets,
                 choice,
@@ -105,11 +110,15 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     }
     let choice = |wait: f64| {
         let wait = Duration(wait as u64);
-        let label = lang.fill(
+        let label = lang.translate_with(
             if wait.is_zero() { Text::PaxosKnobNone } else { Text::PaxosKnobUpTo },
             &[&format_duration(wait)],
         );
-        Choice::new(label, "control.paxos.election_timeout_max", (min_timeout + wait).to_string())
+        KnobChoice::new(
+            label,
+            "control.paxos.election_timeout_max",
+            (min_timeout + wait).to_string(),
+        )
     };
     let presets_micros = [0.0, 2_000.0, 5_000.0, 20_000.0, 100_000.0];
     Some(Knob::numeric(
@@ -122,10 +131,10 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
 
 /// Returns a knob that switches between the correct `protocol` and its variant with the deliberate
 /// bug `mistake`.
-/*>>deliberate_bug_knob*/ pub(super) fn rule_knob(protocol: &str, mistake: &str, lang: Lang) -> Knob {
+pub(super) fn deliberate_bug_knob(protocol: &str, mistake: &str, lang: Lang) -> Knob {
     Knob::categorical(lang.translate(Text::PaxosKnobRule), mistake, &["none", mistake], |key| {
         let label =
             lang.translate(if key == "none" { Text::PaxosKnobKept } else { Text::PaxosKnobBroken });
-        Choice::new(label, &format!("control.{protocol}.mistake"), key)
+        KnobChoice::new(label, &format!("control.{protocol}.mistake"), key)
     })
 }

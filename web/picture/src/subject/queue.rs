@@ -5,8 +5,8 @@
 
 mod order;
 mod model;
-mod score;
-mod ready;
+mod metrics;
+mod ready_queue;
 mod chart;
 mod captions;
 mod knob;
@@ -14,14 +14,14 @@ mod knob;
 mod tests;
 
 use super::{Canvas, Picture};
-use crate::parts::GAP;
+use crate::drawing::GAP;
 use model::Model;
 use switchyard_diagram::svg::SvgBuilder;
 
 pub const PICTURE: Picture = Picture {
     draw,
     main,
-    main_height: super::MAIN_ROW,
+    main_height: super::SINGLE_ROW_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::knob,
@@ -30,8 +30,8 @@ pub const PICTURE: Picture = Picture {
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::from_frame(canvas.frame, canvas.lang);
     let gap = if canvas.is_short() || canvas.is_narrow() { 6.0 } else { GAP };
-    let (above, below) = canvas.area.split_top(ready::height(canvas, &model), gap);
-    ready::draw(svg, canvas, &model, above);
+    let (above, below) = canvas.area.split_top(ready_queue::height(canvas, &model), gap);
+    ready_queue::draw(svg, canvas, &model, above);
     chart::draw(svg, canvas, &model, below);
     canvas.area.height
 }
@@ -39,8 +39,9 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
 /// Draws only the ready queue and the CPU, and returns the height used.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::from_frame(canvas.frame, canvas.lang);
-    let height = if canvas.is_short() { canvas.area.height } else { ready::height(canvas, &model) };
+    let height =
+        if canvas.is_short() { canvas.area.height } else { ready_queue::height(canvas, &model) };
     let (above, _) = canvas.area.split_top(height, 0.0);
-    ready::draw(svg, canvas, &model, above);
+    ready_queue::draw(svg, canvas, &model, above);
     above.height
 }

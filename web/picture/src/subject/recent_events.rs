@@ -6,7 +6,7 @@ use std::cell::Ref;
 use switchyard::clock::Time;
 use switchyard::ids::{NodeId, Seq};
 use switchyard::scenario::{Input, Step};
-use switchyard::trace::{Event, EventKind, Incident, Part, Trace};
+use switchyard::trace::{Event, EventKind, ReconfiguredPart, ResilienceEvent, Trace};
 use switchyard::world::World;
 
 /// The maximum number of recent events that are read.
@@ -30,7 +30,7 @@ const INPUTS_MAX: usize = 32;
 /// The number of latest faults that are searched for the one that an event ends.
 const FAULT_SEARCH_MAX: usize = 256;
 
-/*>>world_of*/ pub fn world(frame: &Frame) -> Ref<'_, World> {
+pub fn world_of(frame: &Frame) -> Ref<'_, World> {
     Ref::map(frame.session(), |session| {
         session
             .compared_world()
@@ -46,13 +46,13 @@ pub fn events_since<'a>(
     from: Time,
 ) -> impl DoubleEndedIterator<Item = &'a Event> + use<'a> {
     let next = frame.view.next.0;
-    let first = trace.first_at(from).0.max(next.saturating_sub(EVENT_WINDOW));
+    let first = trace.first_seq_at_or_after(from).0.max(next.saturating_sub(EVENT_WINDOW));
     trace.since(Seq(first)).take(next.saturating_sub(first) as usize)
 }
 
 /// Returns the time at which the window of readable events begins.
 pub fn window_start(frame: &Frame, trace: &Trace) -> Time {
-    let first = frame.view.next.0.saturating_sub(EVENT_WINDOW).max(trace.first().0);
+    let first = frame.view.next.0.saturating_sub(EVENT_WINDOW).max(trace.first_seq().0);
     if first == 0 {
         Time::ZERO
     } else {
@@ -69,7 +69,7 @@ pub fn faults(frame: &Frame) -> Vec<Fault> {
     let horizon = window_start(frame, &trace);
     let early = input_times(frame, horizon)
         .into_iter()
-        .flat_map(|at| trace.since(trace.first_at(at)).take(EVENTS_PER_INPUT));
+        .flat_map(|at| trace.since(trace.first_seq_at_or_after(at)).take(EVENTS_PER_INPUT));
     for event in
         early.filter(|event| event.at < horizon).chain(events_since(frame, &trace, horizon))
     {
@@ -116,7 +116,10 @@ fn update_faults(frame: &Frame, faults: &mut Vec<Fault>, event: &Event) {
             (Some(node), is_slow.then_some(Text::Slow))
         }
         EventKind::Resilience(ref incident)
-            if matches!(**incident, Incident::Reconfigured { part: Part::Errors }) =>
+            if matches!(
+                **incident,
+                ResilienceEvent::Reconfigured { part: ReconfiguredPart::Errors }
+            ) =>
         {
             let begins = !faults.iter().any(|fault| fault.node.is_none() && fault.to.is_none());
             (None, begins.then_some(Text::RequestsErrors))

@@ -7,7 +7,7 @@
 mod model;
 mod gauge;
 mod cards;
-mod station;
+mod pipeline_boxes;
 mod pipeline;
 mod charts;
 pub(super) mod captions;
@@ -17,7 +17,7 @@ mod tests;
 
 use super::canvas::keyed_group;
 use super::{Canvas, Picture};
-use crate::parts::{GAP, heading_style, label, small_style, text_width};
+use crate::drawing::{GAP, draw_label, heading_style, small_style, text_width};
 use crate::text::Text;
 use model::{Model, format_per_second};
 use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};
@@ -25,7 +25,7 @@ use switchyard_diagram::svg::{Area, SvgBuilder, TextStyle};
 pub const PICTURE: Picture = Picture {
     draw,
     main,
-    main_height: super::MAIN_ROW,
+    main_height: super::SINGLE_ROW_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob: knob::knob,
@@ -72,7 +72,8 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     canvas.area.height
 }
 
-/// Draws only the first layer, which consists of the clients and the server that they call. Returns the height used.
+/// Draws only the first layer, which consists of the clients and the server that they call. Returns
+/// the height used.
 fn main(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     let model = Model::from_frame(canvas.frame, canvas.lang);
     let area = canvas.area.split_top(MAIN_HEIGHT, 0.0).0;
@@ -93,11 +94,11 @@ fn draw_goodput_line(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area:
     svg.text(area.x, y, heading_style(), name);
     keyed_group(svg, "goodput", (0.0, 0.0), |svg| svg.text(x, y, value_style, &value));
     let x = x + text_width(value_style, &value) + 8.0;
-    label(
+    draw_label(
         svg,
         (x, y),
         small_style(),
         area.right() - x,
-        &canvas.fill(Text::RequestsOfAsked, &[&format_per_second(layer.requested)]),
+        &canvas.fill(Text::RequestsOfRequested, &[&format_per_second(layer.requested)]),
     );
 }

@@ -19,9 +19,9 @@ mod tests;
 
 use super::balance::knob::{balancer_knob, balancer_param_knob};
 use super::balance::recent::RecentPicks;
-use super::{Canvas, Choice, Knob, Picture, balance};
+use super::{Canvas, Knob, KnobChoice, Picture, balance};
+use crate::drawing::{GAP, draw_card_background};
 use crate::frame::Frame;
-use crate::parts::{GAP, card};
 use crate::text::{Lang, Text};
 use owners::Owners;
 use std::rc::Rc;
@@ -31,7 +31,7 @@ use switchyard_diagram::svg::{Area, SvgBuilder};
 pub const PICTURE: Picture = Picture {
     draw,
     main,
-    main_height: super::MAIN_TALL,
+    main_height: super::DEFAULT_MAIN_HEIGHT,
     caption: captions::caption,
     describe: captions::describe,
     knob,
@@ -43,9 +43,14 @@ fn owners_of(frame: &Frame) -> Option<Rc<Owners>> {
     if has_data { shards::owners(frame).map(Rc::new) } else { keys::owners(frame) }
 }
 
-/// Returns the share of keys or shard replicas that the last membership change moved, or `None` if nothing has an owner or the membership has not changed.
+/// Returns the share of keys or shard replicas that the last membership change moved, or `None` if
+/// nothing has an owner or the membership has not changed.
 pub fn moved_share(frame: &Frame) -> Option<f64> {
-    Some(owners_of(frame).filter(|owners| owners.has_changed())?.share(owners::RingItem::has_moved))
+    Some(
+        owners_of(frame)
+            .filter(|owners| owners.has_membership_changed())?
+            .share_of_items(owners::RingItem::has_moved),
+    )
 }
 
 fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
@@ -66,9 +71,9 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     } else {
         (side, Area::default())
     };
-    let (upper, lower): (Card, Card) = if owners.is_bounded() {
+    let (upper, lower): (DrawCard, DrawCard) = if owners.has_bounded_loads() {
         (loads::draw, rows::draw)
-    } else if owners.has_changed() {
+    } else if owners.has_membership_changed() {
         (rows::draw, grids::draw_comparison)
     } else {
         (rows::draw, loads::draw)
@@ -76,7 +81,7 @@ fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
     for (draw_content, area) in
         [(upper, first), (lower, second)].into_iter().filter(|(_, area)| area.width > 0.0)
     {
-        let inner = card(svg, area);
+        let inner = draw_card_background(svg, area);
         draw_content(
             svg,
             canvas,
@@ -109,7 +114,7 @@ fn draw_owners(
 }
 
 /// A function that draws the content of a card.
-/*>>DrawCard*/ type Card = fn(&mut SvgBuilder, &Canvas, &Owners, Area);
+type DrawCard = fn(&mut SvgBuilder, &Canvas, &Owners, Area);
 
 fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     let Some(data) = &scenario.data else {
@@ -120,14 +125,14 @@ fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             &[1.0, 1.25, 2.0, 4.0, 100.0],
         );
         // The last balancer, `bounded_load`, is left out because it has the knob above.
-return factor.or_else(|| {
-            Some(balancer_knob(scenario, lang, Text::RingKnobMethod, &keys::METHODS[..6]))
+        return factor.or_else(|| {
+            Some(balancer_knob(scenario, lang, Text::RingKnobMethod, &keys::HASHING_BALANCERS[..6]))
         });
     };
     let nodes: u32 = scenario.nodes.iter().map(|node| u32::from(node.count)).sum();
     if nodes >= 3 && scenario.script.iter().any(|step| matches!(step.input, Input::Crash(_))) {
         let choice = |count: f64| {
-            Choice::new((count as u8).to_string(), "data.replicas", (count as u8).to_string())
+            KnobChoice::new((count as u8).to_string(), "data.replicas", (count as u8).to_string())
         };
         return Some(Knob::numeric(
             lang.translate(Text::RingKnobReplicas),
@@ -139,9 +144,12 @@ return factor.or_else(|| {
     let partitioners = owners::PARTITIONERS;
     let (current, _) = owners::key_and_label(data.partitioner);
     let name = |key: &str| {
-        partitioners.iter().find(|(_, other, _)| *other == key).map_or("", |(.., name)| lang.translate(*name))
+        partitioners
+            .iter()
+            .find(|(_, other, _)| *other == key)
+            .map_or("", |(.., name)| lang.translate(*name))
     };
-    let choice = |key: &str| Choice::new(name(key), "data.partitioner", key);
+    let choice = |key: &str| KnobChoice::new(name(key), "data.partitioner", key);
     Some(Knob::categorical(
         lang.translate(Text::RingKnobPartitioner),
         current,

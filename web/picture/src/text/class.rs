@@ -91,7 +91,10 @@ pub fn class_name<'a>(lang: Lang, title: &str, name: &'a str) -> &'a str {
 fn chinese(title: &str, name: &str) -> Option<&'static str> {
     let is_translatable =
         GENERIC.contains(&name) || TITLES.iter().any(|(_, builtin_title)| *builtin_title == title);
-    TRANSLATIONS.iter().find(|(english, _)| is_translatable && *english == name).map(|(_, translated)| *translated)
+    TRANSLATIONS
+        .iter()
+        .find(|(english, _)| is_translatable && *english == name)
+        .map(|(_, translated)| *translated)
 }
 
 #[cfg(test)]

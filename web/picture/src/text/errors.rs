@@ -22,7 +22,7 @@ mod source;
 use super::Lang;
 
 /// The start of the spelling suggestion that may be appended to any message.
-/*>>SUGGESTION_PREFIX*/ const HINT: &str = " (did you mean \"";
+const SUGGESTION_PREFIX: &str = " (did you mean \"";
 
 /// Templates that wrap another message to add its location or a count.
 const WRAPPERS: &[(&str, &str)] = &[
@@ -41,7 +41,7 @@ const WRAPPERS: &[(&str, &str)] = &[
 
 /// Messages into which the core inserts a single word of its own, with that word filled in so that
 /// it is translated too.
-/*>>SPECIALISED_TEMPLATES*/ const WORDS: &[(&str, &str)] = &[
+const SPECIALISED_TEMPLATES: &[(&str, &str)] = &[
     ("there is no field {:?}: expected one of {}", "没有字段“{0}”：可用的有 {1}"),
     ("there is no kind {:?}: expected one of {}", "没有类型“{0}”：可用的有 {1}"),
     ("there is no metric {:?}: expected one of {}", "没有指标“{0}”：可用的有 {1}"),
@@ -59,15 +59,15 @@ pub trait TranslateError {
 
 impl TranslateError for Lang {
     fn translate_error(self, message: &str) -> String {
-        if self == Self::Zh { chinese(message) } else { message.to_owned() }
+        if self == Self::Zh { to_chinese(message) } else { message.to_owned() }
     }
 }
 
-/*>>to_chinese*/ fn chinese(message: &str) -> String {
+fn to_chinese(message: &str) -> String {
     if let Some((rest, word)) =
-        message.strip_suffix("\"?)").and_then(|message| message.rsplit_once(HINT))
+        message.strip_suffix("\"?)").and_then(|message| message.rsplit_once(SUGGESTION_PREFIX))
     {
-        return format!("{}（是否应为“{word}”？）", chinese(rest));
+        return format!("{}（是否应为“{word}”？）", to_chinese(rest));
     }
     // Handle the location first, because it may prefix any message: `nodes.0.cpu: the message`.
     if let Some(((_, values), template)) = WRAPPERS
@@ -80,13 +80,20 @@ impl TranslateError for Lang {
     let split_after_path =
         |separator: &str| message.split_once(separator).filter(|(name, _)| is_path(name));
     if let Some((path, rest)) = split_after_path(": ") {
-        let translated = chinese(rest);
+        let translated = to_chinese(rest);
         if translated != rest {
             return format!("{path}：{translated}");
         }
     }
-    let translations =
-        [WORDS, run::TRANSLATIONS, file::TRANSLATIONS, script::TRANSLATIONS, notes::TRANSLATIONS].into_iter().flatten();
+    let translations = [
+        SPECIALISED_TEMPLATES,
+        run::TRANSLATIONS,
+        file::TRANSLATIONS,
+        script::TRANSLATIONS,
+        notes::TRANSLATIONS,
+    ]
+    .into_iter()
+    .flatten();
     let matches = translations
         .filter_map(|(english, chinese)| Some((match_template(english, message)?, chinese)));
     // If several templates match, prefer the one with the most literal text.
@@ -134,11 +141,14 @@ fn parse_template(template: &str) -> (Vec<(String, &str)>, String) {
 
 /// The text matched by a placeholder, and whether it was quoted. Quoted text is user input and is
 /// not translated.
-/*>>PlaceholderValue*/ type Value<'m> = (&'m str, bool);
+type PlaceholderValue<'m> = (&'m str, bool);
 
 /// Matches `message` against `template`. Returns the number of bytes matched literally and the
 /// placeholders' values.
-fn match_template<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Value<'m>>)> {
+fn match_template<'m>(
+    template: &str,
+    message: &'m str,
+) -> Option<(usize, Vec<PlaceholderValue<'m>>)> {
     let (placeholders, end) = parse_template(template);
     // `{:?}` puts a string in double quotes and a `char` in single quotes.
     let match_with_quote = |quote: &str| {
@@ -169,10 +179,10 @@ fn match_template<'m>(template: &str, message: &'m str) -> Option<(usize, Vec<Va
 }
 
 /// Fills `template` with `values`, translating each unquoted value that is itself a message.
-fn fill_template(template: &str, values: &[Value]) -> String {
+fn fill_template(template: &str, values: &[PlaceholderValue]) -> String {
     let (placeholders, end) = parse_template(template);
     let value = |name: &str| match name.parse::<usize>().ok().and_then(|index| values.get(index)) {
-        Some((text, false)) => chinese(text),
+        Some((text, false)) => to_chinese(text),
         Some((text, true)) => (*text).to_owned(),
         None => String::new(),
     };
@@ -223,8 +233,15 @@ mod tests {
 
     #[test]
     fn chinese_templates_use_only_placeholders_of_the_english() {
-        for (english, chinese) in
-            [WORDS, run::TRANSLATIONS, file::TRANSLATIONS, script::TRANSLATIONS, notes::TRANSLATIONS].into_iter().flatten()
+        for (english, chinese) in [
+            SPECIALISED_TEMPLATES,
+            run::TRANSLATIONS,
+            file::TRANSLATIONS,
+            script::TRANSLATIONS,
+            notes::TRANSLATIONS,
+        ]
+        .into_iter()
+        .flatten()
         {
             let available = parse_template(english).0.len();
             for (_, name) in parse_template(chinese).0 {

@@ -1,7 +1,7 @@
 //! The glossary: a one-line definition of the page's labels, shown as tooltips.
 //!
 //! Each entry lists all labels under which its term appears. The entry for a metric gives its
-//! formula, as computed by [`switchyard::view::Metrics`] and [`switchyard::view::Summary`].
+//! formula, as computed by [`switchyard::view::Metrics`] and [`switchyard::view::TaskSummary`].
 
 use super::{Lang, Text};
 
@@ -11,7 +11,7 @@ type Definition = (&'static [Text], &'static str, &'static str);
 
 const DEFINITIONS: &[Definition] = &[
     (
-        &[Text::FigTerm, Text::Terms],
+        &[Text::CompareTerm, Text::Terms],
         "A period with at most one leader. Terms are numbered; a higher number is later.",
         "至多有一个领导者的一段时间。任期编号递增，编号大的在后。",
     ),
@@ -56,7 +56,7 @@ const DEFINITIONS: &[Definition] = &[
         "接收日志但没有投票权的控制节点。",
     ),
     (
-        &[Text::Heartbeat, Text::MsgHeartbeat, Text::CostHeartbeats],
+        &[Text::Heartbeat, Text::MsgHeartbeat, Text::MessageRateHeartbeats],
         "A short message that says only that its sender still works.",
         "只用来表明发送者仍在正常工作的短消息。",
     ),
@@ -66,7 +66,7 @@ const DEFINITIONS: &[Definition] = &[
         "已安全保存在多数控制节点上，不会再丢失或改变。",
     ),
     (
-        &[Text::ElectionIn],
+        &[Text::ElectionTimer],
         "When it runs out, the node starts an election.",
         "一旦超时，节点就发起选举。",
     ),
@@ -81,12 +81,12 @@ const DEFINITIONS: &[Definition] = &[
         "被撤回的任务：输给了另一份副本，或者客户端已经放弃。",
     ),
     (
-        &[Text::Rejected, Text::StatusRejected, Text::FigRejected],
+        &[Text::Rejected, Text::StatusRejected, Text::CompareRejected],
         "Tasks that were not accepted, because a queue was full or no node is large enough.",
         "没有被接收的任务，原因是队列已满，或者没有节点放得下。",
     ),
     (
-        &[Text::Requeued, Text::FigRequeued],
+        &[Text::Requeued, Text::CompareRequeued],
         "How often a task had to be reassigned because its worker was lost.",
         "因工作节点失去联系而重新分配任务的次数。",
     ),
@@ -96,7 +96,7 @@ const DEFINITIONS: &[Definition] = &[
         "因任务已重新分配、编号过期而被拒绝的消息。",
     ),
     (
-        &[Text::Moved],
+        &[Text::KeysRemapped],
         "How often a task went to another node than the task before it with the same key.",
         "任务与前一个同键任务分到不同节点的次数。",
     ),
@@ -107,7 +107,7 @@ const DEFINITIONS: &[Definition] = &[
     ),
     (&[Text::Response], "= first start − arrival", "= 首次开始运行的时刻 − 到达时刻"),
     (
-        &[Text::Wait, Text::FigWaitMean, Text::MeanWaitShort],
+        &[Text::Wait, Text::CompareWaitMean, Text::MeanWaitShort],
         "= turnaround − the time in which the task runs or does I/O",
         "= 周转时间 − 运行和 I/O 的时间",
     ),
@@ -116,7 +116,7 @@ const DEFINITIONS: &[Definition] = &[
             Text::Turnaround,
             Text::TurnaroundRow,
             Text::MeanTurnaround,
-            Text::FigTurnaroundMean,
+            Text::CompareTurnaroundMean,
             Text::SweepMean,
         ],
         "= the moment when the result is recorded − arrival",
@@ -131,7 +131,7 @@ const DEFINITIONS: &[Definition] = &[
         "半数任务的周转时间不超过它。",
     ),
     (
-        &[Text::P99, Text::FigTurnaroundP99, Text::SweepP99],
+        &[Text::P99, Text::CompareTurnaroundP99, Text::SweepP99],
         "The turnaround that 99 % of the tasks do not exceed.",
         "99% 的任务，周转时间不超过它。",
     ),
@@ -146,12 +146,12 @@ const DEFINITIONS: &[Definition] = &[
         "= 最后一个任务的完成时刻 − 第一个任务的到达时刻",
     ),
     (
-        &[Text::Throughput, Text::FigThroughput],
+        &[Text::Throughput, Text::CompareThroughput],
         "= completed tasks ÷ time since the start",
         "= 完成的任务数 ÷ 已经过的时间",
     ),
     (
-        &[Text::Utilisation, Text::FigUtilisation, Text::BusyShort],
+        &[Text::Utilisation, Text::CompareUtilisation, Text::BusyShort],
         "= busy time of the processors ÷ their whole time",
         "= 处理器忙碌的时间 ÷ 总时间",
     ),
@@ -166,12 +166,12 @@ const DEFINITIONS: &[Definition] = &[
         "= (Σs)² ÷ (任务数 × Σs²)，s 为带权周转；最大为 1",
     ),
     (
-        &[Text::BalanceFigure],
+        &[Text::BalanceMetric],
         "= (Σ busy)² ÷ (nodes × Σ busy²), Jain's index: 1 when all nodes are equally busy",
         "= (Σu)² ÷ (节点数 × Σu²)，u 为利用率；最大为 1",
     ),
     (
-        &[Text::Missed, Text::FigMissed, Text::MissedShort],
+        &[Text::Missed, Text::CompareMissed, Text::MissedShort],
         "Tasks that were not done by their deadline.",
         "没有在截止时间之前完成的任务。",
     ),
@@ -254,7 +254,7 @@ const DEFINITIONS: &[Definition] = &[
 ];
 
 /// Returns the one-line definition of `label`, or `None` if it has no glossary entry.
-/*>>glossary_definition*/ pub fn meaning(lang: Lang, label: Text) -> Option<&'static str> {
+pub fn glossary_definition(lang: Lang, label: Text) -> Option<&'static str> {
     let &(_, english, chinese) =
         DEFINITIONS.iter().find(|(labels, _, _)| labels.contains(&label))?;
     Some(if lang == Lang::Zh { chinese } else { english })
@@ -284,13 +284,15 @@ mod tests {
             let lines = DEFINITIONS.iter().filter(|line| line.0.contains(text)).count();
             assert!(lines <= 1, "{text:?} has {lines}");
         }
-        assert_eq!(meaning(Lang::En, Text::Close), None);
+        assert_eq!(glossary_definition(Lang::En, Text::Close), None);
     }
 
     #[test]
     fn the_counts_of_the_system_are_explained() {
-        for label in [Text::Submitting, Text::Rejected, Text::Requeued, Text::Fenced, Text::Moved] {
-            assert!(meaning(Lang::Zh, label).is_some(), "{label:?}");
+        for label in
+            [Text::Submitting, Text::Rejected, Text::Requeued, Text::Fenced, Text::KeysRemapped]
+        {
+            assert!(glossary_definition(Lang::Zh, label).is_some(), "{label:?}");
         }
     }
 }

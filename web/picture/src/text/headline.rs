@@ -7,12 +7,12 @@
 mod english;
 mod chinese;
 
-use super::{Lang, pseudo};
+use super::{Lang, pseudo_locale};
 
 /// Returns the headline of the built-in scenario with this `key`.
 pub fn scenario_headline(lang: Lang, key: &str) -> Option<&'static str> {
     match lang {
-        Lang::En => english::get(key).map(pseudo::apply),
+        Lang::En => english::get(key).map(pseudo_locale::apply),
         Lang::Zh => chinese::get(key),
     }
 }

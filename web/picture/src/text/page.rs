@@ -43,7 +43,7 @@ macro_rules! sections {
 }
 
 #[macro_use]
-mod frame;
+mod page_layout;
 #[macro_use]
 mod stage;
 #[macro_use]
@@ -69,13 +69,13 @@ mod files;
 #[macro_use]
 mod embed;
 #[macro_use]
-mod maker;
+mod exercise_editor;
 #[macro_use]
 mod builder;
 #[macro_use]
 mod script;
 #[macro_use]
-mod present;
+mod presentation;
 #[macro_use]
 mod protocols;
 #[macro_use]

@@ -3,9 +3,9 @@
 
 mod resilience;
 #[cfg(test)]
-mod catalogue;
+mod documentation_tests;
 
-use super::{Lang, pseudo};
+use super::{Lang, pseudo_locale};
 use switchyard::consensus::ControlPolicy;
 use switchyard::policy::{Entry, Family, Param};
 
@@ -614,19 +614,19 @@ const PARAMS: &[Translation] = &[
 /// Returns the policy's name in `lang`.
 pub fn policy_name<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
     chinese::<F>(lang, entry.key)
-        .map_or_else(|| pseudo::apply(entry.name), |(_, name, _)| *name)
+        .map_or_else(|| pseudo_locale::apply(entry.name), |(_, name, _)| *name)
 }
 
 /// Returns the name of the policy with this `key`, or an empty string if family `F` has no such
 /// policy.
-/*>>policy_name_by_key*/ pub fn name_of_key<F: Family>(lang: Lang, key: &str) -> &'static str {
+pub fn policy_name_by_key<F: Family>(lang: Lang, key: &str) -> &'static str {
     F::entry_of(key).map_or("", |entry| policy_name::<F>(lang, entry))
 }
 
 /// Returns the policy's one-sentence summary in `lang`.
 pub fn policy_summary<F: Family>(lang: Lang, entry: &Entry<F::Object>) -> &'static str {
     chinese::<F>(lang, entry.key)
-        .map_or_else(|| pseudo::apply(entry.summary), |(.., summary)| *summary)
+        .map_or_else(|| pseudo_locale::apply(entry.summary), |(.., summary)| *summary)
 }
 
 /// Returns a parameter's display name in `lang`. The English name is normally its key in scenario
@@ -647,7 +647,7 @@ pub fn param_name(lang: Lang, policy: &str, param: &'static Param) -> String {
 /// Returns a parameter's help text in `lang`.
 pub fn param_help(lang: Lang, policy: &str, param: &'static Param) -> &'static str {
     param_translation(lang, policy, param)
-        .map_or_else(|| pseudo::apply(param.help), |(.., help)| *help)
+        .map_or_else(|| pseudo_locale::apply(param.help), |(.., help)| *help)
 }
 
 fn param_translation(lang: Lang, policy: &str, param: &Param) -> Option<&'static Translation> {
@@ -693,7 +693,7 @@ mod tests {
     use switchyard::retry::Retry;
     use switchyard::standby::Standby;
 
-    /*>>assert_family_is_translated*/ fn check<F: Family>() {
+    fn assert_family_is_translated<F: Family>() {
         for entry in F::TABLE.iter().chain(F::entry_of(switchyard::script::KEY)) {
             assert!(
                 chinese::<F>(Lang::Zh, entry.key).is_some(),
@@ -716,16 +716,16 @@ mod tests {
 
     #[test]
     fn every_policy_and_parameter_has_a_chinese_translation() {
-        check::<Queue>();
-        check::<Balance>();
-        check::<Place>();
-        check::<Predict>();
-        check::<Consensus>();
-        check::<Retry>();
-        check::<Guard>();
-        check::<Admit>();
-        check::<Detection>();
-        check::<Heal>();
-        check::<Standby>();
+        assert_family_is_translated::<Queue>();
+        assert_family_is_translated::<Balance>();
+        assert_family_is_translated::<Place>();
+        assert_family_is_translated::<Predict>();
+        assert_family_is_translated::<Consensus>();
+        assert_family_is_translated::<Retry>();
+        assert_family_is_translated::<Guard>();
+        assert_family_is_translated::<Admit>();
+        assert_family_is_translated::<Detection>();
+        assert_family_is_translated::<Heal>();
+        assert_family_is_translated::<Standby>();
     }
 }

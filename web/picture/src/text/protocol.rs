@@ -1,11 +1,11 @@
 //! Chinese translations of the consensus protocols' terminology. The English is in the protocols'
 //! profiles in the core. Names of messages and fields stay as in the papers.
 
-use super::{Lang, pseudo};
+use super::{Lang, pseudo_locale};
 use switchyard::consensus::profile;
 
 pub(super) const PHRASES: &[(&str, &str)] = &[
-    // The row headings of the table that compares the protocols' terminology (`ROSETTA`).
+    // The row headings of the table that compares the protocols' terminology (`COMPARISON_ROWS`).
     ("Term or equivalent", "任期或对应概念"),
     ("Leader role", "谁来领导"),
     ("Other roles", "其余节点"),
@@ -257,9 +257,9 @@ const REASONS: &[(&str, &str)] = &[
 ];
 
 /// Translates a role name or a phrase of a protocol profile into `lang`.
-/*>>translate_protocol_phrase*/ pub fn phrase(lang: Lang, english: &'static str) -> &'static str {
+pub fn translate_protocol_phrase(lang: Lang, english: &'static str) -> &'static str {
     match lang {
-        Lang::En => pseudo::apply(english),
+        Lang::En => pseudo_locale::apply(english),
         Lang::Zh => {
             PHRASES.iter().find(|(key, _)| *key == english).map_or(english, |(_, chinese)| *chinese)
         }
@@ -267,19 +267,19 @@ const REASONS: &[(&str, &str)] = &[
 }
 
 /// Returns the sentence template for a protocol's decision `reason`, with field names in braces.
-/*>>reason_template*/ pub fn reason_sentence(lang: Lang, protocol: &str, reason: &str) -> Option<&'static str> {
+pub fn reason_template(lang: Lang, protocol: &str, reason: &str) -> Option<&'static str> {
     let chinese = REASONS
         .iter()
         .find(|(key, _)| lang == Lang::Zh && key.split_once('/') == Some((protocol, reason)));
     let english = profile(protocol)?.reasons.iter().find(|(key, _)| *key == reason);
-chinese.or(english).map(|(_, template)| *template)
+    chinese.or(english).map(|(_, template)| *template)
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use std::collections::BTreeSet;
-    use switchyard::consensus::{Consensus, ROSETTA};
+    use switchyard::consensus::{COMPARISON_ROWS, Consensus};
     use switchyard::policy::Family as _;
 
     #[test]
@@ -293,16 +293,20 @@ mod tests {
             Consensus::TABLE.iter().filter_map(|entry| Some((entry.key, profile(entry.key)?)))
         {
             let questions = profile.mistakes.iter().map(|rule| rule.question);
-            for english in
-                ROSETTA.into_iter().chain(profile.rosetta).chain(profile.failover).chain(questions)
+            for english in COMPARISON_ROWS
+                .into_iter()
+                .chain(profile.rosetta)
+                .chain(profile.failover)
+                .chain(questions)
             {
                 assert!(
-                    !english.split(' ').any(is_word) || phrase(Lang::Zh, english) != english,
+                    !english.split(' ').any(is_word)
+                        || translate_protocol_phrase(Lang::Zh, english) != english,
                     "{key}: {english}"
                 );
             }
             for (reason, english) in profile.reasons {
-                let chinese = reason_sentence(Lang::Zh, key, reason).unwrap_or_default();
+                let chinese = reason_template(Lang::Zh, key, reason).unwrap_or_default();
                 assert!(chinese != *english, "{key}/{reason}");
                 assert!(fields(chinese) == fields(english), "{key}/{reason}");
             }

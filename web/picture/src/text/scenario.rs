@@ -10,7 +10,7 @@ use super::{Lang, Text};
 /// A built-in scenario's key, group, Chinese title and Chinese summary.
 type ScenarioEntry = (&'static str, Text, &'static str, &'static str);
 
-/*>>ENTRIES*/ const LINES: &[ScenarioEntry] = &[
+const ENTRIES: &[ScenarioEntry] = &[
     (
         "playground",
         Text::GroupStart,
@@ -43,91 +43,91 @@ type ScenarioEntry = (&'static str, Text, &'static str, &'static str);
     ),
     (
         "convoy-fcfs",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "护航效应",
         "一个长任务和两个短任务同时到达，长任务在前。先来先服务使两个短任务一直等到它完成，平均等待时间 17 秒。",
     ),
     (
         "convoy-sjf",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "避免护航效应",
         "一个长任务和两个短任务同时到达，采用短作业优先：长任务最后运行，平均等待时间从先来先服务的 17 秒降到 3 秒，而全部完成的时刻不变。",
     ),
     (
         "shortest-remaining-time",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "最短剩余时间优先",
         "四个任务相隔一秒到达。P2 的剩余时间更短，抢占了 P1。平均等待时间 6.5 秒；非抢占的短作业优先是 7.75 秒。",
     ),
     (
         "round-robin-quantum",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "时间片轮转，时间片 4 秒",
         "一个长任务和两个短任务以 4 秒为时间片轮流运行。7 秒后每个任务都已开始，平均等待时间 5.67 秒。时间片越短响应越快，切换也越频繁。",
     ),
     (
         "starvation",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "饥饿",
         "紧急任务几乎占满一个节点，而且总是优先运行。少数非紧急任务要等到没有紧急任务时才能运行，有的要等几分钟。",
     ),
     (
         "aging",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "用老化避免饥饿",
         "紧急任务几乎占满了唯一的节点，但等待中的任务每 3 秒优先级提高一级。非紧急任务得以运行，紧急任务则要多等一些。",
     ),
     (
         "highest-response-ratio",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "高响应比优先",
         "Stallings 教科书中的五个任务。C 完成后，E 最短，响应比最高，所以先运行；D 虽然先到，但更长，排在它后面。短作业优先还会让 E 排到 C 前面。",
     ),
     (
         "multilevel-feedback",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "多级反馈队列",
         "短任务到达时，长任务已降到三级队列中的最低级。短任务从最高级进入，立刻得到处理器，在降到最低级之前就已完成，不需要事先知道它的长度。",
     ),
     (
         "interactive",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "交互式任务与批处理作业",
         "两个编辑器各运行 100 毫秒，再等待键盘输入 900 毫秒；两个批处理作业一直需要处理器。编辑器从不用完时间片，一直留在最高级，能立刻得到响应；批处理作业分享其余时间。每 10 秒把所有任务提升到最高级，使批处理作业不会饥饿。",
     ),
     (
         "gaming",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "欺骗调度器",
         "第一个任务利用了 I/O 之后时间片重新计算这一点：每个时间片快用完时做一次极短的 I/O，从不降级，几乎独占处理器。关闭“I/O 后重置”，它用掉的时间就会累计。",
     ),
     (
         "feedback",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "时间片递增的多级反馈",
         "Stallings 教科书中的五个任务，长度未知。每用完一个时间片就降一级，时间片逐级加倍。新任务立刻得到响应，长任务最后完成。",
     ),
     (
         "lottery",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "彩票调度",
         "三个同样长的任务分别持有 100、200、700 张彩票，每 100 毫秒抽一次。彩票最多的任务最先完成，用了 19.4 秒，按份额精确计算是 20 秒。误差是随机的，换一个种子，结果也不同。",
     ),
     (
         "stride",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "步长调度",
         "A、B、C 持有 100、50、250 张彩票，步长为 100、200、40。每运行一次，行程增加一个步长；行程最小的先运行：A B C C C A C C。各自的份额精确到一个时间片，彩票调度则只有长期平均才准确。",
     ),
     (
         "completely-fair",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "完全公平调度",
         "nice 值为 −5 的 A 与 nice 值为 0 的 B 按权重分享 48 毫秒的调度周期，分别得到 36 和 12 毫秒。2 秒后又来四个 nice 值为 0 的任务：时间片缩短以保持周期不变，但不短于 6 毫秒。任何时刻，各任务得到的时间都与按权重应得的份额相差不超过约一个时间片。",
     ),
     (
         "processor-sharing",
-        Text::GroupOrder,
+        Text::GroupCpuScheduling,
         "处理器共享",
         "一个长任务和两个短任务共享处理器，各以三分之一的速度运行。短任务 9 秒后完成，几乎不受长任务影响，也没有任务等待。时间片轮转的时间片越短，就越接近这种情形。",
     ),
@@ -710,7 +710,7 @@ type ScenarioEntry = (&'static str, Text, &'static str, &'static str);
 ];
 
 /// The groups of the chooser, in their order.
-/*>>SCENARIO_GROUPS*/ pub const GROUPS: [Text; 19] = [
+pub const SCENARIO_GROUPS: [Text; 19] = [
     Text::GroupStart,
     Text::GroupConsensus,
     Text::GroupProtocols,
@@ -723,7 +723,7 @@ type ScenarioEntry = (&'static str, Text, &'static str, &'static str);
     Text::GroupScaling,
     Text::GroupBatch,
     Text::Textbook,
-    Text::GroupOrder,
+    Text::GroupCpuScheduling,
     Text::GroupDeadlines,
     Text::GroupShares,
     Text::GroupQueueing,
@@ -732,9 +732,10 @@ type ScenarioEntry = (&'static str, Text, &'static str, &'static str);
     Text::GroupFaults,
 ];
 
-const TABLES: [&[ScenarioEntry]; 4] = [LINES, resilience::LINES, elastic::LINES, batch::LINES];
+const TABLES: [&[ScenarioEntry]; 4] =
+    [ENTRIES, resilience::ENTRIES, elastic::ENTRIES, batch::ENTRIES];
 const COUNT: usize =
-    LINES.len() + resilience::LINES.len() + elastic::LINES.len() + batch::LINES.len();
+    ENTRIES.len() + resilience::ENTRIES.len() + elastic::ENTRIES.len() + batch::ENTRIES.len();
 
 /// The key and group of each scenario, in table order. They are extracted at compile time so that
 /// an English page does not download the Chinese texts.
@@ -758,7 +759,7 @@ const GROUP_OF: [(&str, Text); COUNT] = {
 /// Returns the group of the scenario with this `key`, or the first group if it is not listed.
 pub fn scenario_group(key: &str) -> Text {
     static TABLE: [(&str, Text); COUNT] = GROUP_OF;
-    TABLE.iter().find(|(other, ..)| *other == key).map_or(GROUPS[0], |(_, group)| *group)
+    TABLE.iter().find(|(other, ..)| *other == key).map_or(SCENARIO_GROUPS[0], |(_, group)| *group)
 }
 
 /// Returns the scenario's Chinese title, or `None` if `lang` is not Chinese or `key` is unknown.
@@ -783,7 +784,7 @@ mod tests {
     fn every_built_in_scenario_is_listed_in_a_shown_group() {
         for (key, _) in switchyard::builtin::SCENARIOS {
             assert!(
-                find_entry(key).is_some_and(|(_, group, ..)| GROUPS.contains(group)),
+                find_entry(key).is_some_and(|(_, group, ..)| SCENARIO_GROUPS.contains(group)),
                 "{key} has no line here"
             );
         }

@@ -1,8 +1,8 @@
 //! Chinese help for the names available to scripts, and Chinese titles of the example scripts. The
 //! English is in the core's tables.
 
-use super::{Lang, pseudo};
-use switchyard::script::{Example, Name};
+use super::{Lang, pseudo_locale};
+use switchyard::script::{Example, ScriptIdentifier};
 
 /// Pairs of a name available to scripts and its Chinese help text.
 const NAMES: &[(&str, &str)] = &[
@@ -69,13 +69,13 @@ const EXAMPLES: &[(&str, &str)] = &[
 ];
 
 /// Returns the help text in `lang` for a name available to scripts.
-/*>>script_name_help*/ pub fn name_help(lang: Lang, name: &Name) -> &'static str {
-    lookup(lang, NAMES, name.name).unwrap_or_else(|| pseudo::apply(name.help))
+pub fn script_name_help(lang: Lang, name: &ScriptIdentifier) -> &'static str {
+    lookup(lang, NAMES, name.name).unwrap_or_else(|| pseudo_locale::apply(name.help))
 }
 
 /// Returns the title of an example script in `lang`.
 pub fn example_title(lang: Lang, example: &Example) -> &'static str {
-    lookup(lang, EXAMPLES, example.key).unwrap_or_else(|| pseudo::apply(example.title))
+    lookup(lang, EXAMPLES, example.key).unwrap_or_else(|| pseudo_locale::apply(example.title))
 }
 
 fn lookup(lang: Lang, table: &[(&str, &'static str)], key: &str) -> Option<&'static str> {

@@ -4,7 +4,9 @@ use super::MarkKind::{self, Change, Crash, Down, Elected, Recovered};
 use crate::text::Text;
 use switchyard::guard::Circuit;
 use switchyard::heal::Remedy;
-use switchyard::trace::{Adjustment, DiskEvent, EventKind, Incident, JobEvent, Retirement};
+use switchyard::trace::{
+    DiskEvent, EventKind, JobEvent, ResilienceEvent, RetirementReason, ScalingEvent,
+};
 
 /// Returns the kind and label of an event's mark, or `None` if it gets no mark. `{0}` in the label
 /// is the node's name.
@@ -19,7 +21,7 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
             (Down, Text::MarkCorrupted)
         }
         EventKind::Disk(DiskEvent::ChecksumFailed { .. }) => (Down, Text::MarkChecksum),
-        EventKind::DiskLies { writes: 1.. } => (Down, Text::MarkLies),
+        EventKind::DiskLies { writes: 1.. } => (Down, Text::MarkDiskLies),
         EventKind::TookOffice { .. } => (Elected, Text::MarkLeads),
         EventKind::NodeDown { .. } => (Down, Text::MarkDetected),
         EventKind::NodeRestarted { .. } | EventKind::ReplicaRestarted => {
@@ -48,32 +50,38 @@ pub fn for_event(kind: &EventKind) -> Option<(MarkKind, Text)> {
     })
 }
 
-fn for_incident(incident: &Incident) -> Option<(MarkKind, Text)> {
+fn for_incident(incident: &ResilienceEvent) -> Option<(MarkKind, Text)> {
     Some(match incident {
-        Incident::CircuitChanged { state: Circuit::Open, .. } => (Down, Text::MarkOpens),
-        Incident::CircuitChanged { state: Circuit::Closed, .. } => (Recovered, Text::MarkCloses),
-        Incident::AlarmFired { .. } | Incident::FailurePredicted { .. } => (Down, Text::MarkAlarm),
-        Incident::AlarmResolved { .. } => (Recovered, Text::MarkAlarmEnds),
-        Incident::TookOver { .. } => (Recovered, Text::MarkFailover),
-        Incident::Healed { remedy: Remedy::Withheld { .. }, .. } => return None,
-        Incident::Healed { .. } => (Change, Text::MarkHealing),
-        Incident::Reconfigured { .. } => (Change, Text::MarkSetting),
-        Incident::Elastic(adjustment) => return for_adjustment(adjustment),
-        Incident::Batch(job_event) => return for_job_event(job_event),
+        ResilienceEvent::CircuitChanged { state: Circuit::Open, .. } => {
+            (Down, Text::MarkBreakerOpens)
+        }
+        ResilienceEvent::CircuitChanged { state: Circuit::Closed, .. } => {
+            (Recovered, Text::MarkBreakerCloses)
+        }
+        ResilienceEvent::AlarmFired { .. } | ResilienceEvent::FailurePredicted { .. } => {
+            (Down, Text::MarkAlarm)
+        }
+        ResilienceEvent::AlarmResolved { .. } => (Recovered, Text::MarkAlarmEnds),
+        ResilienceEvent::TookOver { .. } => (Recovered, Text::MarkFailover),
+        ResilienceEvent::Healed { remedy: Remedy::Withheld { .. }, .. } => return None,
+        ResilienceEvent::Healed { .. } => (Change, Text::MarkHealing),
+        ResilienceEvent::Reconfigured { .. } => (Change, Text::MarkSetting),
+        ResilienceEvent::Elastic(adjustment) => return for_adjustment(adjustment),
+        ResilienceEvent::Batch(job_event) => return for_job_event(job_event),
         _ => return None,
     })
 }
 
-fn for_adjustment(adjustment: &Adjustment) -> Option<(MarkKind, Text)> {
+fn for_adjustment(adjustment: &ScalingEvent) -> Option<(MarkKind, Text)> {
     Some(match adjustment {
-        Adjustment::ShardsLost { .. } => (Down, Text::MarkShardsLost),
-        Adjustment::NodeRetiring { reason: Retirement::SpotNotice, .. } => {
+        ScalingEvent::ShardsLost { .. } => (Down, Text::MarkShardsLost),
+        ScalingEvent::NodeRetiring { reason: RetirementReason::SpotNotice, .. } => {
             (Down, Text::MarkSpotNotice)
         }
-        Adjustment::NodesOrdered { .. } | Adjustment::ReplacementOrdered { .. } => {
+        ScalingEvent::NodesOrdered { .. } | ScalingEvent::ReplacementOrdered { .. } => {
             (Change, Text::MarkNodesOrdered)
         }
-        Adjustment::RebalancePlanned { .. } => (Change, Text::MarkRebalancing),
+        ScalingEvent::RebalancePlanned { .. } => (Change, Text::MarkRebalancing),
         _ => return None,
     })
 }

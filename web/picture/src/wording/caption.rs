@@ -5,17 +5,17 @@
 //! comes from [`status`].
 
 pub use super::StageCaption;
-use super::ending::end_caption;
-use super::status::{self, after_crash, effective_leader, leadership};
-use super::{broken_assumptions, caption_duration, headline, narrate, task_summary};
+use super::end_summary::end_caption;
+use super::status::{self, describe_crash_effect, describe_leadership, effective_leader};
+use super::{caption_duration, describe_disk_faults, event_headline, narrate, task_summary};
 use crate::frame::Frame;
 use crate::numbers::format_duration;
-use crate::quorum::{is_awake, reaches_majority};
+use crate::quorum::{is_participating, reaches_majority};
 use crate::text::{Lang, Text};
-use crate::timeline::{MarkKind, mark_of, node_of};
+use crate::timeline::{MarkKind, affected_worker, timeline_mark_kind};
 use switchyard::clock::{Duration, Time};
 use switchyard::consensus::raft::{Campaign, Why};
-use switchyard::consensus::{Milestone, Role};
+use switchyard::consensus::{DecisionKind, Role};
 use switchyard::ids::{ReplicaId, Seq};
 use switchyard::trace::{Event, EventKind, MessageKind, Site};
 use switchyard::view::{ControlView, Health};
@@ -42,12 +42,12 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 /// Adds a safety violation to `caption`. A recent violation replaces the caption, and an older one
 /// replaces only its second line.
 fn with_violation(frame: &Frame, lang: Lang, caption: StageCaption) -> StageCaption {
-    let violation = status::violation(frame, lang).unwrap_or_default();
+    let violation = status::describe_current_violation(frame, lang).unwrap_or_default();
     let at = frame.view.broken_at.and_then(|seq| Some(frame.trace().get(seq)?.at));
     if at.is_some_and(|at| frame.view.now.since(at) <= caption_duration(frame)) {
         StageCaption {
             text: violation,
-            detail: broken_assumptions(frame, lang).into_iter().next().unwrap_or_default(),
+            detail: describe_disk_faults(frame, lang).into_iter().next().unwrap_or_default(),
         }
     } else {
         StageCaption { detail: violation, ..caption }
@@ -59,18 +59,21 @@ fn worker_caption(frame: &Frame, lang: Lang) -> StageCaption {
     let view = &frame.view;
     let has_tasks_only =
         view.tally.arrived > 0 && view.metrics.clients().is_none() && view.services.is_empty();
-    match status::workers(view, lang) {
-        _ if narration.is_news => {
+    match status::describe_worker_status(view, lang) {
+        _ if narration.reports_event => {
             StageCaption { text: narration.text, detail: task_summary(frame, lang) }
         }
-        Some(text) if has_tasks_only && !frame.is_behind => {
+        Some(text) if has_tasks_only && !frame.cannot_keep_up => {
             StageCaption { text, detail: task_summary(frame, lang) }
         }
         _ => StageCaption { text: narration.text, detail: String::new() },
     }
 }
 
-/// Returns the caption for a replicated control plane. A notable event, such as a fault, read or refusal, is reported if it is recent and newer than any leadership event, unless an election is in progress. A worker's event also yields to a fresh election result. Otherwise the caption describes the leadership.
+/// Returns the caption for a replicated control plane. A notable event, such as a fault, read or
+/// refusal, is reported if it is recent and newer than any leadership event, unless an election is
+/// in progress. A worker's event also yields to a fresh election result. Otherwise the caption
+/// describes the leadership.
 fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.next == Seq(0) {
         return StageCaption { text: narrate(frame, lang).text, detail: String::new() };
@@ -88,14 +91,14 @@ fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
             let detail = if is_worker_event(event) {
                 task_summary(frame, lang)
             } else {
-                leadership(frame, lang)
+                describe_leadership(frame, lang)
             };
             let text = match (&event.kind, frame.view.cuts.len()) {
                 // Cuts accumulate, but the event counts only the links that it cut.
                 (EventKind::NetworkCut { .. }, link_count @ 2..) => {
-                    lang.fill(Text::ControlStatusCut, &[&link_count.to_string()])
+                    lang.translate_with(Text::ControlStatusCut, &[&link_count.to_string()])
                 }
-                _ => headline(frame, lang, event),
+                _ => event_headline(frame, lang, event),
             };
             StageCaption { text, detail }
         }
@@ -104,7 +107,7 @@ fn control_plane_caption(frame: &Frame, lang: Lang) -> StageCaption {
 }
 
 fn is_candidate(node: &ControlView) -> bool {
-    is_awake(node) && matches!(node.replica.role, Role::Candidate | Role::PreCandidate)
+    is_participating(node) && matches!(node.replica.role, Role::Candidate | Role::PreCandidate)
 }
 
 fn is_notable(event: &Event) -> bool {
@@ -116,20 +119,22 @@ fn is_notable(event: &Event) -> bool {
         EventKind::Consensus { note } => {
             matches!(**note, Why::MembershipCommitted { .. } | Why::SnapshotInstalled { .. })
         }
-        other => mark_of(other).is_some_and(|mark| mark != MarkKind::Elected),
+        other => timeline_mark_kind(other).is_some_and(|mark| mark != MarkKind::Elected),
     }
 }
 
 /// Returns whether `event` concerns a worker and is unrelated to leadership.
 fn is_worker_event(event: &Event) -> bool {
-    node_of(event).is_some() && !matches!(event.kind, EventKind::OrderRefused { .. })
+    affected_worker(event).is_some() && !matches!(event.kind, EventKind::OrderRefused { .. })
 }
 
 fn current_state_caption(frame: &Frame, lang: Lang) -> StageCaption {
-    StageCaption { text: leadership(frame, lang), detail: task_summary(frame, lang) }
+    StageCaption { text: describe_leadership(frame, lang), detail: task_summary(frame, lang) }
 }
 
-/// Returns whether playback is running and a control node has just crashed, campaigned or been elected. Captions stay long enough to be read, so showing another event now would hide the result.
+/// Returns whether playback is running and a control node has just crashed, campaigned or been
+/// elected. Captions stay long enough to be read, so showing another event now would hide the
+/// result.
 fn is_election_fresh(frame: &Frame) -> bool {
     let trace = frame.trace();
     let max_age_micros = frame.chosen_speed.simulated_micros(RESULT_SECONDS);
@@ -152,16 +157,18 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
         past().find_map(|event| Some((frame.replica(leadership_node(event)?)?, event)))?;
     let since = || past().take_while(|later| later.seq > event.seq);
     let caption = match event.kind {
-        _ if !still_holds(frame, node, event) => match refusal(since(), node.id) {
-            Some(refusal) if is_awake(node) && has_lost(frame, node, event) => StageCaption {
-                text: lang.fill(Text::CaptionLost, &[&node.name]),
-                detail: headline(frame, lang, refusal),
-            },
+        _ if !still_holds(frame, node, event) => match latest_vote_refusal(since(), node.id) {
+            Some(refusal) if is_participating(node) && has_lost(frame, node, event) => {
+                StageCaption {
+                    text: lang.translate_with(Text::CaptionElectionLost, &[&node.name]),
+                    detail: event_headline(frame, lang, refusal),
+                }
+            }
             _ => current_state_caption(frame, lang),
         },
         EventKind::ReplicaCrashed { .. } => StageCaption {
-            text: lang.fill(Text::CaptionCrashed, &[&node.name]),
-            detail: after_crash(frame, lang),
+            text: lang.translate_with(Text::CaptionCrashed, &[&node.name]),
+            detail: describe_crash_effect(frame, lang),
         },
         EventKind::Consensus { ref note } => match **note {
             Why::BecameLeader { granted, voters, .. } => {
@@ -173,27 +180,30 @@ pub fn election_caption(frame: &Frame, lang: Lang) -> Option<StageCaption> {
             let last = since()
                 .take_while(|_| frame.leader().is_none())
                 .find(|later| later.kind.milestone().is_some());
-            let detail =
-                last.map_or_else(|| task_summary(frame, lang), |last| headline(frame, lang, last));
-            StageCaption { text: headline(frame, lang, event), detail }
+            let detail = last.map_or_else(
+                || task_summary(frame, lang),
+                |last| event_headline(frame, lang, last),
+            );
+            StageCaption { text: event_headline(frame, lang, event), detail }
         }
     };
     Some(caption)
 }
 
-/// Returns whether `node` is still in the state into which `event` put it. A leader must also be the effective leader and, unless the event is recent, have no rival.
+/// Returns whether `node` is still in the state into which `event` put it. A leader must also be
+/// the effective leader and, unless the event is recent, have no rival.
 fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
     let leaders = frame
         .view
         .control
         .iter()
-        .filter(|node| node.replica.role == Role::Leader && is_awake(node));
+        .filter(|node| node.replica.role == Role::Leader && is_participating(node));
     match event.kind.milestone() {
-        Some(Milestone::Became(Role::Leader, _)) => {
+        Some(DecisionKind::Became(Role::Leader, _)) => {
             effective_leader(frame).is_some_and(|leader| leader.id == node.id)
                 && (leaders.count() == 1 || is_recent(frame, event))
         }
-        Some(Milestone::Became(role, _)) => node.replica.role == role && is_awake(node),
+        Some(DecisionKind::Became(role, _)) => node.replica.role == role && is_participating(node),
         _ => node.health == Health::Crashed,
     }
 }
@@ -202,7 +212,7 @@ fn still_holds(frame: &Frame, node: &ControlView, event: &Event) -> bool {
 fn has_lost(frame: &Frame, node: &ControlView, event: &Event) -> bool {
     let became_candidate = matches!(
         event.kind.milestone(),
-        Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _))
+        Some(DecisionKind::Became(Role::Candidate | Role::PreCandidate, _))
     );
     became_candidate && node.replica.role == Role::Follower && is_recent(frame, event)
 }
@@ -219,13 +229,14 @@ fn elected_caption(
     [granted, voters]: [u8; 2],
 ) -> StageCaption {
     let name = super::site_name(frame, lang, event.site);
-    let voters_for = voters_for(frame, lang, event);
+    let voters_for = format_voters(frame, lang, event);
     let text = if voters_for.is_empty() {
-        lang.fill(Text::CaptionLeadsAlone, &[&name])
+        lang.translate_with(Text::CaptionLeadsAlone, &[&name])
     } else {
-        lang.fill(Text::CaptionLeads, &[&name, &voters_for])
+        lang.translate_with(Text::CaptionLeads, &[&name, &voters_for])
     };
-    let majority = lang.fill(Text::CaptionMajority, &[&granted.to_string(), &voters.to_string()]);
+    let majority =
+        lang.translate_with(Text::CaptionMajority, &[&granted.to_string(), &voters.to_string()]);
     StageCaption { text, detail: majority + &task_summary(frame, lang) }
 }
 
@@ -238,32 +249,41 @@ fn candidate_caption(frame: &Frame, lang: Lang, node: &ControlView, event: &Even
     // Blame a silent leader only if the silence lasted at least half a timeout, since timeouts
     // usually vary by a factor of two. A shorter silence means that the timer was fired early.
     let timeout = node.election.map_or(Duration::ZERO, |timer| timer.due.since(timer.set));
-    let text = match silence(past(), node.id).filter(|silence| silence.0 >= timeout.0 / 2) {
-        _ if is_transfer_target => lang.fill(Text::CaptionStandsAsHeir, &[&node.name]),
-        Some(silence) => lang.fill(
-            Text::CaptionStandsAfter,
+    let text = match leader_silence(past(), node.id).filter(|silence| silence.0 >= timeout.0 / 2) {
+        _ if is_transfer_target => {
+            lang.translate_with(Text::CaptionCampaignsAfterTransfer, &[&node.name])
+        }
+        Some(silence) => lang.translate_with(
+            Text::CaptionCampaignsAfterSilence,
             &[&node.name, &format_duration(silence).replace(' ', "\u{a0}")],
         ),
-        None => lang.fill(Text::CaptionStands, &[&node.name]),
+        None => lang.translate_with(Text::CaptionCampaigns, &[&node.name]),
     };
-    let supporters = format_names(frame, lang, &votes(past(), node.id));
+    let supporters = format_names(frame, lang, &counted_voters(past(), node.id));
     let needed = (node.replica.membership.voters.len() / 2 + 1).to_string();
-    let detail = match refusal(past().take_while(|later| later.seq > event.seq), node.id) {
-        Some(refusal) => headline(frame, lang, refusal),
-        None if !reaches_majority(&frame.view, node) => {
-            lang.fill(Text::CaptionAsksInVain, &[&needed])
-        }
-        None if supporters.is_empty() => lang.fill(Text::CaptionAsks, &[&needed]),
-        None => lang.fill(Text::CaptionYes, &[&supporters, &needed]),
-    };
+    let detail =
+        match latest_vote_refusal(past().take_while(|later| later.seq > event.seq), node.id) {
+            Some(refusal) => event_headline(frame, lang, refusal),
+            None if !reaches_majority(&frame.view, node) => {
+                lang.translate_with(Text::CaptionMajorityUnreachable, &[&needed])
+            }
+            None if supporters.is_empty() => {
+                lang.translate_with(Text::CaptionVotesNeeded, &[&needed])
+            }
+            None => lang.translate_with(Text::CaptionVotesGranted, &[&supporters, &needed]),
+        };
     StageCaption { text, detail }
 }
 
 /// Returns a formatted list of the nodes that voted for the leader elected in `event`.
-/*>>format_voters*/ pub fn voters_for(frame: &Frame, lang: Lang, event: &Event) -> String {
+pub fn format_voters(frame: &Frame, lang: Lang, event: &Event) -> String {
     let Site::Control(node) = event.site else { return String::new() };
     let trace = frame.trace();
-    format_names(frame, lang, &votes(trace.until(event.seq).rev().take(EVENT_WINDOW), node))
+    format_names(
+        frame,
+        lang,
+        &counted_voters(trace.until(event.seq).rev().take(EVENT_WINDOW), node),
+    )
 }
 
 /// Returns the control node of `event` if the event may affect leadership: a crash, or a change to
@@ -273,7 +293,7 @@ fn leadership_node(event: &Event) -> Option<ReplicaId> {
     let affects_leadership = match &event.kind {
         EventKind::ReplicaCrashed { .. } => true,
         other => {
-            matches!(other.milestone(), Some(Milestone::Became(role, _)) if role != Role::Follower)
+            matches!(other.milestone(), Some(DecisionKind::Became(role, _)) if role != Role::Follower)
         }
     };
     affects_leadership.then_some(node)
@@ -281,7 +301,10 @@ fn leadership_node(event: &Event) -> Option<ReplicaId> {
 
 /// Returns the latest event in which a vote was refused to `node`. The event's sentence includes
 /// the reason.
-/*>>latest_vote_refusal*/ fn refusal<'a>(mut past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<&'a Event> {
+fn latest_vote_refusal<'a>(
+    mut past: impl Iterator<Item = &'a Event>,
+    node: ReplicaId,
+) -> Option<&'a Event> {
     past.find(|event| match &event.kind {
         EventKind::Consensus { note } => {
             matches!(**note, Why::Voted { candidate, granted: false, .. } if candidate == node)
@@ -292,7 +315,7 @@ fn leadership_node(event: &Event) -> Option<ReplicaId> {
 
 /// Returns the other nodes whose votes `node` has counted since it became a candidate, in order of
 /// arrival.
-/*>>counted_voters*/ fn votes<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<ReplicaId> {
+fn counted_voters<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Vec<ReplicaId> {
     let mut voters = Vec::new();
     for event in past.filter(|event| event.site == Site::Control(node)) {
         let EventKind::Consensus { note } = &event.kind else { continue };
@@ -308,8 +331,10 @@ fn leadership_node(event: &Event) -> Option<ReplicaId> {
     voters
 }
 
-/// Returns the time from the last message that `node` received from a leader until it first became a pre-candidate or candidate. `past` is ordered latest first. Returns `None` if either event is missing, or if the node has restarted or led since that message.
-/*>>leader_silence*/ fn silence<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<Duration> {
+/// Returns the time from the last message that `node` received from a leader until it first became
+/// a pre-candidate or candidate. `past` is ordered latest first. Returns `None` if either event is
+/// missing, or if the node has restarted or led since that message.
+fn leader_silence<'a>(past: impl Iterator<Item = &'a Event>, node: ReplicaId) -> Option<Duration> {
     const FROM_LEADERS: [MessageKind; 3] =
         [MessageKind::LeaderBeat, MessageKind::Append, MessageKind::Snapshot];
     let mut campaign_start = None;
@@ -322,10 +347,10 @@ fn leadership_node(event: &Event) -> Option<ReplicaId> {
             {
                 return campaign_start.map(|campaign_start: Time| campaign_start.since(event.at));
             }
-            (EventKind::ReplicaRestarted, _) | (_, Some(Milestone::Became(Role::Leader, _))) => {
+            (EventKind::ReplicaRestarted, _) | (_, Some(DecisionKind::Became(Role::Leader, _))) => {
                 return None;
             }
-            (_, Some(Milestone::Became(Role::Candidate | Role::PreCandidate, _))) => {
+            (_, Some(DecisionKind::Became(Role::Candidate | Role::PreCandidate, _))) => {
                 campaign_start = Some(event.at)
             }
             _ => {}
@@ -336,7 +361,7 @@ fn leadership_node(event: &Event) -> Option<ReplicaId> {
 
 /// Formats the names of the replicas `ids` as a natural-language list.
 fn format_names(frame: &Frame, lang: Lang, ids: &[ReplicaId]) -> String {
-    lang.list(&ids.iter().map(|id| frame.replica_name(*id)).collect::<Vec<_>>())
+    lang.join_with_and(&ids.iter().map(|id| frame.replica_name(*id)).collect::<Vec<_>>())
 }
 
 #[cfg(test)]

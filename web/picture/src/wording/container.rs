@@ -5,85 +5,88 @@ use crate::numbers::{format_duration, format_time};
 use crate::text::{Lang, Text};
 use switchyard::ids::{ContainerId, NodeId, ServiceId};
 use switchyard::scenario::ServiceKind;
-use switchyard::trace::{Displaced, EventKind, Exit, MessageKind, StopReason, Verdict};
+use switchyard::trace::{
+    CandidateVerdict, DisplacementReason, EventKind, ExitReason, MessageKind, StopReason,
+};
 use switchyard::view::ContainerStatus;
 
 /// Describes an event about containers, services or drains. Returns `None` for other events.
-/*>>describe_container_event*/ pub fn sentence(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
+pub fn describe_container_event(frame: &Frame, lang: Lang, kind: &EventKind) -> Option<String> {
     let container_name = |id: ContainerId| frame.container_name(id);
     let node_name = |id: NodeId| frame.node_name(id);
     let service_name = |id: ServiceId| frame.service_name(id);
-    let fill = |text: Text, values: &[&str]| lang.fill(text, values);
+    let fill = |text: Text, values: &[&str]| lang.translate_with(text, values);
     Some(match *kind {
         EventKind::ContainerCreated { container, service, version, .. } => fill(
-            Text::EvContainerCreated,
+            Text::EventContainerCreated,
             &[&container_name(container), &service_name(service), &version.to_string()],
         ),
         EventKind::ContainerPlaced { container, node, attempt, .. } => fill(
-            Text::EvContainerPlaced,
+            Text::EventContainerPlaced,
             &[&container_name(container), &node_name(node), &attempt.to_string()],
         ),
         EventKind::ContainerUnplaced { container, .. } => {
-            fill(Text::EvContainerUnplaced, &[&container_name(container)])
+            fill(Text::EventContainerUnplaced, &[&container_name(container)])
         }
         EventKind::ContainerPulling { container, node, due } => fill(
-            Text::EvContainerPulling,
+            Text::EventContainerPulling,
             &[&node_name(node), &container_name(container), &format_time(due)],
         ),
         EventKind::ContainerStarted { container, node, restarts: 0 } => {
-            fill(Text::EvContainerStarted, &[&container_name(container), &node_name(node)])
+            fill(Text::EventContainerStarted, &[&container_name(container), &node_name(node)])
         }
         EventKind::ContainerStarted { container, node, restarts } => fill(
-            Text::EvContainerRestarted,
+            Text::EventContainerRestarted,
             &[&container_name(container), &node_name(node), &restarts.to_string()],
         ),
         EventKind::ContainerHealthy { container, .. } => {
-            fill(Text::EvContainerHealthy, &[&container_name(container)])
+            fill(Text::EventContainerHealthy, &[&container_name(container)])
         }
         EventKind::HealthCheckFailed { container, failures: 0, .. } => {
-            fill(Text::EvCheckEarly, &[&container_name(container)])
+            fill(Text::EventCheckFailedInStartPeriod, &[&container_name(container)])
         }
         EventKind::HealthCheckFailed { container, failures, retries, .. } => fill(
-            Text::EvCheckFailed,
+            Text::EventCheckFailed,
             &[&container_name(container), &failures.to_string(), &retries.to_string()],
         ),
         EventKind::ContainerUnhealthy { container, node } => {
-            fill(Text::EvContainerUnhealthy, &[&container_name(container), &node_name(node)])
+            fill(Text::EventContainerUnhealthy, &[&container_name(container), &node_name(node)])
         }
         EventKind::ContainerUnready { container, node } => {
-            fill(Text::EvContainerUnready, &[&container_name(container), &node_name(node)])
+            fill(Text::EventContainerUnready, &[&container_name(container), &node_name(node)])
         }
         EventKind::ContainerExited { container, node, exit } => {
             let text = match exit {
-                Exit::Completed => Text::EvExitCompleted,
-                Exit::Error => Text::EvExitError,
-                Exit::Unhealthy => Text::EvExitUnhealthy,
-                Exit::Told => Text::EvExitTold,
+                ExitReason::Completed => Text::EventExitCompleted,
+                ExitReason::Error => Text::EventExitError,
+                ExitReason::Unhealthy => Text::EventExitUnhealthy,
+                ExitReason::Told => Text::EventExitRequested,
             };
             fill(text, &[&container_name(container), &node_name(node)])
         }
         EventKind::ContainerBackedOff { container, failures, delay, .. } => fill(
-            Text::EvBackedOff,
+            Text::EventBackedOff,
             &[&container_name(container), &failures.to_string(), &format_duration(delay)],
         ),
-        EventKind::ContainerGivenUp { container, restarts, .. } => {
-            fill(Text::EvGivenUp, &[&container_name(container), &restarts.to_string()])
-        }
+        EventKind::ContainerGivenUp { container, restarts, .. } => fill(
+            Text::EventRestartLimitReached,
+            &[&container_name(container), &restarts.to_string()],
+        ),
         EventKind::ContainerStopping { container, reason } => fill(
-            Text::EvContainerStopping,
-            &[&container_name(container), lang.translate(stop_text(reason))],
+            Text::EventContainerStopping,
+            &[&container_name(container), lang.translate(stop_reason_text(reason))],
         ),
         EventKind::ContainerRemoved { container } => {
-            fill(Text::EvContainerRemoved, &[&container_name(container)])
+            fill(Text::EventContainerRemoved, &[&container_name(container)])
         }
         EventKind::ContainerDisplaced { container, node, reason, .. } => {
             let reason = match reason {
-                Displaced::NodeLost => Text::RequeueLost,
-                Displaced::NodeRemoved => Text::RequeueRemoved,
-                Displaced::NodeRestarted => Text::RequeueRestarted,
+                DisplacementReason::NodeLost => Text::RequeueLost,
+                DisplacementReason::NodeRemoved => Text::RequeueRemoved,
+                DisplacementReason::NodeRestarted => Text::RequeueRestarted,
             };
             fill(
-                Text::EvContainerDisplaced,
+                Text::EventContainerDisplaced,
                 &[&container_name(container), &node_name(node), lang.translate(reason)],
             )
         }
@@ -98,24 +101,24 @@ use switchyard::view::ContainerStatus;
             )
         }
         EventKind::ServiceScaled { service, replicas } => fill(
-            Text::EvServiceScaled,
+            Text::EventServiceScaled,
             &[&service_name(service), &super::format_replicas(lang, replicas.into())],
         ),
         EventKind::ServiceUpdated { service, version } => {
-            fill(Text::EvServiceUpdated, &[&service_name(service), &version.to_string()])
+            fill(Text::EventServiceUpdated, &[&service_name(service), &version.to_string()])
         }
         EventKind::ServiceSettled { service, version } => {
             let is_job =
                 frame.service(service).is_some_and(|service| service.kind == ServiceKind::Job);
-            let text = if is_job { Text::EvServiceCompleted } else { Text::EvServiceSettled };
+            let text = if is_job { Text::EventServiceCompleted } else { Text::EventServiceSettled };
             fill(text, &[&service_name(service), &version.to_string()])
         }
         EventKind::ServiceFailed { service, failures } => {
-            fill(Text::EvServiceFailed, &[&service_name(service), &failures.to_string()])
+            fill(Text::EventServiceFailed, &[&service_name(service), &failures.to_string()])
         }
-        EventKind::NodeDraining { node } => fill(Text::EvDraining, &[&node_name(node)]),
+        EventKind::NodeDraining { node } => fill(Text::EventDraining, &[&node_name(node)]),
         EventKind::DrainBlocked { container, node, ready, must_stay } => fill(
-            Text::EvDrainBlocked,
+            Text::EventDrainBlocked,
             &[
                 &container_name(container),
                 &node_name(node),
@@ -123,18 +126,20 @@ use switchyard::view::ContainerStatus;
                 &must_stay.to_string(),
             ],
         ),
-        EventKind::NodeDrained { node } => fill(Text::EvDrained, &[&node_name(node)]),
-        EventKind::NodeUncordoned { node } => fill(Text::EvUncordoned, &[&node_name(node)]),
-        EventKind::ServicesSwitched { up: true } => lang.translate(Text::EvServicesUp).to_owned(),
+        EventKind::NodeDrained { node } => fill(Text::EventDrained, &[&node_name(node)]),
+        EventKind::NodeUncordoned { node } => fill(Text::EventUncordoned, &[&node_name(node)]),
+        EventKind::ServicesSwitched { up: true } => {
+            lang.translate(Text::EventServicesUp).to_owned()
+        }
         EventKind::ServicesSwitched { up: false } => {
-            lang.translate(Text::EvServicesDown).to_owned()
+            lang.translate(Text::EventServicesDown).to_owned()
         }
         _ => return None,
     })
 }
 
 /// Returns the label for the reason why a container is stopped.
-/*>>stop_reason_text*/ pub fn stop_text(reason: StopReason) -> Text {
+pub fn stop_reason_text(reason: StopReason) -> Text {
     match reason {
         StopReason::Scaled => Text::StopScaled,
         StopReason::Updated => Text::StopUpdated,
@@ -148,36 +153,36 @@ use switchyard::view::ContainerStatus;
 /// Returns the label for a container's status.
 pub fn status_text(status: ContainerStatus) -> Text {
     match status {
-        ContainerStatus::Pending => Text::CsPending,
-        ContainerStatus::Placed => Text::CsPlaced,
-        ContainerStatus::Pulling => Text::CsPulling,
-        ContainerStatus::Started => Text::CsStarted,
-        ContainerStatus::Ready => Text::CsReady,
-        ContainerStatus::Unhealthy => Text::CsUnhealthy,
-        ContainerStatus::BackingOff => Text::CsBackingOff,
-        ContainerStatus::Stopping => Text::CsStopping,
-        ContainerStatus::Completed => Text::CsCompleted,
-        ContainerStatus::Failed => Text::CsFailed,
-        ContainerStatus::Lost => Text::CsLost,
+        ContainerStatus::Pending => Text::ContainerStatePending,
+        ContainerStatus::Placed => Text::ContainerStatePlaced,
+        ContainerStatus::Pulling => Text::ContainerStatePulling,
+        ContainerStatus::Started => Text::ContainerStateStarted,
+        ContainerStatus::Ready => Text::ContainerStateReady,
+        ContainerStatus::Unhealthy => Text::ContainerStateUnhealthy,
+        ContainerStatus::BackingOff => Text::ContainerStateBackingOff,
+        ContainerStatus::Stopping => Text::ContainerStateStopping,
+        ContainerStatus::Completed => Text::ContainerStateCompleted,
+        ContainerStatus::Failed => Text::ContainerStateFailed,
+        ContainerStatus::Lost => Text::ContainerStateLost,
     }
 }
 
 /// Returns the label for the placement filters' verdict on a node.
-pub fn verdict_text(verdict: Verdict) -> Text {
+pub fn verdict_text(verdict: CandidateVerdict) -> Text {
     match verdict {
-        Verdict::Chosen | Verdict::Passed => Text::Chosen,
-        Verdict::Proved => Text::SearchProved,
-        Verdict::Unproved => Text::SearchUnproved,
-        Verdict::Down => Text::RuledDown,
-        Verdict::NoRoom => Text::RuledNoCapacity,
-        Verdict::TooSmall => Text::RuledTooSmall,
-        Verdict::Excluded => Text::VerdictExcluded,
-        Verdict::Cordoned => Text::RuledCordoned,
-        Verdict::Tainted => Text::RuledTainted,
-        Verdict::Unmatched => Text::RuledUnmatched,
-        Verdict::Apart => Text::RuledApart,
-        Verdict::TooClose => Text::RuledTooClose,
-        Verdict::Skewed => Text::RuledSkewed,
+        CandidateVerdict::Chosen | CandidateVerdict::Passed => Text::Chosen,
+        CandidateVerdict::Proved => Text::SearchProved,
+        CandidateVerdict::Unproved => Text::SearchUnproved,
+        CandidateVerdict::Down => Text::RuledOutDown,
+        CandidateVerdict::NoRoom => Text::RuledOutNoCapacity,
+        CandidateVerdict::TooSmall => Text::RuledOutTooSmall,
+        CandidateVerdict::Excluded => Text::VerdictExcluded,
+        CandidateVerdict::Cordoned => Text::RuledOutCordoned,
+        CandidateVerdict::Tainted => Text::RuledOutTainted,
+        CandidateVerdict::Unmatched => Text::RuledOutUnmatched,
+        CandidateVerdict::Apart => Text::RuledOutAffinity,
+        CandidateVerdict::TooClose => Text::RuledOutAntiAffinity,
+        CandidateVerdict::Skewed => Text::RuledOutSkewed,
     }
 }
 

@@ -8,10 +8,10 @@ use switchyard::balance::Balance;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::Seq;
 use switchyard::place::Place;
-use switchyard::policy::{Family, Measure};
-use switchyard::queue::{Queue, level_of};
+use switchyard::policy::{Family, ScoreUnit};
+use switchyard::queue::{Queue, level_of_key};
 use switchyard::script;
-use switchyard::trace::{CandidateId, DecisionReason, Event, EventKind, Rule, Verdict};
+use switchyard::trace::{CandidateId, CandidateVerdict, DecisionReason, Event, EventKind, Rule};
 
 /// The maximum number of candidates in a brief explanation.
 const BRIEF_CANDIDATES_MAX: usize = 4;
@@ -35,20 +35,19 @@ pub fn brief_explanation(frame: &Frame, lang: Lang, seq: Seq) -> Option<(String,
     let event = session.trace().get(seq)?;
     let reason = decision_reason(&event.kind)?;
     let rule = RuleText::new(lang, reason.rule);
-    let eligible = session
-        .trace()
-        .candidates(seq)
-        .filter(|candidate| matches!(candidate.verdict, Verdict::Chosen | Verdict::Passed));
+    let eligible = session.trace().candidates(seq).filter(|candidate| {
+        matches!(candidate.verdict, CandidateVerdict::Chosen | CandidateVerdict::Passed)
+    });
     let compared = eligible.take(BRIEF_CANDIDATES_MAX).filter_map(|candidate| {
-        let sign = if candidate.verdict == Verdict::Chosen { " ✓" } else { "" };
+        let sign = if candidate.verdict == CandidateVerdict::Chosen { " ✓" } else { "" };
         let name = candidate_name(frame, lang, candidate.who);
         Some(format!("{name} {}{sign}", rule.score_kind?.format(candidate.score)))
     });
     let compared = compared.collect::<Vec<_>>().join(" · ");
-    let parts = [format!("{}{}", rule.name, among_text(lang, reason.among)), compared];
+    let parts = [format!("{}{}", rule.name, candidate_count_suffix(lang, reason.among)), compared];
     let explanation =
         parts.into_iter().filter(|part| !part.is_empty()).collect::<Vec<_>>().join(": ");
-    Some((title(frame, lang, event), explanation))
+    Some((decision_title(frame, lang, event), explanation))
 }
 
 /// Returns the display name of a candidate.
@@ -75,7 +74,7 @@ pub struct RuleText {
 #[derive(Clone, Copy)]
 pub enum ScoreKind {
     /// Scores of a built-in policy, in the given measure.
-    Measured(Measure),
+    Measured(ScoreUnit),
     /// Unitless scores from a user script, with their label.
     Scripted(Text),
 }
@@ -136,31 +135,31 @@ impl RuleText {
             Rule::Kube => Self {
                 name: lang.translate(Text::RuleKube),
                 source: "kubernetes/kubernetes 1.33, pkg/scheduler",
-                score_kind: Some(ScoreKind::Measured(Measure::Count)),
+                score_kind: Some(ScoreKind::Measured(ScoreUnit::Count)),
             },
         }
     }
 }
 
 /// Returns a title that states the result of the decision in `event`.
-/*>>decision_title*/ pub fn title(frame: &Frame, lang: Lang, event: &Event) -> String {
+pub fn decision_title(frame: &Frame, lang: Lang, event: &Event) -> String {
     let names = |task, node| [frame.task_name(task), frame.node_name(node)];
     match event.kind {
         EventKind::TaskAssigned { task, node, .. } => {
             let [task, node] = names(task, node);
-            lang.fill(Text::WhyAssigned, &[&task, &node])
+            lang.translate_with(Text::WhyAssigned, &[&task, &node])
         }
         EventKind::TaskStarted { task, node, .. } => {
             let [task, node] = names(task, node);
-            lang.fill(Text::WhyStarted, &[&task, &node])
+            lang.translate_with(Text::WhyStarted, &[&task, &node])
         }
         EventKind::TaskPreempted { task, node, by: Some(by), .. } => {
             let [task, node] = names(task, node);
-            lang.fill(Text::WhyPreemptedBy, &[&task, &node, &frame.task_name(by)])
+            lang.translate_with(Text::WhyPreemptedBy, &[&task, &node, &frame.task_name(by)])
         }
         EventKind::TaskPreempted { task, node, by: None, .. } => {
             let [task, node] = names(task, node);
-            lang.fill(Text::WhyPreempted, &[&task, &node])
+            lang.translate_with(Text::WhyPreempted, &[&task, &node])
         }
         _ => sentence(frame, lang, event),
     }
@@ -168,56 +167,58 @@ impl RuleText {
 
 /// Returns a suffix for a rule's name that gives the number of candidates, or an empty string if
 /// there were none.
-/*>>candidate_count_suffix*/ pub fn among_text(lang: Lang, candidate_count: u32) -> String {
+pub fn candidate_count_suffix(lang: Lang, candidate_count: u32) -> String {
     let text = match candidate_count {
         0 => return String::new(),
         1 => lang.translate(Text::OnlyChoice).to_owned(),
-        count => lang.fill(Text::Among, &[&count.to_string()]),
+        count => lang.translate_with(Text::AmongCandidates, &[&count.to_string()]),
     };
     format!(" · {text}")
 }
 
 /// Formats `score` according to its `measure`.
-pub fn format_score(measure: Measure, score: i64) -> String {
+pub fn format_score(measure: ScoreUnit, score: i64) -> String {
     // Scores are integers, so ratios and durations per weight are stored in thousandths.
     match measure {
-        Measure::Time => format_time(Time(score.max(0) as u64)),
-        Measure::Duration => format_duration(Duration(score.max(0) as u64)),
-        Measure::Longest | Measure::Wait => format_duration(Duration(score.unsigned_abs())),
-        Measure::Laxity if score < 0 => {
+        ScoreUnit::Time => format_time(Time(score.max(0) as u64)),
+        ScoreUnit::Duration => format_duration(Duration(score.max(0) as u64)),
+        ScoreUnit::Longest | ScoreUnit::Wait => format_duration(Duration(score.unsigned_abs())),
+        ScoreUnit::Laxity if score < 0 => {
             format!("−{}", format_duration(Duration(score.unsigned_abs())))
         }
-        Measure::Laxity => format_duration(Duration(score.unsigned_abs())),
-        Measure::PerWeight => format_duration(Duration(score.unsigned_abs() / 1_000)),
-        Measure::Count | Measure::Priority | Measure::Turn | Measure::Pass => score.to_string(),
-        Measure::Level => (level_of(score) + 1).to_string(),
-        Measure::Share => score.unsigned_abs().to_string(),
-        Measure::ResponseRatio => format_trimmed(score.unsigned_abs() as f64 / 1_000.0, 3),
-        Measure::VirtualTime => format_duration(Duration(score.max(0) as u64)),
-        Measure::Ratio => format_trimmed(score as f64 / 1_000.0, 3),
-        Measure::Distance => format!("{score} km"),
-        Measure::Arm => format!("#{score}"),
+        ScoreUnit::Laxity => format_duration(Duration(score.unsigned_abs())),
+        ScoreUnit::PerWeight => format_duration(Duration(score.unsigned_abs() / 1_000)),
+        ScoreUnit::Count | ScoreUnit::Priority | ScoreUnit::Turn | ScoreUnit::Pass => {
+            score.to_string()
+        }
+        ScoreUnit::Level => (level_of_key(score) + 1).to_string(),
+        ScoreUnit::Share => score.unsigned_abs().to_string(),
+        ScoreUnit::ResponseRatio => format_trimmed(score.unsigned_abs() as f64 / 1_000.0, 3),
+        ScoreUnit::VirtualTime => format_duration(Duration(score.max(0) as u64)),
+        ScoreUnit::Ratio => format_trimmed(score as f64 / 1_000.0, 3),
+        ScoreUnit::Distance => format!("{score} km"),
+        ScoreUnit::Arm => format!("#{score}"),
     }
 }
 
-fn measure_text(measure: Measure) -> Text {
+fn measure_text(measure: ScoreUnit) -> Text {
     match measure {
-        Measure::Time => Text::MeasureTime,
-        Measure::Duration | Measure::Longest => Text::MeasureDuration,
-        Measure::Laxity => Text::MeasureLaxity,
-        Measure::PerWeight => Text::MeasurePerWeight,
-        Measure::Level => Text::MeasureLevel,
-        Measure::Share => Text::MeasureShare,
-        Measure::ResponseRatio => Text::MeasureResponseRatio,
-        Measure::VirtualTime => Text::MeasureVirtualTime,
-        Measure::Pass => Text::MeasurePass,
-        Measure::Count => Text::MeasureCount,
-        Measure::Ratio => Text::MeasureRatio,
-        Measure::Priority => Text::MeasurePriority,
-        Measure::Turn => Text::MeasureTurn,
-        Measure::Distance => Text::MeasureDistance,
-        Measure::Wait => Text::MeasureWait,
-        Measure::Arm => Text::MeasureArm,
+        ScoreUnit::Time => Text::ScoreTime,
+        ScoreUnit::Duration | ScoreUnit::Longest => Text::ScoreDuration,
+        ScoreUnit::Laxity => Text::ScoreLaxity,
+        ScoreUnit::PerWeight => Text::ScorePerWeight,
+        ScoreUnit::Level => Text::ScoreLevel,
+        ScoreUnit::Share => Text::ScoreShare,
+        ScoreUnit::ResponseRatio => Text::ScoreResponseRatio,
+        ScoreUnit::VirtualTime => Text::ScoreVirtualTime,
+        ScoreUnit::Pass => Text::ScorePass,
+        ScoreUnit::Count => Text::ScoreCount,
+        ScoreUnit::Ratio => Text::ScoreRatio,
+        ScoreUnit::Priority => Text::ScorePriority,
+        ScoreUnit::Turn => Text::ScoreTurn,
+        ScoreUnit::Distance => Text::ScoreDistance,
+        ScoreUnit::Wait => Text::ScoreWait,
+        ScoreUnit::Arm => Text::ScoreBanditArm,
     }
 }
 
@@ -227,14 +228,14 @@ mod tests {
 
     #[test]
     fn scores_are_shown_in_their_measure() {
-        assert_eq!(format_score(Measure::Time, 12_413_000), "0:12.413");
-        assert_eq!(format_score(Measure::Duration, 213_000), "213 ms");
-        assert_eq!(format_score(Measure::Laxity, -213_000), "−213 ms");
-        assert_eq!(format_score(Measure::PerWeight, 213_000_000), "213 ms");
-        assert_eq!(format_score(Measure::Ratio, -1_500), "−1.5");
-        assert_eq!(format_score(Measure::Priority, -3), "-3");
-        assert_eq!(format_score(Measure::Level, 2 << 40 | 7), "3");
-        assert_eq!(format_score(Measure::Share, -84), "84");
-        assert_eq!(format_score(Measure::ResponseRatio, -2_333), "2.333");
+        assert_eq!(format_score(ScoreUnit::Time, 12_413_000), "0:12.413");
+        assert_eq!(format_score(ScoreUnit::Duration, 213_000), "213 ms");
+        assert_eq!(format_score(ScoreUnit::Laxity, -213_000), "−213 ms");
+        assert_eq!(format_score(ScoreUnit::PerWeight, 213_000_000), "213 ms");
+        assert_eq!(format_score(ScoreUnit::Ratio, -1_500), "−1.5");
+        assert_eq!(format_score(ScoreUnit::Priority, -3), "-3");
+        assert_eq!(format_score(ScoreUnit::Level, 2 << 40 | 7), "3");
+        assert_eq!(format_score(ScoreUnit::Share, -84), "84");
+        assert_eq!(format_score(ScoreUnit::ResponseRatio, -2_333), "2.333");
     }
 }

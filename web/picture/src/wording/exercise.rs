@@ -3,16 +3,16 @@
 use crate::text::Text;
 
 /// Returns the label for the input that scenario scripts call `name`.
-/*>>allowed_input_label*/ pub fn label(name: &str) -> Option<Text> {
+pub fn allowed_input_label(name: &str) -> Option<Text> {
     Some(match name {
         "crash" => Text::Crash,
         "restart" => Text::Restart,
-        "pause" => Text::Freeze,
+        "pause" => Text::PauseNode,
         "resume" => Text::Resume,
-        "timeout" => Text::TimeOut,
+        "timeout" => Text::ForceElectionTimeout,
         "isolate" => Text::Isolate,
         "remove_node" => Text::Remove,
-        "partition" => Text::Halves,
+        "partition" => Text::PartitionInHalf,
         "heal" => Text::HealAll,
         "set_queue" => Text::QueueDiscipline,
         "set_balance" => Text::Balancer,

@@ -1,6 +1,6 @@
 //! Describes resilience events as sentences, and names the policy behind each.
 
-use super::{adjustment, fill_text, job, site_name};
+use super::{fill_text, job, scaling, site_name};
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_trimmed};
 use crate::text::{Lang, Text, policy_name};
@@ -9,15 +9,20 @@ use switchyard::failure::Failure;
 use switchyard::guard::{Circuit, Guard};
 use switchyard::heal::{Heal, Remedy};
 use switchyard::policy::Family;
-use switchyard::trace::{Incident, Part, ResilienceMessage, Site};
+use switchyard::trace::{ReconfiguredPart, ResilienceEvent, ResilienceMessage, Site};
 
 /// Describes an `incident` that occurred at `site`.
-/*>>describe_incident*/ pub fn sentence(frame: &Frame, lang: Lang, site: Site, incident: Incident) -> String {
+pub fn describe_incident(
+    frame: &Frame,
+    lang: Lang,
+    site: Site,
+    incident: ResilienceEvent,
+) -> String {
     let location = site_name(frame, lang, site);
     let explain = |reason| {
-let [_, explanation] = failure_texts(reason);
-lang.translate(explanation)
-};
+        let [_, explanation] = failure_label_and_explanation(reason);
+        lang.translate(explanation)
+    };
     let alarm_name = |index: u16| {
         frame
             .session()
@@ -29,58 +34,71 @@ lang.translate(explanation)
     };
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     match incident {
-        Incident::RequestStarted { request, .. } => fill(Text::EvRequest, &[&request, &location]),
-        Incident::RequestHeld { request, .. } => fill(Text::EvRequestHeld, &[&request]),
-        Incident::RequestRetried { request, attempt, hedged } => {
-            fill(if hedged { Text::EvHedged } else { Text::EvRetried }, &[&request, &attempt])
+        ResilienceEvent::RequestStarted { request, .. } => {
+            fill(Text::EventRequest, &[&request, &location])
         }
-        Incident::AttemptFailed { request, reason, .. } => {
-            fill(Text::EvAttemptFailed, &[&request, &explain(reason)])
+        ResilienceEvent::RequestHeld { request, .. } => fill(Text::EventRequestHeld, &[&request]),
+        ResilienceEvent::RequestRetried { request, attempt, hedged } => {
+            fill(if hedged { Text::EventHedged } else { Text::EventRetried }, &[&request, &attempt])
         }
-        Incident::RequestAnswered { request, latency, .. } => {
-            fill(Text::EvAnswered, &[&request, &format_duration(latency)])
+        ResilienceEvent::AttemptFailed { request, reason, .. } => {
+            fill(Text::EventAttemptFailed, &[&request, &explain(reason)])
         }
-        Incident::RequestFailed { request, reason, .. } => {
-            fill(Text::EvRequestFailed, &[&request, &explain(reason)])
+        ResilienceEvent::RequestAnswered { request, latency, .. } => {
+            fill(Text::EventAnswered, &[&request, &format_duration(latency)])
         }
-        Incident::WorkWasted { task, work } => {
-            fill(Text::EvWasted, &[&frame.task_name(task), &format_duration(work)])
+        ResilienceEvent::RequestFailed { request, reason, .. } => {
+            fill(Text::EventRequestFailed, &[&request, &explain(reason)])
         }
-        Incident::TaskDropped { task, reason, queue, .. } => {
-            fill(Text::EvTaskDropped, &[&frame.task_name(task), &queue, &explain(reason)])
+        ResilienceEvent::WorkWasted { task, work } => {
+            fill(Text::EventWasted, &[&frame.task_name(task), &format_duration(work)])
         }
-        Incident::CircuitChanged { state, .. } => {
-            fill(Text::EvCircuit, &[&location, &lang.translate(circuit_text(state))])
+        ResilienceEvent::TaskDropped { task, reason, queue, .. } => {
+            fill(Text::EventTaskDropped, &[&frame.task_name(task), &queue, &explain(reason)])
         }
-        Incident::NodeSuspected { node } => {
-            fill(Text::EvSuspected, &[&location, &frame.node_name(node)])
+        ResilienceEvent::CircuitChanged { state, .. } => {
+            fill(Text::EventCircuit, &[&location, &lang.translate(circuit_text(state))])
         }
-        Incident::SuspicionRefuted { incarnation } => {
-            fill(Text::EvRefuted, &[&location, &incarnation])
+        ResilienceEvent::NodeSuspected { node } => {
+            fill(Text::EventSuspected, &[&location, &frame.node_name(node)])
         }
-        Incident::FailurePredicted { after, .. } => {
-            fill(Text::EvPredicted, &[&location, &format_duration(after)])
+        ResilienceEvent::SuspicionRefuted { incarnation } => {
+            fill(Text::EventRefuted, &[&location, &incarnation])
         }
-        Incident::Healed { remedy, .. } => remedy_sentence(frame, lang, remedy),
-        Incident::AlarmFired { alarm, value } => {
+        ResilienceEvent::FailurePredicted { after, .. } => {
+            fill(Text::EventPredicted, &[&location, &format_duration(after)])
+        }
+        ResilienceEvent::Healed { remedy, .. } => remedy_sentence(frame, lang, remedy),
+        ResilienceEvent::AlarmFired { alarm, value } => {
             // The event stores the value in thousandths.
-            fill(Text::EvAlarm, &[&alarm_name(alarm), &format_trimmed(f64::from(value) / 1e3, 3)])
+            fill(
+                Text::EventAlarm,
+                &[&alarm_name(alarm), &format_trimmed(f64::from(value) / 1e3, 3)],
+            )
         }
-        Incident::AlarmResolved { alarm } => fill(Text::EvAlarmOver, &[&alarm_name(alarm)]),
-        Incident::CommonFailure { units } => fill(Text::EvCommonFailure, &[&units]),
-        Incident::TookOver { lost, .. } => fill(
-            if lost.is_zero() { Text::EvTookOver } else { Text::EvTookOverLost },
+        ResilienceEvent::AlarmResolved { alarm } => {
+            fill(Text::EventAlarmOver, &[&alarm_name(alarm)])
+        }
+        ResilienceEvent::CommonFailure { units } => fill(Text::EventCommonFailure, &[&units]),
+        ResilienceEvent::TookOver { lost, .. } => fill(
+            if lost.is_zero() { Text::EventTookOver } else { Text::EventTookOverLost },
             &[&location, &format_duration(lost)],
         ),
-        Incident::OutageBegan { serving, needed } => fill(Text::EvOutage, &[&serving, &needed]),
-        Incident::OutageEnded { length: span } => {
-            fill(Text::EvOutageOver, &[&format_duration(span)])
+        ResilienceEvent::OutageBegan { serving, needed } => {
+            fill(Text::EventOutage, &[&serving, &needed])
         }
-        Incident::Reconfigured { part } => {
-            fill(Text::EvReconfigured, &[&lang.translate(part_text(part))])
+        ResilienceEvent::OutageEnded { length: span } => {
+            fill(Text::EventOutageOver, &[&format_duration(span)])
         }
-        Incident::Batch(job_event) => job::sentence(frame, lang, &location, job_event),
-        Incident::Elastic(adjustment) => adjustment::sentence(frame, lang, &location, adjustment),
+        ResilienceEvent::Reconfigured { part } => {
+            fill(Text::EventReconfigured, &[&lang.translate(part_text(part))])
+        }
+        ResilienceEvent::Batch(job_event) => {
+            job::describe_job_event(frame, lang, &location, job_event)
+        }
+        ResilienceEvent::Elastic(adjustment) => {
+            scaling::sentence(frame, lang, &location, adjustment)
+        }
     }
 }
 
@@ -90,49 +108,51 @@ fn remedy_sentence(frame: &Frame, lang: Lang, remedy: Remedy) -> String {
     };
     match remedy {
         Remedy::Restart { node, after } => {
-            describe(Text::EvHealRestart, node, &format_duration(after))
+            describe(Text::EventHealRestart, node, &format_duration(after))
         }
-        Remedy::Replace { node } => describe(Text::EvHealReplace, node, &""),
-        Remedy::Migrate { node, tasks } => describe(Text::EvHealMigrate, node, &tasks),
+        Remedy::Replace { node } => describe(Text::EventHealReplace, node, &""),
+        Remedy::Migrate { node, tasks } => describe(Text::EventHealMigrate, node, &tasks),
         Remedy::Eject { node, length: span } => {
-            describe(Text::EvHealEject, node, &format_duration(span))
+            describe(Text::EventHealEject, node, &format_duration(span))
         }
         Remedy::Return { node } | Remedy::Uncordon { node } => {
-            describe(Text::EvHealReturn, node, &"")
+            describe(Text::EventHealReturn, node, &"")
         }
-        Remedy::Drain { node } => describe(Text::EvHealDrain, node, &""),
-        Remedy::Withheld { node } => describe(Text::EvHealWithheld, node, &""),
+        Remedy::Drain { node } => describe(Text::EventHealDrain, node, &""),
+        Remedy::Withheld { node } => describe(Text::EventHealWithheld, node, &""),
         Remedy::Quarantine { task, times } => {
-            fill_text(lang, Text::EvHealQuarantine, &[&frame.task_name(task), &times])
+            fill_text(lang, Text::EventHealQuarantine, &[&frame.task_name(task), &times])
         }
-        Remedy::Trial { percent } => fill_text(lang, Text::EvHealTrial, &[&percent]),
-        Remedy::Promote { canary, baseline } => {
-            lang.fill(Text::EvHealPromote, &[&format_duration(canary), &format_duration(baseline)])
-        }
-        Remedy::RollBack { canary, baseline } => {
-            lang.fill(Text::EvHealRollBack, &[&format_duration(canary), &format_duration(baseline)])
-        }
+        Remedy::Trial { percent } => fill_text(lang, Text::EventHealTrial, &[&percent]),
+        Remedy::Promote { canary, baseline } => lang.translate_with(
+            Text::EventHealPromote,
+            &[&format_duration(canary), &format_duration(baseline)],
+        ),
+        Remedy::RollBack { canary, baseline } => lang.translate_with(
+            Text::EventHealRollBack,
+            &[&format_duration(canary), &format_duration(baseline)],
+        ),
     }
 }
 
 /// Returns the name and literature source of the policy that caused `incident`, if any.
-/*>>policy_name_and_source*/ pub fn rule(lang: Lang, incident: Incident) -> Option<[&'static str; 2]> {
+pub fn policy_name_and_source(lang: Lang, incident: ResilienceEvent) -> Option<[&'static str; 2]> {
     fn name_and_source<F: Family>(lang: Lang, index: u8) -> Option<[&'static str; 2]> {
         F::entry_at(index.into()).map(|entry| [policy_name::<F>(lang, entry), entry.source])
     }
     match incident {
-        Incident::RequestHeld { guard, .. }
-        | Incident::RequestFailed { guard: Some(guard), .. } => {
+        ResilienceEvent::RequestHeld { guard, .. }
+        | ResilienceEvent::RequestFailed { guard: Some(guard), .. } => {
             name_and_source::<Guard>(lang, guard)
         }
-        Incident::TaskDropped { admit, .. } => name_and_source::<Admit>(lang, admit?),
-        Incident::Healed { heal, .. } => name_and_source::<Heal>(lang, heal),
+        ResilienceEvent::TaskDropped { admit, .. } => name_and_source::<Admit>(lang, admit?),
+        ResilienceEvent::Healed { heal, .. } => name_and_source::<Heal>(lang, heal),
         _ => None,
     }
 }
 
 /// Returns the short label and the full explanation of a failure `reason`.
-/*>>failure_label_and_explanation*/ pub fn failure_texts(reason: Failure) -> [Text; 2] {
+pub fn failure_label_and_explanation(reason: Failure) -> [Text; 2] {
     match reason {
         Failure::BreakerOpen => [Text::FailBreakerOpen, Text::WhyBreakerOpen],
         Failure::BudgetSpent => [Text::FailBudgetSpent, Text::WhyBudgetSpent],
@@ -169,16 +189,16 @@ pub(super) fn message_text(message: ResilienceMessage) -> Text {
     }
 }
 
-fn part_text(part: Part) -> Text {
+fn part_text(part: ReconfiguredPart) -> Text {
     match part {
-        Part::Client => Text::OneClient,
-        Part::Retry => Text::RetryFamily,
-        Part::Guard => Text::GuardFamily,
-        Part::Admit => Text::AdmitFamily,
-        Part::Errors => Text::ErrorRate,
-        Part::Detect => Text::DetectFamily,
-        Part::Heal => Text::Healing,
-        Part::Standby => Text::StandbyFamily,
+        ReconfiguredPart::Client => Text::OneClient,
+        ReconfiguredPart::Retry => Text::RetryFamily,
+        ReconfiguredPart::Guard => Text::GuardFamily,
+        ReconfiguredPart::Admit => Text::AdmitFamily,
+        ReconfiguredPart::Errors => Text::ErrorRate,
+        ReconfiguredPart::Detect => Text::DetectFamily,
+        ReconfiguredPart::Heal => Text::Healing,
+        ReconfiguredPart::Standby => Text::StandbyFamily,
     }
 }
 

@@ -9,30 +9,30 @@ use switchyard::view::ControlView;
 /// Returns the name of a safety property.
 pub fn invariant_text(invariant: Invariant) -> Text {
     match invariant {
-        Invariant::ElectionSafety => Text::GuaranteeElection,
-        Invariant::LeaderAppendOnly => Text::GuaranteeAppendOnly,
-        Invariant::LogMatching => Text::GuaranteeMatching,
-        Invariant::LeaderCompleteness => Text::GuaranteeCompleteness,
-        Invariant::StateMachineSafety => Text::GuaranteeStateMachine,
-        Invariant::ExactlyOnce => Text::GuaranteeOnce,
-        Invariant::Fencing => Text::GuaranteeFencing,
-        Invariant::PeriodOrder => Text::GuaranteePeriods,
-        Invariant::OneLease => Text::GuaranteeLease,
+        Invariant::ElectionSafety => Text::InvariantElection,
+        Invariant::LeaderAppendOnly => Text::InvariantAppendOnly,
+        Invariant::LogMatching => Text::InvariantMatching,
+        Invariant::LeaderCompleteness => Text::InvariantCompleteness,
+        Invariant::StateMachineSafety => Text::InvariantStateMachine,
+        Invariant::ExactlyOnce => Text::InvariantExactlyOnce,
+        Invariant::Fencing => Text::InvariantFencing,
+        Invariant::PeriodOrder => Text::InvariantTermOrder,
+        Invariant::OneLease => Text::InvariantLease,
     }
 }
 
 /// Describes how a safety property was violated.
 pub fn describe_violation(frame: &Frame, lang: Lang, violation: &Violation) -> String {
     let text = match violation.invariant {
-        Invariant::ElectionSafety => Text::BreachElection,
-        Invariant::LeaderAppendOnly => Text::BreachAppendOnly,
-        Invariant::LogMatching => Text::BreachMatching,
-        Invariant::LeaderCompleteness => Text::BreachCompleteness,
-        Invariant::StateMachineSafety => Text::BreachStateMachine,
-        Invariant::ExactlyOnce => Text::BreachOnce,
-        Invariant::Fencing => Text::BreachFencing,
-        Invariant::PeriodOrder => Text::BreachPeriods,
-        Invariant::OneLease => Text::BreachLease,
+        Invariant::ElectionSafety => Text::ViolationElection,
+        Invariant::LeaderAppendOnly => Text::ViolationAppendOnly,
+        Invariant::LogMatching => Text::ViolationMatching,
+        Invariant::LeaderCompleteness => Text::ViolationCompleteness,
+        Invariant::StateMachineSafety => Text::ViolationStateMachine,
+        Invariant::ExactlyOnce => Text::ViolationExactlyOnce,
+        Invariant::Fencing => Text::ViolationFencing,
+        Invariant::PeriodOrder => Text::ViolationTermOrder,
+        Invariant::OneLease => Text::ViolationLease,
     };
     let name = frame.replica_name(violation.replica);
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
@@ -42,18 +42,18 @@ pub fn describe_violation(frame: &Frame, lang: Lang, violation: &Violation) -> S
 
 /// Returns a sentence for each way in which a disk broke the protocol's assumption that durable
 /// writes are kept and read back intact.
-/*>>describe_disk_faults*/ pub fn broken_assumptions(frame: &Frame, lang: Lang) -> Vec<String> {
+pub fn describe_disk_faults(frame: &Frame, lang: Lang) -> Vec<String> {
     let nodes_with_lost_writes = frame.view.control.iter().filter(|node| node.disk_forgot > 0);
     let describe = |node: &ControlView| {
-        lang.fill(Text::BreachByDisk, &[&node.name, &node.disk_forgot.to_string()])
+        lang.translate_with(Text::ViolationByDisk, &[&node.name, &node.disk_forgot.to_string()])
     };
     let mut explanations: Vec<_> = nodes_with_lost_writes.map(describe).collect();
     for node in &frame.view.control {
         if node.disk_misread > 0 {
-            explanations.push(lang.fill(Text::BreachByMisread, &[&node.name]));
+            explanations.push(lang.translate_with(Text::ViolationByMisread, &[&node.name]));
         }
         if node.disk_truncated > 0 {
-            explanations.push(lang.fill(Text::BreachByTruncation, &[&node.name]));
+            explanations.push(lang.translate_with(Text::ViolationByTruncation, &[&node.name]));
         }
     }
     explanations
@@ -86,7 +86,7 @@ mod tests {
     fn playback_stops_at_a_violation_and_reports_it_with_its_cause() {
         let scenario = builtin::scenario("lying-disk").expect("it is in the table");
         let mut player = Player::new(scenario).expect("it is sound");
-        while player.playing() {
+        while player.is_playing() {
             player.advance(Duration::from_millis(20), || false);
         }
         let frame = player.frame();
@@ -98,7 +98,7 @@ mod tests {
             description.starts_with(&format!("{name} is elected in term 2 without entry ")),
             "{description}"
         );
-        let explanations = broken_assumptions(&frame, Lang::En);
+        let explanations = describe_disk_faults(&frame, Lang::En);
         assert!(explanations.len() == 1, "{explanations:?}");
         assert!(
             explanations[0].starts_with("The disk of n2 had lost 64 writes"),

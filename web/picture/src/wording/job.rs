@@ -7,7 +7,12 @@ use crate::text::{Lang, Text, class_name};
 use switchyard::trace::JobEvent;
 
 /// Describes a batch job `event` that occurred at the site named `site_name`.
-/*>>describe_job_event*/ pub(super) fn sentence(frame: &Frame, lang: Lang, site_name: &str, event: JobEvent) -> String {
+pub(super) fn describe_job_event(
+    frame: &Frame,
+    lang: Lang,
+    site_name: &str,
+    event: JobEvent,
+) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let session = frame.session();
     let scenario = session.scenario();
@@ -16,7 +21,7 @@ use switchyard::trace::JobEvent;
     let name = |job| spec(job).map_or("", |job| class_name(lang, &scenario.title, &job.name));
     match event {
         JobEvent::StageBegan { job, stage: 0, tasks } => {
-            fill(Text::EvJobArrived, &[&name(job), &tasks])
+            fill(Text::EventJobArrived, &[&name(job), &tasks])
         }
         JobEvent::StageBegan { job, stage, tasks } => {
             let class =
@@ -24,42 +29,42 @@ use switchyard::trace::JobEvent;
             let stage = class.map_or((stage + 1).to_string(), |class| {
                 class_name(lang, &scenario.title, class).to_owned()
             });
-            fill(Text::EvStageBegan, &[&name(job), &stage, &tasks])
+            fill(Text::EventStageBegan, &[&name(job), &stage, &tasks])
         }
         JobEvent::GangAdmitted { job, members } => {
-            fill(Text::EvGangAdmitted, &[&name(job), &members])
+            fill(Text::EventGangAdmitted, &[&name(job), &members])
         }
         JobEvent::GangHolding { job, held, needed } => {
-            fill(Text::EvGangHolding, &[&name(job), &held, &needed])
+            fill(Text::EventGangHolding, &[&name(job), &held, &needed])
         }
         JobEvent::GangStopped { job, members } => {
-            fill(Text::EvGangStopped, &[&name(job), &members])
+            fill(Text::EventGangStopped, &[&name(job), &members])
         }
         JobEvent::ShareReclaimed { job, tasks } => {
-            fill(Text::EvShareReclaimed, &[&name(job), &tasks])
+            fill(Text::EventShareReclaimed, &[&name(job), &tasks])
         }
         JobEvent::WorkLost { task, lost, kept } if kept.is_zero() => {
-            fill(Text::EvWorkLost, &[&task_name(task), &format_duration(lost)])
+            fill(Text::EventWorkLost, &[&task_name(task), &format_duration(lost)])
         }
         JobEvent::WorkLost { task, lost, kept } => fill(
-            Text::EvWorkKept,
+            Text::EventWorkKept,
             &[&task_name(task), &format_duration(lost), &format_duration(kept)],
         ),
         JobEvent::InputFetching { task, shuffle, time } => fill(
-            if shuffle { Text::EvShuffle } else { Text::EvBlockFetch },
+            if shuffle { Text::EventShuffle } else { Text::EventBlockFetch },
             &[&task_name(task), &site_name, &format_duration(time)],
         ),
         JobEvent::CopyLaunched { task, progress } => {
-            fill(Text::EvCopyLaunched, &[&task_name(task), &progress])
+            fill(Text::EventCopyLaunched, &[&task_name(task), &progress])
         }
         JobEvent::TaskCancelled { task, winner: Some(winner) } => {
-            fill(Text::EvOvertaken, &[&task_name(task), &task_name(winner)])
+            fill(Text::EventDuplicateCancelled, &[&task_name(task), &task_name(winner)])
         }
         JobEvent::TaskCancelled { task, winner: None } => {
-            fill(Text::EvTaskOfFailedJob, &[&task_name(task)])
+            fill(Text::EventTaskOfFailedJob, &[&task_name(task)])
         }
         JobEvent::JobEnded { job, turnaround, failed } => fill(
-            if failed { Text::EvBatchJobFailed } else { Text::EvBatchJobDone },
+            if failed { Text::EventBatchJobFailed } else { Text::EventBatchJobDone },
             &[&name(job), &format_duration(turnaround)],
         ),
     }

@@ -7,7 +7,7 @@ use switchyard::race::Unit;
 /// The metrics shown by default, as pairs of a key in the core's metric table and a label.
 pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("completed", Text::DoneShort),
-    (WAITING, Text::Waiting),
+    (WAITING_KEY, Text::Waiting),
     (TURNAROUND_MEAN_KEY, Text::MeanTurnaround),
     ("wait_mean", Text::MeanWaitShort),
     ("turnaround_p50", Text::P50),
@@ -17,7 +17,7 @@ pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("cost_used", Text::CostUsed),
 ];
 /// The metrics shown for runs with clients, a failure detector or redundancy.
-/*>>RESILIENCE_METRICS*/ pub const RESILIENCE: [(&str, Text); 14] = [
+pub const RESILIENCE_METRICS: [(&str, Text); 14] = [
     ("clients_goodput", Text::GoodputNow),
     ("clients_failed", Text::FailedShort),
     ("clients_outage", Text::Outage),
@@ -34,7 +34,7 @@ pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("availability_price", Text::PriceHour),
 ];
 /// The metrics shown for runs with autoscalers or sharded data.
-/*>>ELASTIC_METRICS*/ pub const ELASTIC: [(&str, Text); 6] = [
+pub const ELASTIC_METRICS: [(&str, Text); 6] = [
     ("completed", Text::DoneShort),
     ("cost", Text::ScalingBill),
     ("turnaround_p99", Text::P99),
@@ -43,33 +43,33 @@ pub const DEFAULT_METRICS: [(&str, Text); 9] = [
     ("elastic_imbalance", Text::ScalingImbalance),
 ];
 /// The metrics shown for runs whose scenario has `disks`.
-/*>>DISK_METRICS*/ pub const DISKS: [(&str, Text); 6] = [
+pub const DISK_METRICS: [(&str, Text); 6] = [
     ("completed", Text::DoneShort),
     ("turnaround_p99", Text::P99),
-    ("disks_broken", Text::DisksBroken),
+    ("disks_broken", Text::DisksSafetyViolations),
     ("disks_down", Text::DisksDown),
     ("disks_truncated", Text::DisksTruncated),
     ("disks_wrong_results", Text::DisksWrongResults),
 ];
 /// The metrics shown for runs with batch jobs.
-/*>>BATCH_METRICS*/ pub const BATCH: [(&str, Text); 7] = [
+pub const BATCH_METRICS: [(&str, Text); 7] = [
     ("batch_done", Text::BatchDone),
     ("batch_turnaround", Text::BatchTurnaround),
     ("utilisation", Text::BusyShort),
     ("batch_wasted", Text::BatchWasted),
-    ("batch_starved", Text::BatchStarved),
+    ("batch_starved", Text::BatchFairShareWait),
     ("batch_preempted", Text::BatchPreempted),
-    ("batch_locality", Text::BatchLocal),
+    ("batch_locality", Text::BatchDataLocality),
 ];
 /// The key of the mean turnaround time, on which a comparison's verdict is based.
 pub const TURNAROUND_MEAN_KEY: &str = "turnaround_mean";
 /// The key of the number of tasks now waiting. The core's table lacks it, because that table covers
 /// only whole runs.
-/*>>WAITING_KEY*/ const WAITING: &str = "waiting";
+const WAITING_KEY: &str = "waiting";
 
 /// Returns the label of the metric with this `key`, or `None` if comparisons do not show it.
 pub fn metric_label(key: &str) -> Option<Text> {
-    [&DEFAULT_METRICS[..], &RESILIENCE, &ELASTIC, &BATCH, &DISKS]
+    [&DEFAULT_METRICS[..], &RESILIENCE_METRICS, &ELASTIC_METRICS, &BATCH_METRICS, &DISK_METRICS]
         .into_iter()
         .flatten()
         .find(|(candidate, _)| *candidate == key)

@@ -5,7 +5,7 @@ use switchyard::policy::{Family, Policy};
 use switchyard::scenario::Input;
 
 /// Returns the display name of the policy, or list of policies, that `input` sets.
-/*>>policy_name_of_input*/ pub fn name_of(lang: Lang, input: &Input) -> String {
+pub fn policy_name_of_input(lang: Lang, input: &Input) -> String {
     fn names<F: Family>(lang: Lang, policies: &[Policy<F>]) -> Vec<String> {
         policies.iter().map(|policy| policy_name::<F>(lang, policy.entry()).to_owned()).collect()
     }
@@ -32,5 +32,9 @@ use switchyard::scenario::Input;
         }
         _ => Vec::new(),
     };
-    if names.is_empty() { lang.translate(Text::NoPolicy).to_owned() } else { lang.list(&names) }
+    if names.is_empty() {
+        lang.translate(Text::NoPolicy).to_owned()
+    } else {
+        lang.join_with_and(&names)
+    }
 }

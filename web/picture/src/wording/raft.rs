@@ -10,7 +10,12 @@ use switchyard::consensus::{Membership, Refusal, ReplicaSet};
 use switchyard::ids::ReplicaId;
 
 /// Describes the `decision` of the control node `node` and its reason, without a full stop.
-/*>>describe_raft_decision*/ pub fn sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> String {
+pub fn describe_raft_decision(
+    frame: &Frame,
+    lang: Lang,
+    node: ReplicaId,
+    decision: &Why,
+) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
     let fill = |text, values: &[&dyn ToString]| {
         fill_text(lang, text, &[&[&name(node) as &dyn ToString], values].concat())
@@ -41,11 +46,14 @@ use switchyard::ids::ReplicaId;
                 VoteRule::FirstCome => lang.translate(Text::VoteFirstCome).to_owned(),
                 VoteRule::SameCandidate => lang.translate(Text::VoteSame).to_owned(),
                 VoteRule::CouldWin => lang.translate(Text::VoteCouldWin).to_owned(),
-                VoteRule::LeaderAlive => lang.translate(Text::VoteAlive).to_owned(),
-                VoteRule::StaleTerm => lang.fill(Text::VoteStale, &[&own_term.to_string()]),
-                VoteRule::AlreadyVoted => {
-                    lang.fill(Text::VoteTaken, &[&voted_for.map_or_else(String::new, name)])
+                VoteRule::LeaderAlive => lang.translate(Text::VoteLeaderAlive).to_owned(),
+                VoteRule::StaleTerm => {
+                    lang.translate_with(Text::VoteStale, &[&own_term.to_string()])
                 }
+                VoteRule::AlreadyVoted => lang.translate_with(
+                    Text::VoteAlreadyCast,
+                    &[&voted_for.map_or_else(String::new, name)],
+                ),
                 VoteRule::LogBehind => {
                     let last_entries = [
                         candidate_last.term.0,
@@ -53,8 +61,8 @@ use switchyard::ids::ReplicaId;
                         own_last.term.0,
                         own_last.index.0,
                     ];
-                    lang.fill(
-                        Text::VoteBehind,
+                    lang.translate_with(
+                        Text::VoteLogBehind,
                         &last_entries.map(|end| end.to_string()).each_ref().map(String::as_str),
                     )
                 }
@@ -63,13 +71,13 @@ use switchyard::ids::ReplicaId;
             fill(text, &[&name(candidate), &term, &reason])
         }
         Why::VoteCounted { from, votes, needed, .. } => {
-            fill(Text::WhyCounted, &[&votes, &needed, &name(from)])
+            fill(Text::WhyVoteCounted, &[&votes, &needed, &name(from)])
         }
         Why::AppendAccepted { leader, match_index, cut_after: None, .. } => {
             fill(Text::WhyAppended, &[&match_index, &name(leader)])
         }
         Why::AppendAccepted { match_index, cut_after: Some(cut), .. } => {
-            fill(Text::WhyCut, &[&match_index, &cut])
+            fill(Text::WhyLogTruncated, &[&match_index, &cut])
         }
         Why::AppendRejected {
             leader, rule, term, prev_log_index, prev_log_term, own_term, ..
@@ -87,18 +95,19 @@ use switchyard::ids::ReplicaId;
             }
         },
         Why::SteppedBack { peer, from, to } => {
-            fill(Text::WhySteppedBack, &[&name(peer), &to, &from])
+            fill(Text::WhyBacktracked, &[&name(peer), &to, &from])
         }
         Why::CommitAdvanced { to, .. } => fill(Text::WhyCommit, &[&to]),
         Why::CommitHeldBack { quorum_index, entry_term, term } => {
-            fill(Text::WhyHeldBack, &[&quorum_index, &entry_term, &term])
+            fill(Text::WhyCommitDeferred, &[&quorum_index, &entry_term, &term])
         }
         Why::CommitLearned { to, .. } => fill(Text::WhyLearned, &[&to]),
         ref other => secondary_sentence(frame, lang, node, other),
     }
 }
 
-/// Describes the less common decisions: snapshots, reads, leadership transfers, membership changes, refused requests, quorum checks and ignored messages.
+/// Describes the less common decisions: snapshots, reads, leadership transfers, membership changes,
+/// refused requests, quorum checks and ignored messages.
 fn secondary_sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why) -> String {
     let name = |id: ReplicaId| frame.replica_name(id);
     let fill = |text, values: &[&dyn ToString]| {
@@ -128,20 +137,20 @@ fn secondary_sentence(frame: &Frame, lang: Lang, node: ReplicaId, decision: &Why
             let step = match step {
                 TransferStep::CatchingUp => Text::TransferCatching,
                 TransferStep::TimeoutNowSent => Text::TransferSent,
-                TransferStep::TimeoutNowTaken => Text::TransferTaken,
+                TransferStep::TimeoutNowTaken => Text::TransferAccepted,
                 TransferStep::TimedOut => Text::TransferTimedOut,
                 TransferStep::Refused => Text::TransferRefused,
             };
             fill(Text::WhyTransfer, &[&name(to), &lang.translate(step)])
         }
         Why::MembershipTaken { index, membership } => {
-            fill(Text::WhyMembers, &[&index, &members(frame, &membership)])
+            fill(Text::WhyMembers, &[&index, &format_voters(frame, &membership)])
         }
         Why::MembershipReverted { index, membership } => {
-            fill(Text::WhyMembersBack, &[&index, &members(frame, &membership)])
+            fill(Text::WhyMembersReverted, &[&index, &format_voters(frame, &membership)])
         }
         Why::MembershipCommitted { index, membership } => {
-            fill(Text::WhyMembersSettled, &[&index, &members(frame, &membership)])
+            fill(Text::WhyMembersSettled, &[&index, &format_voters(frame, &membership)])
         }
         Why::RequestRefused { reason } => {
             fill(Text::WhyRequestRefused, &[&lang.translate(refusal_text(reason))])
@@ -160,7 +169,7 @@ fn refusal_text(reason: Refusal) -> Text {
         Refusal::ChangeInProgress => Text::RefusalChange,
         Refusal::NothingCommittedInTerm => Text::RefusalTerm,
         Refusal::NoVoters => Text::RefusalVoters,
-        Refusal::NoChange => Text::RefusalNothing,
+        Refusal::NoChange => Text::RefusalNoChange,
         Refusal::NotCaughtUp => Text::RefusalBehind,
         Refusal::NotAVoter => Text::RefusalNoVoter,
         Refusal::Busy => Text::RefusalBusy,
@@ -175,13 +184,13 @@ fn follow_text(reason: FollowReason, no_leader: bool) -> Text {
         FollowReason::LeaderFound if !no_leader => Text::WhyFollowLeader,
         FollowReason::HigherTerm | FollowReason::LeaderFound => Text::WhyFollowTerm,
         FollowReason::PreVoteLost => Text::WhyFollowPreVote,
-        FollowReason::QuorumSilent => Text::WhyFollowSilent,
+        FollowReason::QuorumSilent => Text::WhyFollowNoQuorum,
         FollowReason::Removed => Text::WhyFollowRemoved,
     }
 }
 
 /// Formats the voters' names. A joint configuration is shown as `old → new`.
-/*>>format_voters*/ fn members(frame: &Frame, membership: &Membership) -> String {
+fn format_voters(frame: &Frame, membership: &Membership) -> String {
     let names =
         |set: ReplicaSet| set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>().join(" ");
     match membership.outgoing {

@@ -6,7 +6,7 @@
 use super::vocabulary::Vocabulary;
 use super::{describe_violation, fill_text, invariant_text};
 use crate::frame::Frame;
-use crate::quorum::{can_elect, is_awake, is_leased, reaches_majority};
+use crate::quorum::{can_elect, is_participating, reaches_majority, uses_lease_election};
 use crate::text::{Lang, Text};
 use switchyard::consensus::Role;
 use switchyard::view::{ControlView, Health, View};
@@ -14,28 +14,29 @@ use switchyard::view::{ControlView, Health, View};
 /// Returns the leader if it is running, is not stale, and either reaches a majority or leads by
 /// lease.
 pub(super) fn effective_leader(frame: &Frame) -> Option<&ControlView> {
-    let has_support = |leader| reaches_majority(&frame.view, leader) || is_leased(&frame.view);
-    frame.leader().filter(|leader| is_awake(leader) && !leader.stale && has_support(leader))
+    let has_support =
+        |leader| reaches_majority(&frame.view, leader) || uses_lease_election(&frame.view);
+    frame.leader().filter(|leader| is_participating(leader) && !leader.stale && has_support(leader))
 }
 
 /// Describes the current leader, or the reason why there is none.
-/*>>describe_leadership*/ pub fn leadership(frame: &Frame, lang: Lang) -> String {
+pub fn describe_leadership(frame: &Frame, lang: Lang) -> String {
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let Some(leader) = frame.leader() else {
         return lang
             .translate(if can_elect(&frame.view) {
-                Text::ControlStatusVacant
+                Text::ControlStatusNoLeader
             } else {
                 Text::ControlStatusNoMajority
             })
             .to_owned();
     };
     let is_rival_leader = |node: &&ControlView| {
-        node.id != leader.id && node.replica.role == Role::Leader && is_awake(node)
+        node.id != leader.id && node.replica.role == Role::Leader && is_participating(node)
     };
     let deposed = frame.view.control.iter().find(is_rival_leader).map(|node| node.name.as_str());
     let text = match deposed {
-        _ if leader.health == Health::Paused => Text::ControlStatusFrozen,
+        _ if leader.health == Health::Paused => Text::ControlStatusLeaderPaused,
         _ if leader.stale => Text::ControlStatusDeposed,
         _ if effective_leader(frame).is_none() => Text::ControlStatusMinority,
         Some(_) => Text::ControlStatusLeadsTwo,
@@ -52,18 +53,18 @@ pub(super) fn effective_leader(frame: &Frame) -> Option<&ControlView> {
 }
 
 /// Describes the effect of a control node's crash on the remaining nodes.
-/*>>describe_crash_effect*/ pub fn after_crash(frame: &Frame, lang: Lang) -> String {
+pub fn describe_crash_effect(frame: &Frame, lang: Lang) -> String {
     let text = match effective_leader(frame) {
-        Some(_) if is_leased(&frame.view) => Text::CaptionCrashedOther,
+        Some(_) if uses_lease_election(&frame.view) => Text::CaptionCrashedOther,
         Some(_) => Text::CaptionCrashedFollower,
         None if frame.leader().is_none() && can_elect(&frame.view) => Text::CaptionCrashedLeader,
-        None => return leadership(frame, lang),
+        None => return describe_leadership(frame, lang),
     };
     lang.translate(text).to_owned()
 }
 
 /// Describes how many workers are busy or down. Returns `None` if there are fewer than two workers.
-/*>>describe_worker_status*/ pub(super) fn workers(view: &View, lang: Lang) -> Option<String> {
+pub(super) fn describe_worker_status(view: &View, lang: Lang) -> Option<String> {
     let members = || view.workers.iter().filter(|worker| worker.health != Health::Removed);
     let down = || members().filter(|worker| worker.health == Health::Crashed);
     let total = members().count();
@@ -79,11 +80,11 @@ pub(super) fn effective_leader(frame: &Frame) -> Option<&ControlView> {
 
 /// Describes the violated safety property and how it was violated, or returns `None` if there is no
 /// violation.
-/*>>describe_current_violation*/ pub fn violation(frame: &Frame, lang: Lang) -> Option<String> {
+pub fn describe_current_violation(frame: &Frame, lang: Lang) -> Option<String> {
     let violation = frame.view.broken.as_ref()?;
     let property =
         Vocabulary::from_view(&frame.view, lang).translate(invariant_text(violation.invariant));
-    Some(lang.fill(
+    Some(lang.translate_with(
         Text::ControlStatusViolated,
         &[&property, &describe_violation(frame, lang, violation)],
     ))

@@ -5,7 +5,7 @@
 //! "ballot" or "epoch"), its own role names and its own sentences for decisions.
 
 use crate::frame::Frame;
-use crate::text::{Lang, Text, fill_template, phrase, reason_sentence};
+use crate::text::{Lang, Text, fill_template, reason_template, translate_protocol_phrase};
 use std::borrow::Cow;
 use switchyard::consensus::{self, AnyNote, Datum, Numbering, Profile, Reason as _, Role, Term};
 use switchyard::ids::ReplicaId;
@@ -18,18 +18,18 @@ pub struct Vocabulary {
     pub lang: Lang,
     numbering: Numbering,
     /// The protocol's English word for a leadership period, or `None` to keep "term".
-    /*>>term_word*/ period: Option<&'static str>,
+    term_word: Option<&'static str>,
     /// The protocol's names for a leader and a follower, if it has its own.
-    /*>>role_names*/ roles: Option<[&'static str; 2]>,
+    role_names: Option<[&'static str; 2]>,
 }
 
 /// Returns the descriptive profile of the run's consensus protocol.
-/*>>protocol_profile*/ pub fn profile(view: &View) -> Option<&'static Profile> {
+pub fn protocol_profile(view: &View) -> Option<&'static Profile> {
     consensus::profile(view.protocol?.key)
 }
 
 /// Returns the ordinal number of `term`, which determines its colour.
-/*>>term_ordinal*/ pub fn ordinal(view: &View, term: Term) -> u64 {
+pub fn term_ordinal(view: &View, term: Term) -> u64 {
     view.protocol.map_or(term.0, |protocol| protocol.numbering.ordinal(term))
 }
 
@@ -38,14 +38,14 @@ impl Vocabulary {
     pub fn from_view(view: &View, lang: Lang) -> Self {
         let has_own_terminology = view.control.first().is_some_and(|node| node.details.is_some());
         let terminology =
-            profile(view).filter(|_| has_own_terminology).map(|profile| &profile.rosetta);
+            protocol_profile(view).filter(|_| has_own_terminology).map(|profile| &profile.rosetta);
         let period = terminology.map(|&[term_word, ..]| term_word);
         let roles = terminology.map(|&[_, leader, follower, ..]| [leader, follower]);
         Self {
             lang,
             numbering: view.protocol.map(|protocol| protocol.numbering).unwrap_or_default(),
-            period,
-            roles,
+            term_word: period,
+            role_names: roles,
         }
     }
 
@@ -55,7 +55,7 @@ impl Vocabulary {
     }
 
     /// Returns the ordinal number of `term`, which determines its colour.
-    /*>>term_ordinal*/ pub fn ordinal(self, term: Term) -> u64 {
+    pub fn term_ordinal(self, term: Term) -> u64 {
         self.numbering.ordinal(term)
     }
 
@@ -67,20 +67,21 @@ impl Vocabulary {
     /// Fills a template like [`Lang::fill`], using the protocol's word for "term". The `values` are
     /// not reworded.
     pub fn fill(self, text: Text, values: &[&str]) -> String {
-        fill_template(&self.reword(self.lang.translate(text)), values)
+        fill_template(&self.substitute_term_word(self.lang.translate(text)), values)
     }
 
     /// Replaces "term" in `text` with the protocol's word for it.
-    /*>>substitute_term_word*/ pub fn reword(self, text: &'static str) -> Cow<'static, str> {
-        self.period
-            .map_or(text.into(), |period| replace_term(text, phrase(self.lang, period)).into())
+    pub fn substitute_term_word(self, text: &'static str) -> Cow<'static, str> {
+        self.term_word.map_or(text.into(), |period| {
+            replace_term(text, translate_protocol_phrase(self.lang, period)).into()
+        })
     }
 
     /// Returns the name of `role` for a legend.
     pub fn role_name(self, role: Role) -> &'static str {
-        match (self.roles, role) {
-            (Some([leader, _]), Role::Leader) => phrase(self.lang, leader),
-            (Some([_, follower]), Role::Follower) => phrase(self.lang, follower),
+        match (self.role_names, role) {
+            (Some([leader, _]), Role::Leader) => translate_protocol_phrase(self.lang, leader),
+            (Some([_, follower]), Role::Follower) => translate_protocol_phrase(self.lang, follower),
             (Some(_), _) => self.lang.translate(Text::TakingOver),
             (None, role) => self.lang.translate(role_text(role, false)),
         }
@@ -90,7 +91,7 @@ impl Vocabulary {
     pub fn role_label(self, node: &ControlView) -> &'static str {
         match &node.details {
             _ if node.stale => self.lang.translate(Text::StaleLeader),
-            Some(details) => phrase(self.lang, details.part),
+            Some(details) => translate_protocol_phrase(self.lang, details.part),
             None => self.lang.translate(role_text(
                 node.replica.role,
                 node.replica.membership.learners.contains(node.id),
@@ -109,18 +110,23 @@ fn replace_term(template: &str, period: &str) -> String {
 pub fn format_datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
     match datum {
         Datum::Text(text) => text.clone(),
-        Datum::Replicas(set) if set.is_empty() => lang.translate(Text::NobodyYet).to_owned(),
+        Datum::Replicas(set) if set.is_empty() => lang.translate(Text::NoneValue).to_owned(),
         Datum::Replicas(set) => {
-            lang.list(&set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>())
+            lang.join_with_and(&set.iter().map(|id| frame.replica_name(id)).collect::<Vec<_>>())
         }
     }
 }
 
 /// Describes the decision in `note`, made by the control node `node`, and its reason, without a
 /// full stop.
-/*>>describe_protocol_decision*/ pub fn reason(frame: &Frame, lang: Lang, node: ReplicaId, note: &AnyNote) -> String {
+pub fn describe_protocol_decision(
+    frame: &Frame,
+    lang: Lang,
+    node: ReplicaId,
+    note: &AnyNote,
+) -> String {
     let template =
-        frame.view.protocol.and_then(|protocol| reason_sentence(lang, protocol.key, note.key()));
+        frame.view.protocol.and_then(|protocol| reason_template(lang, protocol.key, note.key()));
     let fields = note.fields().into_iter().chain([("node", node.into())]);
     fields.fold(template.unwrap_or_default().to_owned(), |sentence, (name, value)| {
         sentence.replace(&format!("{{{name}}}"), &format_datum(frame, lang, &value))
@@ -128,12 +134,15 @@ pub fn format_datum(frame: &Frame, lang: Lang, datum: &Datum) -> String {
 }
 
 /// Returns the question that describes the protocol rule that the run deliberately breaks, if any.
-/*>>broken_rule_question*/ pub fn mistake_question(view: &View, lang: Lang) -> Option<&'static str> {
-    question(view, lang, view.protocol?.mistake?)
+pub fn broken_rule_question(view: &View, lang: Lang) -> Option<&'static str> {
+    question_for_rule(view, lang, view.protocol?.mistake?)
 }
 
-/*>>question_for_rule*/ fn question(view: &View, lang: Lang, key: &str) -> Option<&'static str> {
-    Some(phrase(lang, profile(view)?.mistakes.iter().find(|mistake| mistake.key == key)?.question))
+fn question_for_rule(view: &View, lang: Lang, key: &str) -> Option<&'static str> {
+    Some(translate_protocol_phrase(
+        lang,
+        protocol_profile(view)?.mistakes.iter().find(|mistake| mistake.key == key)?.question,
+    ))
 }
 
 /// Returns the label for a Raft role.
@@ -169,7 +178,7 @@ mod tests {
             player.seek(Time::NEVER);
             let frame = player.frame();
             for lang in [Lang::En, Lang::Zh] {
-                assert!(mistake_question(&frame.view, lang).is_some());
+                assert!(broken_rule_question(&frame.view, lang).is_some());
                 for description in
                     frame.trace().until(frame.view.next).map(|event| sentence(&frame, lang, event))
                 {

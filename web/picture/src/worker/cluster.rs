@@ -4,11 +4,13 @@
 //! question at a time.
 
 use serde::{Deserialize, Serialize};
-use switchyard::cluster::{Change, Explanation, Fits, Names, Overview, Refusal, Repack, WhatIf};
+use switchyard::cluster::{
+    CapacityReport, Change, ClusterError, Explanation, NameHandling, Overview, Repack, WhatIf,
+};
 
 /// A request about a Kubernetes cluster.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-/*>>ClusterQuestion*/ pub enum Question {
+pub enum ClusterQuestion {
     /// Loads the example cluster.
     ReadExample,
     /// Loads the cluster encoded in the given link.
@@ -26,14 +28,14 @@ use switchyard::cluster::{Change, Explanation, Fits, Names, Overview, Refusal, R
     /// Asks which nodes can be emptied.
     Repack,
     /// Asks for the URL fragment of a link to the cluster.
-    Link(Names),
+    Link(NameHandling),
     /// Asks for the cluster as the text of a file.
-    List(Names),
+    List(NameHandling),
 }
 
-/// The worker's answer to a [`Question`].
+/// The worker's answer to a [`ClusterQuestion`].
 #[derive(Debug, Serialize, Deserialize)]
-/*>>ClusterAnswer*/ pub enum Answer {
+pub enum ClusterAnswer {
     /// An overview of the cluster that was loaded.
     Read(Overview),
     /// The explanation of why a pod is pending.
@@ -41,7 +43,7 @@ use switchyard::cluster::{Change, Explanation, Fits, Names, Overview, Refusal, R
     /// The consequences of a change.
     WhatIf(WhatIf),
     /// The number of additional pods that fit.
-    Fits(Fits),
+    Fits(CapacityReport),
     /// The nodes that can be emptied.
     Repack(Repack),
     /// The URL fragment, or `None` if the cluster is too large for a link.
@@ -49,5 +51,5 @@ use switchyard::cluster::{Change, Explanation, Fits, Names, Overview, Refusal, R
     /// The cluster as the text of a file.
     List(String),
     /// The reason why the question could not be answered.
-    Refused(Refusal),
+    Refused(ClusterError),
 }

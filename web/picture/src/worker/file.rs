@@ -3,12 +3,12 @@
 //! The page already includes the core's scenario parser, but that accepts at most 10 MB. Explicitly
 //! listed tasks, of which a log may have millions, are therefore sent separately from the scenario.
 
-use crate::library::{Contents, OpenError, OpenResult};
+use crate::library::{ImportedConfig, OpenError, OpenResult};
 use serde::{Deserialize, Serialize};
 use switchyard::scenario::{Additions, RunConfig, Scenario, TaskSpec, from_text};
 
 #[derive(Serialize, Deserialize)]
-/*>>EncodedContents*/ struct Parts {
+struct EncodedContents {
     /// The scenario as JSON, without its listed tasks.
     scenario: String,
     /// The listed tasks of each workload source.
@@ -20,20 +20,21 @@ use switchyard::scenario::{Additions, RunConfig, Scenario, TaskSpec, from_text};
 /// Serialises the result of opening a file, to be sent to the page.
 pub fn encode(opened: OpenResult) -> String {
     const KEYS_ARE_STRINGS: &str = "the keys of a scenario are texts";
-    let parts =
-        opened.map(|Contents { config: RunConfig { mut scenario, additions, .. }, ignored }| {
+    let parts = opened.map(
+        |ImportedConfig { config: RunConfig { mut scenario, additions, .. }, ignored }| {
             let tasks = scenario
                 .workload
                 .iter_mut()
                 .map(|source| std::mem::take(&mut source.tasks))
                 .collect();
-            Parts {
+            EncodedContents {
                 scenario: serde_json::to_string(&scenario).expect(KEYS_ARE_STRINGS),
                 tasks,
                 additions,
                 ignored,
             }
-        });
+        },
+    );
     serde_json::to_string(&parts).expect(KEYS_ARE_STRINGS)
 }
 
@@ -42,12 +43,12 @@ pub fn encode(opened: OpenResult) -> String {
 /// # Errors
 /// Returns an error if the worker could not open the file, or if `answer` is malformed.
 pub fn decode(answer: &str) -> OpenResult {
-    let parts: Result<Parts, OpenError> =
+    let parts: Result<EncodedContents, OpenError> =
         serde_json::from_str(answer).map_err(|error| error.to_string())?;
-    let Parts { scenario, tasks, additions, ignored } = parts?;
+    let EncodedContents { scenario, tasks, additions, ignored } = parts?;
     let mut scenario: Scenario = from_text(&scenario)?;
     scenario.workload.iter_mut().zip(tasks).for_each(|(source, tasks)| source.tasks = tasks);
-    Ok(Contents { config: RunConfig::new(scenario, additions), ignored })
+    Ok(ImportedConfig { config: RunConfig::new(scenario, additions), ignored })
 }
 
 #[cfg(test)]
@@ -85,7 +86,7 @@ mod tests {
         let task =
             TaskSpec { name: Some("a".repeat(1_000)), ..scenario.workload[0].tasks[0].clone() };
         scenario.workload[0].tasks = vec![task; TEXT_LIMIT / 1_000];
-        let opened = Ok(Contents { config, ignored: Vec::new() });
+        let opened = Ok(ImportedConfig { config, ignored: Vec::new() });
         assert!(decode(&encode(opened.clone())) == opened);
     }
 }

@@ -1,6 +1,6 @@
 //! The table of contents of a book.
 
-use crate::learn::element::escaped;
+use crate::learn::element::escape_xml;
 use mdbook_driver::book::{BookItem, Chapter};
 
 /// The link to the single-page print version.
@@ -8,24 +8,25 @@ pub const PRINT_LINK: &str = "<a class=\"print\" href=\"print.html\">[[print]]</
 
 /// Returns the chapters as an HTML list of links. Only the branch that contains the current page,
 /// `file`, lists its subchapters.
-/*>>toc_html*/ pub fn list(items: &[BookItem], file: &str) -> String {
+pub fn toc_html(items: &[BookItem], file: &str) -> String {
     let chapter_item = |chapter: &Chapter| {
-        let href = address(chapter);
+        let href = page_file_name(chapter);
         let current = if href == file { " aria-current=\"page\"" } else { "" };
         let is_expanded = contains_file(chapter, file) && !chapter.sub_items.is_empty();
-        let children = if is_expanded { list(&chapter.sub_items, file) } else { String::new() };
-        format!("<li><a href=\"{href}\"{current}>{}</a>{children}</li>", escaped(&chapter.name))
+        let children = if is_expanded { toc_html(&chapter.sub_items, file) } else { String::new() };
+        format!("<li><a href=\"{href}\"{current}>{}</a>{children}</li>", escape_xml(&chapter.name))
     };
     let item = |item: &BookItem| match item {
         BookItem::Chapter(chapter) => chapter_item(chapter),
-        BookItem::PartTitle(title) => format!("<li class=\"part\">{}</li>", escaped(title)),
+        BookItem::PartTitle(title) => format!("<li class=\"part\">{}</li>", escape_xml(title)),
         _ => String::new(),
     };
     format!("<ol>{}</ol>", items.iter().map(item).collect::<String>())
 }
 
 fn contains_file(chapter: &Chapter, file: &str) -> bool {
-    address(chapter) == file || chapters(&chapter.sub_items).any(|child| contains_file(child, file))
+    page_file_name(chapter) == file
+        || chapters(&chapter.sub_items).any(|child| contains_file(child, file))
 }
 
 /// Returns the chapters among `items`.
@@ -37,6 +38,6 @@ pub fn chapters(items: &[BookItem]) -> impl Iterator<Item = &Chapter> {
 }
 
 /// Returns the file name of a chapter's page.
-/*>>page_file_name*/ pub fn address(chapter: &Chapter) -> String {
-    format!("{}.html", super::stem(chapter))
+pub fn page_file_name(chapter: &Chapter) -> String {
+    format!("{}.html", super::chapter_stem(chapter))
 }

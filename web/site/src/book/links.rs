@@ -10,16 +10,17 @@ use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 
 /// Returns the `markdown` of a chapter with its links rewritten for the site. mdBook then turns
 /// `.md` into `.html`.
-/*>>rewrite_for_site*/ pub fn to_site(book: &Book, markdown: &str) -> String {
+pub fn rewrite_for_site(book: &Book, markdown: &str) -> String {
     let mut out = String::new();
     let mut copied = 0;
     for (event, range) in new_cmark_parser(markdown, &MarkdownOptions::default()).into_offset_iter()
     {
         if let Event::Start(Tag::Link { link_type: LinkType::Inline, dest_url, title, .. }) = event
-            && let Some(address) = address(book, &dest_url, &title)
+            && let Some(address) = site_path(book, &dest_url, &title)
             && let Some(text_end) = markdown[..range.end].rfind("](")
         {
-            out += &format!("{}]({})", &markdown[copied..text_end], relative(book, &address));
+            out +=
+                &format!("{}]({})", &markdown[copied..text_end], relative_to_book(book, &address));
             copied = range.end;
         }
     }
@@ -27,7 +28,7 @@ use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 }
 
 /// Returns a link's target relative to the site root, or `None` if it needs no rewriting.
-/*>>site_path*/ fn address(book: &Book, target: &str, title: &str) -> Option<String> {
+fn site_path(book: &Book, target: &str, title: &str) -> Option<String> {
     if target.contains(':') {
         return None;
     }
@@ -44,7 +45,7 @@ use mdbook_markdown::{MarkdownOptions, new_cmark_parser};
 
 /// Makes `address` relative to the pages of `book`. Links within the book keep the reader's
 /// language, since even an English-only chapter has a page in both.
-/*>>relative_to_book*/ fn relative(book: &Book, address: &str) -> String {
+fn relative_to_book(book: &Book, address: &str) -> String {
     let path_in_book = address.strip_prefix(book.section.folder());
     let page =
         path_in_book.and_then(|rest| rest.strip_prefix("/en/").or(rest.strip_prefix("/zh/")));
@@ -73,13 +74,13 @@ mod tests {
                 "[a](fields-data.html)",
             ),
         ] {
-            assert_eq!(to_site(&book, source), expected);
+            assert_eq!(rewrite_for_site(&book, source), expected);
         }
     }
 
     #[test]
     fn code_and_other_links_stay() {
         let text = "`[a](../en/a.md)` [b](b.md) [c](https://example.org \"C\")\n\n```\n[a](../en/a.md)\n```\n";
-        assert_eq!(to_site(&manual::BOOK, text), text);
+        assert_eq!(rewrite_for_site(&manual::BOOK, text), text);
     }
 }

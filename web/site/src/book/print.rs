@@ -5,7 +5,7 @@ use crate::learn::figure;
 /// Returns `page` prepared for print. Each figure keeps only the wide image of its first variant,
 /// since variants cannot be switched on paper. Playground links are removed, as they are the
 /// largest part of a page.
-/*>>prepare_for_print*/ pub fn page(page: &str) -> String {
+pub fn prepare_for_print(page: &str) -> String {
     let page = strip_elements(page, "div", "class=\"still narrow\"");
     let page = strip_elements(&page, "p", "class=\"open\"");
     let page = dedup_run_links(&page);
@@ -16,7 +16,7 @@ use crate::learn::figure;
         page.replace("style=\"break-before: page; page-break-before: always;\"", "class=\"break\"");
     // An `<aside>` is an ARIA landmark, and many landmarks with the same name are useless.
     let page = page.replace("<aside ", "<aside role=\"note\" ");
-    (0..figure::VALUES_MAX).fold(page, |page, number| {
+    (0..figure::VARIANTS_MAX).fold(page, |page, number| {
         let (class, sentence) = (format!("class=\"variant v{number}\""), "<p class=\"said\">");
         // Keep the captions of all steps.
         let page = page.replace(
@@ -83,7 +83,7 @@ mod tests {
         ];
         let sentences =
             "<div><p class=\"said\">1. a</p></div><div><p class=\"said\">2. b</p></div>";
-        assert_eq!(page(&steps.concat()), sentences.to_owned() + &step(0, "A"));
+        assert_eq!(prepare_for_print(&steps.concat()), sentences.to_owned() + &step(0, "A"));
     }
 
     #[test]

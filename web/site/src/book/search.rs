@@ -21,7 +21,7 @@ pub struct Section {
 }
 
 /// Splits a page into sections at its `<h2>` headings.
-/*>>extract_search_sections*/ pub fn sections(file: &str, html: &str) -> Vec<Section> {
+pub fn extract_search_sections(file: &str, html: &str) -> Vec<Section> {
     let main = html.split_once("<main").map_or(html, |(_, rest)| rest);
     let main = main.split_once("</main>").map_or(main, |(main, _)| main);
     let main = main.split_once('>').map_or(main, |(_, rest)| rest);
@@ -90,7 +90,7 @@ mod tests {
         let html = "<p>menu</p><main id=\"m\"><h1 id=\"a\">Queues &amp; more</h1><p>Why <em>wait</em>?</p>\
             <figure><svg><text>no</text></svg><p class=\"open\"><a>no</a></p><dl><dt>no</dt></dl><figcaption>One.</figcaption></figure>\
             <h2 id=\"b\"><a href=\"#b\">排队</a></h2><p>先来先服务</p><details><p>secret</p></details></main><p>end</p>";
-        let found = sections("q.html", html);
+        let found = extract_search_sections("q.html", html);
         let actual: Vec<_> = found
             .iter()
             .map(|part| [part.href.as_str(), &part.page, &part.title, &part.text])

@@ -2,18 +2,18 @@
 
 use super::related::{Link, RelatedPages};
 use super::thumbnail;
-use crate::learn::element::escaped;
+use crate::learn::element::escape_xml;
 use anyhow::{Context as _, Result};
 use serde_json::{Value, json};
 use switchyard::builtin::{self, TITLES};
 use switchyard::lab::{Builtin, Group, builtins};
 use switchyard_picture::text::{
-    GROUPS, Lang, scenario_group, scenario_headline, scenario_summary, scenario_title,
+    Lang, SCENARIO_GROUPS, scenario_group, scenario_headline, scenario_summary, scenario_title,
 };
 use switchyard_places::SiteSection;
 
 /// The recommended starting scenarios. All but the first also appear under their own topics.
-/*>>SAMPLE_SCENARIOS*/ pub const SAMPLES: [&str; 8] = [
+pub const SAMPLE_SCENARIOS: [&str; 8] = [
     "playground",
     "paxos-duel",
     "detect-swim",
@@ -48,10 +48,11 @@ pub struct Card {
 pub fn topics(lang: Lang) -> Result<Vec<Topic>> {
     let related = RelatedPages::read(lang)?;
     let mut topics = Vec::new();
-    for group in GROUPS {
+    for group in SCENARIO_GROUPS {
         let group_keys =
             TITLES.iter().map(|(key, _)| *key).filter(|key| scenario_group(key) == group);
-        let keys = group_keys.chain(SAMPLES.into_iter().skip(1).filter(|_| group == GROUPS[0]));
+        let keys = group_keys
+            .chain(SAMPLE_SCENARIOS.into_iter().skip(1).filter(|_| group == SCENARIO_GROUPS[0]));
         let card = |key| {
             Ok(Card { related: related.for_scenario(key)?, ..Card::from_scenario(key, lang)? })
         };
@@ -112,7 +113,7 @@ impl Card {
     }
 
     /// Returns the URL that opens this card, relative to the site root.
-    /*>>relative_url*/ pub fn address(&self) -> String {
+    pub fn relative_url(&self) -> String {
         format!("{}/#{}", self.section.folder(), self.key)
     }
 
@@ -120,13 +121,13 @@ impl Card {
     /// image has no alt text, since it adds nothing to the headline.
     pub fn html(&self, thumbnails: &str) -> String {
         let link =
-            |Link { href, label }: &Link| format!("<a href=\"{href}\">{}</a>", escaped(label));
+            |Link { href, label }: &Link| format!("<a href=\"{href}\">{}</a>", escape_xml(label));
         format!(
             "<li><img src=\"{thumbnails}{}\" alt=\"\" loading=\"lazy\"><h3><a href=\"[[root]]{}\">{}</a></h3><p>{}</p>{}</li>\n",
-            thumbnail::file(self.section, self.key),
-            self.address(),
-            escaped(&self.title),
-            escaped(&self.headline),
+            thumbnail::file_name(self.section, self.key),
+            self.relative_url(),
+            escape_xml(&self.title),
+            escape_xml(&self.headline),
             self.related.iter().map(link).collect::<String>(),
         )
     }
@@ -137,7 +138,7 @@ impl Card {
             SiteSection::Laboratory => lang.pick("Experiment", "实验"),
             _ => lang.pick("Scenario", "场景"),
         };
-        let href = format!("../../{}", self.address());
+        let href = format!("../../{}", self.relative_url());
         let text = format!("{} {}", self.headline, self.summary);
         json!({ "href": href, "kind": kind, "page": self.title, "title": "", "text": text, "keywords": self.key })
     }

@@ -4,14 +4,14 @@
 use anyhow::{Context as _, Error, Result};
 use std::collections::BTreeMap;
 use switchyard::builtin::{self, TITLES};
-use switchyard::race::of_protocols;
+use switchyard::race::settings_from_protocols;
 use switchyard::world::World;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::{Lang, Text, scenario_headline};
 
 /// Returns each scenario's headline by key, followed by the main button's label if that button
 /// crashes the leader.
-/*>>by_scenario_key*/ pub fn all(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static str>>> {
+pub fn by_scenario_key(lang: Lang) -> Result<BTreeMap<&'static str, Vec<&'static str>>> {
     let entry = |key: &'static str| {
         let scenario =
             builtin::scenario(key).with_context(|| format!("there is no scenario {key}"))?;
@@ -20,12 +20,12 @@ use switchyard_picture::text::{Lang, Text, scenario_headline};
         let view = World::new(&scenario).map_err(Error::msg)?.view();
         let shows_control_nodes = view.control.len() > 1
             && Picture::for_scenario(&scenario).is_none()
-            && of_protocols(&scenario).is_empty();
+            && settings_from_protocols(&scenario).is_empty();
         Ok((
             key,
             [headline]
                 .into_iter()
-                .chain(shows_control_nodes.then(|| lang.translate(Text::LeadCrash)))
+                .chain(shows_control_nodes.then(|| lang.translate(Text::HeadlineCrash)))
                 .collect(),
         ))
     };

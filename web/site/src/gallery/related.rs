@@ -1,9 +1,9 @@
 //! Finds the lesson and the reference page related to a scenario, if any.
 
-use crate::book::folder_of;
+use crate::book::language_folder;
+use crate::reference::all_policies;
 use crate::reference::lessons::{Lesson, Lessons};
-use crate::reference::policies;
-use crate::reference::policy::Policy;
+use crate::reference::policy::PolicyInfo;
 use anyhow::{Context as _, Result};
 use serde::Serialize;
 use serde_json::Value;
@@ -30,7 +30,7 @@ pub struct Link {
 pub struct RelatedPages {
     lang: Lang,
     lessons: Lessons,
-    policies: Vec<Policy>,
+    policies: Vec<PolicyInfo>,
     /// [`DEFAULT_SCENARIO`] with its defaults written out.
     defaults: Value,
 }
@@ -38,7 +38,7 @@ pub struct RelatedPages {
 impl RelatedPages {
     pub fn read(lang: Lang) -> Result<Self> {
         let defaults = serde_json::to_value(Scenario::parse(DEFAULT_SCENARIO)?)?;
-        Ok(Self { lang, lessons: Lessons::read(lang)?, policies: policies(lang), defaults })
+        Ok(Self { lang, lessons: Lessons::read(lang)?, policies: all_policies(lang), defaults })
     }
 
     /// Returns links to a lesson and to the reference page of the scenario's main policy. Prefers
@@ -46,7 +46,7 @@ impl RelatedPages {
     /// the same kind of picture.
     pub fn for_scenario(&self, key: &str) -> Result<Vec<Link>> {
         let scenario = builtin::scenario(key).context("a built-in scenario")?;
-        let policy = self.policy(key, &scenario)?;
+        let policy = self.main_policy(key, &scenario)?;
         let best_lesson = |score: &dyn Fn(&Lesson) -> usize| {
             self.lessons
                 .all()
@@ -73,12 +73,12 @@ impl RelatedPages {
         let page = policy.map(|policy| {
             self.link(
                 SiteSection::Reference,
-                &policy.file(),
+                &policy.page_file_name(),
                 self.lang.pick("Reference: ", "参考："),
                 &policy.name,
             )
         });
-        Ok(lesson.map(|lesson| self.lesson(lesson)).into_iter().chain(page).collect())
+        Ok(lesson.map(|lesson| self.lesson_link(lesson)).into_iter().chain(page).collect())
     }
 
     /// Returns a link to the lesson for a group of experiments, if there is one.
@@ -92,14 +92,14 @@ impl RelatedPages {
         self.lessons
             .all()
             .filter(|lesson| lesson.file == file)
-            .map(|lesson| self.lesson(lesson))
+            .map(|lesson| self.lesson_link(lesson))
             .collect()
     }
 
     /// Returns the scenario's main policy. Among the policies that it sets, prefers one whose
     /// reference page demonstrates this scenario, then the first in the families relevant to its
     /// picture. A default policy counts only if the picture illustrates that very decision.
-    /*>>main_policy*/ fn policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&Policy>> {
+    fn main_policy(&self, key: &str, scenario: &Scenario) -> Result<Option<&PolicyInfo>> {
         let (families, fallback_family): (&[&str], _) = match PictureKind::from_scenario(scenario) {
             PictureKind::Queue => (&["predict", "queue"], "queue"),
             PictureKind::Balance => (&["heal", "balance"], "balance"),
@@ -111,14 +111,14 @@ impl RelatedPages {
             _ => (&["consensus", "heal", "place", "detect"], ""),
         };
         let scenario_json = serde_json::to_value(scenario)?;
-        let is_chosen = |policy: &&Policy| {
+        let is_chosen = |policy: &&PolicyInfo| {
             policy.key != "none"
                 && uses_policy(&scenario_json, policy)
                 && !uses_policy(&self.defaults, policy)
         };
         let in_family = |family| self.policies.iter().filter(move |policy| policy.family == family);
         let chosen = || families.iter().copied().flat_map(in_family).filter(is_chosen);
-        let is_demonstrated = |policy: &&Policy| policy.demo_scenario() == Some(key);
+        let is_demonstrated = |policy: &&PolicyInfo| policy.demo_scenario() == Some(key);
         let demonstrated = || self.policies.iter().filter(is_chosen).find(is_demonstrated);
         Ok(chosen()
             .find(is_demonstrated)
@@ -127,7 +127,7 @@ impl RelatedPages {
             .or_else(|| in_family(fallback_family).next()))
     }
 
-    /*>>lesson_link*/ fn lesson(&self, lesson: &Lesson) -> Link {
+    fn lesson_link(&self, lesson: &Lesson) -> Link {
         self.link(
             SiteSection::Lessons,
             &lesson.file,
@@ -138,13 +138,13 @@ impl RelatedPages {
 
     fn link(&self, section: SiteSection, file: &str, kind: &str, title: &str) -> Link {
         Link {
-            href: format!("../../{}/{}/{file}", section.folder(), folder_of(self.lang)),
+            href: format!("../../{}/{}/{file}", section.folder(), language_folder(self.lang)),
             label: [kind, title].concat(),
         }
     }
 }
 
-fn uses_policy(scenario: &Value, policy: &Policy) -> bool {
+fn uses_policy(scenario: &Value, policy: &PolicyInfo) -> bool {
     scenario
         .pointer(&format!("/{}", policy.path.replace('.', "/")))
         .is_some_and(|choice| has_key(choice, policy.key))

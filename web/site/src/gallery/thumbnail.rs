@@ -1,7 +1,7 @@
 //! Thumbnails for every scenario and experiment in each language: a picture of a representative
 //! time, as an SVG file that follows the colour theme.
 
-use crate::reference::busy_time::busy_time;
+use crate::reference::snapshot_time::representative_time;
 use crate::{LANGUAGES, book};
 use anyhow::{Context as _, Error, Result};
 use std::path::Path;
@@ -9,9 +9,9 @@ use std::{fs, thread};
 use switchyard::builtin::{self, TITLES};
 use switchyard::lab::{LabInput, builtins};
 use switchyard::scenario::Scenario;
-use switchyard_diagram::{Judged, Options, View};
+use switchyard_diagram::{JudgedRecording, Options, View};
 use switchyard_picture::player::Player;
-use switchyard_picture::still::{Kind, Request, draw};
+use switchyard_picture::still::{FigureKind, FigureOptions, draw};
 use switchyard_picture::subject::Picture;
 use switchyard_places::SiteSection;
 
@@ -25,7 +25,7 @@ const DIAGRAM_WIDTH: u32 = 480;
 const THREADS: usize = 4;
 
 /// Returns the file name of a thumbnail.
-/*>>file_name*/ pub fn file(section: SiteSection, key: &str) -> String {
+pub fn file_name(section: SiteSection, key: &str) -> String {
     format!("{}-{key}.svg", section.folder())
 }
 
@@ -43,7 +43,7 @@ pub fn write_all(out: &Path) -> Result<()> {
         };
         for ((_, folder), svg) in LANGUAGES.into_iter().zip(svgs.with_context(|| key.to_owned())?) {
             fs::write(
-                out.join(folder).join(file(section, key)),
+                out.join(folder).join(file_name(section, key)),
                 crop(&svg, &style).context("a picture has a size")?,
             )?;
         }
@@ -96,11 +96,16 @@ fn crop(svg: &str, style: &str) -> Option<String> {
 }
 
 fn draw_scenario(scenario: Scenario) -> Result<[String; 2]> {
-    let at = busy_time(&scenario)?;
+    let at = representative_time(&scenario)?;
     let width = if Picture::for_scenario(&scenario).is_some() { WIDTH } else { STAGE_WIDTH };
     let mut player = Player::new(scenario).map_err(Error::msg)?;
-    let request =
-        |lang| Request { kind: Kind::Subject, lang, width, caption: false, ..Request::default() };
+    let request = |lang| FigureOptions {
+        kind: FigureKind::Subject,
+        lang,
+        width,
+        caption: false,
+        ..FigureOptions::default()
+    };
     Ok(LANGUAGES.map(|(lang, _)| draw(&mut player, at, &request(lang))))
 }
 
@@ -110,7 +115,8 @@ fn draw_experiment(name: &str) -> Result<[String; 2]> {
         return draw_scenario(Scenario::parse(&subject.about().text)?);
     };
     let view = if recording.history.is_some() { View::Operations } else { View::Messages };
-    let judged = Judged::new(recording, None).map_err(|error| Error::msg(error.to_string()))?;
+    let judged =
+        JudgedRecording::new(recording, None).map_err(|error| Error::msg(error.to_string()))?;
     Ok(LANGUAGES.map(|(language, _)| {
         judged.draw(&Options { view, width: DIAGRAM_WIDTH, language, ..Options::default() }).svg
     }))

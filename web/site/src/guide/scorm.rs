@@ -1,7 +1,7 @@
 //! The form that makes a SCORM package. It lists the lessons; `static/scorm/form.js` does the rest.
 
 use crate::book::read_chapters;
-use crate::learn::{self, element::escaped};
+use crate::learn::{self, element::escape_xml};
 use anyhow::Result;
 use switchyard::exercise::{Assignment, CODE_EXERCISES};
 use switchyard_picture::text::Lang;
@@ -13,7 +13,7 @@ pub fn form(lang: Lang) -> Result<String> {
     let lessons = read_chapters(learn::BOOK.source_folder, lang)?;
     let options = lessons.chapters().filter_map(|chapter| {
         let key = chapter.path.as_ref()?.file_stem()?.to_str().filter(|key| *key != "index")?;
-        Some(format!("<option value=\"{key}\">{}</option>", escaped(&chapter.name)))
+        Some(format!("<option value=\"{key}\">{}</option>", escape_xml(&chapter.name)))
     });
     let options: String = options.collect();
     let field = |name: &str, label: &str, control: &str| {
@@ -29,7 +29,7 @@ pub fn form(lang: Lang) -> Result<String> {
     );
     let lesson = format!("<select name=\"lesson\" data-testid=\"scorm-lesson\">{options}</select>");
     let coding_options = CODE_EXERCISES.iter().filter_map(|(key, _)| {
-        let title = escaped(Assignment::builtin(key)?.file().title.translate(lang.code()));
+        let title = escape_xml(Assignment::builtin(key)?.file().title.translate(lang.code()));
         Some(format!("<option value=\"{key}\">{title}</option>"))
     });
     let coding = format!(

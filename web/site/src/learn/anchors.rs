@@ -2,7 +2,7 @@
 //! in `learn/anchors.txt`.
 
 /// Path of the list of old anchors, relative to the `static` folder.
-/*>>OLD_ANCHORS_PATH*/ pub const LIST: &str = "learn/anchors.txt";
+pub const OLD_ANCHORS_PATH: &str = "learn/anchors.txt";
 
 /// Returns `page` with each old anchor inserted before the heading that replaced it. `path` has the
 /// form `en/log.html`.

@@ -1,28 +1,28 @@
 //! Expands the figures, questions, exercises and markers in a chapter's Markdown.
 
-use super::element::{Element, replace, replace_blocks};
+use super::element::{Element, replace_blocks, replace_elements};
 use super::exercise::ExerciseSpec;
 use super::history::prediction::{self, Prediction};
 use super::history::puzzle;
 use super::question::Question;
-use super::runs::RunCache;
+use super::run_cache::RunCache;
 use super::{curve, figure, history, marker};
 use anyhow::Result;
 use switchyard_picture::text::Lang;
 
 /// The tag name of the figure element.
-/*>>FIGURE_TAG*/ pub const FIGURE: &str = "switchyard-figure";
+pub const FIGURE_TAG: &str = "switchyard-figure";
 
 /// A function that renders an element as HTML. The `&str` is an ID that distinguishes the figure's
 /// controls from those of other figures.
-/*>>FigureRenderer*/ type Writer = fn(&Element<'_>, &str, &RunCache, Lang) -> Result<String>;
+type FigureRenderer = fn(&Element<'_>, &str, &RunCache, Lang) -> Result<String>;
 
-/// The figure tags and their renderers. [`FIGURE`] comes first, because the others may emit that
-/// tag.
-/*>>FIGURE_RENDERERS*/ pub const FIGURES: &[(&str, Writer)] = &[
-    (FIGURE, figure::html),
-    (curve::ELEMENT, |element, _, runs, lang| curve::html(element, runs, lang)),
-    (history::ELEMENT, |element, figure_id, _, lang| history::html(element, figure_id, lang)),
+/// The figure tags and their renderers. [`FIGURE_TAG`] comes first, because the others may emit
+/// that tag.
+pub const FIGURE_RENDERERS: &[(&str, FigureRenderer)] = &[
+    (FIGURE_TAG, figure::html),
+    (curve::TAG_NAME, |element, _, runs, lang| curve::html(element, runs, lang)),
+    (history::TAG_NAME, |element, figure_id, _, lang| history::html(element, figure_id, lang)),
 ];
 
 /// Returns `markdown` with its figures, questions, exercises and measured values expanded. `key` is
@@ -30,7 +30,7 @@ use switchyard_picture::text::Lang;
 ///
 /// # Errors
 /// Returns an error if any part cannot be parsed or rendered.
-/*>>expand_chapter*/ pub fn expand(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<String> {
+pub fn expand_chapter(key: &str, markdown: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     let (markdown, snippets) = mask_code(markdown);
     let mut count = 0;
     let mut next_figure_id = || {
@@ -38,14 +38,14 @@ use switchyard_picture::text::Lang;
         format!("{key}-figure{count}")
     };
     let text = replace_blocks(&markdown, "question", |block| {
-        Question::parse(&marker::fill(block, runs, lang)?)?.html(key, runs, lang)
+        Question::parse(&marker::expand_all(block, runs, lang)?)?.html(key, runs, lang)
     })?;
-    let text = replace_blocks(&text, prediction::BLOCK, |block| {
-        Prediction::parse(&marker::fill(block, runs, lang)?)?.html(key, lang)
+    let text = replace_blocks(&text, prediction::FENCE_LABEL, |block| {
+        Prediction::parse(&marker::expand_all(block, runs, lang)?)?.html(key, lang)
     })?;
-    let text = marker::fill(&text, runs, lang)?;
-    let text = FIGURES.iter().try_fold(text, |text, (name, html)| {
-        replace(&text, name, |element| html(element, &next_figure_id(), runs, lang))
+    let text = marker::expand_all(&text, runs, lang)?;
+    let text = FIGURE_RENDERERS.iter().try_fold(text, |text, (name, html)| {
+        replace_elements(&text, name, |element| html(element, &next_figure_id(), runs, lang))
     })?;
     // Exercises come last, because their output contains a figure tag.
     let text = replace_blocks(&text, "exercise", |block| {
@@ -92,7 +92,7 @@ fn mask_code(text: &str) -> (String, Vec<String>) {
                 break;
             }
         }
-        out += &if ["question", prediction::BLOCK, "exercise"].contains(&kind) {
+        out += &if ["question", prediction::FENCE_LABEL, "exercise"].contains(&kind) {
             block
         } else {
             hide(block)
@@ -108,7 +108,7 @@ fn mask_inline_code(line: &str, hide: &mut impl FnMut(String) -> String) -> Stri
     let part = |(index, part): (usize, &&str)| {
         let is_code = index % 2 == 1 && index < last;
         let looks_like_markup =
-            part.contains("{{") || FIGURES.iter().any(|(name, _)| part.contains(name));
+            part.contains("{{") || FIGURE_RENDERERS.iter().any(|(name, _)| part.contains(name));
         if is_code && looks_like_markup { hide((*part).to_owned()) } else { (*part).to_owned() }
     };
     parts.iter().enumerate().map(part).collect::<Vec<_>>().join("`")
@@ -124,7 +124,7 @@ mod tests {
         let text = "a `{{nothing: b s}}` and {{convoy-fcfs: makespan s}}\n\n````markdown\n```question\nno: 1\n```\n````\n\n\
             ```html\n<switchyard-figure scenario=\"x\"></switchyard-figure>\n```\n\n`<switchyard-figure scenario=\"x\">`\n";
         let runs = RunCache::new(lessons_folder().join("scenarios"));
-        let filled = expand("a", text, &runs, Lang::En).unwrap();
+        let filled = expand_chapter("a", text, &runs, Lang::En).unwrap();
         assert_eq!(filled, text.replace("{{convoy-fcfs: makespan s}}", "30\u{a0}s"));
     }
 }

@@ -9,16 +9,16 @@
 mod chart;
 
 use super::element::Element;
-use super::figure::{PHONE_WIDTH, WIDE_WIDTH, figure_frame, responsive_stills, split_list};
+use super::figure::{PHONE_WIDTH, WIDE_WIDTH, responsive_stills, split_list, wrap_in_figure};
 use super::marker::parse_overrides;
-use super::runs::{RunCache, RunSpec, parse_time};
+use super::run_cache::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, ensure};
 use chart::{Axis, Chart, Series};
 use exmex::Express as _;
 use switchyard_picture::text::Lang;
 
 /// The name of the element.
-/*>>TAG_NAME*/ pub const ELEMENT: &str = "curve-figure";
+pub const TAG_NAME: &str = "curve-figure";
 const ATTRIBUTES: [&str; 14] = [
     "scenario", "set", "knob", "values", "x", "y", "lines", "formula", "range", "names", "x-label",
     "y-label", "x-format", "y-format",
@@ -34,7 +34,7 @@ const SEGMENTS: u32 = 100;
 /// Returns an error if an attribute is invalid or a run fails.
 pub fn html(element: &Element<'_>, runs: &RunCache, lang: Lang) -> Result<String> {
     let chart = chart(element, runs)?;
-    Ok(figure_frame(
+    Ok(wrap_in_figure(
         element,
         "",
         &responsive_stills([WIDE_WIDTH, PHONE_WIDTH].map(|width| chart.draw(width, lang))),
@@ -44,39 +44,40 @@ pub fn html(element: &Element<'_>, runs: &RunCache, lang: Lang) -> Result<String
 
 fn chart<'a>(element: &Element<'a>, runs: &RunCache) -> Result<Chart<'a>> {
     element.check_attributes(&ATTRIBUTES)?;
-    let numbers =
-        |name: &str| split_list(element.get(name)).map(parse_number).collect::<Result<Vec<_>>>();
-    let is_measured = !element.get("scenario").is_empty();
-    let x_values = numbers(if element.get("x").is_empty() { "values" } else { "x" })?;
+    let numbers = |name: &str| {
+        split_list(element.attribute(name)).map(parse_number).collect::<Result<Vec<_>>>()
+    };
+    let is_measured = !element.attribute("scenario").is_empty();
+    let x_values = numbers(if element.attribute("x").is_empty() { "values" } else { "x" })?;
     let x_extent = [x_values.as_slice(), &numbers("range")?].concat();
     let (from, to) =
         x_extent.iter().fold((f64::MAX, f64::MIN), |(from, to), x| (from.min(*x), to.max(*x)));
     ensure!(from < to, "a curve has values, or a range");
 
     let mut series = Vec::new();
-    for line in element.get("lines").split('|').filter(|_| is_measured) {
+    for line in element.attribute("lines").split('|').filter(|_| is_measured) {
         series.push(Series {
             name: "",
             points: measure_points(element, line, &x_values, runs)?,
             is_measured: true,
         });
     }
-    for formula in split_list(element.get("formula")) {
+    for formula in split_list(element.attribute("formula")) {
         series.push(Series {
             name: "",
             points: sample_formula(formula, from, to)?,
             is_measured: false,
         });
     }
-    let names: Vec<_> = split_list(element.get("names")).collect();
+    let names: Vec<_> = split_list(element.attribute("names")).collect();
     ensure!(
         names.len() == series.len() || names.is_empty() && series.len() == 1,
         "a name for each line and formula"
     );
     series.iter_mut().zip(names).for_each(|(series, name)| series.name = name);
     let axis = |label, format| Axis {
-        label: element.get(label),
-        is_percentage: element.get(format) == "%",
+        label: element.attribute(label),
+        is_percentage: element.attribute(format) == "%",
     };
     Ok(Chart { series, x: axis("x-label", "x-format"), y: axis("y-label", "y-format") })
 }
@@ -95,19 +96,21 @@ fn measure_points(
     x_values: &[f64],
     runs: &RunCache,
 ) -> Result<Vec<(f64, f64)>> {
-    let values: Vec<_> = split_list(element.get("values")).collect();
+    let values: Vec<_> = split_list(element.attribute("values")).collect();
     ensure!(
         values.len() == x_values.len() && values.len() <= VALUES_MAX,
         "up to {VALUES_MAX} values, each with its x"
     );
     let point = |(value, x): (&str, &f64)| {
-        let overrides = [parse_overrides(element.get("set"))?, parse_overrides(line)?].concat();
-        let mut run = RunSpec { scenario: element.get("scenario").to_owned(), overrides, at: None };
-        match element.get("knob") {
+        let overrides =
+            [parse_overrides(element.attribute("set"))?, parse_overrides(line)?].concat();
+        let mut run =
+            RunSpec { scenario: element.attribute("scenario").to_owned(), overrides, at: None };
+        match element.attribute("knob") {
             "@" => run.at = Some(parse_time(value)?),
             knob => run.overrides.push((knob.to_owned(), value.to_owned())),
         }
-        Ok((*x, runs.metric(&run, element.get("y"))?))
+        Ok((*x, runs.metric(&run, element.attribute("y"))?))
     };
     values.into_iter().zip(x_values).map(point).collect()
 }
@@ -132,13 +135,13 @@ fn sample_formula(formula: &str, from: f64, to: f64) -> Result<Vec<(f64, f64)>> 
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::learn::element::replace;
+    use crate::learn::element::replace_elements;
     use crate::learn::lessons_folder;
 
     /// Formats the first and last point of each series.
-    /*>>series_endpoints*/ fn ends(attributes: &str) -> Result<String> {
+    fn series_endpoints(attributes: &str) -> Result<String> {
         let runs = RunCache::new(lessons_folder().join("scenarios"));
-        replace(&format!("<{ELEMENT} {attributes}></{ELEMENT}>"), ELEMENT, |element| {
+        replace_elements(&format!("<{TAG_NAME} {attributes}></{TAG_NAME}>"), TAG_NAME, |element| {
             let ends = |series: &Series| {
                 format!("{:?}{:?}", series.points[0], series.points[series.points.len() - 1])
             };
@@ -149,10 +152,10 @@ mod tests {
     #[test]
     fn dots_come_from_runs_and_lines_from_formulas() {
         let both = r#"scenario="convoy-fcfs" knob="policies.queue" values="fcfs | sjf" x="1 | 2" y="all.wait.mean" formula="x^2" names="a | b""#;
-        assert_eq!(ends(both).unwrap(), "(1.0, 17.0)(2.0, 3.0)(1.0, 1.0)(2.0, 4.0)");
+        assert_eq!(series_endpoints(both).unwrap(), "(1.0, 17.0)(2.0, 3.0)(1.0, 1.0)(2.0, 4.0)");
         let over_time = r#"scenario="convoy-fcfs" knob="@" values="10s | 31s" y="tally.waiting""#;
-        assert_eq!(ends(over_time).unwrap(), "(10.0, 2.0)(31.0, 0.0)");
-        assert!(ends(r#"formula="y" range="0 | 1""#).is_err());
-        assert!(ends(r#"formula="x""#).is_err());
+        assert_eq!(series_endpoints(over_time).unwrap(), "(10.0, 2.0)(31.0, 0.0)");
+        assert!(series_endpoints(r#"formula="y" range="0 | 1""#).is_err());
+        assert!(series_endpoints(r#"formula="x""#).is_err());
     }
 }

@@ -1,6 +1,6 @@
 //! Finds and replaces the custom elements and fenced blocks in a chapter's Markdown.
 
-pub use switchyard_diagram::escaped;
+pub use switchyard_diagram::{escape_xml, escaped};
 
 use anyhow::{Context as _, Result, bail};
 
@@ -14,7 +14,7 @@ pub struct Element<'a> {
 
 impl<'a> Element<'a> {
     /// Returns an attribute's value, or an empty string if it is absent.
-    /*>>attribute*/ pub fn get(&self, name: &str) -> &'a str {
+    pub fn attribute(&self, name: &str) -> &'a str {
         self.attributes.iter().find(|(key, _)| *key == name).map_or("", |(_, value)| value)
     }
 
@@ -41,7 +41,7 @@ impl<'a> Element<'a> {
 ///
 /// # Errors
 /// Returns an error if an element is unclosed or malformed, or if `render` fails.
-/*>>replace_elements*/ pub fn replace(
+pub fn replace_elements(
     text: &str,
     name: &str,
     mut render: impl FnMut(&Element<'_>) -> Result<String>,
@@ -110,20 +110,20 @@ mod tests {
     #[test]
     fn elements_are_found_with_their_attributes() {
         let text = "a <x-y scenario=\"one\"\n at=\"2s\">Some <b>words</b>.</x-y> b";
-        let replaced = replace(text, "x-y", |element| {
+        let replaced = replace_elements(text, "x-y", |element| {
             assert!(element.check_attributes(&["scenario", "at"]).is_ok());
             assert!(element.check_attributes(&["at"]).is_err());
             Ok(format!(
                 "[{} {} {}{}]",
-                element.get("scenario"),
-                element.get("at"),
-                element.get("no"),
+                element.attribute("scenario"),
+                element.attribute("at"),
+                element.attribute("no"),
                 element.inner
             ))
         });
         assert_eq!(replaced.unwrap(), "a [one 2s Some <b>words</b>.] b");
-        assert!(replace("<x-y a=\"b\">", "x-y", |_| Ok(String::new())).is_err());
-        assert!(replace("<x-y a=b></x-y>", "x-y", |_| Ok(String::new())).is_err());
+        assert!(replace_elements("<x-y a=\"b\">", "x-y", |_| Ok(String::new())).is_err());
+        assert!(replace_elements("<x-y a=b></x-y>", "x-y", |_| Ok(String::new())).is_err());
     }
 
     #[test]

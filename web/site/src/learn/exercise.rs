@@ -1,7 +1,7 @@
 //! Exercises in chapters. The task and goals from the exercise's file are shown until the reader
 //! starts the interactive figure.
 
-use super::element::escaped;
+use super::element::escape_xml;
 use super::labels::UiText;
 use super::lessons_folder;
 use anyhow::{Context as _, Error, Result, ensure};
@@ -20,13 +20,14 @@ pub struct ExerciseSpec {
 }
 
 /// Loads an exercise from its file, so that it need not be compiled into the program.
-/*>>load_assignment*/ fn assignment(key: &str) -> Result<Assignment> {
+fn load_assignment(key: &str) -> Result<Assignment> {
     let text = fs::read_to_string(lessons_folder().join(format!("exercises/{key}.yaml")))
         .context("there is no file")?;
     Assignment::parse(&text).map_err(Error::msg)
 }
 
-/// Replays the exercise of a lesson with its scripted solution, and with no input. For a puzzle, evaluates every combination of its options instead.
+/// Replays the exercise of a lesson with its scripted solution, and with no input. For a puzzle,
+/// evaluates every combination of its options instead.
 ///
 /// # Errors
 /// Returns an error if the exercise is incomplete, its solution does not solve it, or doing nothing
@@ -35,7 +36,7 @@ pub fn check(key: &str) -> Result<()> {
     if super::history::puzzle::is_puzzle(key) {
         return super::history::puzzle::check(key);
     }
-    let assignment = assignment(key)?;
+    let assignment = load_assignment(key)?;
     let file = assignment.file();
     let exercise = assignment.exercise();
     let mut texts = [&file.title, &file.task]
@@ -72,14 +73,14 @@ impl ExerciseSpec {
     pub fn html(&self, lang: Lang) -> Result<String> {
         let key = &self.exercise;
         let tag = lang.tag();
-        let assignment = assignment(key)?;
+        let assignment = load_assignment(key)?;
         let goals: String = assignment
             .file()
             .goals()
-            .map(|goal| format!("<li>{}</li>", escaped(goal.description(tag))))
+            .map(|goal| format!("<li>{}</li>", escape_xml(goal.description(tag))))
             .collect();
         let task =
-            format!("<p>{}</p><ol>{goals}</ol>", escaped(assignment.file().task.translate(tag)));
+            format!("<p>{}</p><ol>{goals}</ol>", escape_xml(assignment.file().task.translate(tag)));
         Ok(exercise_box(key, "subject", &task, &format!("[[root]]play/?exercise={key}"), lang))
     }
 }
@@ -94,7 +95,7 @@ pub(super) fn exercise_box(key: &str, views: &str, task: &str, page: &str, lang:
          <p class=\"code\" role=\"status\" hidden>{} <code></code></p></section>",
         UiText::Exercise.translate(lang),
         lang.tag(),
-        UiText::Open.translate(lang),
-        UiText::Code.translate(lang),
+        UiText::OpenInPlayground.translate(lang),
+        UiText::CompletionCode.translate(lang),
     )
 }

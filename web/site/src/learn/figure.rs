@@ -6,13 +6,17 @@
 //! one still per value, selected by radio buttons. This works without JavaScript; with it, the
 //! element becomes interactive. Every still links to the same run and time in the playground.
 //!
-//! `show` lists metrics, measured at the end of the run or at the time after an `@`, and `labels` gives their labels. `names` overrides the display names of the values. `from` makes the interactive figure play from that time to the still's. `slider` makes the page's script show the values as a slider. `steps` and `says` make the buttons select times in a single run, each with a caption.
+//! `show` lists metrics, measured at the end of the run or at the time after an `@`, and `labels`
+//! gives their labels. `names` overrides the display names of the values. `from` makes the
+//! interactive figure play from that time to the still's. `slider` makes the page's script show the
+//! values as a slider. `steps` and `says` make the buttons select times in a single run, each with
+//! a caption.
 
-use super::element::{Element, escaped};
+use super::element::{Element, escape_xml};
 use super::funnel;
-use super::labels::{UiText, value_name};
+use super::labels::{UiText, setting_value_label};
 use super::marker::{format_value, parse_overrides};
-use super::runs::{RunCache, RunSpec, parse_time};
+use super::run_cache::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, ensure};
 use switchyard::clock::Time;
 use switchyard::link;
@@ -21,7 +25,7 @@ use switchyard_picture::numbers::format_time;
 use switchyard_picture::player::Player;
 use switchyard_picture::share::run_until_params;
 use switchyard_picture::speed::Speed;
-use switchyard_picture::still::{Kind, Request, draw};
+use switchyard_picture::still::{FigureKind, FigureOptions, draw};
 use switchyard_picture::text::Lang;
 use switchyard_picture::wording;
 
@@ -32,7 +36,7 @@ const ATTRIBUTES: [&str; 15] = [
 ];
 /// Maximum number of values of a knob, limited by the variants that the style sheet can switch
 /// between.
-/*>>VARIANTS_MAX*/ pub const VALUES_MAX: usize = 6;
+pub const VARIANTS_MAX: usize = 6;
 /// Number of events listed in a transcript.
 const TRANSCRIPT_EVENTS: usize = 6;
 
@@ -42,7 +46,8 @@ pub const WIDE_WIDTH: u32 = 800;
 const NARROW_WIDTH: u32 = 480;
 /// Width of stills for phones, used for topic pictures and diagrams, whose layout adapts to it.
 pub const PHONE_WIDTH: u32 = 380;
-/// Minimum wall-clock duration of playback from a figure's `from` time, in microseconds, as far as the slowest speed allows.
+/// Minimum wall-clock duration of playback from a figure's `from` time, in microseconds, as far as
+/// the slowest speed allows.
 const PLAYBACK_US: u64 = 12_000_000;
 
 /// Renders each of `views` at time `at`, once at `wide_width` pixels and once for narrow screens.
@@ -50,7 +55,7 @@ const PLAYBACK_US: u64 = 12_000_000;
 ///
 /// # Errors
 /// Returns an error if a view is unknown.
-/*>>render_stills*/ pub fn stills(
+pub fn render_stills(
     player: &mut Player,
     at: Time,
     views: &str,
@@ -65,18 +70,25 @@ const PLAYBACK_US: u64 = 12_000_000;
             continue;
         }
         let kind = match view {
-            "resilience" => Some(Kind::Charts),
-            "main" => Some(Kind::Subject),
-            _ => Kind::ALL.into_iter().find(|kind| kind.key() == view),
+            "resilience" => Some(FigureKind::Charts),
+            "main" => Some(FigureKind::Subject),
+            _ => FigureKind::ALL.into_iter().find(|kind| kind.key() == view),
         };
         let kind = kind.with_context(|| format!("there is no view {view:?}"))?;
         let main_only = view == "main";
-        let narrow = if kind == Kind::Subject { PHONE_WIDTH } else { NARROW_WIDTH };
+        let narrow = if kind == FigureKind::Subject { PHONE_WIDTH } else { NARROW_WIDTH };
         out += &responsive_stills([wide_width, narrow].map(|width| {
             draw(
                 player,
                 at,
-                &Request { kind, main_only, lang, width, caption: false, ..Request::default() },
+                &FigureOptions {
+                    kind,
+                    main_only,
+                    lang,
+                    width,
+                    caption: false,
+                    ..FigureOptions::default()
+                },
             )
         }));
     }
@@ -92,7 +104,7 @@ pub(super) fn responsive_stills([wide, narrow]: [String; 2]) -> String {
 
 /// Converts view names to those of the interactive figure, which shows the stage and one panel. The
 /// funnel is omitted, as it is displayed separately.
-/*>>interactive_view_names*/ pub(super) fn live_views(views: &str) -> String {
+pub(super) fn interactive_view_names(views: &str) -> String {
     let views = views.split_whitespace().filter(|view| *view != "funnel");
     views.map(|view| if view == "charts" { "metrics" } else { view }).collect::<Vec<_>>().join(" ")
 }
@@ -104,18 +116,21 @@ pub(super) fn responsive_stills([wide, narrow]: [String; 2]) -> String {
 /// Returns an error if an attribute is invalid or a run fails.
 pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     element.check_attributes(&ATTRIBUTES)?;
-    let variants =
-        if element.get("steps").is_empty() { values(element, lang)? } else { steps(element)? };
-    ensure!(variants.len() <= VALUES_MAX, "a figure has at most {VALUES_MAX} values or steps");
+    let variants = if element.attribute("steps").is_empty() {
+        knob_variants(element, lang)?
+    } else {
+        step_variants(element)?
+    };
+    ensure!(variants.len() <= VARIANTS_MAX, "a figure has at most {VARIANTS_MAX} values or steps");
     let mut choices = String::new();
     let mut first_address = None;
     let mut pictures = String::new();
     let mut notes = String::new();
     let mut sentences = String::new();
     for (number, variant) in variants.iter().enumerate() {
-        let (address, picture) = picture(element, variant, runs, lang)?;
+        let (address, picture) = render_variant(element, variant, runs, lang)?;
         if variants.len() > 1 {
-            choices += &knob_button(figure_id, number, &variant.name);
+            choices += &variant_radio_button(figure_id, number, &variant.name);
         }
         if !variant.caption.is_empty() {
             sentences += &format!(
@@ -123,7 +138,7 @@ pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang)
                 variant.caption
             );
         }
-        let open = UiText::Open.translate(lang);
+        let open = UiText::OpenInPlayground.translate(lang);
         let measured = metrics_html(element, &variant.run, runs, lang)?;
         pictures += &format!("<div class=\"variant v{number}\">{picture}</div>");
         notes += &format!(
@@ -135,11 +150,14 @@ pub fn html(element: &Element<'_>, figure_id: &str, runs: &RunCache, lang: Lang)
     let controls = if variants.len() > 1 { " controls=\"transport\"" } else { "" };
     let figure = format!(
         "<switchyard-figure scenario=\"{}\" views=\"{}\" language=\"{}\"{controls}>{pictures}</switchyard-figure>",
-        first_address.unwrap_or_default().trim_start_matches(PLAYGROUND).trim_start_matches('#'),
-        live_views(element.get("views")),
+        first_address
+            .unwrap_or_default()
+            .trim_start_matches(PLAYGROUND_URL)
+            .trim_start_matches('#'),
+        interactive_view_names(element.attribute("views")),
         lang.tag(),
     );
-    Ok(figure_frame(element, &choices, &(sentences + &figure + &notes), lang))
+    Ok(wrap_in_figure(element, &choices, &(sentences + &figure + &notes), lang))
 }
 
 /// The run and time that one radio button of a figure selects.
@@ -153,19 +171,19 @@ struct Variant<'a> {
 
 fn run_of(element: &Element<'_>) -> Result<RunSpec> {
     Ok(RunSpec {
-        scenario: element.get("scenario").to_owned(),
-        overrides: parse_overrides(element.get("set"))?,
+        scenario: element.attribute("scenario").to_owned(),
+        overrides: parse_overrides(element.attribute("set"))?,
         at: None,
     })
 }
 
 /// Returns a variant for each value of the knob, or a single variant if there is no knob.
-/*>>knob_variants*/ fn values<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
+fn knob_variants<'a>(element: &Element<'a>, lang: Lang) -> Result<Vec<Variant<'a>>> {
     let run = run_of(element)?;
-    let at = parse_time(element.get("at"))?;
-    let knob = element.get("knob");
+    let at = parse_time(element.attribute("at"))?;
+    let knob = element.attribute("knob");
     let [values, names] =
-        ["values", "names"].map(|list| split_list(element.get(list)).collect::<Vec<_>>());
+        ["values", "names"].map(|list| split_list(element.attribute(list)).collect::<Vec<_>>());
     ensure!(
         knob.is_empty() == values.is_empty() && values.len() != 1,
         "a knob has 2 values or more"
@@ -179,18 +197,19 @@ fn run_of(element: &Element<'_>) -> Result<RunSpec> {
         run.overrides.push((knob.to_owned(), (*value).to_owned()));
         let name = names
             .get(number)
-            .map_or_else(|| value_name(knob, value, lang), |name| (*name).to_owned());
+            .map_or_else(|| setting_value_label(knob, value, lang), |name| (*name).to_owned());
         Variant { name, run, at, caption: "" }
     };
     Ok(values.iter().enumerate().map(variant).collect())
 }
 
 /// Returns a variant for each time in the `steps` attribute.
-/*>>step_variants*/ fn steps<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
+fn step_variants<'a>(element: &Element<'a>) -> Result<Vec<Variant<'a>>> {
     element.check_attributes(&["scenario", "set", "views", "width", "steps", "says"])?;
-    let times: Vec<_> = split_list(element.get("steps")).map(parse_time).collect::<Result<_>>()?;
+    let times: Vec<_> =
+        split_list(element.attribute("steps")).map(parse_time).collect::<Result<_>>()?;
     let run = run_of(element)?;
-    let captions: Vec<_> = split_list(element.get("says")).collect();
+    let captions: Vec<_> = split_list(element.attribute("says")).collect();
     ensure!(
         times.len() == captions.len() && times.is_sorted(),
         "steps in their order, each with a sentence"
@@ -205,36 +224,40 @@ fn run_of(element: &Element<'_>) -> Result<RunSpec> {
 }
 
 /// Returns one radio button of the figure `figure_id`.
-/*>>variant_radio_button*/ pub(super) fn knob_button(figure_id: &str, number: usize, name: &str) -> String {
+pub(super) fn variant_radio_button(figure_id: &str, number: usize, name: &str) -> String {
     let checked = if number == 0 { " checked" } else { "" };
-    let name = escaped(name);
+    let name = escape_xml(name);
     format!(
         "<label><input type=\"radio\" name=\"{figure_id}\" value=\"{number}\"{checked}><span>{name}</span></label>"
     )
 }
 
 /// Wraps `stills` in a `<figure>`, between the radio buttons in `choices` and the caption.
-/*>>wrap_in_figure*/ pub(super) fn figure_frame(
+pub(super) fn wrap_in_figure(
     element: &Element<'_>,
     choices: &str,
     stills: &str,
     lang: Lang,
 ) -> String {
-    let default_label = if element.get("says").is_empty() { UiText::Knob } else { UiText::Step };
-    let label = if element.get("label").is_empty() {
+    let default_label =
+        if element.attribute("says").is_empty() { UiText::ParameterLegend } else { UiText::Step };
+    let label = if element.attribute("label").is_empty() {
         default_label.translate(lang)
     } else {
-        element.get("label")
+        element.attribute("label")
     };
     let knob = if choices.is_empty() {
         String::new()
     } else {
-        format!("<fieldset class=\"knob\"><legend>{}</legend>{choices}</fieldset>", escaped(label))
+        format!(
+            "<fieldset class=\"knob\"><legend>{}</legend>{choices}</fieldset>",
+            escape_xml(label)
+        )
     };
     let flags = [("slider", " data-slider"), ("from", " data-plays"), ("says", " data-steps")];
     let flags: String = flags
         .iter()
-        .filter(|(name, _)| !element.get(name).is_empty())
+        .filter(|(name, _)| !element.attribute(name).is_empty())
         .map(|(_, flag)| *flag)
         .collect();
     format!(
@@ -244,7 +267,7 @@ fn run_of(element: &Element<'_>) -> Result<RunSpec> {
 }
 
 /// Returns a variant's playground URL, and its stills followed by their transcript.
-/*>>render_variant*/ fn picture(
+fn render_variant(
     element: &Element<'_>,
     variant: &Variant<'_>,
     runs: &RunCache,
@@ -253,28 +276,31 @@ fn run_of(element: &Element<'_>) -> Result<RunSpec> {
     let at = variant.at;
     let mut session =
         Session::from_config(runs.config(&variant.run)?).context("the figure's scenario")?;
-    let playback_url = match element.get("from") {
+    let playback_url = match element.attribute("from") {
         "" => None,
         from => Some(playback_address(&mut session, parse_time(from)?, at)?),
     };
     session.seek(at);
-    let address = playback_url.unwrap_or_else(|| address(&session, at));
-    let wide_width = match element.get("width") {
+    let address = playback_url.unwrap_or_else(|| playground_url_at(&session, at));
+    let wide_width = match element.attribute("width") {
         "" => WIDE_WIDTH,
         width => width.parse().with_context(|| format!("width=\"{width}\""))?,
     };
     let mut player = Player::from_session(session);
     let transcript = transcript(&mut player, lang);
-    Ok((address, stills(&mut player, at, element.get("views"), wide_width, lang)? + &transcript))
+    Ok((
+        address,
+        render_stills(&mut player, at, element.attribute("views"), wide_width, lang)? + &transcript,
+    ))
 }
 
 /// The playground's URL. `[[root]]` is later replaced by the relative path of the site root.
-/*>>PLAYGROUND_URL*/ pub const PLAYGROUND: &str = "[[root]]play/";
+pub const PLAYGROUND_URL: &str = "[[root]]play/";
 
 /// Returns the playground URL of `session` at time `at`.
-/*>>playground_url_at*/ pub fn address(session: &Session, at: Time) -> String {
+pub fn playground_url_at(session: &Session, at: Time) -> String {
     format!(
-        "{PLAYGROUND}#{}",
+        "{PLAYGROUND_URL}#{}",
         link::RunLink::from_branch(session, at, Some(session.fingerprint().value())).encode()
     )
 }
@@ -288,7 +314,7 @@ fn playback_address(session: &mut Session, from: Time, at: Time) -> Result<Strin
         &format!("time >= {at}"),
         Speed::for_playback_time(at.since(from), PLAYBACK_US),
     );
-    Ok(format!("{PLAYGROUND}#{}", run_link.encode()))
+    Ok(format!("{PLAYGROUND_URL}#{}", run_link.encode()))
 }
 
 /// Returns an HTML list of the last events before the player's current position.
@@ -304,7 +330,7 @@ fn transcript(player: &mut Player, lang: Lang) -> String {
         .take(TRANSCRIPT_EVENTS)
         .collect();
     let line = |event: &&switchyard::trace::Event| {
-        let sentence = escaped(&wording::sentence(&frame, lang, event));
+        let sentence = escape_xml(&wording::sentence(&frame, lang, event));
         format!("<li><time>{}</time> {sentence}</li>", format_time(event.at))
     };
     let lines: String = recent_events.iter().rev().map(line).collect();
@@ -321,8 +347,8 @@ fn metrics_html(
     runs: &RunCache,
     lang: Lang,
 ) -> Result<String> {
-    let metrics: Vec<_> = split_list(element.get("show")).collect();
-    let labels: Vec<_> = split_list(element.get("labels")).collect();
+    let metrics: Vec<_> = split_list(element.attribute("show")).collect();
+    let labels: Vec<_> = split_list(element.attribute("labels")).collect();
     ensure!(metrics.len() == labels.len(), "as many labels as figures that are shown");
     let mut rows = String::new();
     for (metric, label) in metrics.iter().zip(labels) {
@@ -334,7 +360,7 @@ fn metrics_html(
             None => (name, None),
         };
         let value = format_value(runs.metric(&RunSpec { at, ..run.clone() }, name)?, format, lang)?;
-        rows += &format!("<div><dt>{}</dt><dd>{value}</dd></div>", escaped(label));
+        rows += &format!("<div><dt>{}</dt><dd>{value}</dd></div>", escape_xml(label));
     }
     Ok(if rows.is_empty() { rows } else { format!("<dl class=\"measured\">{rows}</dl>") })
 }

@@ -25,7 +25,7 @@ pub fn typeset_book(mut book: Book) -> Result<Book> {
 pub fn typeset(markdown: &str) -> Result<String> {
     let converter =
         LatexToMathML::new(MathCoreConfig::default()).map_err(|error| anyhow!("{error:?}"))?;
-    replace(markdown, |latex, display| {
+    replace_formulas(markdown, |latex, display| {
         let converted = converter
             .convert_with_local_state(latex, display)
             .map_err(|error| anyhow!("${latex}$: {error}"))?;
@@ -43,7 +43,7 @@ pub fn typeset(markdown: &str) -> Result<String> {
 ///
 /// # Errors
 /// Returns an error if a delimiter is unclosed or `render` fails.
-/*>>replace_formulas*/ pub fn replace(
+pub fn replace_formulas(
     markdown: &str,
     mut render: impl FnMut(&str, MathDisplay) -> Result<String>,
 ) -> Result<String> {

@@ -1,13 +1,13 @@
 //! Shows the latest placement decision as a funnel: the nodes remaining after each filter, the
 //! reasons for rejections, and the scores of the rest.
 
-use super::element::escaped;
+use super::element::escape_xml;
 use switchyard::kube::Outcome;
 use switchyard::view::FunnelView;
 use switchyard_picture::frame::Frame;
 use switchyard_picture::text::{Lang, Text};
 use switchyard_picture::wording;
-use switchyard_picture::wording::funnel::{filter_text, reason_text};
+use switchyard_picture::wording::funnel::{describe_rejection, filter_text};
 
 /// Renders the funnel as HTML. Returns an empty string if nothing has been placed yet.
 pub fn html(frame: &Frame, lang: Lang) -> String {
@@ -17,7 +17,7 @@ pub fn html(frame: &Frame, lang: Lang) -> String {
     };
     let event = session.trace().get(funnel.seq);
     let description =
-        event.map(|event| escaped(&wording::sentence(frame, lang, event))).unwrap_or_default();
+        event.map(|event| escape_xml(&wording::sentence(frame, lang, event))).unwrap_or_default();
     format!(
         "<div class=\"funnel\"><p class=\"kind\">{description}</p><ol>{}</ol><ul>{}</ul></div>",
         stages(&funnel, lang),
@@ -32,7 +32,7 @@ fn stages(funnel: &FunnelView, lang: Lang) -> String {
         let width = u64::from(remaining) * 100 / u64::from(total.max(1));
         let margin = (100 - width) as f64 / 2.0;
         let rejected = if rejected == 0 { String::new() } else { format!("−{rejected}") };
-        let name = escaped(lang.translate(name));
+        let name = escape_xml(lang.translate(name));
         format!(
             "<li><span>{name}</span><span aria-hidden=\"true\"><svg viewBox=\"0 0 100 1\" preserveAspectRatio=\"none\"><rect x=\"{margin}\" width=\"{width}\" height=\"1\"/></svg></span><b>{remaining}</b><small>{rejected}</small></li>"
         )
@@ -49,9 +49,11 @@ fn stages(funnel: &FunnelView, lang: Lang) -> String {
 /// Lists each examined node with its first rejection reason or its total score.
 fn nodes(funnel: &FunnelView, frame: &Frame, lang: Lang) -> String {
     let line = |node: &switchyard::view::FunnelNode| {
-        let name = escaped(&frame.node_name(node.node));
+        let name = escape_xml(&frame.node_name(node.node));
         let result = match &node.outcome {
-            Outcome::Rejected(reasons) => escaped(&reason_text(lang, &reasons.first()?.reason)),
+            Outcome::Rejected(reasons) => {
+                escape_xml(&describe_rejection(lang, &reasons.first()?.reason))
+            }
             Outcome::Scored { total, .. } if funnel.chosen == Some(node.node) => {
                 format!("{total} ✓")
             }

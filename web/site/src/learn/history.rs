@@ -14,15 +14,15 @@ mod commit;
 pub mod prediction;
 pub mod puzzle;
 
-use super::element::{Element, escaped};
-use super::figure::{VALUES_MAX, figure_frame, knob_button, split_list};
+use super::element::{Element, escape_xml};
+use super::figure::{VARIANTS_MAX, split_list, variant_radio_button, wrap_in_figure};
 use super::labels::UiText;
 use anyhow::{Context as _, Result, ensure};
-use case::{Case, Source};
+use case::{CaseSpec, CheckedCase};
 use switchyard_picture::text::Lang;
 
 /// The name of the element.
-/*>>TAG_NAME*/ pub const ELEMENT: &str = "history-figure";
+pub const TAG_NAME: &str = "history-figure";
 const ATTRIBUTES: [&str; 8] =
     ["history", "values", "consistency", "holds", "view", "steps", "label", "names"];
 
@@ -33,14 +33,17 @@ const ATTRIBUTES: [&str; 8] =
 /// Returns an error if an attribute is invalid or a claim in `holds` is false.
 pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String> {
     element.check_attributes(&ATTRIBUTES)?;
-    let names: Vec<_> = split_list(element.get("names")).collect();
-    ensure!(names.len() != 1 && names.len() <= VALUES_MAX, "a knob has two to {VALUES_MAX} names");
+    let names: Vec<_> = split_list(element.attribute("names")).collect();
+    ensure!(
+        names.len() != 1 && names.len() <= VARIANTS_MAX,
+        "a knob has two to {VARIANTS_MAX} names"
+    );
     let choices: String = names
         .iter()
         .enumerate()
-        .map(|(number, name)| knob_button(figure_id, number, name))
+        .map(|(number, name)| variant_radio_button(figure_id, number, name))
         .collect();
-    let steps = match element.get("steps") {
+    let steps = match element.attribute("steps") {
         "" => String::new(),
         _ => format!(
             " data-step=\"{}\" data-play=\"{}\" data-pause=\"{}\"",
@@ -52,28 +55,30 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
     let mut stills = String::new();
     for number in 0..names.len().max(1) {
         let value = |attribute| {
-            split_list(element.get(attribute)).take(number + 1).last().unwrap_or_default()
+            split_list(element.attribute(attribute)).take(number + 1).last().unwrap_or_default()
         };
         let [history, values, consistency, view] =
             ["history", "values", "consistency", "view"].map(value);
-        let case = Case::open(Source { history, values, consistency, view })?;
+        let case = CheckedCase::open(CaseSpec { history, values, consistency, view })?;
         case.ensure_claims(value("holds")).with_context(|| format!("{history} {values}"))?;
         // A figure with steps stays static, because the interactive one would replace the picture
         // being stepped through.
         stills += &format!(
             "<div class=\"variant v{number}\"{steps}>{}</div>",
-            variant(&case, steps.is_empty(), lang)
+            variant_html(&case, steps.is_empty(), lang)
         );
     }
-    Ok(figure_frame(element, &choices, &stills, lang))
+    Ok(wrap_in_figure(element, &choices, &stills, lang))
 }
 
-/*>>variant_html*/ fn variant(case: &Case, is_interactive: bool, lang: Lang) -> String {
-    let still =
-        case.verdict(lang) + &case.stills(lang) + &case.reasons(lang) + &case.transcript(lang);
+fn variant_html(case: &CheckedCase, is_interactive: bool, lang: Lang) -> String {
+    let still = case.verdict_html(lang)
+        + &case.stills_html(lang)
+        + &case.reasons_html(lang)
+        + &case.transcript_html(lang);
     let Some(link) = &case.link else { return still };
     let view = case.view_key();
-    let consistency = escaped(&case.consistency);
+    let consistency = escape_xml(&case.consistency);
     let still = if is_interactive {
         format!(
             "<switchyard-figure scenario=\"{link}\" views=\"{view}\" consistency=\"{consistency}\" language=\"{}\">{still}\
@@ -83,7 +88,7 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
     } else {
         still
     };
-    let open = UiText::Open.translate(lang);
+    let open = UiText::OpenInPlayground.translate(lang);
     format!(
         "{still}<p class=\"open\"><a href=\"[[root]]lab/?view={view}&amp;consistency={consistency}#{link}\">{open}</a></p>"
     )
@@ -92,10 +97,10 @@ pub fn html(element: &Element<'_>, figure_id: &str, lang: Lang) -> Result<String
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::learn::element::replace;
+    use crate::learn::element::replace_elements;
 
     fn figure(attributes: &str) -> Result<String> {
-        replace(&format!("<{ELEMENT} {attributes}></{ELEMENT}>"), ELEMENT, |element| {
+        replace_elements(&format!("<{TAG_NAME} {attributes}></{TAG_NAME}>"), TAG_NAME, |element| {
             html(element, "a", Lang::En)
         })
     }

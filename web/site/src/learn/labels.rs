@@ -2,7 +2,7 @@
 //! values.
 
 use super::marker::format_value;
-use super::runs::parse_time;
+use super::run_cache::parse_time;
 use switchyard::balance::Balance;
 use switchyard::place::Place;
 use switchyard::policy::Family;
@@ -13,11 +13,11 @@ use switchyard_picture::text::{Lang, policy_name};
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum UiText {
     /// The legend of a figure's parameter control.
-    /*>>ParameterLegend*/ Knob,
+    ParameterLegend,
     /// The label before the step numbers.
     Step,
     /// The link below a figure.
-    /*>>OpenInPlayground*/ Open,
+    OpenInPlayground,
     /// The heading of the list of recent events.
     Transcript,
     /// The heading of a question.
@@ -29,35 +29,35 @@ pub enum UiText {
     /// The label before the correct choice.
     Answer,
     /// The heading of an answer's explanation.
-    /*>>ExplanationHeading*/ Why,
+    ExplanationHeading,
     /// The heading of an exercise.
     Exercise,
     /// The label before a completion code.
-    /*>>CompletionCode*/ Code,
+    CompletionCode,
 }
 
 impl UiText {
     /// Returns the label in `lang`.
     pub fn translate(self, lang: Lang) -> &'static str {
         let (english, chinese) = match self {
-            Self::Knob => ("Try", "试一试"),
+            Self::ParameterLegend => ("Try", "试一试"),
             Self::Step => ("Step", "步骤"),
-            Self::Open => ("Open in Switchyard", "在 Switchyard 中打开"),
+            Self::OpenInPlayground => ("Open in Switchyard", "在 Switchyard 中打开"),
             Self::Transcript => ("What happened last", "刚刚发生的事"),
             Self::Predict => ("Predict", "先猜一猜"),
             Self::Reveal => ("Run on and see", "继续运行，看结果"),
             Self::Skip => ("Skip it and read on", "跳过，继续阅读"),
             Self::Answer => ("Answer:", "答案："),
-            Self::Why => ("Why, as the run tells it", "为什么：运行给出的因果"),
+            Self::ExplanationHeading => ("Why, as the run tells it", "为什么：运行给出的因果"),
             Self::Exercise => ("Exercise", "练习"),
-            Self::Code => ("Solved. Your completion code:", "完成了。你的完成码："),
+            Self::CompletionCode => ("Solved. Your completion code:", "完成了。你的完成码："),
         };
         if lang == Lang::Zh { chinese } else { english }
     }
 }
 
 /// Returns the display name of `value` for the scenario setting at `path`.
-/*>>setting_value_label*/ pub fn value_name(path: &str, value: &str, lang: Lang) -> String {
+pub fn setting_value_label(path: &str, value: &str, lang: Lang) -> String {
     let key = value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim();
     let to_owned = |found: Option<&'static str>| found.map(str::to_owned);
     let named = match path {

@@ -1,8 +1,8 @@
 //! Checks that a lesson has the required structure in both languages. Used by
 //! `switchyard-site lesson KEY` and the tests.
 
-use super::chapter::FIGURES;
-use super::element::{replace, replace_blocks};
+use super::chapter::FIGURE_RENDERERS;
+use super::element::{replace_blocks, replace_elements};
 use super::history::prediction::{self, Prediction};
 use super::question::Question;
 use super::{formula, lessons_folder, marker};
@@ -13,9 +13,9 @@ use std::fs;
 use switchyard_picture::text::Lang;
 
 /// The placeholder for a figure, question or exercise in a lesson's outline.
-/*>>FIGURE_PLACEHOLDER*/ const PICTURE: &str = "\u{e002}";
+const FIGURE_PLACEHOLDER: &str = "\u{e002}";
 /// The figure attributes that hold prose and so differ between languages.
-/*>>TRANSLATED_ATTRIBUTES*/ const TRANSLATED: [&str; 6] = ["says", "names", "label", "labels", "x-label", "y-label"];
+const TRANSLATED_ATTRIBUTES: [&str; 6] = ["says", "names", "label", "labels", "x-label", "y-label"];
 /// The largest integer allowed in prose without a `{{...}}` marker.
 const COUNT_MAX: u32 = 20;
 /// The number by which China's graduate entrance exam in computer science is known. It needs no
@@ -51,7 +51,7 @@ fn headings(lang: Lang) -> [&'static str; 3] {
 ///
 /// # Errors
 /// Returns an error if the file cannot be read.
-/*>>read_lesson*/ pub fn markdown(folder: &str, key: &str) -> Result<String> {
+pub fn read_lesson(folder: &str, key: &str) -> Result<String> {
     fs::read_to_string(lessons_folder().join(folder).join(format!("{key}.md")))
         .with_context(|| format!("{folder}/{key}.md"))
 }
@@ -60,12 +60,12 @@ fn headings(lang: Lang) -> [&'static str; 3] {
 ///
 /// # Errors
 /// Returns an error if the lesson cannot be read or parsed.
-/*>>lint_lesson*/ pub fn problems(key: &str) -> Result<Vec<String>> {
+pub fn lint_lesson(key: &str) -> Result<Vec<String>> {
     let mut messages = Vec::new();
     let mut shared = Vec::new();
     for (lang, folder) in LANGUAGES {
-        let text = markdown(folder, key)?;
-        let parts = Parts::parse(&text).with_context(|| format!("{folder}/{key}.md"))?;
+        let text = read_lesson(folder, key)?;
+        let parts = LessonStructure::parse(&text).with_context(|| format!("{folder}/{key}.md"))?;
         messages.extend(
             parts
                 .problems(key, &text, lang)
@@ -86,7 +86,7 @@ fn headings(lang: Lang) -> [&'static str; 3] {
 }
 
 /// The parsed structure of a lesson.
-/*>>LessonStructure*/ struct Parts {
+struct LessonStructure {
     /// The language-independent parts of figures, questions and markers, which both translations
     /// must share.
     shared: Vec<String>,
@@ -95,15 +95,16 @@ fn headings(lang: Lang) -> [&'static str; 3] {
     controls: usize,
     /// The ID and the number of choices of each question.
     questions: Vec<(String, usize)>,
-    /// The text with a placeholder for each figure, question and exercise, and without markers, formulas and `text` code blocks.
+    /// The text with a placeholder for each figure, question and exercise, and without markers,
+    /// formulas and `text` code blocks.
     outline: String,
     /// The prose inside figures and questions.
     figure_text: String,
 }
 
-impl Parts {
+impl LessonStructure {
     fn parse(text: &str) -> Result<Self> {
-        let text = formula::replace(text, |_, _| Ok("<math>".to_owned()))?;
+        let text = formula::replace_formulas(text, |_, _| Ok("<math>".to_owned()))?;
         let measured = marker::find_all(&text)
             .into_iter()
             .filter(|marker| !marker.starts_with("ink ") && !marker.starts_with("glyph "));
@@ -116,58 +117,60 @@ impl Parts {
             let Question {
                 id,
                 scenario,
-                set,
+                overrides: set,
                 at: asked_at,
                 views,
-                ask: prompt,
+                prompt,
                 choices,
                 minimised,
                 maximised,
-                because: explanation,
+                explanation,
             } = Question::parse(block)?;
             let criteria: Vec<_> =
-                choices.iter().map(|choice| [&choice.when, &choice.set]).collect();
+                choices.iter().map(|choice| [&choice.condition, &choice.overrides]).collect();
             shared.push(format!(
                 "the question {:?} {criteria:?}",
                 [&id, &scenario, &set, &asked_at, &views, &minimised, &maximised]
             ));
             questions.push((id, choices.len()));
             figure_text += &format!("{prompt}\n{explanation}\n");
-            Ok(PICTURE.to_owned())
+            Ok(FIGURE_PLACEHOLDER.to_owned())
         })?;
-        text = replace_blocks(&text, prediction::BLOCK, |block| {
+        text = replace_blocks(&text, prediction::FENCE_LABEL, |block| {
             let Prediction {
                 id,
                 history,
-                before,
+                preview_values: before,
                 values,
-                ask: prompt,
+                prompt,
                 choices,
-                because: explanation,
+                explanation,
                 ..
             } = Prediction::parse(block)?;
             let criteria: Vec<_> =
-                choices.iter().map(|choice| [&choice.when, &choice.values]).collect();
+                choices.iter().map(|choice| [&choice.claims, &choice.values]).collect();
             shared.push(format!("the prediction {id} {history} {before:?} {values} {criteria:?}"));
             questions.push((id, choices.len()));
             figure_text += &format!("{prompt}\n{explanation}\n");
-            Ok(PICTURE.to_owned())
+            Ok(FIGURE_PLACEHOLDER.to_owned())
         })?;
-        text = replace_blocks(&text, "exercise", |_| Ok(PICTURE.to_owned()))?;
+        text = replace_blocks(&text, "exercise", |_| Ok(FIGURE_PLACEHOLDER.to_owned()))?;
         text = replace_blocks(&text, "text", |_| Ok("<pre>".to_owned()))?;
-        for (name, _) in FIGURES {
-            text = replace(&text, name, |element| {
-                let untranslated: Vec<_> =
-                    element.attributes().filter(|(name, _)| !TRANSLATED.contains(name)).collect();
+        for (name, _) in FIGURE_RENDERERS {
+            text = replace_elements(&text, name, |element| {
+                let untranslated: Vec<_> = element
+                    .attributes()
+                    .filter(|(name, _)| !TRANSLATED_ATTRIBUTES.contains(name))
+                    .collect();
                 shared.push(format!("<{name} {untranslated:?}>"));
                 figures += 1;
                 let has_attributes =
-                    |names: [&str; 2]| names.iter().all(|name| !element.get(name).is_empty());
+                    |names: [&str; 2]| names.iter().all(|name| !element.attribute(name).is_empty());
                 controls += usize::from(
                     has_attributes(["knob", "show"]) || has_attributes(["history", "names"]),
                 );
-                figure_text += &format!("{}\n{}\n", element.inner, element.get("says"));
-                Ok(PICTURE.to_owned())
+                figure_text += &format!("{}\n{}\n", element.inner, element.attribute("says"));
+                Ok(FIGURE_PLACEHOLDER.to_owned())
             })?;
         }
         Ok(Self { shared, figures, controls, questions, outline: text, figure_text })
@@ -255,7 +258,7 @@ fn third_paragraphs(outline: &str) -> impl Iterator<Item = &str> {
         !is_other && !["", "<math>"].contains(block)
     };
     outline
-        .split(PICTURE)
+        .split(FIGURE_PLACEHOLDER)
         .filter_map(move |between| between.split("\n\n").map(str::trim).filter(is_paragraph).nth(2))
 }
 
@@ -318,7 +321,8 @@ mod tests {
     fn problems_lists_the_missing_parts_of_a_lesson() {
         let text =
             "# T\n\nOne.\n\nTwo take 3 s.\n\n- a list\n\nThree.\n\n## Summary\n\n- a\n- b\n- c\n";
-        let messages = Parts::parse(text).unwrap().problems("t", text, Lang::En).join("\n");
+        let messages =
+            LessonStructure::parse(text).unwrap().problems("t", text, Lang::En).join("\n");
         for expected in [
             "a figure that moves",
             "4 to 7 figures",

@@ -1,5 +1,5 @@
 //! Expands `{{...}}` markers, which insert computed numbers into prose and assert claims about
-//! them. `FIGURE` below is the name of a metric.
+//! them. `FIGURE_TAG` below is the name of a metric.
 //!
 //! | Marker | Becomes |
 //! | --- | --- |
@@ -14,7 +14,7 @@
 //! `queues(policies.queue=sjf)@12s`. The formats are `s` (a duration), `%` and `.1%`, `n` (a
 //! count), `x` (a factor) and `.1` to `.3` (decimal places).
 
-use super::runs::{RunCache, RunSpec, parse_time};
+use super::run_cache::{RunCache, RunSpec, parse_time};
 use anyhow::{Context as _, Result, anyhow, bail, ensure};
 use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
 use switchyard_picture::text::Lang;
@@ -23,7 +23,7 @@ use switchyard_picture::text::Lang;
 ///
 /// # Errors
 /// Returns an error if a marker cannot be evaluated or a check does not hold.
-/*>>expand_all*/ pub fn fill(text: &str, runs: &RunCache, lang: Lang) -> Result<String> {
+pub fn expand_all(text: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
     while let Some((before, after)) = rest.split_once("{{") {
@@ -71,7 +71,7 @@ fn expand_marker(marker: &str, runs: &RunCache, lang: Lang) -> Result<String> {
         return super::glyph::svg(name.trim());
     }
     if let Some(arguments) = marker.strip_prefix("ink ") {
-        return colour(arguments);
+        return expand_ink_marker(arguments);
     }
     if let Some(claim) = marker.strip_prefix("check ") {
         check(claim, runs)?;
@@ -81,7 +81,7 @@ fn expand_marker(marker: &str, runs: &RunCache, lang: Lang) -> Result<String> {
     format_value(evaluate(expression.trim_start_matches("= "), runs)?, format, lang)
 }
 
-/*>>expand_ink_marker*/ fn colour(marker: &str) -> Result<String> {
+fn expand_ink_marker(marker: &str) -> Result<String> {
     let (colour, words) = marker.split_once(' ').context("expected ink COLOUR WORDS")?;
     let numbered =
         |kind: &str, count: u8| (0..count).any(|number| colour == format!("{kind}-{number}"));
@@ -127,7 +127,7 @@ fn evaluate(text: &str, runs: &RunCache) -> Result<f64> {
     let result = match text.rsplit_once(" / ").filter(|_| is_bare) {
         Some((numerator, denominator)) => evaluate(numerator, runs)? / evaluate(denominator, runs)?,
         None if is_bare => term_value(text, runs)?,
-        None => exmex::eval_str(&with_values(text, runs)?)
+        None => exmex::eval_str(&substitute_terms(text, runs)?)
             .map_err(|error| anyhow!("{text:?}: {error}"))?,
     };
     ensure!(result.is_finite(), "{text:?} has no finite value");
@@ -135,7 +135,7 @@ fn evaluate(text: &str, runs: &RunCache) -> Result<f64> {
 }
 
 /// Replaces each bracketed term with its value. A term may itself contain bracketed lists.
-/*>>substitute_terms*/ fn with_values(text: &str, runs: &RunCache) -> Result<String> {
+fn substitute_terms(text: &str, runs: &RunCache) -> Result<String> {
     let mut out = String::new();
     let mut depth = 0;
     let mut start = 0;
@@ -244,7 +244,8 @@ pub fn format_value(value: f64, format: &str, lang: Lang) -> Result<String> {
     })
 }
 
-/// Formats a duration given in seconds. As in the pictures, a duration below 1,000 s is never converted to minutes, so that values are easy to compare.
+/// Formats a duration given in seconds. As in the pictures, a duration below 1,000 s is never
+/// converted to minutes, so that values are easy to compare.
 fn format_duration(value: f64) -> String {
     if (60.0..1_000.0).contains(&value) {
         format!("{} s", format_decimal(value, 0))
@@ -258,8 +259,8 @@ mod tests {
     use super::*;
     use crate::learn::lessons_folder;
 
-    /*>>expand_in_english*/ fn filled(text: &str) -> Result<String> {
-        fill(text, &RunCache::new(lessons_folder().join("scenarios")), Lang::En)
+    fn expand_in_english(text: &str) -> Result<String> {
+        expand_all(text, &RunCache::new(lessons_folder().join("scenarios")), Lang::En)
     }
 
     #[test]
@@ -284,7 +285,7 @@ mod tests {
             ("{{ink class-1 long tasks}}", "<span class=\"ink class-1\">long tasks</span>"),
         ];
         for (text, expected) in cases {
-            assert_eq!(filled(text).unwrap(), expected, "{text}");
+            assert_eq!(expand_in_english(text).unwrap(), expected, "{text}");
         }
     }
 
@@ -304,7 +305,7 @@ mod tests {
             ("{{ink pink words}}", "there is no colour"),
         ];
         for (text, expected) in cases {
-            let error = format!("{:#}", filled(text).unwrap_err());
+            let error = format!("{:#}", expand_in_english(text).unwrap_err());
             assert!(error.contains(expected), "{text}: {error}");
         }
     }

@@ -10,11 +10,11 @@
 //! run minimises or maximises a metric is correct. The explanation is derived from the causal chain
 //! in the trace.
 
-use super::element::escaped;
-use super::figure::{PLAYGROUND, WIDE_WIDTH, live_views, stills};
+use super::element::escape_xml;
+use super::figure::{PLAYGROUND_URL, WIDE_WIDTH, interactive_view_names, render_stills};
 use super::labels::UiText;
 use super::marker::{format_value, parse_overrides};
-use super::runs::{RunCache, RunSpec, parse_predicate, parse_time};
+use super::run_cache::{RunCache, RunSpec, parse_predicate, parse_time};
 use anyhow::{Context as _, Result, bail, ensure};
 use serde::Deserialize;
 use std::collections::BTreeMap;
@@ -23,15 +23,15 @@ use switchyard::clock::Time;
 use switchyard::link::RunLink;
 use switchyard::predicate::{EventCategories, EventCategory};
 use switchyard::scenario::from_text;
-use switchyard::session::{Advanced, Hit, Session, Watch};
+use switchyard::session::{AdvanceOutcome, BreakpointHit, Session, Watch};
 use switchyard::trace::{Event, EventKind};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::player::Player;
-use switchyard_picture::share::{STOP_MAX, run_until_params};
+use switchyard_picture::share::{STOP_CONDITION_BYTES_MAX, run_until_params};
 use switchyard_picture::speed::Speed;
 use switchyard_picture::subject::Picture;
 use switchyard_picture::text::Lang;
-use switchyard_picture::timeline::mark_of;
+use switchyard_picture::timeline::timeline_mark_kind;
 use switchyard_picture::wording;
 use switchyard_picture::wording::decision::{brief_explanation, decision_reason};
 
@@ -46,7 +46,8 @@ pub struct Question {
     pub scenario: String,
     /// Overrides applied to the scenario.
     #[serde(default)]
-    /*>>overrides*/ pub set: String,
+    #[serde(rename = "set")]
+    pub overrides: String,
     /// The simulated time at which the run is paused.
     #[serde(default)]
     pub at: String,
@@ -54,7 +55,8 @@ pub struct Question {
     #[serde(default)]
     pub views: String,
     /// The question text.
-    /*>>prompt*/ pub ask: String,
+    #[serde(rename = "ask")]
+    pub prompt: String,
     /// The possible answers.
     pub choices: Vec<Choice>,
     /// The metric that the correct choice minimises, as a name followed by a format.
@@ -66,7 +68,8 @@ pub struct Question {
     #[serde(rename = "most")]
     pub maximised: String,
     /// The explanation shown with the answer.
-    /*>>explanation*/ pub because: String,
+    #[serde(rename = "because")]
+    pub explanation: String,
 }
 
 /// One of several answers.
@@ -74,13 +77,16 @@ pub struct Question {
 #[serde(deny_unknown_fields)]
 pub struct Choice {
     /// The answer text.
-    /*>>label*/ pub say: String,
+    #[serde(rename = "say")]
+    pub label: String,
     /// The condition that makes this answer correct if it becomes true first.
     #[serde(default)]
-    /*>>condition*/ pub when: String,
+    #[serde(rename = "when")]
+    pub condition: String,
     /// The scenario overrides that this answer represents.
     #[serde(default)]
-    /*>>overrides*/ pub set: String,
+    #[serde(rename = "set")]
+    pub overrides: String,
 }
 
 /// The computed answer to a question.
@@ -131,11 +137,12 @@ impl Question {
             None => self.solve_by_playing(runs, lang)?,
             Some((metric, sign)) => self.solve_by_comparing(metric, sign, runs, lang)?,
         };
-        let base_seed = runs.config(&self.run("")?)?.scenario.seed;
+        let base_seed = runs.config(&self.run_spec("")?)?.scenario.seed;
         for seed in base_seed + 1..base_seed + SEEDS {
-            let reseeded = Self { set: format!("{}; seed={seed}", self.set), ..self.clone() };
+            let reseeded =
+                Self { overrides: format!("{}; seed={seed}", self.overrides), ..self.clone() };
             let answer = match objective {
-                None => reseeded.first_true(runs).map(|(_, hit)| hit.sentence),
+                None => reseeded.run_until_a_choice_holds(runs).map(|(_, hit)| hit.sentence),
                 Some((metric, sign)) => reseeded
                     .solve_by_comparing(metric, sign, runs, lang)
                     .map(|solution| solution.correct_index),
@@ -144,24 +151,24 @@ impl Question {
             ensure!(
                 answer == solution.correct_index,
                 "with seed {seed} the answer is {:?}",
-                self.choices[answer].say
+                self.choices[answer].label
             );
         }
         Ok(solution)
     }
 
-    /*>>run_spec*/ fn run(&self, choice: &str) -> Result<RunSpec> {
-        let mut overrides = parse_overrides(&self.set)?;
+    fn run_spec(&self, choice: &str) -> Result<RunSpec> {
+        let mut overrides = parse_overrides(&self.overrides)?;
         overrides.extend(parse_overrides(choice)?);
         Ok(RunSpec { scenario: self.scenario.clone(), overrides, at: None })
     }
 
     /// Runs from the question's time until a choice becomes true. Returns the stopped session and
     /// the condition that was hit.
-    /*>>run_until_a_choice_holds*/ fn first_true(&self, runs: &RunCache) -> Result<(Session, Hit)> {
-        let config = runs.config(&self.run("")?)?;
+    fn run_until_a_choice_holds(&self, runs: &RunCache) -> Result<(Session, BreakpointHit)> {
+        let config = runs.config(&self.run_spec("")?)?;
         let claims =
-            self.choices.iter().map(|choice| parse_predicate(&choice.when, &config.scenario));
+            self.choices.iter().map(|choice| parse_predicate(&choice.condition, &config.scenario));
         let claims: Vec<_> = claims.collect::<Result<_>>()?;
         let mut session = Session::from_config(config)?;
         session.seek(parse_time(&self.at)?);
@@ -170,13 +177,13 @@ impl Question {
             claims.iter().any(|claim| claim.holds(session.world(), EventCategories::default()));
         ensure!(!holds, "a choice is true at {} already", session.now());
         match session.advance_until(session.until(), u64::MAX, &mut Watch::new(claims)) {
-            Advanced::Stopped(hit) => Ok((session, hit)),
+            AdvanceOutcome::Stopped(hit) => Ok((session, hit)),
             _ => bail!("no choice ever comes true"),
         }
     }
 
     fn solve_by_playing(&self, runs: &RunCache, lang: Lang) -> Result<Solution> {
-        let (session, hit) = self.first_true(runs)?;
+        let (session, hit) = self.run_until_a_choice_holds(runs)?;
         let chain = chain(&session, hit.event).context("the event is kept")?;
         let mut player = Player::from_session(session);
         let frame = player.frame();
@@ -195,17 +202,17 @@ impl Question {
         let listed_events: BTreeMap<_, _> =
             causes.chain(turning_points).map(|event| (event.seq, event)).collect();
         let line = |event: &&Event| {
-            let sentence = escaped(&wording::sentence(&frame, lang, event));
+            let sentence = escape_xml(&wording::sentence(&frame, lang, event));
             let is_choice = decision_reason(&event.kind).is_some_and(|reason| reason.among > 1);
             let compared = brief_explanation(&frame, lang, event.seq).filter(|_| is_choice);
             let compared = compared
-                .map(|(_, values)| format!("<small>{}</small>", escaped(&values)))
+                .map(|(_, values)| format!("<small>{}</small>", escape_xml(&values)))
                 .unwrap_or_default();
             format!("<li><time>{}</time> {sentence}{compared}</li>", format_time(event.at))
         };
         let mut reasons: String = listed_events.values().map(line).collect();
         if let Some(picture) = Picture::of_kind(frame.picture_kind) {
-            let state = escaped(&(picture.caption)(&frame, lang).text);
+            let state = escape_xml(&(picture.caption)(&frame, lang).text);
             reasons +=
                 &format!("<li><time>{}</time> <b>{state}</b></li>", format_time(session.now()));
         }
@@ -226,7 +233,8 @@ impl Question {
         lang: Lang,
     ) -> Result<Solution> {
         let (name, format) = metric.rsplit_once(' ').context("expected FIGURE FORMAT")?;
-        let values = self.choices.iter().map(|choice| runs.metric(&self.run(&choice.set)?, name));
+        let values =
+            self.choices.iter().map(|choice| runs.metric(&self.run_spec(&choice.overrides)?, name));
         let values: Vec<_> = values.collect::<Result<_>>()?;
         let mut ranked: Vec<_> = (0..values.len()).collect();
         ranked.sort_by(|a, b| (sign * values[*a]).total_cmp(&(sign * values[*b])));
@@ -240,7 +248,7 @@ impl Question {
         let row = |(choice, value): (&Choice, &f64)| {
             Ok(format!(
                 "<li>{}: {}</li>",
-                escaped(&choice.say),
+                escape_xml(&choice.label),
                 format_value(*value, format, lang)?
             ))
         };
@@ -256,14 +264,17 @@ impl Question {
     fn playback_address(&self, session: &Session, solution: &Solution) -> String {
         let mut run_link = RunLink::from_session(session);
         if let Some(at) = solution.at {
-            let claim = &self.choices[solution.correct_index].when;
-            let stop_condition =
-                if claim.len() <= STOP_MAX { claim.clone() } else { format!("time >= {at}") };
+            let claim = &self.choices[solution.correct_index].condition;
+            let stop_condition = if claim.len() <= STOP_CONDITION_BYTES_MAX {
+                claim.clone()
+            } else {
+                format!("time >= {at}")
+            };
             let speed = Speed::for_playback_time(at.since(session.now()), PLAYBACK_US)
                 .min(Speed::default());
             run_link.link.view = run_until_params(&stop_condition, speed);
         }
-        format!("{PLAYGROUND}#{}", run_link.encode())
+        format!("{PLAYGROUND_URL}#{}", run_link.encode())
     }
 
     /// Renders the question as HTML. `lesson` is the key of its chapter.
@@ -273,18 +284,24 @@ impl Question {
     pub fn html(&self, lesson: &str, runs: &RunCache, lang: Lang) -> Result<String> {
         let solution = self.solve(runs, lang)?;
         let question_id = format!("{lesson}-{}", self.id);
-        let choices = radios(&question_id, self.choices.iter().map(|choice| &*choice.say));
+        let choices =
+            choice_radio_buttons(&question_id, self.choices.iter().map(|choice| &*choice.label));
         let link = match self.at.as_str() {
             "" => String::new(),
             at => {
                 let at: Time = parse_time(at)?;
-                let mut session = Session::from_config(runs.config(&self.run("")?)?)?;
+                let mut session = Session::from_config(runs.config(&self.run_spec("")?)?)?;
                 session.seek(at);
                 let stamp = format_time(at);
-                let open = UiText::Open.translate(lang);
+                let open = UiText::OpenInPlayground.translate(lang);
                 let link = self.playback_address(&session, &solution);
-                let drawn =
-                    stills(&mut Player::from_session(session), at, &self.views, WIDE_WIDTH, lang)?;
+                let drawn = render_stills(
+                    &mut Player::from_session(session),
+                    at,
+                    &self.views,
+                    WIDE_WIDTH,
+                    lang,
+                )?;
                 drawn
                     + &format!(
                         "<p class=\"open\"><time>{stamp}</time> <a href=\"{link}\">{open}</a></p>"
@@ -296,15 +313,15 @@ impl Question {
              <fieldset><legend>{}</legend>{choices}</fieldset>\
              <details data-right=\"{}\"><summary>{}</summary><p class=\"answer\">{} <strong>{}</strong></p>\
              <p>{}</p><p class=\"kind\">{}</p>{}</details>{}</section>",
-            live_views(&self.views),
+            interactive_view_names(&self.views),
             UiText::Predict.translate(lang),
-            escaped(&self.ask),
+            escape_xml(&self.prompt),
             solution.correct_index,
             UiText::Reveal.translate(lang),
             UiText::Answer.translate(lang),
-            escaped(&self.choices[solution.correct_index].say),
-            escaped(&self.because),
-            UiText::Why.translate(lang),
+            escape_xml(&self.choices[solution.correct_index].label),
+            escape_xml(&self.explanation),
+            UiText::ExplanationHeading.translate(lang),
             solution.reasons,
             skip_button(lang),
         ))
@@ -313,7 +330,7 @@ impl Question {
 
 /// Returns whether `event` is a fault, a configuration change, a won election or an eviction.
 fn is_turning_point(event: &Event) -> bool {
-    mark_of(&event.kind).is_some()
+    timeline_mark_kind(&event.kind).is_some()
         || EventCategory::LeaderChange.matches(event)
         || matches!(event.kind, EventKind::ContainerStopping { reason, .. } if reason.is_rescheduled())
 }
@@ -337,9 +354,12 @@ pub(super) fn skip_button(lang: Lang) -> String {
 }
 
 /// Renders the choices of question `question_id` as radio buttons.
-/*>>choice_radio_buttons*/ pub(super) fn radios<'a>(question_id: &str, choices: impl Iterator<Item = &'a str>) -> String {
+pub(super) fn choice_radio_buttons<'a>(
+    question_id: &str,
+    choices: impl Iterator<Item = &'a str>,
+) -> String {
     let radio = |(number, label): (usize, &str)| {
-        let label = escaped(label);
+        let label = escape_xml(label);
         format!(
             "<label><input type=\"radio\" name=\"{question_id}\" value=\"{number}\"><span>{label}</span></label>"
         )

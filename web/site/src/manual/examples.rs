@@ -1,9 +1,9 @@
 //! An example for each field, taken from a scenario that runs: a built-in one, or one of
 //! `static/manual/scenarios`.
 
-use super::schema::{ROOT, alternatives, definition, reference};
+use super::schema::{ROOT_TYPE, alternatives, referenced_type, type_schema};
 use crate::book::read_static;
-use crate::learn::runs::RunCache;
+use crate::learn::run_cache::RunCache;
 use anyhow::{Context as _, Result, anyhow};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -33,7 +33,7 @@ pub struct Example {
 ///
 /// # Errors
 /// Returns an error if a scenario cannot be read.
-/*>>best_examples_by_field*/ pub fn examples(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
+pub fn best_examples_by_field(runs: &RunCache) -> Result<BTreeMap<String, Example>> {
     let built_in = builtin::SCENARIOS
         .iter()
         .map(|&(key, text)| (key.to_owned(), key.to_owned(), text.to_owned()));
@@ -41,12 +41,12 @@ pub struct Example {
     for name in runs.local_names()? {
         let text = read_static(&format!("manual/scenarios/{name}.yaml"))?;
         let config = RunConfig::parse(&text).with_context(|| name.clone())?;
-        scenarios.push((name, RunLink::to(config).encode(), text));
+        scenarios.push((name, RunLink::from_config(config).encode(), text));
     }
     let mut best = BTreeMap::<String, Example>::new();
     for (scenario, fragment, text) in scenarios {
         let document: Value = from_text(&text).map_err(|error| anyhow!("{scenario}: {error}"))?;
-        visit(ROOT, definition(ROOT), &document, &mut |key, schema, value| {
+        visit(ROOT_TYPE, type_schema(ROOT_TYPE), &document, &mut |key, schema, value| {
             let yaml = to_inline_yaml(value);
             let is_trivial =
                 schema["default"] == *value || ["{}", "[]", "null"].contains(&yaml.as_str());
@@ -68,8 +68,8 @@ fn visit(
     value: &Value,
     on_field: &mut impl FnMut(&str, &Value, &Value),
 ) {
-    if let Some(key) = reference(schema) {
-        return visit(key, definition(key), value, on_field);
+    if let Some(key) = referenced_type(schema) {
+        return visit(key, type_schema(key), value, on_field);
     }
     for alternative in alternatives(schema) {
         visit(key, alternative, value, on_field);

@@ -1,17 +1,17 @@
 //! The reference of scenario fields: a page for each top-level field, a section for each type, an
 //! entry for each field.
 
-use super::examples::{Example, examples};
+use super::examples::{Example, best_examples_by_field};
 use super::schema::{
-    Field, Presence, ROOT, SCRIPT, SECTIONS, SHARED_PAGE, Section, definition, description, family,
-    referenced_sections, takes_scripts,
+    Field, Presence, ROOT_TYPE, SCRIPT_TYPE, SHARED_PAGE, TYPE_SECTIONS, TypeSection, description,
+    policy_family, referenced_sections, takes_scripts, type_schema,
 };
-use super::types::{describe_type, name, values};
-use crate::book::{folder_of, read_static};
-use crate::learn::element::escaped;
-use crate::learn::runs::RunCache;
+use super::types::{describe_type, documented_values, type_display_name};
+use crate::book::{language_folder, read_static};
+use crate::learn::element::escape_xml;
+use crate::learn::run_cache::RunCache;
 use crate::reference;
-use crate::reference::policy::Policy;
+use crate::reference::policy::PolicyInfo;
 use anyhow::{Context as _, Result, ensure};
 use mdbook_driver::book::Chapter;
 use serde_json::{Map, Value, json};
@@ -23,7 +23,7 @@ use switchyard_picture::text::Lang;
 ///
 /// # Errors
 /// Returns an error if `manual/zh/fields.json` cannot be read or parsed.
-/*>>read_chinese_descriptions*/ pub fn chinese() -> Result<BTreeMap<String, String>> {
+pub fn read_chinese_descriptions() -> Result<BTreeMap<String, String>> {
     serde_json::from_str(&read_static("manual/zh/fields.json")?).context("manual/zh/fields.json")
 }
 
@@ -32,58 +32,62 @@ use switchyard_picture::text::Lang;
 /// # Errors
 /// Returns an error if a field has no description in `lang` or no scenario uses it.
 pub fn pages(lang: Lang, runs: &RunCache) -> Result<(String, Vec<Chapter>)> {
-    let writer = Writer {
+    let writer = FieldPageWriter {
         lang,
-        chinese: chinese()?,
-        examples: examples(runs)?,
-        policies: reference::policies(lang),
+        chinese: read_chinese_descriptions()?,
+        examples: best_examples_by_field(runs)?,
+        policies: reference::all_policies(lang),
     };
-    let top_level = format!("{}\n\n{}\n", writer.entries(&SECTIONS[0])?, writer.index());
-    let names: BTreeSet<_> =
-        SECTIONS[1..].iter().map(|section| (section.page == SHARED_PAGE, &section.page)).collect();
+    let top_level =
+        format!("{}\n\n{}\n", writer.entries(&TYPE_SECTIONS[0])?, writer.field_graph_html());
+    let names: BTreeSet<_> = TYPE_SECTIONS[1..]
+        .iter()
+        .map(|section| (section.page == SHARED_PAGE, &section.page))
+        .collect();
     Ok((top_level, names.into_iter().map(|(_, page)| writer.page(page)).collect::<Result<_>>()?))
 }
 
-/*>>FieldPageWriter*/ struct Writer {
+struct FieldPageWriter {
     lang: Lang,
     chinese: BTreeMap<String, String>,
     examples: BTreeMap<String, Example>,
-    policies: Vec<Policy>,
+    policies: Vec<PolicyInfo>,
 }
 
-impl Writer {
+impl FieldPageWriter {
     fn page(&self, page: &str) -> Result<Chapter> {
         let label =
             if page == SHARED_PAGE { self.lang.pick("shared types", "通用类型") } else { page };
         let mut text =
             format!("# {}{label}\n\n", self.lang.pick("Scenario fields: ", "场景字段："));
         if let Some(field) =
-            SECTIONS[0].fields.iter().find(|field| field.key == format!("{ROOT}.{page}"))
+            TYPE_SECTIONS[0].fields.iter().find(|field| field.key == format!("{ROOT_TYPE}.{page}"))
         {
-            text += &format!("<p>{}</p>\n\n", self.prose(&field.key, field.description)?);
+            text +=
+                &format!("<p>{}</p>\n\n", self.description_html(&field.key, field.description)?);
         }
-        for section in SECTIONS.iter().filter(|section| section.page == page) {
+        for section in TYPE_SECTIONS.iter().filter(|section| section.page == page) {
             text += &self.section(section)?;
         }
         Ok(Chapter::new(label, text, format!("fields-{page}.md"), Vec::new()))
     }
 
-    fn section(&self, section: &Section) -> Result<String> {
+    fn section(&self, section: &TypeSection) -> Result<String> {
         let key = section.key;
-        let name = name(section.key, self.lang);
-        let path = escaped(&section.path);
+        let name = type_display_name(section.key, self.lang);
+        let path = escape_xml(&section.path);
         let title = if section.page == SHARED_PAGE {
             name
         } else {
             format!("<code>{path}</code> <small>{name}</small>")
         };
-        let body = match family(key) {
+        let body = match policy_family(key) {
             Some(family) => self.policies(family),
             None => {
-                let intro = self.prose(key, description(definition(key)))?;
+                let intro = self.description_html(key, description(type_schema(key)))?;
                 format!(
                     "<p>{intro}</p>{}\n\n{}",
-                    self.values(key, definition(key))?,
+                    self.values(key, type_schema(key))?,
                     self.entries(section)?
                 )
             }
@@ -91,7 +95,7 @@ impl Writer {
         Ok(format!("<h2 id=\"{key}\">{title}</h2>\n\n{body}\n\n"))
     }
 
-    fn entries(&self, section: &Section) -> Result<String> {
+    fn entries(&self, section: &TypeSection) -> Result<String> {
         let entries = section
             .fields
             .iter()
@@ -110,7 +114,7 @@ impl Writer {
                 format!(
                     "{} <code>{}</code>",
                     translate("default", "默认为"),
-                    escaped(&to_inline_yaml(default))
+                    escape_xml(&to_inline_yaml(default))
                 )
             }
         };
@@ -125,19 +129,20 @@ impl Writer {
             <p>{}</p>{}<p class=\"example\"><code>{name}: {}</code> \
             <small>{} <a href=\"../../play/#{fragment}\">{scenario}</a></small></p></div>",
             describe_type(schema, self.lang),
-            self.prose(key, without_default(field))?,
+            self.description_html(key, description_without_default(field))?,
             self.values(key, schema)?,
             // Escape braces, since `{{` would be parsed as a marker.
-            escaped(value).replace('{', "&#123;"),
+            escape_xml(value).replace('{', "&#123;"),
             translate("run in", "运行示例"),
         ))
     }
 
     fn values(&self, key: &str, schema: &Value) -> Result<String> {
         let item = |(key, value, english): (String, &str, &str)| {
-            Ok(format!("<li><code>{value}</code> {}</li>", self.prose(&key, english)?))
+            Ok(format!("<li><code>{value}</code> {}</li>", self.description_html(&key, english)?))
         };
-        let items = values(key, schema).into_iter().map(item).collect::<Result<String>>()?;
+        let items =
+            documented_values(key, schema).into_iter().map(item).collect::<Result<String>>()?;
         Ok(if items.is_empty() { items } else { format!("<ul class=\"values\">{items}</ul>") })
     }
 
@@ -148,15 +153,15 @@ impl Writer {
             the policy's page explains them.",
             "只写策略的键，或写成从键到参数的映射。示例列出了每个参数及其默认值，参数的含义见该策略的页面。",
         );
-        let entry = |policy: &Policy| {
+        let entry = |policy: &PolicyInfo| {
             format!(
                 "\n\n<div class=\"field\"><p><a class=\"name\" href=\"{0}\">{1}</a> <small><a href=\"{0}\">{2}</a></small></p>\
                 <p>{3}</p><p class=\"example\"><code>{4}</code></p></div>",
                 self.address(policy),
                 policy.key,
-                escaped(&policy.name),
-                inline(policy.summary),
-                escaped(&to_inline_yaml(&policy.value)),
+                escape_xml(&policy.name),
+                to_inline_html(policy.summary),
+                escape_xml(&to_inline_yaml(&policy.value)),
             )
         };
         let entries: String =
@@ -165,27 +170,27 @@ impl Writer {
             .lang
             .pick("A policy of your own, written as a script.", "用脚本编写的自定义策略。");
         let script = format!(
-            "\n\n<div class=\"field\"><p><a class=\"name\" href=\"#{SCRIPT}\">script</a></p><p>{script}</p></div>"
+            "\n\n<div class=\"field\"><p><a class=\"name\" href=\"#{SCRIPT_TYPE}\">script</a></p><p>{script}</p></div>"
         );
         let intro = if entries.is_empty() { String::new() } else { format!("<p>{intro}</p>") };
         format!("{intro}{entries}{}", if takes_scripts(family) { script.as_str() } else { "" })
     }
 
-    fn address(&self, policy: &Policy) -> String {
-        format!("../../reference/{}/{}", folder_of(self.lang), policy.file())
+    fn address(&self, policy: &PolicyInfo) -> String {
+        format!("../../reference/{}/{}", language_folder(self.lang), policy.page_file_name())
     }
 
     /// Embeds the graph that `book.js` uses to resolve `fields.html#at=nodes.0.cpu`. It maps each
     /// parent key and field name to the URL of the field's entry, followed by the keys under which
     /// its nested fields are found.
-    /*>>field_graph_html*/ fn index(&self) -> String {
+    fn field_graph_html(&self) -> String {
         let mut graph = BTreeMap::<String, Map<String, Value>>::new();
-        for (section, field) in SECTIONS
+        for (section, field) in TYPE_SECTIONS
             .iter()
             .flat_map(|section| section.fields.iter().map(move |field| (section, field)))
         {
             let (parent, name) = field.key.rsplit_once('.').unwrap_or_default();
-            let mut edge = vec![section.address(&field.key), field.key.clone()];
+            let mut edge = vec![section.anchor_url(&field.key), field.key.clone()];
             edge.extend(
                 referenced_sections(field.schema).into_iter().map(|(key, _)| key.to_owned()),
             );
@@ -195,10 +200,10 @@ impl Writer {
             let edges = graph.entry(format!("{}_policy", policy.family)).or_default();
             edges.insert(policy.key.to_owned(), json!([self.address(policy)]));
         }
-        format!("<div hidden data-fields=\"{}\"></div>", escaped(&json!(graph).to_string()))
+        format!("<div hidden data-fields=\"{}\"></div>", escape_xml(&json!(graph).to_string()))
     }
 
-    /*>>description_html*/ fn prose(&self, key: &str, english: &str) -> Result<String> {
+    fn description_html(&self, key: &str, english: &str) -> Result<String> {
         let text = if self.lang == Lang::Zh {
             self.chinese.get(key).map_or("", String::as_str)
         } else {
@@ -208,13 +213,13 @@ impl Writer {
             !text.is_empty(),
             "{key} has no description; the Chinese ones are in manual/zh/fields.json"
         );
-        Ok(inline(text))
+        Ok(to_inline_html(text))
     }
 }
 
 /// Returns the English description, dropping its final sentence about the default if the entry's
 /// first line already shows that value.
-/*>>description_without_default*/ pub(super) fn without_default(field: &Field) -> &str {
+pub(super) fn description_without_default(field: &Field) -> &str {
     let has_value = !field.schema["default"].is_null();
     field
         .description
@@ -224,10 +229,10 @@ impl Writer {
 }
 
 /// Converts a description to single-line HTML, with backticks marking code.
-/*>>to_inline_html*/ fn inline(text: &str) -> String {
+fn to_inline_html(text: &str) -> String {
     let part = |(index, part): (usize, &str)| match index % 2 {
-        0 => escaped(part),
-        _ => format!("<code>{}</code>", escaped(part)),
+        0 => escape_xml(part),
+        _ => format!("<code>{}</code>", escape_xml(part)),
     };
     text.replace('\n', " ").split('`').enumerate().map(part).collect()
 }

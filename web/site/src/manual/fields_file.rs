@@ -2,9 +2,10 @@
 //! `BLESS=1 cargo test -p switchyard-site --lib` writes it to `static/manual/fields.md`.
 
 use super::schema::{
-    Field, Presence, SECTIONS, SHARED_PAGE, Section, definition, description, family,
+    Field, Presence, SHARED_PAGE, TYPE_SECTIONS, TypeSection, description, policy_family,
+    type_schema,
 };
-use super::types::{describe_type, name, values};
+use super::types::{describe_type, documented_values, type_display_name};
 use crate::{reference, static_folder};
 use serde_json::Value;
 use std::collections::BTreeSet;
@@ -12,40 +13,45 @@ use std::fs;
 use switchyard::scenario::to_inline_yaml;
 use switchyard_picture::text::Lang;
 
-/*>>generate_markdown*/ fn file() -> String {
+fn generate_markdown() -> String {
     let mut text = format!(
         "# All scenario fields\n\nGenerated from the schema. [Scenario fields](en/fields.md) explains values, units and \
         overrides.\n\n## Top-level keys\n\n{}",
-        table(&SECTIONS[0])
+        table(&TYPE_SECTIONS[0])
     );
-    let pages: BTreeSet<_> =
-        SECTIONS[1..].iter().map(|section| (section.page == SHARED_PAGE, &section.page)).collect();
+    let pages: BTreeSet<_> = TYPE_SECTIONS[1..]
+        .iter()
+        .map(|section| (section.page == SHARED_PAGE, &section.page))
+        .collect();
     for (_, page) in pages {
         text += &format!("\n## {page}\n");
-        text.extend(SECTIONS.iter().filter(|section| section.page == *page).map(section));
+        text.extend(TYPE_SECTIONS.iter().filter(|section| section.page == *page).map(section));
     }
     text
 }
 
-fn section(section: &Section) -> String {
+fn section(section: &TypeSection) -> String {
     let path =
         if section.page == SHARED_PAGE { String::new() } else { format!(" at `{}`", section.path) };
-    let body = match family(section.key) {
+    let body = match policy_family(section.key) {
         Some(family) => policies(family),
         None => {
             format!(
                 "{}\n\n{}",
-                meaning(description(definition(section.key)), definition(section.key)),
+                summary_with_values(
+                    description(type_schema(section.key)),
+                    type_schema(section.key)
+                ),
                 table(section)
             )
         }
     };
-    format!("\n### {}{path}\n\n{}\n", name(section.key, Lang::En), body.trim())
+    format!("\n### {}{path}\n\n{}\n", type_display_name(section.key, Lang::En), body.trim())
 }
 
 fn policies(family: &str) -> String {
     let policies =
-        reference::policies(Lang::En).into_iter().filter(|policy| policy.family == family);
+        reference::all_policies(Lang::En).into_iter().filter(|policy| policy.family == family);
     let rows: String = policies
         .map(|policy| row(&[&format!("`{}`", to_inline_yaml(&policy.value)), policy.summary]))
         .collect();
@@ -56,7 +62,7 @@ fn policies(family: &str) -> String {
     }
 }
 
-fn table(section: &Section) -> String {
+fn table(section: &TypeSection) -> String {
     let entry = |field: &Field| {
         let default = match (field.presence, &field.schema["default"]) {
             (Presence::Required, _) => "required".to_owned(),
@@ -70,7 +76,7 @@ fn table(section: &Section) -> String {
             &path,
             &kind,
             &default,
-            &meaning(super::fields::without_default(field), field.schema),
+            &summary_with_values(super::fields::description_without_default(field), field.schema),
         ])
     };
     let rows: String = section.fields.iter().map(entry).collect();
@@ -82,8 +88,8 @@ fn table(section: &Section) -> String {
 }
 
 /// Returns `summary`, followed by the documented values that `schema` allows.
-/*>>summary_with_values*/ fn meaning(summary: &str, schema: &Value) -> String {
-    let values = values("", schema)
+fn summary_with_values(summary: &str, schema: &Value) -> String {
+    let values = documented_values("", schema)
         .into_iter()
         .map(|(_, value, summary)| format!("<br>`{value}` {summary}"));
     summary.trim_end().to_owned() + &values.collect::<String>()
@@ -103,7 +109,7 @@ fn row(cells: &[&str]) -> String {
 #[test]
 fn fields_file_matches_the_schema() {
     let path = static_folder().join("manual/fields.md");
-    let generated = file();
+    let generated = generate_markdown();
     if std::env::var_os("BLESS").is_some() {
         fs::write(&path, &generated).expect("the manual's folder can be written");
     }

@@ -7,20 +7,20 @@ use serde_json::Value;
 use std::sync::LazyLock;
 
 /// The key of the scenario itself.
-/*>>ROOT_TYPE*/ pub const ROOT: &str = "Scenario";
+pub const ROOT_TYPE: &str = "Scenario";
 /// The page of the types that belong to no single top-level field.
 pub const SHARED_PAGE: &str = "shared";
 /// The key of a scripted policy.
-/*>>SCRIPT_TYPE*/ pub const SCRIPT: &str = "Script";
+pub const SCRIPT_TYPE: &str = "Script";
 
 static SCHEMA: LazyLock<Value> = LazyLock::new(switchyard::scenario::schema);
 
 /// All sections in breadth-first order, starting with the scenario itself.
-/*>>TYPE_SECTIONS*/ pub static SECTIONS: LazyLock<Vec<Section>> = LazyLock::new(sections);
+pub static TYPE_SECTIONS: LazyLock<Vec<TypeSection>> = LazyLock::new(sections);
 
 /// A type with a heading of its own.
 #[derive(Debug)]
-/*>>TypeSection*/ pub struct Section {
+pub struct TypeSection {
     /// The type's name in the schema.
     pub key: &'static str,
     /// The shortest field path to the type, such as `nodes[].taints[]`.
@@ -56,26 +56,26 @@ pub enum Presence {
     Alternative,
 }
 
-impl Section {
+impl TypeSection {
     /// Returns the relative URL of `anchor` on this section's page.
-    /*>>anchor_url*/ pub fn address(&self, anchor: &str) -> String {
+    pub fn anchor_url(&self, anchor: &str) -> String {
         let dash = if self.page.is_empty() { "" } else { "-" };
         format!("fields{dash}{}.html#{anchor}", self.page)
     }
 }
 
 /// Returns the section of type `key`, or `None` if the type is documented inline.
-/*>>find_type_section*/ pub fn section(key: &str) -> Option<&'static Section> {
-    SECTIONS.iter().find(|section| section.key == key)
+pub fn find_type_section(key: &str) -> Option<&'static TypeSection> {
+    TYPE_SECTIONS.iter().find(|section| section.key == key)
 }
 
 /// Returns the schema of type `key`.
-/*>>type_schema*/ pub fn definition(key: &str) -> &'static Value {
-    if key == ROOT { &SCHEMA } else { &SCHEMA["$defs"][key] }
+pub fn type_schema(key: &str) -> &'static Value {
+    if key == ROOT_TYPE { &SCHEMA } else { &SCHEMA["$defs"][key] }
 }
 
 /// Returns the name of the type that `schema` refers to with `$ref`.
-/*>>referenced_type*/ pub fn reference(schema: &Value) -> Option<&str> {
+pub fn referenced_type(schema: &Value) -> Option<&str> {
     schema["$ref"].as_str()?.rsplit('/').next()
 }
 
@@ -86,13 +86,13 @@ pub fn alternatives(schema: &Value) -> impl Iterator<Item = &Value> {
 
 /// Returns the policy family if the type `key` selects a policy. Policy parameters are documented
 /// in the policy reference.
-/*>>policy_family*/ pub fn family(key: &str) -> Option<&str> {
+pub fn policy_family(key: &str) -> Option<&str> {
     key.strip_suffix("_policy")
 }
 
 /// Returns whether a policy of this family can be a script.
 pub fn takes_scripts(family: &str) -> bool {
-    alternatives(definition(&format!("{family}_policy")))
+    alternatives(type_schema(&format!("{family}_policy")))
         .any(|alternative| alternative["properties"].get("script").is_some())
 }
 
@@ -104,11 +104,11 @@ pub fn description(schema: &Value) -> &str {
 /// Returns the types with sections that `schema` can contain, each with its path suffix: `[]` in a
 /// list and `.*` in a map.
 pub fn referenced_sections(schema: &'static Value) -> Vec<(&'static str, String)> {
-    if let Some(key) = reference(schema) {
+    if let Some(key) = referenced_type(schema) {
         return if has_section(key) {
             vec![(key, String::new())]
         } else {
-            referenced_sections(definition(key))
+            referenced_sections(type_schema(key))
         };
     }
     let mut found: Vec<_> = alternatives(schema).flat_map(referenced_sections).collect();
@@ -123,28 +123,33 @@ pub fn referenced_sections(schema: &'static Value) -> Vec<(&'static str, String)
 /// Enumerations and unions are documented inline.
 fn has_section(key: &str) -> bool {
     let has_syntax =
-        alternatives(definition(key)).any(|alternative| alternative.get("pattern").is_some());
-    has_syntax || family(key).is_some() || !fields(key).is_empty()
+        alternatives(type_schema(key)).any(|alternative| alternative.get("pattern").is_some());
+    has_syntax || policy_family(key).is_some() || !fields(key).is_empty()
 }
 
 fn fields(key: &str) -> Vec<Field> {
     let mut found = Vec::new();
-    if family(key).is_none() {
-        collect(key, definition(key), "", &mut found);
+    if policy_family(key).is_none() {
+        collect_fields(key, type_schema(key), "", &mut found);
     }
     found
 }
 
 /// Appends the fields of `schema` to `found`. If `schema` is an alternative, `variant` is its
 /// description, which goes to the first required field because that field names the alternative.
-/*>>collect_fields*/ fn collect(key: &str, schema: &'static Value, variant: &'static str, found: &mut Vec<Field>) {
+fn collect_fields(
+    key: &str,
+    schema: &'static Value,
+    variant: &'static str,
+    found: &mut Vec<Field>,
+) {
     for alternative in alternatives(schema) {
-        collect(key, alternative, description(alternative), found);
+        collect_fields(key, alternative, description(alternative), found);
     }
     for inner in
         ["items", "additionalProperties"].into_iter().filter_map(|keyword| schema.get(keyword))
     {
-        collect(key, inner, "", found);
+        collect_fields(key, inner, "", found);
     }
     for (name, inner) in schema["properties"].as_object().into_iter().flatten() {
         let key = format!("{key}.{name}");
@@ -160,16 +165,20 @@ fn fields(key: &str) -> Vec<Field> {
             let description =
                 if presence == Presence::Alternative { variant } else { description(inner) };
             found.push(Field { key: key.clone(), schema: inner, description, presence });
-            collect(&key, inner, "", found);
+            collect_fields(&key, inner, "", found);
         }
     }
 }
 
 /// Collects the sections breadth-first. A type goes on the page of the nearest top-level field, or
 /// on the shared page if there is a tie.
-fn sections() -> Vec<Section> {
-    let mut collected =
-        vec![Section { key: ROOT, path: String::new(), page: String::new(), fields: fields(ROOT) }];
+fn sections() -> Vec<TypeSection> {
+    let mut collected = vec![TypeSection {
+        key: ROOT_TYPE,
+        path: String::new(),
+        page: String::new(),
+        fields: fields(ROOT_TYPE),
+    }];
     let mut level = 0..1;
     while !level.is_empty() {
         let children: Vec<_> = collected[level.clone()].iter().flat_map(children).collect();
@@ -189,25 +198,25 @@ fn sections() -> Vec<Section> {
     // The search never reaches the script type, because it does not descend into policies.
     let path = "policies.*.script".to_owned();
     let page = "policies".to_owned();
-    collected.push(Section { key: SCRIPT, path, page, fields: fields(SCRIPT) });
+    collected.push(TypeSection { key: SCRIPT_TYPE, path, page, fields: fields(SCRIPT_TYPE) });
     collected
 }
 
-fn children(parent: &Section) -> impl Iterator<Item = Section> {
+fn children(parent: &TypeSection) -> impl Iterator<Item = TypeSection> {
     parent.fields.iter().flat_map(move |field| {
         let name = &field.key[parent.key.len() + 1..];
         referenced_sections(field.schema).into_iter().map(move |(key, rest)| {
             let fields = fields(key);
-            let page = match family(key) {
+            let page = match policy_family(key) {
                 None if fields.is_empty() => SHARED_PAGE,
-                _ if parent.key == ROOT => name,
+                _ if parent.key == ROOT_TYPE => name,
                 // A scenario's script can also switch policies, but users look for them on this
                 // page.
                 Some(_) => "policies",
                 None => &parent.page,
             };
             let path = format!("{}.{name}{rest}", parent.path).trim_start_matches('.').to_owned();
-            Section { key, path, page: page.to_owned(), fields }
+            TypeSection { key, path, page: page.to_owned(), fields }
         })
     })
 }

@@ -1,7 +1,9 @@
 //! The type of a field in words, with links to the sections of other types.
 
-use super::schema::{alternatives, definition, description, family, reference, section};
-use crate::learn::element::escaped;
+use super::schema::{
+    alternatives, description, find_type_section, policy_family, referenced_type, type_schema,
+};
+use crate::learn::element::escape_xml;
 use serde_json::Value;
 use switchyard::scenario::to_inline_yaml;
 use switchyard_picture::text::Lang;
@@ -14,11 +16,13 @@ pub fn describe_type(schema: &Value, lang: Lang) -> String {
 }
 
 fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
-    let form = match reference(schema).map(|key| (key, section(key))) {
-        Some((key, None)) => return collect_forms(definition(key), lang, forms),
-        Some((key, Some(section))) => {
-            Some(format!("<a href=\"{}\">{}</a>", section.address(key), name(key, lang)))
-        }
+    let form = match referenced_type(schema).map(|key| (key, find_type_section(key))) {
+        Some((key, None)) => return collect_forms(type_schema(key), lang, forms),
+        Some((key, Some(section))) => Some(format!(
+            "<a href=\"{}\">{}</a>",
+            section.anchor_url(key),
+            type_display_name(key, lang)
+        )),
         None => describe_plain(schema, lang),
     };
     forms.extend(form.filter(|form| !forms.contains(form)));
@@ -26,8 +30,8 @@ fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
 }
 
 /// Returns the display name of type `key`.
-/*>>type_display_name*/ pub fn name(key: &str, lang: Lang) -> String {
-    family(key).map_or_else(
+pub fn type_display_name(key: &str, lang: Lang) -> String {
+    policy_family(key).map_or_else(
         || key.to_owned(),
         |family| format!("{family} {}", lang.pick("policy", "策略")),
     )
@@ -35,7 +39,7 @@ fn collect_forms(schema: &Value, lang: Lang, forms: &mut Vec<String>) {
 
 fn describe_plain(schema: &Value, lang: Lang) -> Option<String> {
     if let Some(value) = schema.get("const") {
-        return Some(format!("<code>{}</code>", escaped(&to_inline_yaml(value))));
+        return Some(format!("<code>{}</code>", escape_xml(&to_inline_yaml(value))));
     }
     // An optional field has the types `[T, "null"]`.
     let kind = schema["type"].as_str().or(schema["type"][0].as_str())?;
@@ -63,12 +67,18 @@ fn describe_plain(schema: &Value, lang: Lang) -> Option<String> {
 
 /// Returns the documented values that `schema` allows, as key, value and English description. `key`
 /// is the key of `schema`.
-/*>>documented_values*/ pub fn values<'a>(key: &str, schema: &'a Value) -> Vec<(String, &'a str, &'a str)> {
-    if let Some(key) = reference(schema) {
-        return if section(key).is_some() { Vec::new() } else { values(key, definition(key)) };
+pub fn documented_values<'a>(key: &str, schema: &'a Value) -> Vec<(String, &'a str, &'a str)> {
+    if let Some(key) = referenced_type(schema) {
+        return if find_type_section(key).is_some() {
+            Vec::new()
+        } else {
+            documented_values(key, type_schema(key))
+        };
     }
     let constant = schema["const"].as_str().filter(|_| !description(schema).is_empty());
-    let inner = alternatives(schema).chain(schema.get("items")).flat_map(|form| values(key, form));
+    let inner = alternatives(schema)
+        .chain(schema.get("items"))
+        .flat_map(|form| documented_values(key, form));
     constant
         .map(|value| (format!("{key}={value}"), value, description(schema)))
         .into_iter()

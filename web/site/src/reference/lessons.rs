@@ -1,17 +1,17 @@
 //! Finds the policies that each lesson uses, from the scenarios that its figures and questions run.
 
-use super::policy::Policy;
+use super::policy::PolicyInfo;
 use crate::book::read_chapters;
 use crate::learn;
-use crate::learn::chapter::FIGURE;
-use crate::learn::element::{replace, replace_blocks};
+use crate::learn::chapter::FIGURE_TAG;
+use crate::learn::element::{replace_blocks, replace_elements};
 use crate::learn::marker::parse_overrides;
 use crate::learn::question::Question;
-use crate::learn::runs::{RunCache, RunSpec};
+use crate::learn::run_cache::{RunCache, RunSpec};
 use anyhow::Result;
 use mdbook_driver::book::Chapter;
 use std::collections::{BTreeMap, BTreeSet};
-use switchyard::builtin::shown::Slot as _;
+use switchyard::builtin::shown::PolicySlot as _;
 use switchyard::consensus::Consensus;
 use switchyard::subject::PictureKind;
 use switchyard_picture::text::Lang;
@@ -53,8 +53,10 @@ impl Lessons {
     /// Returns an error if a lesson cannot be read.
     pub fn read(lang: Lang) -> Result<Self> {
         let book = read_chapters(learn::BOOK.source_folder, lang)?;
-        let runs = learn::BOOK.runs();
-        Ok(Self(book.chapters().map(|chapter| lesson(chapter, &runs)).collect::<Result<_>>()?))
+        let runs = learn::BOOK.new_run_cache();
+        Ok(Self(
+            book.chapters().map(|chapter| parse_lesson(chapter, &runs)).collect::<Result<_>>()?,
+        ))
     }
 
     /// Returns the lessons in book order.
@@ -62,8 +64,10 @@ impl Lessons {
         self.0.iter()
     }
 
-    /// Returns the lessons that select `policy` in an override or run its demo scenario. For a consensus protocol the demo does not count: unless it is the default, it matches every lesson that runs a built-in scenario with control nodes.
-    pub fn using_policy<'a>(&'a self, policy: &'a Policy) -> impl Iterator<Item = &'a Lesson> {
+    /// Returns the lessons that select `policy` in an override or run its demo scenario. For a
+    /// consensus protocol the demo does not count: unless it is the default, it matches every
+    /// lesson that runs a built-in scenario with control nodes.
+    pub fn using_policy<'a>(&'a self, policy: &'a PolicyInfo) -> impl Iterator<Item = &'a Lesson> {
         let names_policy = |value: &str| {
             value.trim_start_matches('{').split([':', '}']).next().unwrap_or_default().trim()
                 == policy.key
@@ -78,24 +82,25 @@ impl Lessons {
     }
 }
 
-/*>>parse_lesson*/ fn lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
+fn parse_lesson(chapter: &Chapter, runs: &RunCache) -> Result<Lesson> {
     let mut scenarios = Vec::new();
     let mut overrides = Vec::new();
     let text = replace_blocks(&chapter.content, "question", |block| {
         let question = Question::parse(block)?;
         scenarios.push(question.scenario.clone());
-        overrides.extend(parse_overrides(&question.set)?);
+        overrides.extend(parse_overrides(&question.overrides)?);
         for choice in &question.choices {
-            overrides.extend(parse_overrides(&choice.set)?);
+            overrides.extend(parse_overrides(&choice.overrides)?);
         }
         Ok(String::new())
     })?;
-    replace(&text, FIGURE, |element| {
-        scenarios.push(element.get("scenario").to_owned());
-        overrides.extend(parse_overrides(element.get("set"))?);
-        let knob_values = element.get("values").split('|').map(str::trim);
-        overrides
-            .extend(knob_values.map(|value| (element.get("knob").to_owned(), value.to_owned())));
+    replace_elements(&text, FIGURE_TAG, |element| {
+        scenarios.push(element.attribute("scenario").to_owned());
+        overrides.extend(parse_overrides(element.attribute("set"))?);
+        let knob_values = element.attribute("values").split('|').map(str::trim);
+        overrides.extend(
+            knob_values.map(|value| (element.attribute("knob").to_owned(), value.to_owned())),
+        );
         Ok(String::new())
     })?;
     let stem = chapter.path.as_ref().and_then(|path| path.file_stem()).unwrap_or_default();

@@ -1,19 +1,19 @@
 //! Generates the Markdown of a policy's reference page and the table of a policy family. Figures
 //! are expanded later by the book.
 
-use super::busy_time::busy_time;
 use super::lessons::Lessons;
 use super::metrics::{bounds_text, metric_name, value_text};
-use super::policy::Policy;
-use crate::learn::chapter::FIGURE;
-use crate::learn::element::escaped;
-use crate::learn::figure::PLAYGROUND;
-use crate::learn::runs::{RunCache, RunSpec};
+use super::policy::PolicyInfo;
+use super::snapshot_time::representative_time;
+use crate::learn::chapter::FIGURE_TAG;
+use crate::learn::element::escape_xml;
+use crate::learn::figure::PLAYGROUND_URL;
+use crate::learn::run_cache::{RunCache, RunSpec};
 use anyhow::{Context as _, Result};
 use serde_json::Value;
-use switchyard::builtin::shown::outcome;
-use switchyard::clock::{LONGEST, Time};
-use switchyard::expect::Claim;
+use switchyard::builtin::shown::evaluate_expectations;
+use switchyard::clock::{LONGEST_MICROS, Time};
+use switchyard::expect::ExpectationResult;
 use switchyard::link::Link;
 use switchyard::policy::{Param, ParamKind};
 use switchyard::race::{self, Setting};
@@ -26,12 +26,12 @@ pub struct FamilyInfo<'a> {
     /// The family's display name.
     pub family: &'a str,
     /// All policies of the family.
-    pub policies: &'a [Policy],
+    pub policies: &'a [PolicyInfo],
 }
 
 /// The inputs for one page: a policy, its demo scenario and the language.
 struct Page<'a> {
-    policy: &'a Policy,
+    policy: &'a PolicyInfo,
     family_info: &'a FamilyInfo<'a>,
     lang: Lang,
     /// The key of the scenario.
@@ -44,7 +44,7 @@ struct Page<'a> {
 /// # Errors
 /// Returns an error if the policy has no demo scenario or that scenario cannot be run.
 pub fn markdown(
-    policy: &Policy,
+    policy: &PolicyInfo,
     family_info: &FamilyInfo<'_>,
     lang: Lang,
     runs: &RunCache,
@@ -55,7 +55,7 @@ pub fn markdown(
     let page = Page { policy, family_info, lang, key, scenario };
     Ok([
         format!("# {}\n\n{}\n", policy.name, policy.summary),
-        page.facts(lessons),
+        page.overview_table(lessons),
         page.figure()?,
         page.comparison()?,
         super::protocol::sections(policy.key, lang)?,
@@ -67,11 +67,11 @@ pub fn markdown(
 }
 
 /// Returns an HTML table of `policies` with their summaries.
-/*>>policy_table*/ pub fn table(policies: &[Policy], lang: Lang) -> String {
+pub fn policy_table(policies: &[PolicyInfo], lang: Lang) -> String {
     let head = [lang.pick("Policy", "策略"), lang.pick("What it does", "做什么")];
-    let row = |policy: &Policy| {
-        let Policy { name, key, summary, .. } = policy;
-        let link = format!("<a href=\"{}\">{name}</a>", policy.file());
+    let row = |policy: &PolicyInfo| {
+        let PolicyInfo { name, key, summary, .. } = policy;
+        let link = format!("<a href=\"{}\">{name}</a>", policy.page_file_name());
         format!("<tr><th scope=\"row\">{link}<br><code>{key}</code></th><td>{summary}</td></tr>")
     };
     let rows: String = policies.iter().map(row).collect();
@@ -86,29 +86,29 @@ impl Page<'_> {
         self.lang.pick(english, chinese)
     }
 
-    fn find(&self, key: &str) -> Option<&Policy> {
+    fn find(&self, key: &str) -> Option<&PolicyInfo> {
         self.family_info.policies.iter().find(|policy| policy.key == key)
     }
 
     /// Renders the overview table: family, key, source and related lessons.
-    /*>>overview_table*/ fn facts(&self, lessons: &Lessons) -> String {
-        let Policy { family, key, path, source, .. } = self.policy;
+    fn overview_table(&self, lessons: &Lessons) -> String {
+        let PolicyInfo { family, key, path, source, .. } = self.policy;
         let mut rows = vec![
             (
                 self.translate("Family", "类别"),
-                format!("<a href=\"{family}.html\">{}</a>", escaped(self.family_info.family)),
+                format!("<a href=\"{family}.html\">{}</a>", escape_xml(self.family_info.family)),
             ),
             (self.translate("Key", "键"), format!("<code>{path}: {key}</code>")),
         ];
         if !source.is_empty() {
-            rows.push((self.translate("Source", "出处"), escaped(source)));
+            rows.push((self.translate("Source", "出处"), escape_xml(source)));
         }
-        let folder = crate::book::folder_of(self.lang);
+        let folder = crate::book::language_folder(self.lang);
         let link = |lesson: &super::lessons::Lesson| {
             format!(
                 "<a href=\"[[root]]learn/{folder}/{}\">{}</a>",
                 lesson.file,
-                escaped(&lesson.title)
+                escape_xml(&lesson.title)
             )
         };
         let lesson_links: Vec<_> = lessons.using_policy(self.policy).map(link).collect();
@@ -126,14 +126,15 @@ impl Page<'_> {
 
     /// Returns the figure element for the demo scenario.
     fn figure(&self) -> Result<String> {
-        let at = busy_time(&self.scenario)?;
+        let at = representative_time(&self.scenario)?;
         let mut session = Session::new(self.scenario.clone())?;
         session.seek(at);
         // Placement that filters and scores nodes is best shown by the funnel view.
         let views = match self.policy.views() {
             _ if session.funnels().next().is_some() => "stage funnel",
             "stage lanes"
-                if self.scenario.control.is_none() || !self.scenario.compared().is_empty() =>
+                if self.scenario.control.is_none()
+                    || !self.scenario.compared_protocols().is_empty() =>
             {
                 "stage"
             }
@@ -142,25 +143,28 @@ impl Page<'_> {
         let title = scenario_title(self.lang, self.key).unwrap_or(&self.scenario.title);
         let summary = scenario_summary(self.lang, self.key).unwrap_or(&self.scenario.summary);
         Ok(format!(
-            "<{FIGURE} scenario=\"{}\" at=\"{}\" views=\"{views}\"><strong>{}</strong> {}</{FIGURE}>\n",
+            "<{FIGURE_TAG} scenario=\"{}\" at=\"{}\" views=\"{views}\"><strong>{}</strong> {}</{FIGURE_TAG}>\n",
             self.key,
             at.since(Time::ZERO),
-            escaped(&format!("{title}{}", self.translate(".", "。"))),
-            escaped(summary),
+            escape_xml(&format!("{title}{}", self.translate(".", "。"))),
+            escape_xml(summary),
         ))
     }
 
     /// Renders the scenario's claimed metrics under this policy and under its neighbours in the
     /// family.
     fn comparison(&self) -> Result<String> {
-        let policy_claims = outcome(&self.scenario, &[]).context("the scenario runs")?;
+        let policy_claims =
+            evaluate_expectations(&self.scenario, &[]).context("the scenario runs")?;
         let others: Vec<_> =
             self.policy.neighbours.iter().filter_map(|key| self.find(key)).collect();
-        let neighbour_claims =
-            others.iter().map(|other| outcome(&self.scenario, &[(other.path, other.key)]));
-        let neighbour_claims: Vec<Option<Vec<Claim>>> = neighbour_claims.collect();
-        let names =
-            others.iter().map(|other| format!("<a href=\"{}\">{}</a>", other.file(), other.name));
+        let neighbour_claims = others
+            .iter()
+            .map(|other| evaluate_expectations(&self.scenario, &[(other.path, other.key)]));
+        let neighbour_claims: Vec<Option<Vec<ExpectationResult>>> = neighbour_claims.collect();
+        let names = others
+            .iter()
+            .map(|other| format!("<a href=\"{}\">{}</a>", other.page_file_name(), other.name));
         let head = [
             self.translate("Metric", "指标").to_owned(),
             self.translate("Expected", "预期").to_owned(),
@@ -171,9 +175,9 @@ impl Page<'_> {
             .chain(names)
             .map(|name| format!("<th scope=\"col\">{name}</th>"))
             .collect();
-        let row = |claim: &Claim| {
-            let name = metric_name(&claim.name, self.lang).map(|name| escaped(&name));
-            let name = name.unwrap_or_else(|| format!("<code>{}</code>", escaped(&claim.name)));
+        let row = |claim: &ExpectationResult| {
+            let name = metric_name(&claim.name, self.lang).map(|name| escape_xml(&name));
+            let name = name.unwrap_or_else(|| format!("<code>{}</code>", escape_xml(&claim.name)));
             let expected = bounds_text(&claim.name, claim.bounds, self.lang);
             let neighbour_cells = neighbour_claims.iter().map(|claims| {
                 let claim = claims
@@ -204,7 +208,7 @@ impl Page<'_> {
     }
 
     /// Renders a table cell with the measured value, marked if the claim is not met.
-    fn cell(&self, claim: &Claim) -> String {
+    fn cell(&self, claim: &ExpectationResult) -> String {
         let text = claim
             .value
             .map_or_else(|| "–".to_owned(), |value| value_text(&claim.name, value, self.lang));
@@ -240,8 +244,8 @@ impl Page<'_> {
                 "<tr><th scope=\"row\">{name}<code>{}</code></th><td>{}</td><td>{}</td><td>{}</td></tr>",
                 param.key,
                 default_text(param.kind, self.lang),
-                escaped(&describe_range(param.kind, self.lang)),
-                escaped(param_help(self.lang, self.policy.key, param)),
+                escape_xml(&describe_range(param.kind, self.lang)),
+                escape_xml(param_help(self.lang, self.policy.key, param)),
             )
         };
         let rows: String = self.policy.params.iter().map(row).collect();
@@ -257,16 +261,16 @@ impl Page<'_> {
             "## {}\n\n{}\n\n```yaml\n{}```\n\n{}\n\n```sh\nswitchyard run {}\n",
             self.translate("How to choose it", "怎样选用"),
             self.translate("In a scenario:", "在场景里："),
-            snippet(self.policy, &self.scenario),
+            yaml_snippet(self.policy, &self.scenario),
             self.translate(
                 "From the command line, with the scenario above and with one of yours:",
                 "在命令行上，用上面的场景，或者你自己的："
             ),
             self.key,
         );
-        let Policy { path, key, .. } = self.policy;
+        let PolicyInfo { path, key, .. } = self.policy;
         out += &format!("switchyard run my.yaml --set {path}={key}\n");
-        let lanes = self.lanes();
+        let lanes = self.raceable_keys();
         if lanes.len() > 1 {
             let axis = path.trim_start_matches("policies.");
             out += &format!("switchyard race {} --policy {axis}={}\n", self.key, lanes.join(","));
@@ -278,15 +282,16 @@ impl Page<'_> {
                 "Race it against those beside it in the playground",
                 "在演练场里与前后策略竞赛",
             );
-            out +=
-                &format!("\n<p class=\"race\"><a href=\"{PLAYGROUND}#{link}\">{label}</a></p>\n");
+            out += &format!(
+                "\n<p class=\"race\"><a href=\"{PLAYGROUND_URL}#{link}\">{label}</a></p>\n"
+            );
         }
         Ok(out)
     }
 
     /// Returns the keys of this policy and then its neighbours, limited to those that can race in
     /// the demo scenario.
-    /*>>raceable_keys*/ fn lanes(&self) -> Vec<&'static str> {
+    fn raceable_keys(&self) -> Vec<&'static str> {
         let keys: Vec<_> = std::iter::once(self.policy.key)
             .chain(self.policy.neighbours.iter().copied())
             .collect();
@@ -298,8 +303,8 @@ impl Page<'_> {
     }
 
     fn neighbours(&self) -> String {
-        let line = |policy: &Policy| {
-            format!("- [{}]({}.md): {}\n", policy.name, policy.stem(), policy.summary)
+        let line = |policy: &PolicyInfo| {
+            format!("- [{}]({}.md): {}\n", policy.name, policy.page_stem(), policy.summary)
         };
         let lines: String =
             self.policy.neighbours.iter().filter_map(|key| self.find(key)).map(line).collect();
@@ -319,11 +324,11 @@ fn race_link(scenario: &Scenario, path: &str, keys: &[&str]) -> Result<String> {
     };
     let lanes = race::lanes(scenario, &keys.iter().map(setting).collect::<Vec<_>>())?;
     let lanes = lanes.into_iter().map(|lane| lane.scenario.policies).collect();
-    Ok(Link { lanes, ..Link::to(scenario.clone()) }.encode())
+    Ok(Link { lanes, ..Link::from_scenario(scenario.clone()) }.encode())
 }
 
 /// Returns the scenario YAML that selects `policy`, with all its parameters.
-/*>>yaml_snippet*/ pub fn snippet(policy: &Policy, demo: &Scenario) -> String {
+pub fn yaml_snippet(policy: &PolicyInfo, demo: &Scenario) -> String {
     let mut out = String::new();
     let mut path: Vec<&str> = policy.path.split('.').collect();
     // Standby policies need a `redundancy` section with units that fail.
@@ -367,7 +372,7 @@ fn default_text(kind: ParamKind, lang: Lang) -> String {
     match kind {
         ParamKind::Durations { default: [], .. } => lang.pick("none", "无").to_owned(),
         ParamKind::Integers { default: [], .. } => lang.pick("none", "无").to_owned(),
-        kind => format!("<code>{}</code>", escaped(&kind.default_text())),
+        kind => format!("<code>{}</code>", escape_xml(&kind.default_text())),
     }
 }
 
@@ -377,9 +382,11 @@ pub fn describe_range(kind: ParamKind, lang: Lang) -> String {
         return kind.to_string();
     }
     match kind {
-        ParamKind::Duration { min, max, .. } if max.0 >= LONGEST => format!("时长，至少 {min}"),
+        ParamKind::Duration { min, max, .. } if max.0 >= LONGEST_MICROS => {
+            format!("时长，至少 {min}")
+        }
         ParamKind::Duration { min, max, .. } => format!("时长，{min} 到 {max}"),
-        ParamKind::Durations { min, max, .. } if max.0 >= LONGEST => {
+        ParamKind::Durations { min, max, .. } if max.0 >= LONGEST_MICROS => {
             format!("一个或一列时长，至少 {min}")
         }
         ParamKind::Durations { min, max, .. } => format!("一个或一列时长，{min} 到 {max}"),

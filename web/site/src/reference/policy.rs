@@ -7,7 +7,7 @@ use std::thread;
 use switchyard::admit::Admit;
 use switchyard::balance::Balance;
 use switchyard::builtin::SCENARIOS;
-use switchyard::builtin::shown::{Slot, best_example, neighbours};
+use switchyard::builtin::shown::{PolicySlot, best_example, neighbours};
 use switchyard::consensus::Consensus;
 use switchyard::detect::Detection;
 use switchyard::guard::Guard;
@@ -25,7 +25,7 @@ pub struct Family {
     /// The family's name, as printed by `switchyard list`.
     pub name: &'static str,
     /// Returns the family's policies in a language, in table order.
-    pub policies: fn(Lang) -> Vec<Policy>,
+    pub policies: fn(Lang) -> Vec<PolicyInfo>,
     /// The figure views that best illustrate the family.
     pub views: &'static str,
     /// Returns the demo scenario of each policy, by policy key.
@@ -47,7 +47,7 @@ pub const FAMILIES: [Family; 11] = [
     family::<Standby>("subject"),
 ];
 
-const fn family<F: Slot>(views: &'static str) -> Family {
+const fn family<F: PolicySlot>(views: &'static str) -> Family {
     Family {
         name: F::NAME,
         policies: policies::<F>,
@@ -58,7 +58,7 @@ const fn family<F: Slot>(views: &'static str) -> Family {
 
 /// A policy and the details shown on its reference page.
 #[derive(Clone, Debug)]
-/*>>PolicyInfo*/ pub struct Policy {
+pub struct PolicyInfo {
     /// The name of the policy's family.
     pub family: &'static str,
     /// The path of the scenario field that selects the policy.
@@ -81,15 +81,15 @@ const fn family<F: Slot>(views: &'static str) -> Family {
     pub is_default: bool,
 }
 
-impl Policy {
+impl PolicyInfo {
     /// Returns the file name of the policy's page without the extension.
-    /*>>page_stem*/ pub fn stem(&self) -> String {
+    pub fn page_stem(&self) -> String {
         format!("{}-{}", self.family, self.key)
     }
 
     /// Returns the file name of the policy's page.
-    /*>>page_file_name*/ pub fn file(&self) -> String {
-        format!("{}.html", self.stem())
+    pub fn page_file_name(&self) -> String {
+        format!("{}.html", self.page_stem())
     }
 
     /// Returns the key of the built-in scenario that demonstrates the policy.
@@ -106,21 +106,22 @@ impl Policy {
     }
 }
 
-fn policies<F: Slot>(lang: Lang) -> Vec<Policy> {
-    let policy = |(index, entry): (usize, &'static switchyard::policy::Entry<F::Object>)| Policy {
-        family: F::NAME,
-        path: F::PATH,
-        key: entry.key,
-        name: policy_name::<F>(lang, entry).to_owned(),
-        summary: policy_summary::<F>(lang, entry),
-        source: entry.source,
-        params: entry.params,
-        value: Chosen::<F>::new(entry.key)
-            .and_then(|policy| serde_json::to_value(policy).ok())
-            .unwrap_or_default(),
-        neighbours: neighbours::<F>(index).map(|entry| entry.key).collect(),
-        is_default: index == 0,
-    };
+fn policies<F: PolicySlot>(lang: Lang) -> Vec<PolicyInfo> {
+    let policy =
+        |(index, entry): (usize, &'static switchyard::policy::Entry<F::Object>)| PolicyInfo {
+            family: F::NAME,
+            path: F::PATH,
+            key: entry.key,
+            name: policy_name::<F>(lang, entry).to_owned(),
+            summary: policy_summary::<F>(lang, entry),
+            source: entry.source,
+            params: entry.params,
+            value: Chosen::<F>::new(entry.key)
+                .and_then(|policy| serde_json::to_value(policy).ok())
+                .unwrap_or_default(),
+            neighbours: neighbours::<F>(index).map(|entry| entry.key).collect(),
+            is_default: index == 0,
+        };
     F::TABLE.iter().enumerate().map(policy).collect()
 }
 
@@ -137,7 +138,7 @@ static DEMO_SCENARIOS: LazyLock<BTreeMap<(&'static str, &'static str), &'static 
         FAMILIES.iter().flat_map(family_demos).collect()
     });
 
-fn find_demo_scenarios<F: Slot>() -> BTreeMap<&'static str, &'static str> {
+fn find_demo_scenarios<F: PolicySlot>() -> BTreeMap<&'static str, &'static str> {
     let scenario = |index: usize| {
         let names = SCENARIOS.iter().map(|(name, _)| *name);
         Some((F::TABLE[index].key, best_example::<F>(index, names)?))

@@ -1,14 +1,14 @@
 //! Additional sections on a consensus protocol's page: its terminology and costs, and its faulty
 //! variants with an example run for each.
 
-use crate::learn::element::escaped;
-use crate::learn::figure::PLAYGROUND;
+use crate::learn::element::escape_xml;
+use crate::learn::figure::PLAYGROUND_URL;
 use anyhow::Result;
 use switchyard::clock::Time;
-use switchyard::consensus::{BrokenRule, ROSETTA, profile};
+use switchyard::consensus::{BrokenRule, COMPARISON_ROWS, profile};
 use switchyard::link;
 use switchyard::scenario::Scenario;
-use switchyard_picture::text::{Lang, Text, phrase};
+use switchyard_picture::text::{Lang, Text, translate_protocol_phrase};
 
 /// Returns the sections as Markdown, or an empty string if `key` is not a protocol.
 ///
@@ -16,7 +16,7 @@ use switchyard_picture::text::{Lang, Text, phrase};
 /// Returns an error if the example scenario of a faulty variant cannot be parsed.
 pub fn sections(key: &str, lang: Lang) -> Result<String> {
     let Some(profile) = profile(key) else { return Ok(String::new()) };
-    let translate = |english| escaped(phrase(lang, english));
+    let translate = |english| escape_xml(translate_protocol_phrase(lang, english));
     let row = |(question, answer)| {
         format!(
             "<tr><th scope=\"row\">{}</th><td>{}</td></tr>",
@@ -24,11 +24,11 @@ pub fn sections(key: &str, lang: Lang) -> Result<String> {
             translate(answer)
         )
     };
-    let rows: String = ROSETTA.into_iter().zip(profile.rosetta).map(row).collect();
+    let rows: String = COMPARISON_ROWS.into_iter().zip(profile.rosetta).map(row).collect();
     let item = |rule: &BrokenRule| {
         let link = link::encode(&Scenario::parse(rule.example)?, &[], Time::ZERO, None);
         Ok(format!(
-            "- `{}`: <a href=\"{PLAYGROUND}#{link}\">{}</a>\n",
+            "- `{}`: <a href=\"{PLAYGROUND_URL}#{link}\">{}</a>\n",
             rule.key,
             translate(rule.question)
         ))

@@ -6,42 +6,42 @@ use std::fs;
 use switchyard::exercise::EXERCISES;
 use switchyard_picture::embed::host_messages::parse_command;
 use switchyard_picture::panel::Tab;
-use switchyard_site::learn::chapter::{FIGURE, expand};
-use switchyard_site::learn::element::replace;
+use switchyard_site::learn::chapter::{FIGURE_TAG, expand_chapter};
+use switchyard_site::learn::element::replace_elements;
 use switchyard_site::learn::lint::unmarked_number;
 use switchyard_site::learn::marker;
 use switchyard_site::{LANGUAGES, guide, reference, static_folder};
 
-/*>>read_source*/ fn source(path: &str) -> String {
+fn read_source(path: &str) -> String {
     fs::read_to_string(static_folder().join(path)).unwrap_or_else(|error| panic!("{path}: {error}"))
 }
 
 fn chapter(folder: &str, key: &str) -> String {
-    source(&format!("guide/{folder}/{key}.md"))
+    read_source(&format!("guide/{folder}/{key}.md"))
 }
 
 /// Returns the text between each occurrence of `opening` and the next double quote.
-/*>>strings_after*/ fn quoted<'a>(text: &'a str, opening: &str) -> BTreeSet<&'a str> {
+fn strings_after<'a>(text: &'a str, opening: &str) -> BTreeSet<&'a str> {
     text.split(opening).skip(1).filter_map(|rest| rest.split('"').next()).collect()
 }
 
 /// Returns the code spans in the first column of Markdown tables, each cut at its first
 /// parenthesis.
-/*>>first_column_code*/ fn rows(text: &str) -> BTreeSet<&str> {
+fn first_column_code(text: &str) -> BTreeSet<&str> {
     let cells = text.lines().filter_map(|line| line.strip_prefix("| ")?.split(" | ").next());
     let codes = cells.flat_map(|cell| cell.split('`').skip(1).step_by(2));
     codes.map(|code| code.split('(').next().unwrap_or(code)).collect()
 }
 
 /// Extracts the attributes, methods and events of the figure element from its script.
-/*>>figure_element_api*/ fn element() -> [BTreeSet<String>; 3] {
-    let script = source("scripts/figure.js");
+fn figure_element_api() -> [BTreeSet<String>; 3] {
+    let script = read_source("scripts/figure.js");
     let (_, observed) =
         script.split_once("static observedAttributes = [").expect("it says what it observes");
     let (_, passed) = script.split_once("const passed = [").expect("it says what it passes on");
     let listed = |text: &str| {
         let (list, _) = text.split_once(']').expect("a list has an end");
-        quoted(list, "\"")
+        strings_after(list, "\"")
             .into_iter()
             .filter(|name| name.bytes().all(|byte| byte.is_ascii_lowercase()))
             .map(str::to_owned)
@@ -61,8 +61,8 @@ fn chapter(folder: &str, key: &str) -> String {
         is_public_method.then(|| name.to_owned())
     };
     let methods = script.lines().filter_map(name).collect();
-    let events = quoted(&script, "tell(\"")
-        .union(&quoted(&script, "CustomEvent(\""))
+    let events = strings_after(&script, "tell(\"")
+        .union(&strings_after(&script, "CustomEvent(\""))
         .map(|event| (*event).to_owned())
         .collect();
     [attributes, methods, events]
@@ -70,13 +70,13 @@ fn chapter(folder: &str, key: &str) -> String {
 
 #[test]
 fn guide_tables_match_the_element_api() {
-    let [attributes, methods, events] = element();
+    let [attributes, methods, events] = figure_element_api();
     assert!(attributes.len() == 12, "{attributes:?} {methods:?} {events:?}");
     assert!(methods.len() == 8, "{attributes:?} {methods:?} {events:?}");
     assert!(events.len() == 4, "{attributes:?} {methods:?} {events:?}");
     for (_, folder) in LANGUAGES {
         let text = chapter(folder, "figure");
-        let tables: BTreeSet<_> = rows(&text)
+        let tables: BTreeSet<_> = first_column_code(&text)
             .into_iter()
             .filter(|name| !name.starts_with('{'))
             .map(str::to_owned)
@@ -88,12 +88,12 @@ fn guide_tables_match_the_element_api() {
 
 #[test]
 fn every_iframe_parameter_is_documented() {
-    let embed = source("../web/picture/src/embed.rs");
+    let embed = read_source("../web/picture/src/embed.rs");
     let (parser_source, _) =
         embed.split_once("pub fn open").expect("it is read before it is opened");
     let parameters: BTreeSet<_> = ["value(\"", "flag(\"", "one_of(\""]
         .into_iter()
-        .flat_map(|call| quoted(parser_source, call))
+        .flat_map(|call| strings_after(parser_source, call))
         .collect();
     assert_eq!(parameters.len(), 9, "{parameters:?}");
     for (_, folder) in LANGUAGES {
@@ -120,12 +120,12 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
         "scripts/boot.js",
         "loader/start.js",
     ]
-    .map(source)
+    .map(read_source)
     .concat();
     // A long pair is formatted over several lines.
     let compact_sources: String = sources.split_whitespace().collect();
-    let events = quoted(&sources, "(\"event\", \"")
-        .union(&quoted(&sources, "event: \""))
+    let events = strings_after(&sources, "(\"event\", \"")
+        .union(&strings_after(&sources, "event: \""))
         .copied()
         .collect::<BTreeSet<_>>();
     assert_eq!(
@@ -137,8 +137,10 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
         for verb in verbs.replace(" or ", ", ").split(", ") {
             assert!(text.contains(&format!("`{verb}`")), "{folder}: {verb}");
         }
-        let messages: Vec<_> =
-            rows(&text).into_iter().filter(|row| row.starts_with("{switchyard: 1")).collect();
+        let messages: Vec<_> = first_column_code(&text)
+            .into_iter()
+            .filter(|row| row.starts_with("{switchyard: 1"))
+            .collect();
         for event in &events {
             let message =
                 messages.iter().find(|message| message.contains(&format!("event: \"{event}\"")));
@@ -157,8 +159,8 @@ fn every_host_command_and_message_is_documented_with_its_fields() {
 
 #[test]
 fn documented_views_and_limits_match_the_code() {
-    let script = source("scripts/figure.js");
-    let host_messages = source("../web/picture/src/embed/host_messages.rs");
+    let script = read_source("scripts/figure.js");
+    let host_messages = read_source("../web/picture/src/embed/host_messages.rs");
     assert!(script.contains("120), 4000)"));
     assert!(host_messages.contains("const EVENTS_MAX: u64 = 200;"));
     for (_, folder) in LANGUAGES {
@@ -179,7 +181,7 @@ fn documented_views_and_limits_match_the_code() {
 }
 
 /// Returns the path and text of each chapter in a book's language folder.
-/*>>chapter_sources*/ fn markdown(book: &str, folder: &str) -> Vec<(String, String)> {
+fn chapter_sources(book: &str, folder: &str) -> Vec<(String, String)> {
     let entries =
         fs::read_dir(static_folder().join(book).join(folder)).expect("a folder for each language");
     let mut files: Vec<_> = entries.map(|entry| entry.expect("a listed file").path()).collect();
@@ -193,7 +195,7 @@ fn a_digit_in_prose_comes_from_a_run_or_is_code() {
     let mut unmarked = Vec::new();
     for book in [guide::BOOK.source_folder, reference::BOOK.source_folder] {
         for (_, folder) in LANGUAGES {
-            for (file, text) in markdown(book, folder) {
+            for (file, text) in chapter_sources(book, folder) {
                 let mut open_fence = String::new();
                 for line in text.lines() {
                     let fence: String = line.chars().take_while(|c| *c == '`').collect();
@@ -228,7 +230,7 @@ fn html_snippets_avoid_elements_that_editors_strip() {
     for (_, folder) in LANGUAGES {
         // The chapter on figures is exempt: it documents the element itself and where it can be
         // used.
-        for (file, text) in markdown(guide::BOOK.source_folder, folder)
+        for (file, text) in chapter_sources(guide::BOOK.source_folder, folder)
             .iter()
             .filter(|(file, _)| !file.ends_with("figure.md"))
         {
@@ -248,11 +250,15 @@ fn html_snippets_avoid_elements_that_editors_strip() {
 fn both_languages_have_the_same_figures_and_the_same_code() {
     let parts = |text: &str| {
         let mut figures = Vec::new();
-        replace(&text.replace("```html\n<switchyard-figure", "```html\n<x"), FIGURE, |element| {
-            let shared = ["scenario", "at", "views", "set", "knob", "values", "show"];
-            figures.push(shared.map(|name| element.get(name).to_owned()));
-            Ok(String::new())
-        })
+        replace_elements(
+            &text.replace("```html\n<switchyard-figure", "```html\n<x"),
+            FIGURE_TAG,
+            |element| {
+                let shared = ["scenario", "at", "views", "set", "knob", "values", "show"];
+                figures.push(shared.map(|name| element.attribute(name).to_owned()));
+                Ok(String::new())
+            },
+        )
         .ok();
         let shell: Vec<_> = text
             .split("```sh\n")
@@ -262,7 +268,8 @@ fn both_languages_have_the_same_figures_and_the_same_code() {
         (figures, shell, text.matches("```").count())
     };
     for book in [guide::BOOK.source_folder, reference::BOOK.source_folder] {
-        for ((file, english), (_, chinese)) in markdown(book, "en").iter().zip(markdown(book, "zh"))
+        for ((file, english), (_, chinese)) in
+            chapter_sources(book, "en").iter().zip(chapter_sources(book, "zh"))
         {
             assert_eq!(parts(english), parts(&chinese), "{file}");
         }
@@ -271,17 +278,17 @@ fn both_languages_have_the_same_figures_and_the_same_code() {
 
 #[test]
 fn guide_scenario_meets_its_claims_and_every_chapter_expands() {
-    let runs = guide::BOOK.runs();
+    let runs = guide::BOOK.new_run_cache();
     let local_names = runs.local_names().unwrap();
     assert_eq!(local_names, ["two-cooks"]);
-    for claim in runs.claims("two-cooks").unwrap() {
+    for claim in runs.evaluate_claims("two-cooks").unwrap() {
         assert!(claim.is_met(), "{claim}");
     }
     for (lang, folder) in LANGUAGES {
-        let mut book = (guide::BOOK.chapters)(lang, &runs).unwrap();
+        let mut book = (guide::BOOK.load_chapters)(lang, &runs).unwrap();
         book.for_each_chapter_mut(|chapter| {
             let name = chapter.name.clone();
-            let text = expand("a", &chapter.content, &runs, lang)
+            let text = expand_chapter("a", &chapter.content, &runs, lang)
                 .unwrap_or_else(|error| panic!("{folder}: {name}: {error:#}"));
             chapter.content = text;
         });

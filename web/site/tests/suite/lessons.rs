@@ -7,13 +7,13 @@ use switchyard::exercise::{CODE_EXERCISES, EXERCISES};
 use switchyard_picture::text::Lang;
 use switchyard_site::LANGUAGES;
 use switchyard_site::book::read_chapters;
-use switchyard_site::learn::lint::{markdown, problems};
+use switchyard_site::learn::lint::{lint_lesson, read_lesson};
 use switchyard_site::learn::question::Question;
-use switchyard_site::learn::runs::RunCache;
+use switchyard_site::learn::run_cache::RunCache;
 use switchyard_site::learn::{exercise, lessons_folder};
 
 /// The lessons of released versions, whose URLs must not change.
-/*>>RELEASED_LESSONS*/ const RELEASED: [&str; 9] = [
+const RELEASED_LESSONS: [&str; 9] = [
     "queues",
     "starvation",
     "choices",
@@ -30,7 +30,7 @@ fn runs() -> RunCache {
 }
 
 /// Returns the key and title of each lesson in the table of contents.
-/*>>listed_lessons*/ fn listed(lang: Lang) -> Vec<(String, String)> {
+fn listed_lessons(lang: Lang) -> Vec<(String, String)> {
     let book = read_chapters("learn", lang).expect("the contents can be read");
     let lessons = book.chapters().filter_map(|chapter| {
         Some((chapter.path.as_ref()?.file_stem()?.to_str()?.to_owned(), chapter.name.clone()))
@@ -39,7 +39,7 @@ fn runs() -> RunCache {
 }
 
 fn keys(lang: Lang) -> Vec<String> {
-    listed(lang).into_iter().map(|(key, _)| key).collect()
+    listed_lessons(lang).into_iter().map(|(key, _)| key).collect()
 }
 
 #[test]
@@ -47,8 +47,8 @@ fn every_lesson_passes_the_lint_in_both_languages() {
     let keys = keys(Lang::En);
     assert_eq!(keys.len(), 29);
     assert_eq!(&keys, &self::keys(Lang::Zh));
-    assert!(RELEASED.iter().all(|key| keys.contains(&(*key).to_owned())));
-    let messages: Vec<_> = keys.iter().flat_map(|key| problems(key).unwrap()).collect();
+    assert!(RELEASED_LESSONS.iter().all(|key| keys.contains(&(*key).to_owned())));
+    let messages: Vec<_> = keys.iter().flat_map(|key| lint_lesson(key).unwrap()).collect();
     assert!(messages.is_empty(), "{}", messages.join("\n"));
 }
 
@@ -70,7 +70,7 @@ fn every_lesson_has_an_exercise_that_a_script_solves_and_doing_nothing_does_not(
 fn every_code_exercise_is_linked_from_its_lesson() {
     for (key, _) in CODE_EXERCISES {
         for (_, folder) in LANGUAGES {
-            let lesson = markdown(folder, key.strip_prefix("write-").unwrap()).unwrap();
+            let lesson = read_lesson(folder, key.strip_prefix("write-").unwrap()).unwrap();
             assert!(lesson.contains(&format!("play/?exercise={key}\"")), "{folder}: {key}");
         }
     }
@@ -80,7 +80,7 @@ fn every_code_exercise_is_linked_from_its_lesson() {
 fn lesson_scenarios_meet_their_claims() {
     let runs = runs();
     for scenario in runs.local_names().unwrap() {
-        for claim in runs.claims(&scenario).unwrap() {
+        for claim in runs.evaluate_claims(&scenario).unwrap() {
             assert!(claim.is_met(), "{scenario}: {claim}");
         }
     }
@@ -89,15 +89,15 @@ fn lesson_scenarios_meet_their_claims() {
 #[test]
 fn every_lesson_is_listed_by_title_and_on_a_learning_path() {
     for (lang, folder) in LANGUAGES {
-        let index_page = markdown(folder, "index").unwrap();
+        let index_page = read_lesson(folder, "index").unwrap();
         let paths: String = index_page
             .split("<div class=\"path\">")
             .skip(1)
             .filter_map(|path| path.split("</div>").next())
             .collect();
-        for (key, title) in listed(lang) {
+        for (key, title) in listed_lessons(lang) {
             assert!(
-                markdown(folder, &key).unwrap().starts_with(&format!("# {title}\n")),
+                read_lesson(folder, &key).unwrap().starts_with(&format!("# {title}\n")),
                 "{folder}/{key}.md: {title}"
             );
             assert!(

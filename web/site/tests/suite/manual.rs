@@ -27,11 +27,11 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
         schema["$defs"].as_object().unwrap().iter().map(|(key, inner)| (key.as_str(), inner));
     let types: Vec<_> = types.chain([("Scenario", &schema)]).collect();
     for (lang, folder) in LANGUAGES {
-        let (top_level, pages) = fields::pages(lang, &BOOK.runs()).unwrap();
+        let (top_level, pages) = fields::pages(lang, &BOOK.new_run_cache()).unwrap();
         let text = pages.iter().fold(top_level, |text, page| text + &page.content);
         let anchors: Vec<_> =
             text.split(" id=\"").skip(1).filter_map(|rest| rest.split('"').next()).collect();
-        let policies = reference::policies(lang);
+        let policies = reference::all_policies(lang);
         for (key, inner) in &types {
             let mut names = BTreeSet::new();
             properties(inner, &mut names);
@@ -41,7 +41,9 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
                     Some(family) => policies.iter().any(|policy| {
                         let has_name = policy.key == name
                             || policy.params.iter().any(|param| param.key == name);
-                        policy.family == family && has_name && text.contains(&policy.file())
+                        policy.family == family
+                            && has_name
+                            && text.contains(&policy.page_file_name())
                     }),
                     None => anchors.iter().any(|anchor| {
                         anchor.starts_with(&format!("{key}."))
@@ -51,8 +53,10 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
                 assert!(has_entry, "{folder}: {name} of {key}");
             }
         }
-        for key in
-            fields::chinese().unwrap().keys().filter(|key| key.contains('.') && !key.contains('='))
+        for key in fields::read_chinese_descriptions()
+            .unwrap()
+            .keys()
+            .filter(|key| key.contains('.') && !key.contains('='))
         {
             assert!(
                 anchors.contains(&key.as_str()),
@@ -64,12 +68,12 @@ fn every_field_of_the_schema_has_its_entry_in_both_languages() {
 
 #[test]
 fn the_scenarios_of_the_examples_run_and_meet_their_expectations() {
-    let runs = BOOK.runs();
+    let runs = BOOK.new_run_cache();
     let names = runs.local_names().unwrap();
     assert!(!names.is_empty());
     for name in names {
         assert!(switchyard::builtin::scenario(&name).is_none(), "{name} is also built in");
-        for claim in runs.claims(&name).unwrap() {
+        for claim in runs.evaluate_claims(&name).unwrap() {
             assert!(claim.is_met(), "{name}: {claim}");
         }
     }

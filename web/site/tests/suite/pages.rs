@@ -13,7 +13,7 @@ use switchyard_site::LANGUAGES;
 use switchyard_site::book::{self, BOOKS};
 
 /// HTML elements that have no closing tag.
-/*>>VOID_ELEMENTS*/ const VOID: [&str; 8] = ["meta", "link", "input", "br", "hr", "img", "!doctype", "wbr"];
+const VOID_ELEMENTS: [&str; 8] = ["meta", "link", "input", "br", "hr", "img", "!doctype", "wbr"];
 
 /// The site with the books in it, built once for all tests.
 static SITE: LazyLock<PathBuf> = LazyLock::new(|| {
@@ -101,8 +101,8 @@ const NON_BOOK_PATHS: [&str; 10] = [
 ];
 
 /// Returns whether the playground recognises `fragment` as the name of a scenario or mode.
-/*>>names_scenario_or_mode*/ fn is_named(fragment: &str) -> bool {
-    let is_method = |key| switchyard::jobs::Method::from_key(key).is_some();
+fn names_scenario_or_mode(fragment: &str) -> bool {
+    let is_method = |key| switchyard::jobs::SchedulingMethod::from_key(key).is_some();
     ["jobs", "practice", "cluster", "write"].contains(&fragment)
         || fragment.strip_prefix("practice=").is_some_and(is_method)
         || SCENARIOS.iter().any(|(key, _)| *key == fragment)
@@ -130,7 +130,7 @@ fn every_link_inside_the_site_leads_somewhere() {
                 let opens = if path.ends_with("lab/") {
                     LabInput::open(fragment).is_ok()
                 } else {
-                    is_named(fragment) || link::RunLink::decode(fragment).is_ok()
+                    names_scenario_or_mode(fragment) || link::RunLink::decode(fragment).is_ok()
                 };
                 assert!(fragment.is_empty() || opens, "{}: {target}", file.display());
                 continue;
@@ -206,7 +206,9 @@ fn every_tag_that_is_opened_is_closed() {
         for (name, attributes, is_closing) in tags(&page) {
             if is_closing {
                 assert_eq!(open.pop(), Some(name), "{}: </{name}>", file.display());
-            } else if !VOID.contains(&name.to_lowercase().as_str()) && !attributes.ends_with('/') {
+            } else if !VOID_ELEMENTS.contains(&name.to_lowercase().as_str())
+                && !attributes.ends_with('/')
+            {
                 open.push(name);
             }
         }

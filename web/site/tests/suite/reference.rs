@@ -6,10 +6,10 @@ use std::sync::LazyLock;
 use switchyard::admit::Admit;
 use switchyard::balance::Balance;
 use switchyard::builtin;
-use switchyard::builtin::shown::outcome;
+use switchyard::builtin::shown::evaluate_expectations;
 use switchyard::consensus::Consensus;
 use switchyard::detect::Detection;
-use switchyard::expect::Claim;
+use switchyard::expect::ExpectationResult;
 use switchyard::guard::Guard;
 use switchyard::heal::Heal;
 use switchyard::place::Place;
@@ -22,9 +22,9 @@ use switchyard::scenario::Scenario;
 use switchyard::standby::Standby;
 use switchyard_picture::text::Lang;
 use switchyard_site::LANGUAGES;
-use switchyard_site::learn::chapter::expand;
-use switchyard_site::reference::policy::Policy;
-use switchyard_site::reference::{BOOK, page, policies};
+use switchyard_site::learn::chapter::expand_chapter;
+use switchyard_site::reference::policy::PolicyInfo;
+use switchyard_site::reference::{BOOK, all_policies, page};
 
 /// Returns the expanded Markdown of every page, by file stem. The pages are built once for all
 /// tests.
@@ -35,8 +35,8 @@ fn pages(lang: Lang) -> &'static BTreeMap<String, String> {
 }
 
 fn build_pages(lang: Lang) -> BTreeMap<String, String> {
-    let runs = BOOK.runs();
-    let mut book = (BOOK.chapters)(lang, &runs).expect("the book is written");
+    let runs = BOOK.new_run_cache();
+    let mut book = (BOOK.load_chapters)(lang, &runs).expect("the book is written");
     let mut pages = BTreeMap::new();
     book.for_each_chapter_mut(|chapter| {
         let key = chapter
@@ -45,17 +45,17 @@ fn build_pages(lang: Lang) -> BTreeMap<String, String> {
             .and_then(|path| path.file_stem())
             .expect("a file")
             .to_string_lossy();
-        let text = expand(&key, &chapter.content, &runs, lang)
+        let text = expand_chapter(&key, &chapter.content, &runs, lang)
             .unwrap_or_else(|error| panic!("{key}: {error:#}"));
         pages.insert(key.into_owned(), text);
     });
     pages
 }
 
-fn demo_scenario(policy: &Policy) -> (&'static str, Scenario) {
+fn demo_scenario(policy: &PolicyInfo) -> (&'static str, Scenario) {
     let key = policy
         .demo_scenario()
-        .unwrap_or_else(|| panic!("{}: no built-in scenario shows it", policy.stem()));
+        .unwrap_or_else(|| panic!("{}: no built-in scenario shows it", policy.page_stem()));
     (key, builtin::scenario(key).expect("it is built in"))
 }
 
@@ -77,7 +77,7 @@ fn every_entry_of_every_table_is_a_policy_of_the_book() {
         keys::<Heal>(),
         keys::<Standby>(),
     ];
-    let found: Vec<_> = policies(Lang::En).iter().map(Policy::stem).collect();
+    let found: Vec<_> = all_policies(Lang::En).iter().map(PolicyInfo::page_stem).collect();
     assert_eq!(found, tables.concat());
 }
 
@@ -85,14 +85,15 @@ fn every_entry_of_every_table_is_a_policy_of_the_book() {
 fn every_policy_has_a_page_with_its_parts_in_both_languages() {
     for (lang, folder) in LANGUAGES {
         let pages = pages(lang);
-        for policy in policies(lang) {
-            let page_name = format!("{folder}/{}", policy.stem());
-            let page = pages.get(&policy.stem()).unwrap_or_else(|| panic!("{page_name}: no page"));
+        for policy in all_policies(lang) {
+            let page_name = format!("{folder}/{}", policy.page_stem());
+            let page =
+                pages.get(&policy.page_stem()).unwrap_or_else(|| panic!("{page_name}: no page"));
             assert!(
                 page.starts_with(&format!("# {}\n\n{}\n", policy.name, policy.summary)),
                 "{page_name}: name and summary"
             );
-            let escaped = |text: &str| switchyard_site::learn::element::escaped(text);
+            let escaped = |text: &str| switchyard_site::learn::element::escape_xml(text);
             assert!(
                 page.contains(&format!("<code>{}: {}</code>", policy.path, policy.key)),
                 "{page_name}: key"
@@ -125,7 +126,11 @@ fn every_policy_has_a_page_with_its_parts_in_both_languages() {
             }
             let family = &pages[policy.family];
             assert!(
-                family.contains(&format!("<a href=\"{}\">{}</a>", policy.file(), policy.name)),
+                family.contains(&format!(
+                    "<a href=\"{}\">{}</a>",
+                    policy.page_file_name(),
+                    policy.name
+                )),
                 "{page_name}: overview"
             );
             assert_figure_is_complete(&page_name, page);
@@ -184,38 +189,43 @@ fn assert_tags_are_balanced(page_name: &str, svg: &str) {
 
 #[test]
 fn demo_scenario_meets_its_claims_and_distinguishes_its_policy() {
-    for policy in policies(Lang::En) {
+    for policy in all_policies(Lang::En) {
         let (key, scenario) = demo_scenario(&policy);
-        let claims = outcome(&scenario, &[]).unwrap_or_else(|| panic!("{key} does not run"));
+        let claims =
+            evaluate_expectations(&scenario, &[]).unwrap_or_else(|| panic!("{key} does not run"));
         assert!(!claims.is_empty(), "{key} claims nothing");
         for claim in claims {
             assert!(claim.is_met(), "{key}: {claim}");
         }
         let is_distinctive = policy.neighbours.iter().any(|other| {
-            let claims = outcome(&scenario, &[(policy.path, other)]);
-            claims.is_none_or(|claims| !claims.iter().all(Claim::is_met))
+            let claims = evaluate_expectations(&scenario, &[(policy.path, other)]);
+            claims.is_none_or(|claims| !claims.iter().all(ExpectationResult::is_met))
         });
-        assert!(is_distinctive, "{}: {key} would be the same under its neighbours", policy.stem());
+        assert!(
+            is_distinctive,
+            "{}: {key} would be the same under its neighbours",
+            policy.page_stem()
+        );
     }
 }
 
 #[test]
 fn yaml_snippet_selects_its_policy() {
-    for policy in policies(Lang::En) {
+    for policy in all_policies(Lang::En) {
         let (_, demo) = demo_scenario(&policy);
         let text = format!(
             "version: 1\nuntil: 60s\nnodes: [{{count: 2}}]\n{}",
-            page::snippet(&policy, &demo)
+            page::yaml_snippet(&policy, &demo)
         );
         let scenario = Scenario::parse(&text)
-            .unwrap_or_else(|error| panic!("{}: {error}\n{text}", policy.stem()));
+            .unwrap_or_else(|error| panic!("{}: {error}\n{text}", policy.page_stem()));
         let chosen = serde_json::to_value(&scenario).expect("plain data");
         let part = policy.path.split('.').fold(&chosen, |value, part| &value[part]);
         let left_out = part.is_null() && policy.is_default;
         assert!(
             left_out || *part == policy.value,
             "{}: {part} is not {}",
-            policy.stem(),
+            policy.page_stem(),
             policy.value
         );
     }
@@ -224,23 +234,24 @@ fn yaml_snippet_selects_its_policy() {
 #[test]
 fn commands_on_policy_pages_are_valid() {
     let pages = pages(Lang::En);
-    for policy in policies(Lang::En) {
-        let page = &pages[&policy.stem()];
+    for policy in all_policies(Lang::En) {
+        let page = &pages[&policy.page_stem()];
         let command = |start: &str| page.lines().find_map(|line| line.strip_prefix(start));
         let (key, scenario) = demo_scenario(&policy);
         let set = command("switchyard run my.yaml --set ")
             .expect("a way to choose it")
             .split_once('=')
             .expect("a path");
-        assert!(scenario.with(&[set]).is_ok(), "{}: {set:?}", policy.stem());
+        assert!(scenario.with(&[set]).is_ok(), "{}: {set:?}", policy.page_stem());
         let Some(race) = command(&format!("switchyard race {key} --policy ")) else { continue };
-        let settings = race::product(&[race::axis(race).expect("an axis")]).expect("a few lanes");
-        assert!(race::lanes(&scenario, &settings).is_ok(), "{}: {race}", policy.stem());
+        let settings =
+            race::combine_axes(&[race::parse_axis(race).expect("an axis")]).expect("a few lanes");
+        assert!(race::lanes(&scenario, &settings).is_ok(), "{}: {race}", policy.page_stem());
         let (_, link) = page
             .split_once("<p class=\"race\"><a href=\"[[root]]play/#")
             .expect("a link to the race");
         let link = switchyard::link::decode(link.split('"').next().unwrap_or_default())
             .expect("a good link");
-        assert_eq!(link.lanes.len(), settings.len(), "{}", policy.stem());
+        assert_eq!(link.lanes.len(), settings.len(), "{}", policy.page_stem());
     }
 }

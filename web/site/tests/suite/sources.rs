@@ -8,15 +8,15 @@ use std::path::{Path, PathBuf};
 use switchyard_site::static_folder;
 
 /// Folders of build output and downloaded dependencies.
-/*>>UNTRACKED_FOLDERS*/ const UNTRACKED: [&str; 3] = ["target", "dist", "node_modules"];
+const UNTRACKED_FOLDERS: [&str; 3] = ["target", "dist", "node_modules"];
 
 fn markdown_files(folder: &Path) -> Vec<PathBuf> {
     let mut files = Vec::new();
     for entry in fs::read_dir(folder).expect("a folder").map(|entry| entry.expect("a listed file"))
     {
         let name = entry.file_name().to_string_lossy().into_owned();
-        let is_tracked =
-            name == ".github" || !name.starts_with('.') && !UNTRACKED.contains(&name.as_str());
+        let is_tracked = name == ".github"
+            || !name.starts_with('.') && !UNTRACKED_FOLDERS.contains(&name.as_str());
         if is_tracked && entry.file_type().is_ok_and(|kind| kind.is_dir()) {
             files.extend(markdown_files(&entry.path()));
         } else if name.ends_with(".md") {
@@ -66,10 +66,7 @@ fn dead_links(file: &Path) -> Vec<String> {
                 && !targets_and_anchors(&target_file).1.iter().any(|candidate| candidate == anchor)
     };
     let (targets, _) = targets_and_anchors(file);
-targets.into_iter()
-        .filter(|target| !target.contains(':'))
-        .filter(is_dead)
-        .collect()
+    targets.into_iter().filter(|target| !target.contains(':')).filter(is_dead).collect()
 }
 
 #[test]

@@ -1,16 +1,16 @@
 //! The clients' metrics and states.
 
-use super::{axis_end, large_metrics, table};
+use super::{metric_tiles, table, time_axis_end};
 use crate::state::{Command, Scene};
 use crate::widgets::plot::plot;
-use switchyard::clock::SECOND;
+use switchyard::clock::MICROS_PER_SECOND;
 use switchyard::guard::Circuit;
 use switchyard::ids::ClassId;
-use switchyard::view::{ClientFigures, ClientView, FailureCount, LayerFigures, Trend};
+use switchyard::view::{ClientMetrics, ClientView, FailureCount, LayerMetrics, Trend};
 use switchyard_picture::chart::metrics::requests_chart;
 use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds, format_trimmed};
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::incident::{circuit_text, failure_texts};
+use switchyard_picture::wording::incident::{circuit_text, failure_label_and_explanation};
 use yew::{Html, html};
 
 /// Maximum number of clients per class that get a dot on the stage.
@@ -32,7 +32,7 @@ pub(super) struct Rates {
 
 /// Returns the mean rates over the last two seconds, or over the last bucket if that is longer.
 pub(super) fn recent_rates(trend: &Trend) -> Rates {
-    let buckets = (2 * SECOND / trend.width.0).max(1) as usize;
+    let buckets = (2 * MICROS_PER_SECOND / trend.width.0).max(1) as usize;
     let rate = |line: usize| {
         let last = trend.lines[line].rchunks(buckets).next().unwrap_or(&[0.0]);
         f64::from(last.iter().sum::<f32>()) / last.len() as f64 / trend.width.as_secs_f64()
@@ -40,34 +40,34 @@ pub(super) fn recent_rates(trend: &Trend) -> Rates {
     Rates { requests: rate(0), attempts: rate(1), served: rate(2), answered: rate(3) }
 }
 
-pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
+pub(super) fn overview(scene: &Scene, metrics: &ClientMetrics) -> Html {
     let rates = recent_rates(&metrics.trend);
     // Rates below 10 get one decimal place.
     let format_rate = |rate: f64| format_trimmed(rate, u32::from(rate < 10.0));
     let key_metrics = [
-        ("asked", Text::AskedNow, format_rate(rates.requests)),
+        ("asked", Text::RequestRateNow, format_rate(rates.requests)),
         ("served", Text::ThroughputNow, format_rate(rates.served)),
         ("goodput", Text::GoodputNow, format_rate(rates.answered)),
         ("amplification", Text::Amplification, format_decimal(metrics.amplification, 2)),
         ("wasted", Text::Wasted, format!("{} %", format_percent(metrics.wasted))),
         ("client-p99", Text::ClientP99, format_seconds(metrics.latency.p99)),
     ];
-    html! { <div class="duo">{ large_metrics(scene, key_metrics) }{ plot(scene, requests_chart(&metrics.trend, axis_end(scene)), None) }</div> }
+    html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ plot(scene, requests_chart(&metrics.trend, time_axis_end(scene)), None) }</div> }
 }
 
 /// Renders the retry amplification of each layer, or returns `None` unless there are several
 /// layers.
-/*>>amplification_by_layer*/ pub(super) fn layers(scene: &Scene, metrics: &ClientFigures) -> Option<Html> {
-    let render_layer = |layer: &LayerFigures| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, layer.class), format_decimal(layer.amplification, 1)) }</span> };
+pub(super) fn amplification_by_layer(scene: &Scene, metrics: &ClientMetrics) -> Option<Html> {
+    let render_layer = |layer: &LayerMetrics| html! { <span>{ format!("{} × {}", scene.frame.class_name(scene.ui.lang, layer.class), format_decimal(layer.amplification, 1)) }</span> };
     (metrics.layers.len() > 1).then(|| html! { <p class="row" data-testid="layers"><b>{ scene.translate(Text::Amplification) }</b>{ for metrics.layers.iter().map(render_layer) }</p> })
 }
 
 /// Renders the failure counts by reason. Each reason links to the last request that failed for it.
-/*>>failure_counts*/ pub(super) fn failures(scene: &Scene, metrics: &ClientFigures) -> Html {
+pub(super) fn failure_counts(scene: &Scene, metrics: &ClientMetrics) -> Html {
     let reason = |count: &FailureCount| {
         html! {
-            <button key={count.reason as usize} class="link" data-testid="failure" title={scene.translate(Text::SeeWhy)} onclick={count.last.map(|seq| scene.on(Command::ExplainEvent(seq)))}>
-                { format!("{} × {}", scene.translate(failure_texts(count.reason)[0]), count.requests) }
+            <button key={count.reason as usize} class="link" data-testid="failure" title={scene.translate(Text::SeeWhy)} onclick={count.last.map(|seq| scene.command_callback(Command::ExplainEvent(seq)))}>
+                { format!("{} × {}", scene.translate(failure_label_and_explanation(count.reason)[0]), count.requests) }
             </button>
         }
     };
@@ -78,9 +78,9 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
     }
 }
 
-/*>>layer_and_client_tables*/ pub(crate) fn tables(scene: &Scene, metrics: &ClientFigures) -> Html {
+pub(crate) fn layer_and_client_tables(scene: &Scene, metrics: &ClientMetrics) -> Html {
     let name = |class| scene.frame.class_name(scene.ui.lang, class);
-    let render_layer = |layer: &LayerFigures| {
+    let render_layer = |layer: &LayerMetrics| {
         let counts = [
             layer.requests,
             layer.answered,
@@ -95,7 +95,7 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
         let limit = client.limit.map_or("–".to_owned(), |limit| limit.to_string());
         vec![
             format!("{} {}", name(client.class), client.number + 1),
-            scene.translate(state(client).1).to_owned(),
+            scene.translate(state_class_and_label(client).1).to_owned(),
             client.open.to_string(),
             circuit.to_owned(),
             limit,
@@ -110,7 +110,7 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
 }
 
 /// Returns the CSS class and the label for the state of `client`.
-/*>>state_class_and_label*/ fn state(client: &ClientView) -> (&'static str, Text) {
+fn state_class_and_label(client: &ClientView) -> (&'static str, Text) {
     if client.retrying > 0 {
         ("retries", Text::ClientRetries)
     } else if client.open > 0 {
@@ -124,8 +124,8 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
 
 /// Renders the indicators next to `class` on the stage: the numbers of waiting, retrying and failed
 /// requests, and a dot per client if there are several.
-/*>>client_indicators*/ pub fn marks(scene: &Scene, metrics: &ClientFigures, class: ClassId) -> Html {
-    let sum = |read: fn(&LayerFigures) -> u64| {
+pub fn client_indicators(scene: &Scene, metrics: &ClientMetrics, class: ClassId) -> Html {
+    let sum = |read: fn(&LayerMetrics) -> u64| {
         metrics.layers.iter().filter(|layer| layer.class == class).map(read).sum::<u64>()
     };
     let counts = [
@@ -147,7 +147,7 @@ pub(super) fn overview(scene: &Scene, metrics: &ClientFigures) -> Html {
     html! {
         <span class="patience" data-testid="patience">
             { for counts.map(|(class, label, count)| html! { <span title={scene.translate(label)}><i {class}></i><b>{ count }</b><small>{ scene.translate(label) }</small></span> }) }
-            if clients.len() > 1 { <span class="each" aria-hidden="true">{ for clients.iter().map(|client| html! { <i class={state(client).0}></i> }) }</span> }
+            if clients.len() > 1 { <span class="each" aria-hidden="true">{ for clients.iter().map(|client| html! { <i class={state_class_and_label(client).0}></i> }) }</span> }
             if let Some(state) = circuit { <em>{ scene.fill(Text::BreakerIs, &[scene.translate(circuit_text(state))]) }</em> }
         </span>
     }

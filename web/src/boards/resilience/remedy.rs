@@ -4,7 +4,7 @@
 use super::clients::{Rates, recent_rates};
 use crate::state::action::input_command;
 use crate::state::{Command, Scene};
-use crate::widgets::headline::{self, summary};
+use crate::widgets::headline::{self, scenario_headline_text};
 use switchyard::clock::Duration;
 use switchyard::ids::Seq;
 use switchyard::scenario::{Input, Scenario, TimedCondition};
@@ -12,7 +12,7 @@ use switchyard::view::Health;
 use switchyard_picture::numbers::{format_duration, format_seconds};
 use switchyard_picture::race::LaneChoice;
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::policy::name_of;
+use switchyard_picture::wording::policy::policy_name_of_input;
 use web_sys::HtmlInputElement;
 use yew::{Html, InputEvent, TargetCast, component, html, use_memo, use_state};
 
@@ -47,8 +47,9 @@ fn remedies(scenario: &Scenario) -> Vec<Remedy> {
     lanes.iter().filter(|_| lanes[0].policies == *base).filter_map(to_remedy).collect()
 }
 
-/// Returns the label and the command for stalling the last worker that has not been removed, which in a call chain is the innermost. The command is `None` if the stall is not possible now.
-/*>>stall_action*/ fn stall(scene: &Scene, duration: Duration) -> Option<(String, Option<Command>)> {
+/// Returns the label and the command for stalling the last worker that has not been removed, which
+/// in a call chain is the innermost. The command is `None` if the stall is not possible now.
+fn stall_action(scene: &Scene, duration: Duration) -> Option<(String, Option<Command>)> {
     let node = scene
         .frame
         .view
@@ -77,7 +78,7 @@ pub(super) fn Controls(scene: &Scene) -> Html {
     let duration = Duration::from_millis(*millis);
     let setter = millis.setter();
     let (Some(view), Some((label, command))) =
-        (&scene.frame.view.metrics.resilience, stall(scene, duration))
+        (&scene.frame.view.metrics.resilience, stall_action(scene, duration))
     else {
         return html! {};
     };
@@ -92,18 +93,19 @@ pub(super) fn Controls(scene: &Scene) -> Html {
     };
     let switch = |remedy: &Remedy| {
         let is_applied = !view.policies.is_changed_by(&remedy.apply);
-        let onclick = scene
-            .on(Command::ApplyInput(if is_applied { &remedy.undo } else { &remedy.apply }.clone()));
-        html! { <button class="plain boxed" data-testid="cure" aria-pressed={is_applied.to_string()} {onclick}>{ name_of(scene.ui.lang, &remedy.apply) }</button> }
+        let onclick = scene.command_callback(Command::ApplyInput(
+            if is_applied { &remedy.undo } else { &remedy.apply }.clone(),
+        ));
+        html! { <button class="plain boxed" data-testid="cure" aria-pressed={is_applied.to_string()} {onclick}>{ policy_name_of_input(scene.ui.lang, &remedy.apply) }</button> }
     };
     html! {
         <div class="levers">
             <p class="row stall">
                 <input type="range" min="100" max="3000" step="100" value={millis.to_string()} data-testid="stall-length"
                     aria-label={scene.translate(Text::StallLength)} aria-valuetext={format_duration(duration)} {oninput} />
-                <button class="plain boxed" data-testid="stall" aria-disabled={command.is_none().to_string()} onclick={command.map(|command| scene.on(command))}>{ label }</button>
+                <button class="plain boxed" data-testid="stall" aria-disabled={command.is_none().to_string()} onclick={command.map(|command| scene.command_callback(command))}>{ label }</button>
             </p>
-            if !remedies.is_empty() { <p class="row"><b>{ scene.translate(Text::TryCure) }</b>{ for remedies.iter().map(switch) }</p> }
+            if !remedies.is_empty() { <p class="row"><b>{ scene.translate(Text::TryMitigation) }</b>{ for remedies.iter().map(switch) }</p> }
         </div>
     }
 }
@@ -117,17 +119,24 @@ pub fn headline(scene: &Scene) -> Html {
 fn Headline(scene: &Scene) -> Html {
     let remedies = use_memo(scene.frame.run_id, |_| remedies(scene.frame.session().scenario()));
     let (message, offer) =
-        outage_headline(scene, &remedies).unwrap_or_else(|| (summary(scene), None));
-    let play = if scene.frame.view.next == Seq(0) { Text::LeadRun } else { Text::LeadResume };
+        outage_headline(scene, &remedies).unwrap_or_else(|| (scenario_headline_text(scene), None));
+    let play =
+        if scene.frame.view.next == Seq(0) { Text::HeadlineRun } else { Text::HeadlineResume };
     let run = (!scene.frame.playing && !scene.frame.at_end())
         .then(|| (scene.translate(play).to_owned(), Some(Command::Play(true))));
-    headline::line(scene, message, run.or(offer).or_else(|| headline::race(scene)))
+    headline::headline_bar(
+        scene,
+        message,
+        run.or(offer).or_else(|| headline::race_suggestion(scene)),
+    )
 }
 
 /// A headline's text, and the label and command of its suggested action.
 type HeadlineParts = (String, Option<(String, Option<Command>)>);
 
-/// Returns a headline for the current phase of a stall. Returns `None` unless the scenario has client timeouts and remedies, and also if the first worker that is not up is anything but paused.
+/// Returns a headline for the current phase of a stall. Returns `None` unless the scenario has
+/// client timeouts and remedies, and also if the first worker that is not up is anything but
+/// paused.
 fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> {
     let frame = &scene.frame;
     let view = scene.frame.view.metrics.resilience.as_ref()?;
@@ -136,15 +145,22 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
     let _ = view.policies.client?.timeout?;
     let offer = input_command(frame, scene.ui.lang, last.apply.clone()).ok();
     let remedy_action = offer.map(|command| {
-        (scene.fill(Text::CureWith, &[&name_of(scene.ui.lang, &last.apply)]), Some(command))
+        (
+            scene.fill(Text::MitigateWith, &[&policy_name_of_input(scene.ui.lang, &last.apply)]),
+            Some(command),
+        )
     });
     let Rates { requests, attempts, served, answered } = recent_rates(&clients.trend);
     if let Some(worker) = frame.view.workers.iter().find(|worker| worker.health != Health::Up) {
         return (worker.health == Health::Paused).then(|| {
-            (scene.fill(Text::LeadStalled, &[&worker.name]), stall(scene, Duration::SECOND))
+            (
+                scene.fill(Text::HeadlineStalled, &[&worker.name]),
+                stall_action(scene, Duration::SECOND),
+            )
         });
     }
-    // The service counts as failing until one second after an outage. Before the first outage, the criterion is a backlog of abandoned tasks above a quarter of a second's requests.
+    // The service counts as failing until one second after an outage. Before the first outage, the
+    // criterion is a backlog of abandoned tasks above a quarter of a second's requests.
     let failing = if clients.outage > 0.0 {
         clients.calm < 1.0
     } else {
@@ -155,21 +171,21 @@ fn outage_headline(scene: &Scene, remedies: &[Remedy]) -> Option<HeadlineParts> 
             && attempts > STORM_ATTEMPTS_PER_REQUEST * requests
             && served > STORM_SERVED_PER_ANSWER * answered
         {
-            (scene.translate(Text::LeadStorm).to_owned(), remedy_action)
+            (scene.translate(Text::HeadlineStorm).to_owned(), remedy_action)
         } else if failing {
-            (scene.translate(Text::LeadFailing).to_owned(), remedy_action)
+            (scene.translate(Text::HeadlineFailing).to_owned(), remedy_action)
         } else if clients.outage > 0.0 {
             (
                 scene.fill(
-                    Text::LeadCured,
+                    Text::HeadlineRecovered,
                     &[&format_seconds(clients.outage).replace(' ', "\u{a0}")],
                 ),
                 None,
             )
         } else {
             (
-                summary(scene),
-                stall(scene, Duration::SECOND)
+                scenario_headline_text(scene),
+                stall_action(scene, Duration::SECOND)
                     .filter(|_| frame.session().scenario().script.is_empty() && !frame.at_end()),
             )
         },
@@ -184,8 +200,10 @@ mod tests {
     #[test]
     fn retry_storm_lanes_are_reversible_remedies() {
         let scenario = switchyard::builtin::scenario("retry-storm").unwrap();
-        let names: Vec<_> =
-            remedies(&scenario).iter().map(|remedy| name_of(Lang::En, &remedy.apply)).collect();
+        let names: Vec<_> = remedies(&scenario)
+            .iter()
+            .map(|remedy| policy_name_of_input(Lang::En, &remedy.apply))
+            .collect();
         assert_eq!(
             names,
             [
@@ -198,9 +216,9 @@ mod tests {
         );
         for Remedy { apply, undo } in remedies(&scenario) {
             let mut policies = scenario.policies.clone();
-            assert!(policies.set(&apply));
+            assert!(policies.apply_input(&apply));
             assert!(policies != scenario.policies);
-            assert!(policies.set(&undo));
+            assert!(policies.apply_input(&undo));
             assert!(policies == scenario.policies);
         }
     }

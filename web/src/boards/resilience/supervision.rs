@@ -1,12 +1,12 @@
 //! Dashboard sections for failure detection, self-healing, alarms and availability.
 
-use super::{axis_end, large_metrics, table};
+use super::{metric_tiles, table, time_axis_end};
 use crate::state::Scene;
 use crate::widgets::plot::axis;
 use switchyard::clock::Time;
 use switchyard::ids::NodeId;
 use switchyard::view::{
-    AlarmView, AvailabilityFigures, DetectorFigures, HealingFigures, SpareOption, Trend,
+    AlarmView, AvailabilityMetrics, DetectorMetrics, HealingMetrics, SpareOption, Trend,
 };
 use switchyard_diagram::svg::{Area, Style};
 use switchyard_picture::chart::Scale;
@@ -16,7 +16,7 @@ use switchyard_picture::numbers::{format_decimal, format_seconds, format_trimmed
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
-/*>>detection_section*/ pub(super) fn detection(scene: &Scene, metrics: &DetectorFigures) -> Html {
+pub(super) fn detection_section(scene: &Scene, metrics: &DetectorMetrics) -> Html {
     let key_metrics = [
         (
             "time-to-detect",
@@ -30,13 +30,13 @@ use yew::{Html, classes, html};
         ("false-alarms", Text::FalseAlarms, metrics.false_alarms.to_string()),
         ("detector-messages", Text::DetectorMessages, format_decimal(metrics.messages, 1)),
     ];
-    html! { <div class="duo">{ large_metrics(scene, key_metrics) }{ suspicion(scene, &metrics.trend) }</div> }
+    html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ suspicion_chart(scene, &metrics.trend) }</div> }
 }
 
 /// Renders a strip chart of the failure detector's suspicion level for each worker, highlighted
 /// where the worker was considered failed.
-/*>>suspicion_chart*/ pub(super) fn suspicion(scene: &Scene, trend: &Trend) -> Html {
-    let end_time = axis_end(scene);
+pub(super) fn suspicion_chart(scene: &Scene, trend: &Trend) -> Html {
+    let end_time = time_axis_end(scene);
     let scale = Scale::new(Area::new(0.0, 0.0, 1_000.0, 100.0), (Time::ZERO, end_time));
     let area = |line: &[f32], min: f32| {
         let values = line.iter().map(|value| if *value >= min { f64::from(*value) } else { 0.0 });
@@ -63,7 +63,7 @@ use yew::{Html, classes, html};
     }
 }
 
-/*>>healing_counts*/ pub(super) fn healing(scene: &Scene, metrics: &HealingFigures) -> Html {
+pub(super) fn healing_counts(scene: &Scene, metrics: &HealingMetrics) -> Html {
     use Text::{
         HealDrains, HealEjections, HealMigrations, HealPromotions, HealQuarantines,
         HealReplacements, HealRestarts, HealRollbacks, HealWithheld,
@@ -79,10 +79,11 @@ use yew::{Html, classes, html};
         HealRollbacks,
         HealWithheld,
     ];
-    let performed = metrics.named().into_iter().zip(labels).filter(|((_, count), _)| *count > 0);
+    let performed =
+        metrics.named_counts().into_iter().zip(labels).filter(|((_, count), _)| *count > 0);
     html! {
         <p class="row" data-testid="healing"><b>{ scene.translate(Text::Healing) }</b>
-            if *metrics == HealingFigures::default() { <span class="soft">{ scene.translate(Text::NoneYet) }</span> }
+            if *metrics == HealingMetrics::default() { <span class="soft">{ scene.translate(Text::NoneYet) }</span> }
             { for performed.map(|((_, count), label)| html! { <span>{ format!("{} × {count}", scene.translate(label)) }</span> }) }
         </p>
     }
@@ -98,7 +99,7 @@ pub(super) fn alarms(scene: &Scene, alarms: &[AlarmView]) -> Html {
     html! { if !alarms.is_empty() { <p class="row"><b>{ scene.translate(Text::Alarms) }</b>{ for alarms.iter().map(render_alarm) }</p> } }
 }
 
-/*>>availability_section*/ pub(super) fn availability(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
+pub(super) fn availability_section(scene: &Scene, metrics: &AvailabilityMetrics) -> Html {
     let share = |share: f64| {
         format!("{} %", format_trimmed(share * 100.0, if share < 0.9999 { 3 } else { 5 }))
     };
@@ -114,11 +115,11 @@ pub(super) fn alarms(scene: &Scene, alarms: &[AlarmView]) -> Html {
         ("mttr", Text::Mttr, format_seconds(metrics.mttr)),
         ("rpo", Text::Rpo, format_seconds(metrics.rpo)),
     ];
-    html! { <div class="duo">{ large_metrics(scene, key_metrics) }{ spare_options(scene, metrics) }</div> }
+    html! { <div class="duo">{ metric_tiles(scene, key_metrics) }{ spare_options_table(scene, metrics) }</div> }
 }
 
 /// Renders a table of the availability (in nines), downtime and price for each number of spares.
-/*>>spare_options_table*/ pub(super) fn spare_options(scene: &Scene, metrics: &AvailabilityFigures) -> Html {
+pub(super) fn spare_options_table(scene: &Scene, metrics: &AvailabilityMetrics) -> Html {
     let row = |option: &SpareOption| {
         vec![
             option.spares.to_string(),

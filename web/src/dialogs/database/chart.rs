@@ -7,9 +7,9 @@
 
 use super::truncate;
 use crate::state::Scene;
-use switchyard::export::database::interval::{Axis, numbers, spread};
-use switchyard::race::{Better, FIGURES, Unit};
-use switchyard_database::{Comparison, Row, Sweep};
+use switchyard::export::database::interval::{Axis, format_estimate, mean_and_bounds};
+use switchyard::race::{BetterDirection, RACE_METRICS, Unit};
+use switchyard_database::{Comparison, EstimateRow, Sweep};
 use switchyard_picture::numbers::{format_decimal, format_trimmed};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::metrics::metric_label;
@@ -17,22 +17,23 @@ use yew::{Html, classes, html};
 
 pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Comparison) -> Html {
     // The database may come from a version that has more metrics.
-    let definition = FIGURES.iter().find(|definition| definition.key == metric);
-    let (unit, better) = definition
-        .map_or((Unit::Ratio, Better::Neither), |definition| (definition.unit, definition.better));
+    let definition = RACE_METRICS.iter().find(|definition| definition.key == metric);
+    let (unit, better) = definition.map_or((Unit::Ratio, BetterDirection::Neither), |definition| {
+        (definition.unit, definition.better)
+    });
     let axis = Axis::from_estimates(rows.iter().map(|row| row.estimate));
-    let verdict = match rows.iter().find(|row| row.wins) {
+    let verdict = match rows.iter().find(|row| row.is_winner) {
         Some(winner) => Some(scene.fill(Text::DatabaseWinner, &[&truncate(&winner.setting)])),
         None if rows.iter().all(|row| row.estimate.is_none()) => {
-            Some(scene.translate(Text::DatabaseNoFigure).to_owned())
+            Some(scene.translate(Text::DatabaseNoMetric).to_owned())
         }
-        None if better == Better::Neither || rows.len() == 1 => None,
+        None if better == BetterDirection::Neither || rows.len() == 1 => None,
         None => Some(scene.translate(Text::DatabaseNoWinner).to_owned()),
     };
     let direction_hint = match better {
-        Better::Less => Some(Text::DatabaseLess),
-        Better::More => Some(Text::DatabaseMore),
-        Better::Neither => None,
+        BetterDirection::Less => Some(Text::DatabaseLowerIsBetter),
+        BetterDirection::More => Some(Text::DatabaseHigherIsBetter),
+        BetterDirection::Neither => None,
     };
     let label = metric_label(metric).filter(|label| !metric.contains(scene.translate(*label)));
     let reserved = (sweep.utilisation_counts_reserved && metric == "utilisation")
@@ -41,8 +42,9 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Compari
         [label, (unit == Unit::Seconds).then_some(Text::DatabaseSeconds), reserved, direction_hint];
     let requires_finished_work =
         definition.is_some_and(|definition| definition.favours_undone_work());
-    let shortfall =
-        |row: &Row| sweep.shortfalls.get(&row.setting).copied().filter(|_| requires_finished_work);
+    let shortfall = |row: &EstimateRow| {
+        sweep.shortfalls.get(&row.setting).copied().filter(|_| requires_finished_work)
+    };
     html! {
         <figure class="db-chart" data-testid={format!("chart-{}", truncate(metric))}>
             <figcaption>
@@ -59,9 +61,9 @@ pub fn chart(scene: &Scene, sweep: &Sweep, Comparison { metric, rows }: &Compari
 /// that disqualifies it from winning.
 fn table(
     scene: &Scene,
-    rows: &[Row],
+    rows: &[EstimateRow],
     axis: &Axis,
-    shortfall: &dyn Fn(&Row) -> Option<f64>,
+    shortfall: &dyn Fn(&EstimateRow) -> Option<f64>,
 ) -> Html {
     let baseline = rows.first().map(|row| truncate(&row.baseline)).unwrap_or_default();
     let label = |(tick, label): &(f64, String)| html! { <text x={percent(axis, *tick)} y="13">{ label.replace('-', "−") }</text> };
@@ -84,18 +86,18 @@ fn table(
     }
 }
 
-fn table_row(scene: &Scene, row: &Row, axis: &Axis, shortfall: Option<f64>) -> Html {
-    let [mean, low, high] = numbers(row.estimate)
+fn table_row(scene: &Scene, row: &EstimateRow, axis: &Axis, shortfall: Option<f64>) -> Html {
+    let [mean, low, high] = mean_and_bounds(row.estimate)
         .map(|value| value.filter(|value| value.is_finite()).map(|value| percent(axis, value)));
     let grid = |(tick, _): &(f64, String)| {
         let x = percent(axis, *tick);
         html! { <line x1={x.clone()} x2={x} y2="100%" /> }
     };
     let format_estimate = |estimate: Option<_>| {
-        estimate.map_or_else(|| "–".to_owned(), |_| spread(estimate).replace('-', "−"))
+        estimate.map_or_else(|| "–".to_owned(), |_| format_estimate(estimate).replace('-', "−"))
     };
     html! {
-        <tr class={classes!(row.wins.then_some("db-winner"))}>
+        <tr class={classes!(row.is_winner.then_some("db-winner"))}>
             <th scope="row">{ truncate(&row.setting) }</th>
             <td class="db-plot" aria-hidden="true">
                 <svg>
@@ -120,6 +122,7 @@ fn table_row(scene: &Scene, row: &Row, axis: &Axis, shortfall: Option<f64>) -> H
 
 fn percent(axis: &Axis, value: f64) -> String {
     // Values near the limits of `f64` have no finite position on the axis.
-    let share = Some(axis.share(value)).filter(|share| share.is_finite()).unwrap_or(0.0);
+    let share =
+        Some(axis.relative_position(value)).filter(|share| share.is_finite()).unwrap_or(0.0);
     format_decimal(100.0 * share.clamp(0.0, 1.0), 2) + "%"
 }

@@ -4,10 +4,10 @@
 use super::{chart, runs, truncate};
 use crate::state::Scene;
 use crate::widgets::dialog::Modal;
-use crate::widgets::form::chooser;
+use crate::widgets::form::labelled_select;
 use crate::widgets::icons::icon;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard_database::{State, Sweep};
+use switchyard_database::{RunState, Sweep};
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, html};
 
@@ -21,12 +21,12 @@ pub enum Msg {
     Metric(usize),
 }
 
-/*>>DatabaseDialog*/ pub struct Listing {
+pub struct DatabaseDialog {
     expanded: Option<i64>,
     metric_index: usize,
 }
 
-impl Component for Listing {
+impl Component for DatabaseDialog {
     type Message = Msg;
     type Properties = Scene;
 
@@ -66,8 +66,8 @@ impl Component for Listing {
         let Some(database) = &scene.ui.database else { return html! {} };
         let runs = &database.contents.runs;
         let sweeps = &database.contents.sweeps;
-        let unlisted = database.contents.unlisted;
-        let may_be_incomplete = runs.values().any(|run| run.state == State::Unfinished)
+        let unlisted = database.contents.omitted_count;
+        let may_be_incomplete = runs.values().any(|run| run.state == RunState::Unfinished)
             || sweeps.values().any(|sweep| sweep.comparisons.is_empty())
             || runs.is_empty() && sweeps.is_empty();
         html! {
@@ -78,7 +78,7 @@ impl Component for Listing {
                     <p class="soft saved-none">{ scene.translate(Text::DatabaseNothing) }</p>
                 }
                 if may_be_incomplete && !database.has_wal {
-                    <p class="db-hint" data-testid="database-log">{ scene.fill(Text::DatabaseLog, &[&database.name]) }</p>
+                    <p class="db-hint" data-testid="database-log">{ scene.fill(Text::DatabaseWalHint, &[&database.name]) }</p>
                 }
                 if !sweeps.is_empty() {
                     <section>
@@ -100,13 +100,15 @@ impl Component for Listing {
     }
 }
 
-impl Listing {
+impl DatabaseDialog {
     fn sweep(&self, cx: &Context<Self>, number: i64, sweep: &Sweep) -> Html {
         let scene = cx.props();
         let design = &sweep.design;
         let is_expanded = self.expanded == Some(number);
-        let trials = scene
-            .fill(Text::DatabaseTrials, &[&sweep.trials.to_string(), &design.trials().to_string()]);
+        let trials = scene.fill(
+            Text::DatabaseTrials,
+            &[&sweep.trials.to_string(), &design.max_trials().to_string()],
+        );
         html! {
             <li>
                 <button class="db-line" data-testid={format!("database-sweep-{number}")} aria-expanded={is_expanded.to_string()}
@@ -114,7 +116,7 @@ impl Listing {
                     <span class="db-number">{ number }</span>
                     <strong>{ truncate(&design.title) }</strong>
                     <span class="db-facts">
-                        <span>{ scene.ui.lang.count(design.settings.len() as u64, Text::DatabaseSetting, Text::DatabaseSettings) }</span>
+                        <span>{ scene.ui.lang.translate_count(design.settings.len() as u64, Text::DatabaseSetting, Text::DatabaseSettings) }</span>
                         <span>{ trials }</span>
                         if sweep.unmet_trials > 0 { <span class="bad">{ scene.fill(Text::DatabaseTrialsUnmet, &[&sweep.unmet_trials.to_string()]) }</span> }
                         <span>{ scene.fill(Text::DatabaseVersion, &[&truncate(&design.version)]) }</span>
@@ -142,12 +144,12 @@ impl Listing {
         html! {
             <>
                 if is_long {
-                    { chooser(scene, Text::DatabaseFigure, "database-figure", &metric_options, &chosen.metric, cx.link().callback(Msg::Metric)) }
+                    { labelled_select(scene, Text::DatabaseMetric, "database-figure", &metric_options, &chosen.metric, cx.link().callback(Msg::Metric)) }
                     { chart::chart(scene, sweep, chosen) }
                 } else {
                     { for comparisons.iter().map(|comparison| chart::chart(scene, sweep, comparison)) }
                 }
-                <p class="soft db-key">{ scene.translate(Text::DatabaseKey) }</p>
+                <p class="soft db-key">{ scene.translate(Text::DatabaseLegend) }</p>
             </>
         }
     }

@@ -10,7 +10,7 @@ use switchyard::builtin::TITLES;
 use switchyard::place::Place;
 use switchyard::queue::Queue;
 use switchyard::scenario::{Policies, from_text};
-use switchyard_database::{Run, State};
+use switchyard_database::{RunState, StoredRun};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::{Lang, Text, policy_name, scenario_title};
 use yew::{Html, html};
@@ -18,18 +18,18 @@ use yew::{Html, html};
 /// Maximum number of overrides, and of unmet expectations, shown for a run.
 const LISTED_MAX: usize = 8;
 
-pub fn row(scene: &Scene, number: i64, run: &Run) -> Html {
+pub fn row(scene: &Scene, number: i64, run: &StoredRun) -> Html {
     let lang = scene.ui.lang;
     let state = match run.state {
-        State::Finished => Text::DatabaseFinished,
-        State::Stopped => Text::DatabaseStopped,
-        State::Unfinished => Text::DatabaseUnfinished,
+        RunState::Finished => Text::DatabaseFinished,
+        RunState::Stopped => Text::DatabaseStopped,
+        RunState::Unfinished => Text::DatabaseUnfinished,
     };
     let overrides = from_text::<Vec<(String, String)>>(&run.overrides).unwrap_or_default();
     let overrides = overrides.iter().filter(|(path, _)| path != "seed").take(LISTED_MAX);
     html! {
         <li>
-            <button class="db-line" data-testid={format!("database-run-{number}")} onclick={scene.on(Command::Database(Request::Run(number)))}>
+            <button class="db-line" data-testid={format!("database-run-{number}")} onclick={scene.command_callback(Command::Database(Request::Run(number)))}>
                 <span class="db-number">{ number }</span>
                 <strong>{ title(lang, run) }</strong>
                 <span class="db-facts">
@@ -46,7 +46,7 @@ pub fn row(scene: &Scene, number: i64, run: &Run) -> Html {
 }
 
 /// Returns the title of `run`, translated if it is a built-in scenario.
-fn title(lang: Lang, run: &Run) -> String {
+fn title(lang: Lang, run: &StoredRun) -> String {
     let translated = TITLES
         .iter()
         .find(|(_, title)| *title == run.title)
@@ -56,7 +56,7 @@ fn title(lang: Lang, run: &Run) -> String {
 
 /// Returns the names of the queue policy and of the policy that chooses a node, or `None` if this
 /// version does not have these policies.
-fn policies(lang: Lang, run: &Run) -> Option<[&'static str; 2]> {
+fn policies(lang: Lang, run: &StoredRun) -> Option<[&'static str; 2]> {
     let Policies { queue, balance, place: placement, .. } = from_text(&run.policies).ok()?;
     // Index 0 is the default placement policy, under which the balancer is named instead.
     let node_policy = match placement.index() {
@@ -66,19 +66,19 @@ fn policies(lang: Lang, run: &Run) -> Option<[&'static str; 2]> {
     Some([policy_name::<Queue>(lang, queue.entry()), node_policy])
 }
 
-fn expectations(lang: Lang, run: &Run) -> Html {
+fn expectations(lang: Lang, run: &StoredRun) -> Html {
     let unmet: Vec<_> = run
-        .claims
+        .expectations
         .iter()
         .filter(|(_, holds)| !holds)
         .take(LISTED_MAX)
         .map(|(name, _)| truncate(name))
         .collect();
-    match (run.claims.is_empty(), unmet.is_empty()) {
+    match (run.expectations.is_empty(), unmet.is_empty()) {
         (true, _) => html! {},
         (false, true) => html! { <span class="good">{ lang.translate(Text::DatabaseMet) }</span> },
         (false, false) => {
-            html! { <span class="bad">{ lang.fill(Text::DatabaseUnmet, &[&lang.list(&unmet)]) }</span> }
+            html! { <span class="bad">{ lang.translate_with(Text::DatabaseUnmet, &[&lang.join_with_and(&unmet)]) }</span> }
         }
     }
 }

@@ -1,10 +1,12 @@
 //! The markup of the embed dialog: options, preview and snippet.
 
-use super::{EmbedDialog, HEIGHTS, Msg, PICTURE_FILE, PictureLocation, RUN_FILE, WIDTHS};
+use super::{
+    EmbedDialog, HEIGHT_RANGE, Msg, PICTURE_FILE, PREVIEW_WIDTHS, PictureLocation, RUN_FILE,
+};
 use crate::state::{Scene, filter_callback};
-use crate::widgets::draft::DraftInput;
-use crate::widgets::form::{checkbox, chooser};
-use crate::{address, panels};
+use crate::widgets::draft_input::DraftInput;
+use crate::widgets::form::{checkbox, labelled_select};
+use crate::{page_url, panels};
 use switchyard_picture::embed::snippet::{SnippetForm, data_url};
 use switchyard_picture::numbers::{format_bytes, format_time};
 use switchyard_picture::panel::Tab;
@@ -16,7 +18,7 @@ use yew::{Context, Event, FocusEvent, Html, TargetCast, classes, html};
 
 impl EmbedDialog {
     /// Renders the option controls.
-    /*>>option_controls*/ pub(super) fn choices(&self, cx: &Context<Self>) -> Html {
+    pub(super) fn option_controls(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
         let option = |key: &str, text: Text| (key.to_owned(), scene.translate(text).to_owned());
@@ -33,7 +35,7 @@ impl EmbedDialog {
             ("now".to_owned(), scene.fill(Text::EmbedDialogNow, &[&format_time(self.at)])),
             option("start", Text::EmbedDialogStart),
         ];
-        let visitor_default = option("own", Text::EmbedDialogOwn);
+        let visitor_default = option("own", Text::EmbedDialogReaderSetting);
         let themes = [
             visitor_default.clone(),
             option("light", Text::EmbedDialogLight),
@@ -44,7 +46,7 @@ impl EmbedDialog {
             ("en".to_owned(), "English".to_owned()),
             ("zh".to_owned(), "简体中文".to_owned()),
         ];
-        let panel = self.embed.panel.map_or("none", Tab::key);
+        let panel = self.layout.panel.map_or("none", Tab::key);
         let theme = self.theme.map_or("own", Theme::key);
         let lang = self.lang.map_or("own", |lang| if lang == Lang::En { "en" } else { "zh" });
         let on_panel = link.callback(move |index: usize| {
@@ -59,25 +61,25 @@ impl EmbedDialog {
         let is_interactive = self.form != SnippetForm::Picture;
         html! {
             <>
-                { chooser(scene, Text::EmbedDialogForm, "embed-form", &forms, self.form.key(), link.callback(|index: usize| Msg::Form(SnippetForm::ALL[index.min(2)]))) }
+                { labelled_select(scene, Text::EmbedDialogForm, "embed-form", &forms, self.form.key(), link.callback(|index: usize| Msg::Form(SnippetForm::ALL[index.min(2)]))) }
                 <p class="soft">{ scene.translate(self.form_hint()) }</p>
-                { checkbox(scene, Text::EmbedDialogStage, "embed-stage", self.embed.stage, link.callback(Msg::Stage)) }
-                { chooser(scene, Text::EmbedDialogPanel, "embed-panel", &panel_options, panel, on_panel) }
-                { chooser(scene, Text::EmbedDialogFrom, "embed-from", &start_options, if self.starts_now { "now" } else { "start" }, link.callback(|index: usize| Msg::Now(index == 0))) }
+                { checkbox(scene, Text::EmbedDialogStage, "embed-stage", self.layout.stage, link.callback(Msg::Stage)) }
+                { labelled_select(scene, Text::EmbedDialogPanel, "embed-panel", &panel_options, panel, on_panel) }
+                { labelled_select(scene, Text::EmbedDialogFrom, "embed-from", &start_options, if self.starts_now { "now" } else { "start" }, link.callback(|index: usize| Msg::StartAtCurrentTime(index == 0))) }
                 <div class="quote-two">
-                    { chooser(scene, Text::EmbedDialogTheme, "embed-theme", &themes, theme, on_theme) }
-                    { chooser(scene, Text::Language, "embed-language", &langs, lang, on_lang) }
+                    { labelled_select(scene, Text::EmbedDialogTheme, "embed-theme", &themes, theme, on_theme) }
+                    { labelled_select(scene, Text::Language, "embed-language", &langs, lang, on_lang) }
                 </div>
                 if is_interactive {
                     <div class="quote-two">
-                        { self.height(cx) }
+                        { self.height_field(cx) }
                         <div>
-                            { checkbox(scene, Text::EmbedDialogControls, "embed-controls", self.embed.controls, link.callback(Msg::Controls)) }
+                            { checkbox(scene, Text::EmbedDialogControls, "embed-controls", self.layout.controls, link.callback(Msg::Controls)) }
                             { checkbox(scene, Text::EmbedDialogAutoplay, "embed-autoplay", self.autoplay, link.callback(Msg::Autoplay)) }
                         </div>
                     </div>
                 }
-                { self.files(cx) }
+                { self.file_controls(cx) }
             </>
         }
     }
@@ -86,23 +88,22 @@ impl EmbedDialog {
     fn form_hint(&self) -> Text {
         match self.form {
             SnippetForm::Element => Text::EmbedDialogElementDescription,
-            SnippetForm::Frame => Text::EmbedDialogFrameDescription,
+            SnippetForm::Iframe => Text::EmbedDialogFrameDescription,
             SnippetForm::Picture => Text::EmbedDialogPictureDescription,
         }
     }
 
-    /*>>height_field*/ fn height(&self, cx: &Context<Self>) -> Html {
+    fn height_field(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
-        let onchange = filter_callback(&cx.link().callback(Msg::Height), |event: Event| {
-            let input = event.target_dyn_into::<HtmlInputElement>()?;
-            Some(
-                input
-                    .value()
-                    .parse()
-                    .ok()
-                    .map(|height: u32| height.clamp(*HEIGHTS.start(), *HEIGHTS.end())),
-            )
-        });
+        let onchange =
+            filter_callback(&cx.link().callback(Msg::Height), |event: Event| {
+                let input = event.target_dyn_into::<HtmlInputElement>()?;
+                Some(
+                    input.value().parse().ok().map(|height: u32| {
+                        height.clamp(*HEIGHT_RANGE.start(), *HEIGHT_RANGE.end())
+                    }),
+                )
+            });
         html! {
             <label>
                 <span>{ scene.translate(Text::EmbedDialogHeight) }</span>
@@ -116,7 +117,7 @@ impl EmbedDialog {
 
     /// Renders the selector for the picture's location, and buttons for any files that must be
     /// downloaded.
-    /*>>file_controls*/ fn files(&self, cx: &Context<Self>) -> Html {
+    fn file_controls(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
         let picture = self.svg.as_ref().map_or(0, |svg| data_url(svg).len());
@@ -143,16 +144,16 @@ impl EmbedDialog {
         let lacks_picture = self.svg.is_none();
         html! {
             <>
-                if self.form != SnippetForm::Frame {
-                    { chooser(scene, Text::EmbedDialogPictureIs, "embed-picture", &location_options, location.key(), on_location) }
+                if self.form != SnippetForm::Iframe {
+                    { labelled_select(scene, Text::EmbedDialogPictureSource, "embed-picture", &location_options, location.key(), on_location) }
                     if location == PictureLocation::File {
                         <button class="plain boxed" data-testid="save-picture" disabled={lacks_picture} onclick={link.callback(|_| Msg::SavePicture)}>
                             { scene.fill(Text::EmbedDialogSave, &[PICTURE_FILE]) }
                         </button>
                     }
                 }
-                if self.is_sibling_file() {
-                    <p class="bad" role="status">{ scene.fill(Text::EmbedDialogLong, &[&self.run_link().len().to_string(), &share::FRAGMENT_MAX.to_string()]) }</p>
+                if self.needs_separate_run_file() {
+                    <p class="bad" role="status">{ scene.fill(Text::EmbedDialogLong, &[&self.run_link().len().to_string(), &share::FRAGMENT_LENGTH_MAX.to_string()]) }</p>
                     <button class="plain boxed" data-testid="save-run" onclick={link.callback(|_| Msg::SaveRun)}>
                         { scene.fill(Text::EmbedDialogSave, &[RUN_FILE]) }
                     </button>
@@ -162,7 +163,7 @@ impl EmbedDialog {
     }
 
     /// Renders the section for downloading everything as one offline HTML file.
-    /*>>offline_section*/ pub(super) fn offline(&self, cx: &Context<Self>) -> Html {
+    pub(super) fn offline_section(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let size_label =
             self.sizes.map(|sizes| format!(" ({})", format_bytes(sizes.offline as usize)));
@@ -174,7 +175,7 @@ impl EmbedDialog {
                     <p class="soft">{ scene.translate(Text::EmbedDialogOfflineDescription) }</p>
                 </div>
                 <button class="plain boxed" data-testid="save-html" {disabled} aria-busy={self.is_fetching_template.to_string()}
-                    onclick={cx.link().callback(|_| Msg::SaveAll)}>{ scene.translate(Text::EmbedDialogSaveAll) }{ size_label }</button>
+                    onclick={cx.link().callback(|_| Msg::SaveOfflinePage)}>{ scene.translate(Text::EmbedDialogSaveAll) }{ size_label }</button>
             </section>
         }
     }
@@ -202,15 +203,15 @@ impl EmbedDialog {
             <section class="quote-preview" aria-label={scene.translate(Text::EmbedDialogPreview)}>
                 <header>
                     <h3>{ scene.translate(Text::EmbedDialogPreview) }</h3>
-                    <span class="quote-widths" role="group" aria-label={scene.translate(Text::EmbedDialogWidth)}>{ for WIDTHS.map(width) }</span>
+                    <span class="quote-widths" role="group" aria-label={scene.translate(Text::EmbedDialogWidth)}>{ for PREVIEW_WIDTHS.map(width) }</span>
                     if is_interactive {
                         <button class="plain boxed" data-testid="embed-run"
-                            onclick={link.callback(move |_| Msg::Run(!running))}>{ scene.translate(label) }</button>
+                            onclick={link.callback(move |_| Msg::RunPreview(!running))}>{ scene.translate(label) }</button>
                     }
                 </header>
                 <div class="quote-page" tabindex="0" role="group" aria-label={scene.translate(Text::EmbedDialogPreview)}>
                     <div ~style={width_style} data-testid="embed-preview" aria-busy={(self.pending_count > 0).to_string()}>
-                        if running { { self.frame() } } else { { self.picture(scene) } }
+                        if running { { self.preview_iframe() } } else { { self.picture(scene) } }
                     </div>
                 </div>
             </section>
@@ -219,14 +220,14 @@ impl EmbedDialog {
 
     /// Renders the player in an iframe. The iframe is keyed by its URL, because a running player
     /// does not pick up new options.
-    /*>>preview_iframe*/ fn frame(&self) -> Html {
-        let src = format!("{}embed/#{}", address::site(), self.inline_options().query());
-        let height = self.height.unwrap_or(self.preview_height.max(*HEIGHTS.start()));
+    fn preview_iframe(&self) -> Html {
+        let src = format!("{}embed/#{}", page_url::site_root_url(), self.inline_options().query());
+        let height = self.height.unwrap_or(self.preview_height.max(*HEIGHT_RANGE.start()));
         html! { <iframe key={src.clone()} {src} title={self.title.clone()} ~style={format!("height: {height}px")} /> }
     }
 
     fn picture(&self, scene: &Scene) -> Html {
-        match (&self.problem, &self.svg) {
+        match (&self.error, &self.svg) {
             (Some(error), _) => {
                 html! { <p class="bad" role="alert">{ scene.fill(Text::ExportFailed, &[error]) }</p> }
             }
@@ -241,12 +242,13 @@ impl EmbedDialog {
     }
 
     /// Renders the snippet, its length and the download sizes.
-    /*>>snippet_section*/ pub(super) fn result(&self, cx: &Context<Self>) -> Html {
+    pub(super) fn snippet_section(&self, cx: &Context<Self>) -> Html {
         let scene = cx.props();
         let link = cx.link();
         let markup = self.markup(scene.ui.lang);
         let char_count = markup.chars().count();
-        let url_length = address::site().len() + "embed/#".len() + self.options().query().len();
+        let url_length =
+            page_url::site_root_url().len() + "embed/#".len() + self.options().query().len();
         let definition = |label: Text, id: &'static str, value: String| {
             html! {
                 <div><dt>{ scene.translate(label) }</dt><dd data-testid={id}>{ value }</dd></div>
@@ -260,12 +262,12 @@ impl EmbedDialog {
             let initial_download = if self.form == SnippetForm::Element {
                 format_bytes(sizes.element as usize + picture_bytes)
             } else {
-                scene.translate(Text::EmbedDialogAtOnce).to_owned()
+                scene.translate(Text::EmbedDialogStartsInView).to_owned()
             };
             html! {
                 <>
-                    { definition(Text::EmbedDialogBefore, "embed-before", initial_download) }
-                    { definition(Text::EmbedDialogAfter, "embed-after", format_bytes(sizes.figure as usize)) }
+                    { definition(Text::EmbedDialogLoadedBeforeStart, "embed-before", initial_download) }
+                    { definition(Text::EmbedDialogLoadedOnStart, "embed-after", format_bytes(sizes.figure as usize)) }
                 </>
             }
         });

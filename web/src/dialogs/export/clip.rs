@@ -4,10 +4,10 @@
 //! Neither step runs in real time. All frames are drawn first because the tallest one determines
 //! the clip's height.
 
-use crate::background::{BackgroundWorker, Job, WorkerMessage};
+use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
 use crate::state::{Scene, filter_callback};
-use crate::widgets::draft::DraftInput;
-use crate::widgets::form::chooser;
+use crate::widgets::draft_input::DraftInput;
+use crate::widgets::form::labelled_select;
 use js_sys::{Array, Function, Promise};
 use std::rc::{Rc, Weak};
 use switchyard::clock::{Duration, Time};
@@ -54,27 +54,28 @@ pub enum Msg {
 struct ClipJob {
     extension: &'static str,
     name: String,
-    /*>>frame_count*/ count: u32,
+    frame_count: u32,
     frames: Array,
     encoded: f64,
     /// The worker that draws the frames, or `None` once all are drawn.
-    /*>>worker*/ background: Option<BackgroundWorker>,
+    worker: Option<BackgroundWorker>,
     /// Cancellation token. Encoding stops when it is dropped.
     alive: Rc<()>,
 }
 
-/*>>ClipExport*/ pub struct Clip {
+pub struct ClipExport {
     from: Time,
     to: Time,
-    /// The end of the run, or [`Time::NEVER`] if the scenario sets none. `from` and `to` are not after it.
+    /// The end of the run, or [`Time::NEVER`] if the scenario sets none. `from` and `to` are not
+    /// after it.
     end: Time,
     length_secs: u32,
     width: u32,
     job: Option<ClipJob>,
-    /*>>error*/ problem: Option<String>,
+    error: Option<String>,
 }
 
-impl Component for Clip {
+impl Component for ClipExport {
     type Message = Msg;
     type Properties = Props;
 
@@ -85,15 +86,7 @@ impl Component for Clip {
         // The start is rounded down to whole milliseconds.
         let from = Time(session.now().0.saturating_sub(default_span) / 1_000 * 1_000);
         let to = Time(from.0 + default_span).min(end);
-        Self {
-            from,
-            to,
-            end,
-            length_secs: DEFAULT_SECS,
-            width: WIDTHS[0],
-            job: None,
-            problem: None,
-        }
+        Self { from, to, end, length_secs: DEFAULT_SECS, width: WIDTHS[0], job: None, error: None }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
@@ -103,18 +96,18 @@ impl Component for Clip {
             Msg::Length(secs) => self.length_secs = secs,
             Msg::Width(width) => self.width = width,
             Msg::Save(_) if self.job.is_some() => return false,
-            Msg::Save(extension) => self.problem = self.begin(cx, extension).err(),
+            Msg::Save(extension) => self.error = self.begin(cx, extension).err(),
             Msg::Cancel => self.job = None,
             Msg::FromWorker(WorkerMessage::Written(frame)) => self.on_frame(cx, &frame),
             Msg::FromWorker(WorkerMessage::Failed(error)) => {
                 self.job = None;
-                self.problem = Some(error);
+                self.error = Some(error);
             }
             Msg::FromWorker(_) => return false,
             Msg::Encoded(count) => self.job.iter_mut().for_each(|job| job.encoded = count),
             Msg::Ended(outcome) => {
                 self.job = None;
-                self.problem = outcome.err();
+                self.error = outcome.err();
             }
         }
         true
@@ -144,17 +137,17 @@ impl Component for Clip {
                 <div class="export-pair">
                     { time_field(scene, Text::ClipFrom, "clip-from", self.from, &link.callback(Msg::From)) }
                     { time_field(scene, Text::ClipTo, "clip-to", self.to, &link.callback(Msg::To)) }
-                    { chooser(scene, Text::ClipLength, "clip-length", &lengths, &self.length_secs.to_string(), on_length) }
-                    { chooser(scene, Text::ClipWidth, "clip-width", &widths, &self.width.to_string(), on_width) }
+                    { labelled_select(scene, Text::ClipLength, "clip-length", &lengths, &self.length_secs.to_string(), on_length) }
+                    { labelled_select(scene, Text::ClipWidth, "clip-width", &widths, &self.width.to_string(), on_width) }
                 </div>
                 <div class="export-files">{ for [("webm", Text::SaveWebm), ("gif", Text::SaveGif)].map(button) }</div>
                 if let Some(job) = &self.job {
                     <div class="export-files">
-                        <progress max={(2 * job.count).to_string()} value={(f64::from(job.frames.length()) + job.encoded).to_string()}
+                        <progress max={(2 * job.frame_count).to_string()} value={(f64::from(job.frames.length()) + job.encoded).to_string()}
                             aria-label={scene.translate(Text::ClipTitle)} data-testid="clip-progress"></progress>
                     </div>
                 }
-                if let Some(error) = &self.problem {
+                if let Some(error) = &self.error {
                     <p class="bad" role="alert" data-testid="clip-problem">{ scene.fill(Text::ExportFailed, &[error]) }</p>
                 }
             </>
@@ -162,7 +155,7 @@ impl Component for Clip {
     }
 }
 
-impl Clip {
+impl ClipExport {
     fn begin(&mut self, cx: &Context<Self>, extension: &'static str) -> Result<(), String> {
         if self.to <= self.from {
             return Err(cx.props().scene.translate(Text::ClipBackwards).to_owned());
@@ -171,19 +164,22 @@ impl Clip {
         let request = ExportRequest { width: self.width, link: None, ..cx.props().request.clone() };
         let name = format!(
             "switchyard-{}-{}.{extension}",
-            request.what,
+            request.format,
             format_time(self.from).replace(':', "-")
         );
         let count = self.length_secs * FRAME_RATE;
-        let job = Job::Frames { order: request, moments: frame_times(self.from, self.to, count) };
+        let job = WorkerJob::Frames {
+            request: request,
+            times_us: frame_times(self.from, self.to, count),
+        };
         let background = Some(BackgroundWorker::start(&job, &cx.link().callback(Msg::FromWorker))?);
         self.job = Some(ClipJob {
             extension,
             name,
-            count,
+            frame_count: count,
             frames: Array::new(),
             encoded: 0.0,
-            background,
+            worker: background,
             alive: Rc::new(()),
         });
         Ok(())
@@ -191,10 +187,10 @@ impl Clip {
 
     fn on_frame(&mut self, cx: &Context<Self>, frame: &str) {
         let Some(job) = &mut self.job else { return };
-        if job.frames.push(&frame.into()) < job.count {
+        if job.frames.push(&frame.into()) < job.frame_count {
             return;
         }
-        job.background = None;
+        job.worker = None;
         let encoder = encode_clip(&job.frames, job.extension);
         let name = job.name.clone();
         let alive = Rc::downgrade(&job.alive);

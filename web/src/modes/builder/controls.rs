@@ -1,13 +1,13 @@
 //! The rows of the builder's side panel. Each has a label and a control that edits the scenario.
 
 use crate::browser;
-use crate::inspector::policies::{PolicyTable, control, with_param};
+use crate::inspector::policies::{PolicyTable, param_control, with_param};
 use crate::state::builder::BuildRequest;
 use crate::state::{Command, Scene, filter_callback};
-use crate::widgets::draft::DraftInput;
+use crate::widgets::draft_input::DraftInput;
 use switchyard::policy::{Family, Param, Policy, Value};
 use switchyard::view::PolicyView;
-use switchyard_picture::builder::{Edit, Shape, System};
+use switchyard_picture::builder::{DistributionForm, Edit, TieredSystem};
 use switchyard_picture::text::{Text, param_name};
 use web_sys::HtmlInputElement;
 use yew::{Callback, Event, Html, TargetCast, html};
@@ -16,23 +16,23 @@ use yew::{Callback, Event, Html, TargetCast, html};
 #[derive(Clone, Copy)]
 pub(super) struct Form<'a> {
     pub(super) scene: &'a Scene,
-    pub(super) system: &'a System,
+    pub(super) system: &'a TieredSystem,
 }
 
 /// An option of a `<select>`: its value, its label and the edit that it makes. The current option
 /// has no edit.
-/*>>SelectOption*/ pub(super) type Choice<'a> = (&'a str, &'a str, Option<Edit>);
+pub(super) type SelectOption<'a> = (&'a str, &'a str, Option<Edit>);
 
 /// A function that converts typed text to an edit. Returning `None` reverts the field.
 type Parse = dyn Fn(&str) -> Option<Edit>;
 
 impl Form<'_> {
-    /*>>edit_callback*/ pub(super) fn emit(self) -> Callback<Edit> {
+    pub(super) fn edit_callback(self) -> Callback<Edit> {
         self.scene.emit.reform(|edit| Command::Build(BuildRequest::Edit(Box::new(edit))))
     }
 
-    /*>>apply_on_event*/ pub(super) fn on<E>(self, edit: Edit) -> Callback<E> {
-        self.emit().reform(move |_| edit.clone())
+    pub(super) fn apply_on_event<E>(self, edit: Edit) -> Callback<E> {
+        self.edit_callback().reform(move |_| edit.clone())
     }
 
     pub(super) fn row(self, label: Text, control: Html) -> Html {
@@ -43,7 +43,7 @@ impl Form<'_> {
     /// label.
     pub(super) fn input(self, id: &str, value: String, hint: &str, edit: Box<Parse>) -> Html {
         let read = move |event: Event| edit(&event.target_dyn_into::<HtmlInputElement>()?.value());
-        let onchange = filter_callback(&self.emit(), read);
+        let onchange = filter_callback(&self.edit_callback(), read);
         html! {
             <DraftInput key={id} {value}>
                 <input type="text" data-testid={id.to_owned()} placeholder={hint.to_owned()} autocomplete="off" spellcheck="false" {onchange} />
@@ -61,7 +61,7 @@ impl Form<'_> {
     ) -> Html {
         let target = path.to_owned();
         let edit = move |text: &str| {
-            Some(Edit::typed(&target, if text.trim().is_empty() { default } else { text }))
+            Some(Edit::set_from_text(&target, if text.trim().is_empty() { default } else { text }))
         };
         self.input(path, value, hint, Box::new(edit))
     }
@@ -69,7 +69,7 @@ impl Form<'_> {
     pub(super) fn field(self, label: Text, path: &str, default: &'static str) -> Html {
         let hint =
             if default.is_empty() { self.scene.translate(Text::BuildNoLimit) } else { default };
-        self.row(label, self.path_input(path, self.system.text(path), (default, hint)))
+        self.row(label, self.path_input(path, self.system.text_at(path), (default, hint)))
     }
 
     /// Renders a number field between a decrement and an increment button.
@@ -84,11 +84,11 @@ impl Form<'_> {
             let is_allowed = value + delta >= min;
             html! {
                 <button data-testid={format!("{id}-{key}")} aria-label={self.scene.fill(name, &[label])} aria-disabled={(!is_allowed).to_string()}
-                    onclick={is_allowed.then(|| self.on(edit(value + delta)))}>{ sign }</button>
+                    onclick={is_allowed.then(|| self.apply_on_event(edit(value + delta)))}>{ sign }</button>
             }
         };
-        let decrement = button(-1.0, Text::BuildLess, "−", "less");
-        let increment = button(1.0, Text::BuildPlus, "+", "more");
+        let decrement = button(-1.0, Text::BuildDecrement, "−", "less");
+        let increment = button(1.0, Text::BuildIncrement, "+", "more");
         let parse = Box::new(move |text: &str| {
             text.trim().parse().ok().filter(|number: &f64| number.is_finite()).map(&edit)
         });
@@ -103,10 +103,10 @@ impl Form<'_> {
     }
 
     /// Renders a `<select>` that applies the edit of the chosen option.
-    pub(super) fn select(self, id: &str, choices: &[Choice]) -> Html {
+    pub(super) fn select(self, id: &str, choices: &[SelectOption]) -> Html {
         let edits: Vec<_> =
             choices.iter().map(|(value, _, edit)| ((*value).to_owned(), edit.clone())).collect();
-        let onchange = filter_callback(&self.emit(), move |event: Event| {
+        let onchange = filter_callback(&self.edit_callback(), move |event: Event| {
             let chosen = browser::selected_value(&event)?;
             edits.iter().find(|(value, _)| *value == chosen)?.1.clone()
         });
@@ -125,17 +125,22 @@ impl Form<'_> {
     pub(super) fn switch(self, label: Text, id: &str, is_on: bool, toggle: Edit) -> Html {
         html! {
             <label class="builder-switch">
-                <input type="checkbox" data-testid={id.to_owned()} checked={is_on} onchange={self.on(toggle)} />{ self.scene.translate(label) }
+                <input type="checkbox" data-testid={id.to_owned()} checked={is_on} onchange={self.apply_on_event(toggle)} />{ self.scene.translate(label) }
             </label>
         }
     }
 
     pub(super) fn button(self, label: Text, id: &'static str, edit: Edit) -> Html {
-        html! { <button class="plain boxed" data-testid={id} onclick={self.on(edit)}>{ self.scene.translate(label) }</button> }
+        html! { <button class="plain boxed" data-testid={id} onclick={self.apply_on_event(edit)}>{ self.scene.translate(label) }</button> }
     }
 
     /// Renders the selector for a probability distribution, and its parameters.
-    /*>>distribution_rows*/ pub(super) fn shape(self, label: Text, id: &str, shape: Option<Shape>) -> Html {
+    pub(super) fn distribution_rows(
+        self,
+        label: Text,
+        id: &str,
+        shape: Option<DistributionForm>,
+    ) -> Html {
         let (Some(shape), lang) = (shape, self.scene.ui.lang) else { return html! {} };
         let param = |(label, path, text): (&str, String, String)| {
             row(label, self.path_input(&path, text, ("", "")))
@@ -165,10 +170,10 @@ pub(super) fn policy_rows<F: Family>(
     };
     let param = |(param, (_, value)): (&'static Param, &(&str, Value))| {
         let current = view.clone();
-        let emit = filter_callback(&form.emit(), move |value| {
+        let emit = filter_callback(&form.edit_callback(), move |value| {
             with_param(&current, param.key, value).map(set)
         });
-        row(&param_name(lang, view.key, param), control(id, param, value.clone(), &emit))
+        row(&param_name(lang, view.key, param), param_control(id, param, value.clone(), &emit))
     };
     let mut params: Vec<_> = table.params.iter().zip(&view.params).map(param).collect();
     let folded = params.split_off(visible_count.min(params.len()));

@@ -3,12 +3,12 @@
 
 use super::controls::Form;
 use crate::browser;
-use crate::state::builder::{BuildRequest, BuilderState, Part};
+use crate::state::builder::{BuildRequest, BuilderState, SystemPart};
 use crate::state::{Command, Scene};
 use switchyard::consensus::Consensus;
 use switchyard::view::{Health, WorkerView};
 use switchyard_picture::builder::{
-    Column, Edit, Shape, Slot, TierLoad, Wire, columns, format_load,
+    Column, DistributionForm, Edit, Slot, TierLoad, Wire, format_load, layout_columns,
 };
 use switchyard_picture::numbers::{format_decimal, format_duration, format_percent};
 use switchyard_picture::text::{Text, policy_name};
@@ -20,20 +20,21 @@ const ROWS_MAX: usize = 6;
 const DOTS_MAX: usize = 8;
 /// Maximum number of waiting tasks drawn in a row.
 const QUEUE_MAX: usize = 6;
-/// Maximum number of columns at which every tier that is alone in its column is expanded to show replica rows. With more columns, such a tier is only expanded while selected.
+/// Maximum number of columns at which every tier that is alone in its column is expanded to show
+/// replica rows. With more columns, such a tier is only expanded while selected.
 const WIDE_COLUMNS_MAX: usize = 2;
 
 #[derive(Clone, Copy)]
 struct Diagram<'a> {
     form: Form<'a>,
-    selected: Part,
+    selected: SystemPart,
     load: &'a TierLoad,
 }
 
 pub(super) fn diagram(scene: &Scene, state: &BuilderState, load: &TierLoad) -> Html {
     let diagram =
         Diagram { form: Form { scene, system: &state.system }, selected: state.selected, load };
-    let columns = columns(&state.system);
+    let columns = layout_columns(&state.system);
     html! {
         <div class="builder-diagram" data-testid="build-tiers">
             <div class="builder-column builder-first">{ diagram.clients() }{ diagram.control_plane() }</div>
@@ -49,8 +50,9 @@ fn wire_width(weight: f64) -> String {
 
 impl Diagram<'_> {
     /// Renders a card's title as a button that covers the card and selects it.
-    fn title(self, part: Part, id: String, name: &str) -> Html {
-        let select = self.form.scene.on::<()>(Command::Build(BuildRequest::Select(part)));
+    fn title(self, part: SystemPart, id: String, name: &str) -> Html {
+        let select =
+            self.form.scene.command_callback::<()>(Command::Build(BuildRequest::Select(part)));
         let onclick = Callback::from(move |event: MouseEvent| {
             select.emit(());
             // A `detail` of 0 means keyboard activation. Move the focus to the controls, which are
@@ -64,14 +66,16 @@ impl Diagram<'_> {
 
     fn clients(self) -> Html {
         let Form { scene, system } = self.form;
-        let rate: f64 = system.entries().filter_map(|source| system.arrival_rate(source)).sum();
-        let shape = system.entries().find_map(|source| Shape::arrivals(system, source));
+        let rate: f64 =
+            system.entry_sources().filter_map(|source| system.arrival_rate(source)).sum();
+        let shape =
+            system.entry_sources().find_map(|source| DistributionForm::arrivals(system, source));
         let listed = system.listed_task_counts.iter().sum::<usize>();
         html! {
             <div class="builder-card builder-clients">
-                { self.title(Part::Clients, "build-clients".to_owned(), scene.translate(Text::BuildClients)) }
+                { self.title(SystemPart::Clients, "build-clients".to_owned(), scene.translate(Text::BuildClients)) }
                 if let Some(shape) = shape { <b>{ format_load(rate) }</b><small>{ shape.name(scene.ui.lang) }</small> }
-                if listed > 0 { <small>{ scene.fill(Text::BuildListed, &[&listed.to_string()]) }</small> }
+                if listed > 0 { <small>{ scene.fill(Text::BuildTaskCount, &[&listed.to_string()]) }</small> }
             </div>
         }
     }
@@ -82,7 +86,7 @@ impl Diagram<'_> {
             system.scenario().control.as_ref().filter(|_| system.scenario().is_replicated());
         html! {
             <div class="builder-card builder-control">
-                { self.title(Part::Control, "build-control".to_owned(), scene.translate(Text::ControlPlane)) }
+                { self.title(SystemPart::Control, "build-control".to_owned(), scene.translate(Text::ControlPlane)) }
                 if let Some(policy) = policy {
                     <small>{ format!("{} × {}", policy_name::<Consensus>(scene.ui.lang, policy.entry()), scene.frame.view.control.len()) }</small>
                     <small>{ scene.frame.leader().map_or("—".to_owned(), |leader| scene.fill(Text::BuildLeader, &[&scene.frame.replica_name(leader.id)])) }</small>
@@ -92,7 +96,7 @@ impl Diagram<'_> {
     }
 
     fn column(self, column: &Column, is_wide: bool) -> Html {
-        let is_expanded = matches!(column.slots[..], [Slot::Tier(index)] if is_wide || self.selected == Part::Tier(index));
+        let is_expanded = matches!(column.slots[..], [Slot::Tier(index)] if is_wide || self.selected == SystemPart::Tier(index));
         let path = |wire: &Wire| {
             let [from, to] = wire.ends.map(|end| format_decimal(end * 100.0, 1));
             html! { <path d={format!("M0 {from}C35 {from} 25 {to} 60 {to}H100")} ~style={wire_width(wire.weight)} /> }
@@ -103,7 +107,8 @@ impl Diagram<'_> {
                 html! { <div class="builder-passing" ~style={wire_width(weight)}></div> }
             }
         };
-        // Label only the first wire into each card, because the labels would overlap. `ends[1]` is the vertical position of a wire's target.
+        // Label only the first wire into each card, because the labels would overlap. `ends[1]` is
+        // the vertical position of a wire's target.
         let is_first = |(index, wire): &(usize, &Wire)| {
             column.wires[..*index].iter().all(|earlier| earlier.ends[1] != wire.ends[1])
         };
@@ -126,9 +131,10 @@ impl Diagram<'_> {
             let share = (probability < 1.0).then(|| format!("{} %", format_percent(probability)));
             html! { <small>{ share.or(rate.map(format_load)) }</small> }
         });
-        let entry = wire.entry.filter(|source| system.arrival_rate(*source).is_some());
-        let add = entry
-            .map(|source| self.add_button(Text::BuildAddInFront, source, Edit::AddInFront(source)));
+        let entry = wire.entry_source.filter(|source| system.arrival_rate(*source).is_some());
+        let add = entry.map(|source| {
+            self.add_button(Text::BuildAddUpstream, source, Edit::AddUpstream(source))
+        });
         html! { <div ~style={format!("--at:{}%", format_decimal(wire.ends[1] * 100.0, 1))}>{ for label }{ for add }</div> }
     }
 
@@ -136,9 +142,9 @@ impl Diagram<'_> {
         let Form { scene, system } = self.form;
         let class = &system.scenario().workload[source].class;
         let name = scene.fill(text, &[class]);
-        let side = if text == Text::BuildAddBehind { "behind" } else { "before" };
+        let side = if text == Text::BuildAddDownstream { "behind" } else { "before" };
         html! {
-            <button class="builder-add" data-testid={format!("add-{side}-{class}")} title={name.clone()} aria-label={name} onclick={self.form.on(edit)}>{ "+" }</button>
+            <button class="builder-add" data-testid={format!("add-{side}-{class}")} title={name.clone()} aria-label={name} onclick={self.form.apply_on_event(edit)}>{ "+" }</button>
         }
     }
 
@@ -166,7 +172,7 @@ impl Diagram<'_> {
             <div class={classes!("builder-slot", first_source.is_some_and(|source| !system.graph.stages[source].is_empty()).then_some("calling"))}>
                 <div class={classes!("builder-card", is_bottleneck.then_some("limiting"))} data-testid={format!("tier-{}", tier.name)}>
                     <div class="builder-head">
-                        { self.title(Part::Tier(index), format!("select-{}", tier.name), &tier.name) }
+                        { self.title(SystemPart::Tier(index), format!("select-{}", tier.name), &tier.name) }
                         if is_bottleneck && is_expanded { <em>{ scene.translate(Text::BuildBottleneck) }</em> }
                         <span>{ scene.fill(Text::BuildBusy, &[&format_percent(utilisation)]) }</span>
                     </div>
@@ -181,11 +187,11 @@ impl Diagram<'_> {
                         } else if replicas.len() > ROWS_MAX {
                             <small>{ scene.fill(Text::BuildMore, &[&(replicas.len() - ROWS_MAX).to_string()]) }</small>
                         } else if holds_worker {
-                            <small class="builder-dots"><i class="held"></i>{ scene.translate(Text::BuildHeld) }</small>
+                            <small class="builder-dots"><i class="held"></i>{ scene.translate(Text::BuildBlockedOnCall) }</small>
                         }
-                        if let Some(service) = service { <small class="builder-each">{ scene.fill(Text::BuildEach, &[&format_duration(service.mean())]) }</small> }
+                        if let Some(service) = service { <small class="builder-each">{ scene.fill(Text::BuildTimePerRequest, &[&format_duration(service.mean())]) }</small> }
                     </div>
-                    { for first_source.map(|source| self.add_button(Text::BuildAddBehind, source, Edit::AddBehind(source))) }
+                    { for first_source.map(|source| self.add_button(Text::BuildAddDownstream, source, Edit::AddDownstream(source))) }
                 </div>
             </div>
         }
@@ -194,7 +200,7 @@ impl Diagram<'_> {
     fn replica(self, worker: &WorkerView, holds_worker: bool, is_off: bool) -> Html {
         let state = match worker.health {
             Health::Crashed => Some(Text::BuildDown),
-            Health::Paused => Some(Text::BuildFrozen),
+            Health::Paused => Some(Text::BuildPaused),
             Health::Slow => Some(Text::BuildSlowed),
             Health::Removed => Some(Text::BuildOff),
             Health::Up => is_off.then_some(Text::BuildOff),

@@ -1,9 +1,9 @@
 //! Faults in the builder: creating them, their controls, and their bars on the timeline, which can
 //! be dragged and resized.
 
-use super::controls::{Choice, Form};
+use super::controls::{Form, SelectOption};
 use crate::browser;
-use crate::state::builder::{BuildRequest, BuilderState, Part};
+use crate::state::builder::{BuildRequest, BuilderState, SystemPart};
 use crate::state::{Command, Scene};
 use switchyard::clock::{Duration, Time};
 use switchyard_diagram::svg::Font;
@@ -29,7 +29,9 @@ fn snap_step(end: Time) -> u64 {
     10_u64.pow((end.0 / 50).max(1).ilog10())
 }
 
-/// Returns the edit that adds a fault. A slowdown lasts for the whole run, and other faults for about a 30th of it. They start a sixth of the run after the last fault ends, if that is within the first three quarters, and otherwise a quarter into the run.
+/// Returns the edit that adds a fault. A slowdown lasts for the whole run, and other faults for
+/// about a 30th of it. They start a sixth of the run after the last fault ends, if that is within
+/// the first three quarters, and otherwise a quarter into the run.
 fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     let end = form.scene.frame.timeline_end;
     let step = snap_step(form.scene.frame.timeline_end);
@@ -48,12 +50,14 @@ fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
     Edit::Fault(None, Some(Fault { kind, node, from, to }))
 }
 
-/*>>tier_fault_edit*/ pub(super) fn tier_fault(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> {
+pub(super) fn tier_fault_edit(form: Form, tier: usize, kind: FaultKind) -> Option<Edit> {
     Some(new_fault(form, kind, form.system.tiers.get(tier)?.first_replica.clone()?))
 }
 
-/// Returns the edit that crashes the control node that leads at the end of the run (and therefore after the last fault), or the first control node if none leads. Returns `None` if the control plane is not replicated.
-/*>>leader_crash_edit*/ pub(super) fn leader_crash(form: Form) -> Option<Edit> {
+/// Returns the edit that crashes the control node that leads at the end of the run (and therefore
+/// after the last fault), or the first control node if none leads. Returns `None` if the control
+/// plane is not replicated.
+pub(super) fn leader_crash_edit(form: Form) -> Option<Edit> {
     let frame = form.scene.frame.final_frame.as_ref().unwrap_or(&form.scene.frame);
     let leader = frame
         .leader()
@@ -66,12 +70,12 @@ fn new_fault(form: Form, kind: FaultKind, node: String) -> Edit {
 /// else to the first.
 pub fn fault_menu(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
-    let tier = if let Part::Tier(index) = state.selected { index } else { 0 };
+    let tier = if let SystemPart::Tier(index) = state.selected { index } else { 0 };
     let title = format!("+ {}", scene.translate(Text::BuildFault));
-    let mut choices: Vec<Choice> = vec![("", &title, None)];
+    let mut choices: Vec<SelectOption> = vec![("", &title, None)];
     let kinds = FaultKind::ALL
-        .map(|kind| (kind.key(), scene.translate(kind.label()), tier_fault(form, tier, kind)));
-    let leader = ("leader", scene.translate(Text::BuildCrashControl), leader_crash(form));
+        .map(|kind| (kind.key(), scene.translate(kind.label()), tier_fault_edit(form, tier, kind)));
+    let leader = ("leader", scene.translate(Text::BuildCrashControl), leader_crash_edit(form));
     choices.extend(kinds.into_iter().chain([leader]).filter(|(.., edit)| edit.is_some()));
     html! { <label class="builder-add-fault"><span class="unseen">{ &title }</span>{ form.select("add-fault", &choices) }</label> }
 }
@@ -118,7 +122,7 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     let moved_to = |node: &String| {
         Edit::Fault(Some(index), Some(Fault { node: node.clone(), ..fault.clone() }))
     };
-    let nodes: Vec<Choice> = names
+    let nodes: Vec<SelectOption> = names
         .iter()
         .map(|name| (&**name, &**name, (*name != fault.node).then(|| moved_to(name))))
         .collect();
@@ -174,7 +178,10 @@ pub fn FaultBars(scene: &Scene) -> Html {
             / step as f64)
             .round() as i64
             * step;
-        fault.moved(if active_drag.is_stretching { [0, offset] } else { [offset, offset] }, end)
+        fault.moved_or_resized(
+            if active_drag.is_stretching { [0, offset] } else { [offset, offset] },
+            end,
+        )
     };
     let px = |at: Time| (at.0 as f64 / end.0.max(1) as f64).min(1.0) * width;
     let bar = |(index, stored): (usize, &Fault)| {
@@ -193,7 +200,8 @@ pub fn FaultBars(scene: &Scene) -> Html {
             faults.iter().filter(|other| other.from < stored.from).map(|other| {
                 px(other.to.unwrap_or(end)) + FONT.width(&other.describe(scene.ui.lang)) + 36.0
             });
-        // The CSS class and available width of a label inside, after and before the bar. The numbers are margins in CSS pixels.
+        // The CSS class and available width of a label inside, after and before the bar. The
+        // numbers are margins in CSS pixels.
         let label_slots = [
             (None, right.min(next) - left - 24.0),
             (Some("beside"), next - right.max(left + 24.0) - 12.0),
@@ -235,7 +243,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
                             Some(new) => {
                                 BuildRequest::Edit(Box::new(Edit::Fault(Some(index), Some(new))))
                             }
-                            None => BuildRequest::Select(Part::Fault(index)),
+                            None => BuildRequest::Select(SystemPart::Fault(index)),
                         },
                     ));
                 }
@@ -244,14 +252,15 @@ pub fn FaultBars(scene: &Scene) -> Html {
             }
         });
         let original = stored.clone();
-        let edit = form.emit();
-        let select = scene.on(Command::Build(BuildRequest::Select(Part::Fault(index))));
+        let edit = form.edit_callback();
+        let select =
+            scene.command_callback(Command::Build(BuildRequest::Select(SystemPart::Fault(index))));
         let onkeydown = Callback::from(move |event: KeyboardEvent| {
             let moved = |offset: i64| {
-                Some(
-                    original
-                        .moved(if event.shift_key() { [0, offset] } else { [offset, offset] }, end),
-                )
+                Some(original.moved_or_resized(
+                    if event.shift_key() { [0, offset] } else { [offset, offset] },
+                    end,
+                ))
             };
             match event.key().as_str() {
                 "ArrowLeft" => edit.emit(Edit::Fault(Some(index), moved(-step))),
@@ -272,7 +281,7 @@ pub fn FaultBars(scene: &Scene) -> Html {
         );
         html! {
             <button class="builder-fault" data-kind={fault.kind.key()} data-testid="fault-bar" ~style={style} title={name.clone()}
-                aria-label={format!("{name}, {}", format_time(fault.from))} aria-pressed={(state.selected == Part::Fault(index)).to_string()}
+                aria-label={format!("{name}, {}", format_time(fault.from))} aria-pressed={(state.selected == SystemPart::Fault(index)).to_string()}
                 onpointerdown={&onpointer} onpointermove={&onpointer} onpointerup={&onpointer} onpointercancel={&onpointer} {onkeydown}>
                 { for label }<i></i>
             </button>

@@ -1,20 +1,22 @@
 //! The section below the builder's diagram: the latency goal and whether the run meets it, and the
 //! search for the minimum capacity that meets it.
 
-use super::controls::{Choice, Form};
+use super::controls::{Form, SelectOption};
 use crate::browser;
-use crate::state::builder::{BuildRequest, BuilderState, SEEDS, Search};
+use crate::state::builder::{BuildRequest, BuilderState, CapacitySearch, SEARCH_SEED_COUNT};
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::drawing::drawing;
 use std::rc::Rc;
 use switchyard::clock::Duration;
-use switchyard_picture::builder::{Edit, Goal, STATISTICS, Variable, draw_curve, format_latency};
+use switchyard_picture::builder::{
+    CapacityVariable, Edit, LatencyGoal, STATISTICS, draw_capacity_curve, format_latency,
+};
 use switchyard_picture::numbers::{format_seconds, format_trimmed};
 use switchyard_picture::text::Text;
 use yew::{Event, Html, html};
 
 pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
-    let variable = state.variable();
+    let variable = state.search_variable();
     let counts_failures = state.system.scenario().has_clients();
     let search = state.search.as_ref().zip(state.system.goal.as_ref()).zip(variable);
     html! {
@@ -24,7 +26,7 @@ pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
                 { curve(scene, search, goal, variable) }
                 <div class="builder-answer" role="status" data-testid="build-answer">{ answer(scene, search, goal, variable) }</div>
             } else {
-                <p class="builder-hint">{ scene.fill(Text::BuildFindHint, &[&SEEDS.to_string()]) }{ " " }{ counts_failures.then(|| scene.translate(Text::BuildFailedCount)) }</p>
+                <p class="builder-hint">{ scene.fill(Text::BuildFindHint, &[&SEARCH_SEED_COUNT.to_string()]) }{ " " }{ counts_failures.then(|| scene.translate(Text::BuildFailedCount)) }</p>
             }
         </section>
     }
@@ -32,22 +34,22 @@ pub(super) fn goal(scene: &Scene, state: &BuilderState) -> Html {
 
 fn goal_inputs(form: Form) -> Html {
     let Form { scene, system } = form;
-    let statistic = system.goal.as_ref().map_or("p99", Goal::statistic).to_owned();
+    let statistic = system.goal.as_ref().map_or("p99", LatencyGoal::statistic).to_owned();
     let max = system
         .goal
         .as_ref()
         .and_then(|goal| Duration::from_secs_f64(goal.max))
         .map(|max| max.to_string());
-    let choice = |&(key, _): &(&'static str, &str)| -> Choice {
+    let choice = |&(key, _): &(&'static str, &str)| -> SelectOption {
         let edit = Edit::Goal(key.to_owned(), max.clone().unwrap_or_else(|| "1s".to_owned()));
-        (key, Goal::name(scene.ui.lang, key), (key != statistic).then_some(edit))
+        (key, LatencyGoal::statistic_name(scene.ui.lang, key), (key != statistic).then_some(edit))
     };
     let select = form.select("goal-statistic", &STATISTICS.iter().map(choice).collect::<Vec<_>>());
     let edit = Box::new(move |text: &str| Some(Edit::Goal(statistic.clone(), text.to_owned())));
     html! {
         <div class="builder-line">
             <label><b>{ scene.translate(Text::BuildGoal) }</b>{ select }</label>
-            <label>{ scene.translate(Text::BuildUnder) }{ form.input("goal-max", max.unwrap_or_default(), scene.translate(Text::BuildNoGoal), edit) }</label>
+            <label>{ scene.translate(Text::BuildAtMost) }{ form.input("goal-max", max.unwrap_or_default(), scene.translate(Text::BuildNoGoal), edit) }</label>
         </div>
     }
 }
@@ -71,7 +73,7 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
     };
     let details = outcome.and_then(|outcome| {
         let median = format_latency(lang, outcome.median?);
-        Some(match outcome.failed {
+        Some(match outcome.failed_fraction {
             Some(failed) => scene
                 .fill(Text::BuildWholeRunFailed, &[&median, &format_trimmed(failed * 100.0, 2)]),
             None => scene.fill(Text::BuildWholeRun, &[&median]),
@@ -82,10 +84,11 @@ fn verdict(scene: &Scene, state: &BuilderState) -> Html {
 
 /// Renders the button that starts or cancels the search, and the selector for the parameter to
 /// vary.
-fn search_controls(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Html {
-    let vary =
-        |event: Event| Some(Command::Build(BuildRequest::Vary(browser::selected_value(&event)?)));
-    let option = |variable: &Variable| {
+fn search_controls(scene: &Scene, state: &BuilderState, chosen: &CapacityVariable) -> Html {
+    let vary = |event: Event| {
+        Some(Command::Build(BuildRequest::SetSearchVariable(browser::selected_value(&event)?)))
+    };
+    let option = |variable: &CapacityVariable| {
         let label = variable.label(scene.ui.lang);
         let selected = variable.path == chosen.path;
         html! { <option key={format!("{}{selected}", variable.path)} value={variable.path.clone()} {selected}>{ label }</option> }
@@ -94,11 +97,11 @@ fn search_controls(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Ht
     let (text, request) = if is_running {
         (Text::Cancel, BuildRequest::Cancel)
     } else {
-        (Text::BuildFind, BuildRequest::Find)
+        (Text::BuildFindMinimum, BuildRequest::StartSearch)
     };
     html! {
         <div class="builder-line">
-            <button class="plain boxed" data-testid="build-find" disabled={state.system.goal.is_none()} onclick={scene.on(Command::Build(request))}>{ scene.translate(text) }</button>
+            <button class="plain boxed" data-testid="build-find" disabled={state.system.goal.is_none()} onclick={scene.command_callback(Command::Build(request))}>{ scene.translate(text) }</button>
             <select data-testid="build-vary" aria-label={scene.translate(Text::BuildVary)} onchange={filter_callback(&scene.emit, vary)}>
                 { for state.system.variables.iter().map(option) }
             </select>
@@ -106,22 +109,32 @@ fn search_controls(scene: &Scene, state: &BuilderState, chosen: &Variable) -> Ht
     }
 }
 
-fn curve(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Html {
+fn curve(
+    scene: &Scene,
+    search: &CapacitySearch,
+    goal: &LatencyGoal,
+    variable: &CapacityVariable,
+) -> Html {
     let lang = scene.ui.lang;
     let goal = goal.clone();
     let variable = variable.clone();
     let findings = Rc::clone(&search.findings);
     let points = findings.trials.iter().map(|(value, trials)| {
         let mean = trials.estimate().map_or(f64::INFINITY, |estimate| estimate.mean);
-        format!("{}: {}", variable.amount(lang, *value), format_latency(lang, mean))
+        format!("{}: {}", variable.format_amount(lang, *value), format_latency(lang, mean))
     });
     let label = [variable.label(lang)].into_iter().chain(points).collect::<Vec<_>>().join("; ");
     drawing(Some(label), None, move |svg, area| {
-        draw_curve(svg, area, lang, (&goal, &variable), &findings)
+        draw_capacity_curve(svg, area, lang, (&goal, &variable), &findings)
     })
 }
 
-fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> Html {
+fn answer(
+    scene: &Scene,
+    search: &CapacitySearch,
+    goal: &LatencyGoal,
+    variable: &CapacityVariable,
+) -> Html {
     let lang = scene.ui.lang;
     let findings = &search.findings;
     let progress = search.progress.map(|share| {
@@ -131,7 +144,7 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
         findings.trials.iter().find(|(value, _)| Some(*value) == findings.fewest)
     else {
         let largest_tried =
-            variable.amount(lang, findings.trials.last().map_or(0, |(value, _)| *value));
+            variable.format_amount(lang, findings.trials.last().map_or(0, |(value, _)| *value));
         return match progress {
             Some(progress) => {
                 html! { <><b>{ scene.translate(Text::BuildSearching) }</b>{ progress }</> }
@@ -141,23 +154,22 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
             }
         };
     };
-    let amount = variable.amount(lang, *fewest);
+    let amount = variable.format_amount(lang, *fewest);
     let seeds = trials.values.len().to_string();
-    let interval =
-        trials.estimate().and_then(|estimate| {
-            let [low, high] = estimate.interval?;
-            let [mean, low, high] = [estimate.mean, low.max(0.0), high]
-                .map(|seconds| format_seconds(seconds).replace(' ', "\u{a0}"));
-            Some(scene.fill(
-                Text::BuildInterval,
-                &[Goal::name(lang, goal.statistic()), &mean, &low, &high],
-            ))
-        });
-    let borderline_note = findings.doubtful().next().map(|(value, trials)| {
+    let interval = trials.estimate().and_then(|estimate| {
+        let [low, high] = estimate.interval?;
+        let [mean, low, high] = [estimate.mean, low.max(0.0), high]
+            .map(|seconds| format_seconds(seconds).replace(' ', "\u{a0}"));
+        Some(scene.fill(
+            Text::BuildConfidenceInterval,
+            &[LatencyGoal::statistic_name(lang, goal.statistic()), &mean, &low, &high],
+        ))
+    });
+    let borderline_note = findings.partly_passing_values().next().map(|(value, trials)| {
         scene.fill(
-            Text::BuildDoubtful,
+            Text::BuildWithinNoise,
             &[
-                &variable.amount(lang, *value),
+                &variable.format_amount(lang, *value),
                 &trials.met.to_string(),
                 &trials.values.len().to_string(),
             ],
@@ -166,10 +178,10 @@ fn answer(scene: &Scene, search: &Search, goal: &Goal, variable: &Variable) -> H
     html! {
         <>
             <b>{ scene.fill(Text::BuildFewest, &[&amount]) }</b>
-            <span>{ scene.fill(Text::BuildMetOn, &[&trials.met.to_string(), &seeds]) }{ " " }{ interval }{ " " }{ borderline_note }</span>
+            <span>{ scene.fill(Text::BuildMetOnSeeds, &[&trials.met.to_string(), &seeds]) }{ " " }{ interval }{ " " }{ borderline_note }</span>
             { for progress }
             if variable.value != *fewest {
-                <button class="plain main" data-testid="build-use" onclick={scene.on(Command::Build(BuildRequest::UseAnswer))}>{ scene.fill(Text::BuildUse, &[&amount]) }</button>
+                <button class="plain main" data-testid="build-use" onclick={scene.command_callback(Command::Build(BuildRequest::ApplySearchResult))}>{ scene.fill(Text::BuildUse, &[&amount]) }</button>
             }
         </>
     }

@@ -4,13 +4,13 @@
 use super::controls::{Form, policy_rows};
 use super::{faults, tier};
 use crate::inspector::resilience::ResilienceForm;
-use crate::state::builder::{BuildRequest, BuilderState, Part};
+use crate::state::builder::{BuildRequest, BuilderState, SystemPart};
 use crate::state::{Command, Scene};
 use crate::widgets::icons::icon;
 use switchyard::consensus::Consensus;
 use switchyard::policy::{Family, Policy};
 use switchyard::scenario::to_inline_yaml;
-use switchyard_picture::builder::{Edit, Shape};
+use switchyard_picture::builder::{DistributionForm, Edit};
 use switchyard_picture::text::Text;
 use yew::{Html, html};
 
@@ -21,19 +21,21 @@ const PRESERVED_PATHS_MAX: usize = 40;
 pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
     let form = Form { scene, system: &state.system };
     let (title, body) = match state.selected {
-        Part::Clients => (scene.translate(Text::BuildClients).to_owned(), clients(form)),
-        Part::Control => (scene.translate(Text::ControlPlane).to_owned(), control_plane(form)),
-        Part::Tier(index) => (
+        SystemPart::Clients => (scene.translate(Text::BuildClients).to_owned(), clients(form)),
+        SystemPart::Control => {
+            (scene.translate(Text::ControlPlane).to_owned(), control_plane(form))
+        }
+        SystemPart::Tier(index) => (
             scene.fill(Text::BuildTier, &[&state.system.tiers[index].name]),
             tier::controls(form, index),
         ),
-        Part::Fault(index) => {
+        SystemPart::Fault(index) => {
             (scene.translate(Text::BuildFault).to_owned(), faults::controls(form, index))
         }
     };
     // All faults share one key, so that the fields are not recreated when an edit changes a fault's
     // index.
-    let key = if let Part::Fault(_) = state.selected {
+    let key = if let SystemPart::Fault(_) = state.selected {
         "fault".to_owned()
     } else {
         format!("{:?}", state.selected)
@@ -44,11 +46,11 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
             <header>
                 <h3>{ title }</h3>
                 <button class="round" data-testid="build-sheet-close" aria-label={scene.translate(Text::Close)}
-                    onclick={scene.on(Command::Build(BuildRequest::CloseSheet))}>{ icon("close") }</button>
+                    onclick={scene.command_callback(Command::Build(BuildRequest::CloseSheet))}>{ icon("close") }</button>
             </header>
             <><div class="builder-form" {key}>{ body }</div></>
             if !preserved_paths.is_empty() {
-                <p class="builder-note" data-testid="build-kept">{ scene.translate(Text::BuildKept) }{ " " }<code>{ preserved_paths[..preserved_paths.len().min(PRESERVED_PATHS_MAX)].join(", ") }{ (preserved_paths.len() > PRESERVED_PATHS_MAX).then_some(", …") }</code></p>
+                <p class="builder-note" data-testid="build-kept">{ scene.translate(Text::BuildYamlOnlySettings) }{ " " }<code>{ preserved_paths[..preserved_paths.len().min(PRESERVED_PATHS_MAX)].join(", ") }{ (preserved_paths.len() > PRESERVED_PATHS_MAX).then_some(", …") }</code></p>
             }
         </section>
     }
@@ -57,19 +59,19 @@ pub(super) fn panel(scene: &Scene, state: &BuilderState) -> Html {
 fn clients(form: Form) -> Html {
     let Form { scene, system } = form;
     let entries: Vec<_> =
-        system.entries().filter(|source| system.arrival_rate(*source).is_some()).collect();
+        system.entry_sources().filter(|source| system.arrival_rate(*source).is_some()).collect();
     let source = |source: &usize| {
         html! {
             <>
                 if entries.len() > 1 { <h4>{ &system.scenario().workload[*source].class }</h4> }
-                { form.shape(Text::BuildArrivals, &format!("arrivals-{source}"), Shape::arrivals(system, *source)) }
+                { form.distribution_rows(Text::BuildArrivals, &format!("arrivals-{source}"), DistributionForm::arrivals(system, *source)) }
             </>
         }
     };
     let resilience_form = ResilienceForm {
         lang: scene.ui.lang,
         prefix: "build-",
-        emit: form.emit().reform(Edit::Policy),
+        emit: form.edit_callback().reform(Edit::Policy),
     };
     let title = |text: &str| Some(Edit::Set("title".to_owned(), serde_json::to_string(text).ok()?));
     html! {
@@ -81,7 +83,7 @@ fn clients(form: Form) -> Html {
             { form.row(Text::BuildName, form.input("title", system.scenario().title.clone(), "", Box::new(title))) }
             <details class="builder-more">
                 <summary>{ scene.translate(Text::Resilience) }</summary>
-                { resilience_form.all(&system.scenario().policies, system.scenario().redundancy.is_some()) }
+                { resilience_form.render_controls(&system.scenario().policies, system.scenario().redundancy.is_some()) }
             </details>
         </>
     }
@@ -100,7 +102,7 @@ fn control_plane(form: Form) -> Html {
     html! {
         <>
             { policy_rows(form, (Text::BuildProtocol, "control"), policy, 1, set) }
-            <div class="builder-verbs">{ for faults::leader_crash(form).map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)) }</div>
+            <div class="builder-verbs">{ for faults::leader_crash_edit(form).map(|edit| form.button(Text::BuildCrashControl, "build-crash-leader", edit)) }</div>
         </>
     }
 }

@@ -1,10 +1,12 @@
 //! The builder's controls for one service tier.
 
-use super::controls::{Choice, Form, policy_rows};
+use super::controls::{Form, SelectOption, policy_rows};
 use super::faults;
 use crate::widgets::icons::icon;
 use switchyard::scenario::{Call, Input};
-use switchyard_picture::builder::{CONTROLS_MAX, Edit, FaultKind, Shape, Tier, explain_load};
+use switchyard_picture::builder::{
+    DistributionForm, Edit, FaultKind, Tier, UI_CONTROLS_MAX, explain_load,
+};
 use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::Text;
 use yew::{Html, html};
@@ -15,20 +17,20 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
     let policies = &system.scenario().policies;
     let sole_source = if let [source] = tier.sources[..] { Some(source) } else { None };
     let fault = |kind: FaultKind, id| {
-        faults::tier_fault(form, index, kind).map(|edit| form.button(kind.label(), id, edit))
+        faults::tier_fault_edit(form, index, kind).map(|edit| form.button(kind.label(), id, edit))
     };
     let service = |source: &usize| {
         html! {
             <>
                 if sole_source.is_none() { <h4>{ &system.scenario().workload[*source].class }</h4> }
-                { form.shape(Text::BuildServiceTime, &format!("service-{source}"), Shape::service(system, *source)) }
+                { form.distribution_rows(Text::BuildServiceTime, &format!("service-{source}"), DistributionForm::service(system, *source)) }
             </>
         }
     };
     html! {
         <>
-            <>{ for tier.groups.iter().take(CONTROLS_MAX).map(|index| group(form, *index, tier.groups.len() > 1)) }</>
-            <>{ for tier.sources.iter().take(CONTROLS_MAX).map(service) }</>
+            <>{ for tier.groups.iter().take(UI_CONTROLS_MAX).map(|index| group(form, *index, tier.groups.len() > 1)) }</>
+            <>{ for tier.sources.iter().take(UI_CONTROLS_MAX).map(service) }</>
             { policy_rows(form, (Text::Balancer, "balance"), &policies.balance, 0, |policy| Edit::Policy(Input::SetBalance(policy))) }
             <>{ for sole_source.map(|source| timeout_and_retries(form, source)) }</>
             <div class="builder-verbs">{ for fault(FaultKind::Crash, "build-crash") }{ for fault(FaultKind::Slow(0.5), "build-slow") }</div>
@@ -39,7 +41,7 @@ pub(super) fn controls(form: Form, index: usize) -> Html {
             }
             { policy_rows(form, (Text::BuildQueue, "queue"), &policies.queue, 0, |policy| Edit::Policy(Input::SetQueue(policy))) }
             { form.field(Text::BuildQueueLimit, "policies.queue_limit", "") }
-            if system.tiers.len() > 1 { <small>{ scene.translate(Text::BuildForAll) }</small> }
+            if system.tiers.len() > 1 { <small>{ scene.translate(Text::BuildAppliesToAllTiers) }</small> }
             if let Some(source) = sole_source {
                 { autoscaling(form, index, tier) }
                 { calls(form, source) }
@@ -55,7 +57,7 @@ fn group(form: Form, index: usize, is_named: bool) -> Html {
     let stepper = |label: Text, key: &str, value: f64| {
         let path = format!("nodes.{index}.{key}");
         form.stepper(form.scene.translate(label), &path.clone(), (value, 1.0), move |new_value| {
-            Edit::typed(&path, &new_value.to_string())
+            Edit::set_from_text(&path, &new_value.to_string())
         })
     };
     html! {
@@ -71,13 +73,13 @@ fn group(form: Form, index: usize, is_named: bool) -> Html {
 /// Renders the controls for the timeout and the retries of requests to the workload source
 /// `source`.
 fn timeout_and_retries(form: Form, source: usize) -> Html {
-    let shared = form.system.text("policies.client.timeout");
+    let shared = form.system.text_at("policies.client.timeout");
     let hint = if shared.is_empty() { form.scene.translate(Text::BuildNoLimit) } else { &shared };
     let path = format!("workload.{source}.timeout");
     let retries = f64::from(form.system.retries(source));
     html! {
         <>
-            { form.row(Text::BuildTimeout, form.path_input(&path, form.system.text(&path), ("", hint))) }
+            { form.row(Text::BuildTimeout, form.path_input(&path, form.system.text_at(&path), ("", hint))) }
             { form.stepper(form.scene.translate(Text::BuildRetries), "retries", (retries, 0.0), move |count| Edit::Retries(source, count as u32)) }
         </>
     }
@@ -120,7 +122,7 @@ fn calls(form: Form, source: usize) -> Html {
                 <label><span class="unseen">{ scene.fill(Text::BuildCallShare, &[&call.class]) }</span>{ form.input(&format!("call-{index}"), value, "", Box::new(parse_probability)) }</label>
                 if calls.len() > 1 { { form.switch(Text::BuildParallel, &format!("parallel-{index}"), call.parallel, edit_calls(&|current_calls| current_calls[index].parallel ^= true)) } }
                 <button class="plain square" data-testid={format!("drop-call-{index}")} aria-label={scene.fill(Text::BuildDropCall, &[&call.class])}
-                    onclick={form.on(edit_calls(&|current_calls| _ = current_calls.remove(index)))}>{ icon("close") }</button>
+                    onclick={form.apply_on_event(edit_calls(&|current_calls| _ = current_calls.remove(index)))}>{ icon("close") }</button>
             </div>
         }
     };
@@ -129,7 +131,7 @@ fn calls(form: Form, source: usize) -> Html {
             && other.service.is_some()
             && calls.iter().all(|call| call.class != other.class)
     });
-    let mut choices: Vec<Choice> = vec![("", scene.translate(Text::BuildCallAlso), None)];
+    let mut choices: Vec<SelectOption> = vec![("", scene.translate(Text::BuildCallAlso), None)];
     choices.extend(others.map(|(_, callee)| {
         (
             &*callee.class,

@@ -2,19 +2,21 @@
 //! repacking would free.
 
 use super::choices::Choice;
-use super::parts::{ViewContext, host, option, percent, short_name};
+use super::parts::{ViewContext, css_percent, option, short_hostname, without_namespace};
 use crate::state::filter_callback;
 use std::collections::BTreeMap;
-use switchyard::cluster::{Fits, Group, Repack, Usage, amount, listed};
+use switchyard::cluster::{
+    CapacityReport, NamedCount, Repack, Usage, format_amount, format_name_list,
+};
 use switchyard_picture::text::Text;
 use web_sys::HtmlTextAreaElement;
 use yew::{Html, InputEvent, TargetCast, html};
 
 pub fn controls(cx: &ViewContext) -> Html {
     let workload = &cx.choices.fit_workload;
-    let options = [option("", cx.translate(Text::ClusterOwnPod), workload)]
+    let options = [option("", cx.translate(Text::ClusterCustomManifest), workload)]
         .into_iter()
-        .chain(cx.workloads(workload))
+        .chain(cx.workload_options(workload))
         .collect();
     let mut controls = vec![cx.chooser("cluster-like", Text::ClusterPod, options, |workload| {
         Some(Choice::FitWorkload(workload))
@@ -25,26 +27,31 @@ pub fn controls(cx: &ViewContext) -> Html {
         });
         controls.push(html! {
             <textarea key="manifest" rows="7" maxlength="100000" spellcheck="false" autocapitalize="off" data-testid="cluster-manifest"
-                aria-label={cx.translate(Text::ClusterOwnPod)} value={cx.choices.manifest.clone()} {oninput} />
+                aria-label={cx.translate(Text::ClusterCustomManifest)} value={cx.choices.manifest.clone()} {oninput} />
         });
     }
     controls.into_iter().collect()
 }
 
-/*>>fits_answer*/ pub fn fits(cx: &ViewContext, fits: &Fits) -> Html {
+pub fn fits_answer(cx: &ViewContext, fits: &CapacityReport) -> Html {
     let max_count = fits.nodes.first().map_or(0, |node| node.count);
-    let node = |node: &Group| {
+    let node = |node: &NamedCount| {
         meter(&node.name, node.count as f64, max_count as f64, node.count.to_string())
     };
     let stranded = fits.stranded.iter().map(|group| {
-        cx.card("", cx.translated(&group.summary), String::new(), listed(&group.nodes))
+        cx.card(
+            "",
+            cx.translate_sentence(&group.summary),
+            String::new(),
+            format_name_list(&group.nodes),
+        )
     });
     html! {
         <div class="kube-columns">
             <div class="kube-stack">
                 if !fits.nodes.is_empty() {
                     <section>
-                        <h3>{ cx.translate(Text::ClusterRoomFor) }</h3>
+                        <h3>{ cx.translate(Text::ClusterCapacityPerNode) }</h3>
                         <ul class="kube-meters">{ for fits.nodes.iter().take(cx.choices.rows).map(node) }</ul>
                         { cx.show_more(fits.nodes.len()) }
                     </section>
@@ -53,7 +60,7 @@ pub fn controls(cx: &ViewContext) -> Html {
             </div>
             <div class="kube-first kube-stack">
                 if let Some(limit) = &fits.limit {
-                    <section><h3>{ cx.translate(Text::ClusterLimit) }</h3><ul class="kube-cards"><li>{ cx.translated(limit) }</li></ul></section>
+                    <section><h3>{ cx.translate(Text::ClusterLimit) }</h3><ul class="kube-cards"><li>{ cx.translate_sentence(limit) }</li></ul></section>
                 }
                 if !fits.stranded.is_empty() {
                     <section><h3>{ cx.translate(Text::ClusterStranded) }</h3><ul class="kube-cards">{ for stranded }</ul></section>
@@ -63,21 +70,21 @@ pub fn controls(cx: &ViewContext) -> Html {
     }
 }
 
-/*>>repack_answer*/ pub fn repack(cx: &ViewContext, repack: &Repack) -> Html {
+pub fn repack_answer(cx: &ViewContext, repack: &Repack) -> Html {
     let mut nodes_by_cause: BTreeMap<String, Vec<String>> = BTreeMap::new();
     for retained in &repack.kept {
         let name = retained.pod.as_ref().map_or_else(
             || retained.node.clone(),
-            |pod| format!("{} ({})", host(&retained.node), short_name(pod)),
+            |pod| format!("{} ({})", short_hostname(&retained.node), without_namespace(pod)),
         );
-        nodes_by_cause.entry(cx.translated(&retained.cause)).or_default().push(name);
+        nodes_by_cause.entry(cx.translate_sentence(&retained.cause)).or_default().push(name);
     }
     let card = |(cause, nodes): (&String, &Vec<String>)| {
         cx.card(
             "",
-            cx.count(nodes.len(), Text::NodeCountOne, Text::NodeCount),
+            cx.format_count(nodes.len(), Text::NodeCountOne, Text::NodeCount),
             cause.clone(),
-            listed(nodes),
+            format_name_list(nodes),
         )
     };
     let rows = cx.choices.rows;
@@ -87,11 +94,11 @@ pub fn controls(cx: &ViewContext) -> Html {
                 if !repack.freed.is_empty() {
                     <section>
                         <h3>{ cx.translate(Text::ClusterFreed) }</h3>
-                        <ul class="kube-chips">{ for repack.freed.iter().take(rows).map(|freed| html! { <li title={freed.node.clone()}>{ host(&freed.node) }</li> }) }</ul>
+                        <ul class="kube-chips">{ for repack.freed.iter().take(rows).map(|freed| html! { <li title={freed.node.clone()}>{ short_hostname(&freed.node) }</li> }) }</ul>
                         { cx.show_more(repack.freed.len()) }
                     </section>
                 }
-                { cx.moves(&repack.freed.iter().flat_map(|freed| &freed.moves).collect::<Vec<_>>()) }
+                { cx.moves_table(&repack.freed.iter().flat_map(|freed| &freed.moves).collect::<Vec<_>>()) }
                 { usage(cx) }
             </div>
             if !nodes_by_cause.is_empty() {
@@ -109,8 +116,8 @@ fn usage(cx: &ViewContext) -> Html {
     let usage_meter = |usage: &Usage| {
         let label = format!(
             "{} / {}",
-            amount(&usage.resource, usage.requested),
-            amount(&usage.resource, usage.allocatable)
+            format_amount(&usage.resource, usage.requested),
+            format_amount(&usage.resource, usage.allocatable)
         );
         meter(&usage.resource, usage.requested as f64, usage.allocatable as f64, label)
     };
@@ -126,7 +133,7 @@ fn meter(name: &str, part: f64, total: f64, label: String) -> Html {
     html! {
         <li>
             <span>{ name }</span>
-            <span class="kube-track" aria-hidden="true"><i ~style={format!("width:{}", percent(part.min(total), total))} /></span>
+            <span class="kube-track" aria-hidden="true"><i ~style={format!("width:{}", css_percent(part.min(total), total))} /></span>
             <b>{ label }</b>
         </li>
     }

@@ -1,6 +1,6 @@
 //! Chinese translations of the answers about a cluster.
 
-use switchyard::cluster::{Detail, Phrase, Sentence, fill};
+use switchyard::cluster::{Detail, Phrase, Sentence, fill_template};
 
 /// The phrases that mention a topology, each with the index of the topology among its values.
 const TOPOLOGIES: [(Phrase, usize); 8] = [
@@ -16,7 +16,7 @@ const TOPOLOGIES: [(Phrase, usize); 8] = [
 
 /// Translates `sentence` to Chinese. The standard Kubernetes topologies have Chinese names, and a
 /// custom label is surrounded by spaces.
-/*>>translate*/ pub fn translated(sentence: &Sentence) -> String {
+pub fn translate(sentence: &Sentence) -> String {
     let mut values = sentence.values.clone();
     let index =
         TOPOLOGIES.iter().find(|(phrase, _)| *phrase == sentence.phrase).map(|(_, index)| *index);
@@ -28,7 +28,7 @@ const TOPOLOGIES: [(Phrase, usize); 8] = [
             label => format!(" {label} "),
         };
     }
-    sentence.detailed(fill(template(sentence.phrase), &values), detail)
+    sentence.render_with_details(fill_template(template(sentence.phrase), &values), detail_template)
 }
 
 fn template(phrase: Phrase) -> &'static str {
@@ -162,7 +162,7 @@ fn template(phrase: Phrase) -> &'static str {
     }
 }
 
-/*>>detail_template*/ fn detail(detail: Detail) -> &'static str {
+fn detail_template(detail: Detail) -> &'static str {
     match detail {
         Detail::ClusterSays => "集群的说法是“{1}”。从这些文件看不出原因。",
         Detail::Unchecked => "未检查：{1}。除此之外：{0}",
@@ -244,10 +244,10 @@ mod tests {
             }
         }
         for variant in Detail::ALL {
-            assert_ne!(detail(*variant), variant.english());
+            assert_ne!(detail_template(*variant), variant.english());
             for placeholder in (0..8).map(|index| format!("{{{index}}}")) {
                 assert_eq!(
-                    detail(*variant).contains(&placeholder),
+                    detail_template(*variant).contains(&placeholder),
                     variant.english().contains(&placeholder),
                     "{variant:?} {placeholder}"
                 );

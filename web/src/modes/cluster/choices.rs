@@ -1,16 +1,16 @@
 //! The user's selections in the cluster view, and the query built from them.
 
-use crate::background::cluster::Question;
-use switchyard::cluster::{Change, Names, Overview};
+use crate::background::cluster::ClusterQuestion;
+use switchyard::cluster::{Change, NameHandling, Overview};
 use switchyard_picture::text::Text;
 
 /// Number of rows that a long list shows initially.
-/*>>INITIAL_ROWS*/ pub const ROWS: usize = 20;
+pub const INITIAL_ROWS: usize = 20;
 /// Maximum number of rows that a list shows. The command-line tool prints all rows.
 pub const ROWS_MAX: usize = 1_280;
 
 /// Initial text of the field for a custom pod manifest.
-/*>>DEFAULT_MANIFEST*/ const MANIFEST: &str = "\
+const DEFAULT_MANIFEST: &str = "\
 kind: Pod
 metadata: {name: new}
 spec:
@@ -21,7 +21,7 @@ spec:
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Tab {
-    /*>>WhyPending*/ Why,
+    WhyPending,
     WhatIf,
     Fits,
     Repack,
@@ -29,9 +29,9 @@ pub enum Tab {
 
 /// Each tab with its id and its label.
 pub const TABS: [(Tab, &str, Text); 4] = [
-    (Tab::Why, "cluster-why", Text::ClusterWhy),
+    (Tab::WhyPending, "cluster-why", Text::ClusterWhyPending),
     (Tab::WhatIf, "cluster-what-if", Text::ClusterWhatIf),
-    (Tab::Fits, "cluster-fits", Text::ClusterFits),
+    (Tab::Fits, "cluster-fits", Text::ClusterSpareCapacity),
     (Tab::Repack, "cluster-repack", Text::ClusterRepack),
 ];
 
@@ -46,7 +46,7 @@ pub enum ChangeKind {
 /// Each kind of change with its value in the chooser and its label.
 pub const CHANGE_KINDS: [(ChangeKind, &str, Text); 4] = [
     (ChangeKind::Drain, "drain", Text::ClusterDrain),
-    (ChangeKind::Lose, "lose", Text::ClusterLose),
+    (ChangeKind::Lose, "lose", Text::ClusterOutage),
     (ChangeKind::Upgrade, "upgrade", Text::ClusterUpgrade),
     (ChangeKind::Scale, "scale", Text::ClusterScale),
 ];
@@ -66,7 +66,7 @@ pub struct Choices {
     /// The workload whose additional pods are counted. Empty selects the pod in `manifest`.
     pub fit_workload: String,
     pub manifest: String,
-    pub names: Names,
+    pub names: NameHandling,
     /// Number of rows that a long list currently shows.
     pub rows: usize,
 }
@@ -82,7 +82,7 @@ pub enum Choice {
     Replicas(Option<u32>),
     FitWorkload(String),
     Manifest(String),
-    Names(Names),
+    Names(NameHandling),
     MoreRows,
 }
 
@@ -99,7 +99,7 @@ impl Choices {
                 .unwrap_or_default()
         });
         Self {
-            tab: if overview.pending.is_empty() { Tab::WhatIf } else { Tab::Why },
+            tab: if overview.pending.is_empty() { Tab::WhatIf } else { Tab::WhyPending },
             pod: overview.pending.first().map_or(&workload, |pending| &pending.pod).clone(),
             remedy: 0,
             change_kind: ChangeKind::Drain,
@@ -107,15 +107,15 @@ impl Choices {
             fit_workload: workload.clone(),
             workload,
             replicas: None,
-            manifest: MANIFEST.to_owned(),
-            names: Names::Anonymous,
-            rows: ROWS,
+            manifest: DEFAULT_MANIFEST.to_owned(),
+            names: NameHandling::Anonymous,
+            rows: INITIAL_ROWS,
         }
     }
 
     pub fn change(&mut self, choice: Choice) {
         if !matches!(choice, Choice::MoreRows) {
-            self.rows = ROWS;
+            self.rows = INITIAL_ROWS;
             self.remedy = 0;
         }
         match choice {
@@ -137,19 +137,21 @@ impl Choices {
     }
 
     /// Returns the query for the current tab, or `None` if there is no pod to explain.
-    pub fn question(&self) -> Option<Question> {
+    pub fn question(&self) -> Option<ClusterQuestion> {
         Some(match self.tab {
-            Tab::Why if self.pod.is_empty() => return None,
-            Tab::Why => Question::Why(self.pod.clone()),
-            Tab::WhatIf => Question::WhatIf(match self.change_kind {
+            Tab::WhyPending if self.pod.is_empty() => return None,
+            Tab::WhyPending => ClusterQuestion::Why(self.pod.clone()),
+            Tab::WhatIf => ClusterQuestion::WhatIf(match self.change_kind {
                 ChangeKind::Drain => Change::Drain(self.nodes.clone()),
                 ChangeKind::Lose => Change::Lose(self.nodes.clone()),
                 ChangeKind::Upgrade => Change::Upgrade(self.nodes.clone()),
                 ChangeKind::Scale => Change::Scale(self.workload.clone(), self.replicas),
             }),
-            Tab::Fits if self.fit_workload.is_empty() => Question::Fits(self.manifest.clone()),
-            Tab::Fits => Question::FitsLike(self.fit_workload.clone()),
-            Tab::Repack => Question::Repack,
+            Tab::Fits if self.fit_workload.is_empty() => {
+                ClusterQuestion::Fits(self.manifest.clone())
+            }
+            Tab::Fits => ClusterQuestion::FitsLike(self.fit_workload.clone()),
+            Tab::Repack => ClusterQuestion::Repack,
         })
     }
 }

@@ -5,9 +5,9 @@ use super::choices::{Choice, TABS};
 use super::parts::ViewContext;
 use crate::browser;
 use crate::shell::files;
-use crate::state::cluster::{ClusterDump, Source};
+use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::{Command, Scene, filter_callback};
-use crate::widgets::arrows::FocusMove;
+use crate::widgets::focus_move::FocusMove;
 use crate::widgets::icons::icon;
 use switchyard_picture::text::Text;
 use yew::{Event, Html, KeyboardEvent, classes, html};
@@ -42,11 +42,11 @@ pub fn tabs(cx: &ViewContext) -> Html {
 }
 
 /// Returns a summary of the cluster's size: its numbers of nodes, pods and pending pods.
-/*>>size_summary*/ pub fn size(cx: &ViewContext) -> String {
+pub fn size_summary(cx: &ViewContext) -> String {
     let overview = cx.overview;
     let pending: usize = overview.pending.iter().map(|group| 1 + group.alike.len()).sum();
-    let nodes = cx.count(overview.nodes.len(), Text::NodeCountOne, Text::NodeCount);
-    let pods = cx.count(overview.pods, Text::ClusterOnePod, Text::ClusterPods);
+    let nodes = cx.format_count(overview.nodes.len(), Text::NodeCountOne, Text::NodeCount);
+    let pods = cx.format_count(overview.pods, Text::ClusterOnePod, Text::ClusterPods);
     cx.scene.fill(Text::ClusterSize, &[&nodes, &pods, &pending.to_string()])
 }
 
@@ -56,29 +56,29 @@ pub fn buttons(scene: &Scene, dump: &ClusterDump) -> Html {
     let simulate = dump.only_file().cloned().map(|file| {
         let emit = scene.emit.clone();
         html! {
-            <button class="plain" data-testid="cluster-simulate" onclick={move |_| files::read(file.clone(), emit.clone())}>
+            <button class="plain" data-testid="cluster-simulate" onclick={move |_| files::open_as_run(file.clone(), emit.clone())}>
                 { icon("play") }{ scene.translate(Text::ClusterSimulate) }
             </button>
         }
     });
     html! {
         <div class="kube-buttons">
-            <button class="plain" onclick={scene.on(Command::BrowseFiles)}>{ icon("open") }{ scene.translate(Text::ClusterOpenFiles) }</button>
+            <button class="plain" onclick={scene.command_callback(Command::BrowseFiles)}>{ icon("open") }{ scene.translate(Text::ClusterOpenFiles) }</button>
             <button class="plain" onclick={|_| browser::click("cluster-folder")}>{ scene.translate(Text::ClusterOpenFolder) }</button>
             <input type="file" id="cluster-folder" data-testid="cluster-folder" hidden=true webkitdirectory=true {onchange} />
             { for simulate }
-            <button class="plain" data-testid="cluster-close" onclick={scene.on(Command::Cluster(None))}>{ icon("close") }{ scene.translate(Text::Close) }</button>
+            <button class="plain" data-testid="cluster-close" onclick={scene.command_callback(Command::Cluster(None))}>{ icon("close") }{ scene.translate(Text::Close) }</button>
         </div>
     }
 }
 
 /// Returns a note on where the cluster came from. For the user's files, the note states that they
 /// stay in the browser.
-/*>>origin_note*/ pub fn origin(scene: &Scene, dump: &ClusterDump) -> &'static str {
+pub fn origin_note(scene: &Scene, dump: &ClusterDump) -> &'static str {
     scene.translate(match *dump.0 {
-        Source::Example => Text::ClusterExample,
-        Source::Link(_) => Text::ClusterFromLink,
-        Source::Files(_) => Text::ClusterPrivate,
+        DumpSource::Example => Text::ClusterExample,
+        DumpSource::Link(_) => Text::ClusterFromLink,
+        DumpSource::Files(_) => Text::ClusterPrivate,
     })
 }
 

@@ -4,7 +4,7 @@ use super::chinese;
 use super::choices::{Choice, Choices, ROWS_MAX};
 use crate::browser;
 use crate::state::{Scene, filter_callback};
-use switchyard::cluster::{Move, Overview, Refusal, Sentence, span};
+use switchyard::cluster::{ClusterError, Move, Overview, Sentence, format_duration};
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 use yew::{Callback, Event, Html, html};
 
@@ -17,27 +17,29 @@ pub struct ViewContext<'a> {
     pub choose: &'a Callback<Choice>,
 }
 
-/*>>translate_sentence*/ pub fn translated(lang: Lang, sentence: &Sentence) -> String {
+pub fn translate_sentence(lang: Lang, sentence: &Sentence) -> String {
     match lang {
         Lang::En => sentence.text.clone(),
-        Lang::Zh => chinese::translated(sentence),
+        Lang::Zh => chinese::translate(sentence),
     }
 }
 
-pub fn format_refusal(lang: Lang, refusal: &Refusal) -> String {
+pub fn format_refusal(lang: Lang, refusal: &ClusterError) -> String {
     match refusal {
-        Refusal::File { name, problem } => format!("{name}: {}", lang.translate_error(problem)),
-        Refusal::Question(sentence) => translated(lang, sentence),
+        ClusterError::File { name, problem } => {
+            format!("{name}: {}", lang.translate_error(problem))
+        }
+        ClusterError::Question(sentence) => translate_sentence(lang, sentence),
     }
 }
 
 /// Returns a pod's name without its namespace.
-/*>>without_namespace*/ pub fn short_name(name: &str) -> &str {
+pub fn without_namespace(name: &str) -> &str {
     name.rsplit('/').next().unwrap_or(name)
 }
 
 /// Returns a node's name without its domain. An IP address is returned unchanged.
-/*>>short_hostname*/ pub fn host(name: &str) -> &str {
+pub fn short_hostname(name: &str) -> &str {
     name.split('.')
         .next()
         .filter(|host| !host.bytes().all(|byte| byte.is_ascii_digit()))
@@ -45,7 +47,7 @@ pub fn format_refusal(lang: Lang, refusal: &Refusal) -> String {
 }
 
 /// Formats `part / total` as a CSS percentage.
-/*>>css_percent*/ pub fn percent(part: f64, total: f64) -> String {
+pub fn css_percent(part: f64, total: f64) -> String {
     format!("{:.2}%", 100.0 * part / total.max(1.0))
 }
 
@@ -54,7 +56,7 @@ pub fn option(value: &str, label: &str, chosen: &str) -> Html {
 }
 
 /// Renders an `<optgroup>`, or nothing if `options` is empty.
-/*>>option_group*/ pub fn group(label: &'static str, options: Vec<Html>) -> Html {
+pub fn option_group(label: &'static str, options: Vec<Html>) -> Html {
     html! { if !options.is_empty() { <optgroup {label}>{ for options.into_iter() }</optgroup> } }
 }
 
@@ -63,21 +65,21 @@ impl ViewContext<'_> {
         self.scene.translate(text)
     }
 
-    /*>>translate_sentence*/ pub fn translated(&self, sentence: &Sentence) -> String {
-        translated(self.scene.ui.lang, sentence)
+    pub fn translate_sentence(&self, sentence: &Sentence) -> String {
+        translate_sentence(self.scene.ui.lang, sentence)
     }
 
     pub fn paragraph(&self, sentences: &[Sentence]) -> String {
         let separator = if self.scene.ui.lang == Lang::Zh { "" } else { " " };
         sentences
             .iter()
-            .map(|sentence| self.translated(sentence))
+            .map(|sentence| self.translate_sentence(sentence))
             .collect::<Vec<_>>()
             .join(separator)
     }
 
-    /*>>format_count*/ pub fn count(&self, count: usize, singular: Text, plural: Text) -> String {
-        self.scene.ui.lang.count(count as u64, singular, plural)
+    pub fn format_count(&self, count: usize, singular: Text, plural: Text) -> String {
+        self.scene.ui.lang.translate_count(count as u64, singular, plural)
     }
 
     /// Renders a labelled `<select>`. Its key prevents reuse of another selector's element, whose
@@ -95,7 +97,7 @@ impl ViewContext<'_> {
         html! { <label key={id}><span>{ self.translate(label) }</span><select data-testid={id} {onchange}>{ options }</select></label> }
     }
 
-    /*>>workload_options*/ pub fn workloads(&self, chosen: &str) -> Vec<Html> {
+    pub fn workload_options(&self, chosen: &str) -> Vec<Html> {
         self.overview
             .workloads
             .iter()
@@ -126,26 +128,26 @@ impl ViewContext<'_> {
 
     /// Renders pod moves on a shared time axis. A bar is hollow while the pod has no node, and
     /// filled while it starts.
-    /*>>moves_table*/ pub fn moves(&self, moves: &[&Move]) -> Html {
+    pub fn moves_table(&self, moves: &[&Move]) -> Html {
         let shown = &moves[..moves.len().min(self.choices.rows)];
         let Some(end) = shown.iter().map(|pod_move| pod_move.ready).max() else { return html! {} };
         let bar_style = |from: u64, to: u64| {
-            let [left, width] =
-                [from, to.saturating_sub(from)].map(|seconds| percent(seconds as f64, end as f64));
+            let [left, width] = [from, to.saturating_sub(from)]
+                .map(|seconds| css_percent(seconds as f64, end as f64));
             format!("left:{left};width:{width}")
         };
         let row = |pod_move: &&Move| {
             html! {
                 <tr>
-                    <th scope="row">{ &pod_move.pod }if let Some(note) = &pod_move.note { <small>{ self.translated(note) }</small> }</th>
-                    <td title={pod_move.from.clone()}>{ pod_move.from.as_deref().map_or(self.translate(Text::ClusterNew), host) }</td>
-                    <td title={pod_move.to.clone()}>{ host(&pod_move.to) }</td>
+                    <th scope="row">{ &pod_move.pod }if let Some(note) = &pod_move.note { <small>{ self.translate_sentence(note) }</small> }</th>
+                    <td title={pod_move.from.clone()}>{ pod_move.from.as_deref().map_or(self.translate(Text::ClusterNew), short_hostname) }</td>
+                    <td title={pod_move.to.clone()}>{ short_hostname(&pod_move.to) }</td>
                     <td class="kube-time">
                         <span class="kube-track" aria-hidden="true">
                             if pod_move.bound > pod_move.down { <i class="kube-waits" ~style={bar_style(pod_move.down, pod_move.bound)} /> }
                             <i ~style={bar_style(pod_move.bound, pod_move.ready)} />
                         </span>
-                        <span>{ span(pod_move.ready) }</span>
+                        <span>{ format_duration(pod_move.ready) }</span>
                     </td>
                 </tr>
             }

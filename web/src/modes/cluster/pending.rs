@@ -5,8 +5,8 @@
 //! instead of the bars.
 
 use super::choices::Choice;
-use super::parts::{ViewContext, group, host, option, percent};
-use switchyard::cluster::{Bar, Explanation, Remedy, Row, Zone, listed};
+use super::parts::{ViewContext, css_percent, option, option_group, short_hostname};
+use switchyard::cluster::{Bar, Explanation, Remedy, Row, Zone, format_name_list};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
@@ -23,14 +23,14 @@ pub fn controls(cx: &ViewContext) -> Html {
         0 => option(&pending.pod, &pending.pod, chosen),
         similar_count => option(
             &pending.pod,
-            &cx.scene.fill(Text::ClusterAlike, &[&pending.pod, &similar_count.to_string()]),
+            &cx.scene.fill(Text::ClusterSimilarPods, &[&pending.pod, &similar_count.to_string()]),
             chosen,
         ),
     });
     let options = html! {
         <>
-            { group(cx.translate(Text::ClusterPending), pending.collect()) }
-            { group(cx.translate(Text::ClusterNextPod), cx.workloads(chosen)) }
+            { option_group(cx.translate(Text::ClusterPending), pending.collect()) }
+            { option_group(cx.translate(Text::ClusterNextPod), cx.workload_options(chosen)) }
         </>
     };
     if chosen.is_empty() {
@@ -63,11 +63,11 @@ pub fn body(cx: &ViewContext, explanation: &Explanation) -> Html {
 
 fn remedy(cx: &ViewContext, index: usize, remedy: &Remedy) -> Html {
     let onpointerenter = cx.choose.reform(move |_| Choice::Remedy(index));
-    let node = remedy.node.as_deref().map_or(cx.translate(Text::ClusterNewNode), host);
+    let node = remedy.node.as_deref().map_or(cx.translate(Text::ClusterNewNode), short_hostname);
     html! {
         <li class={classes!("kube-remedy", (index == cx.choices.remedy).then_some("kube-marked"))} {onpointerenter}>
-            <strong>{ cx.translated(&remedy.change) }</strong>
-            <span>{ cx.translated(&remedy.effect) }</span>
+            <strong>{ cx.translate_sentence(&remedy.change) }</strong>
+            <span>{ cx.translate_sentence(&remedy.effect) }</span>
             <b title={remedy.node.clone()}>{ format!("→\u{a0}{node}") }</b>
         </li>
     }
@@ -77,7 +77,7 @@ fn funnel(cx: &ViewContext, explanation: &Explanation) -> Html {
     let is_drawn = explanation.zones.iter().map(|zone| zone.bars.len()).sum::<usize>() <= BARS_MAX;
     html! {
         <section class={classes!("kube-funnel", is_drawn.then_some("kube-drawn"))} data-testid="cluster-funnel">
-            <h3><span>{ cx.count(explanation.nodes, Text::NodeCountOne, Text::NodeCount) }</span><b aria-hidden="true">{ explanation.nodes }</b></h3>
+            <h3><span>{ cx.format_count(explanation.nodes, Text::NodeCountOne, Text::NodeCount) }</span><b aria-hidden="true">{ explanation.nodes }</b></h3>
             <ol>{ for explanation.rows.iter().enumerate().map(|(index, entry)| row(cx, explanation, index, entry)) }</ol>
             if is_drawn {
                 <div class="kube-zones" aria-hidden="true">{ for explanation.zones.iter().map(|entry| zone(cx, explanation, entry)) }</div>
@@ -91,9 +91,9 @@ fn row(cx: &ViewContext, explanation: &Explanation, index: usize, row: &Row) -> 
         explanation.zones.iter().flat_map(|zone| zone.bars.iter().map(move |bar| (zone, bar)));
     let ruled_out = bars.filter(|(_, bar)| bar.passed == index).map(|(zone, bar)| {
         let nodes = match &bar.nodes[..] {
-            [node] => host(node).to_owned(),
+            [node] => short_hostname(node).to_owned(),
             nodes if zone.name.is_empty() => {
-                cx.count(nodes.len(), Text::NodeCountOne, Text::NodeCount)
+                cx.format_count(nodes.len(), Text::NodeCountOne, Text::NodeCount)
             }
             nodes => cx.scene.fill(Text::ClusterInZone, &[&nodes.len().to_string(), &zone.name]),
         };
@@ -102,11 +102,12 @@ fn row(cx: &ViewContext, explanation: &Explanation, index: usize, row: &Row) -> 
     let ruled_out = ruled_out.collect::<Vec<_>>().join(cx.translate(Text::ListComma));
     let before =
         index.checked_sub(1).map_or(explanation.nodes, |above| explanation.rows[above].left);
-    let width = |nodes: usize| format!("width:{}", percent(nodes as f64, explanation.nodes as f64));
+    let width =
+        |nodes: usize| format!("width:{}", css_percent(nodes as f64, explanation.nodes as f64));
     html! {
         <li>
-            <p><strong>{ cx.translated(&row.title) }</strong>if let Some(detail) = &row.detail { <small>{ cx.translated(detail) }</small> }</p>
-            <b class={classes!((row.left == 0).then_some("bad"))}><span class="unseen">{ cx.translate(Text::ClusterLeft) }</span>{ row.left }</b>
+            <p><strong>{ cx.translate_sentence(&row.title) }</strong>if let Some(detail) = &row.detail { <small>{ cx.translate_sentence(detail) }</small> }</p>
+            <b class={classes!((row.left == 0).then_some("bad"))}><span class="unseen">{ cx.translate(Text::ClusterNodesLeft) }</span>{ row.left }</b>
             <span class="kube-track" aria-hidden="true"><i class="kube-waits" ~style={width(before)} /><i ~style={width(row.left)} /></span>
             if !ruled_out.is_empty() { <small class="kube-out">{ cx.scene.fill(Text::ClusterRuledOut, &[&ruled_out]) }</small> }
         </li>
@@ -127,7 +128,7 @@ fn zone(cx: &ViewContext, explanation: &Explanation, zone: &Zone) -> Html {
         <div class="kube-zone" ~style={format!("flex:{:.2}", zone.bars.iter().map(|bar| weight(explanation, bar)).sum::<f64>())}>
             <p>
                 <strong>if !zone.name.is_empty() { { cx.scene.fill(Text::ClusterZone, &[&zone.name]) } }</strong>
-                if has_replicas { <span>{ cx.count(replicas, Text::ReplicaCountOne, Text::ReplicaCount) }</span> }
+                if has_replicas { <span>{ cx.format_count(replicas, Text::ReplicaCountOne, Text::ReplicaCount) }</span> }
             </p>
             { for zone.bars.iter().map(|entry| bar(cx, explanation, entry)) }
         </div>
@@ -148,16 +149,16 @@ fn bar(cx: &ViewContext, explanation: &Explanation, bar: &Bar) -> Html {
         .map_or(&explanation.node, |remedy| &remedy.node);
     let is_marked = highlighted_node.as_ref().is_some_and(|node| bar.nodes.contains(node));
     let name = match &bar.nodes[..] {
-        [node] => abbreviate(host(node)),
+        [node] => abbreviate(short_hostname(node)),
         nodes => format!("×{}", nodes.len()),
     };
     // The bar ends in the upper half of the row whose filter rejects its nodes.
     let height =
-        percent(if fits { rows as f64 - 0.3 } else { bar.passed as f64 + 0.36 }, rows as f64);
+        css_percent(if fits { rows as f64 - 0.3 } else { bar.passed as f64 + 0.36 }, rows as f64);
     let class =
         classes!("kube-bar", is_farthest.then_some("kube-far"), is_marked.then_some("kube-marked"));
     html! {
-        <div {class} ~style={format!("flex:{:.2}", weight(explanation, bar))} title={listed(&bar.nodes)}>
+        <div {class} ~style={format!("flex:{:.2}", weight(explanation, bar))} title={format_name_list(&bar.nodes)}>
             <b>{ name }</b>
             <span>{ if bar.replicas > MARKS_MAX { format!("■ {}", bar.replicas) } else { "■".repeat(bar.replicas) } }</span>
             <div>
@@ -184,7 +185,7 @@ mod tests {
         let names =
             ["a1", "node-3", "ip-10-0-3-17.ec2.internal", "gke-main-pool-1f2e-x7kq", "10.0.3.17"];
         assert_eq!(
-            names.map(|name| abbreviate(host(name))),
+            names.map(|name| abbreviate(short_hostname(name))),
             ["a1", "node-3", "…17", "…x7kq", "…17"]
         );
     }

@@ -3,11 +3,11 @@
 
 use super::choices::Choice;
 use super::parts::{ViewContext, format_refusal};
-use crate::address;
-use crate::background::cluster::Answer;
+use crate::background::cluster::ClusterAnswer;
+use crate::page_url;
 use crate::widgets::dialog::Modal;
-use switchyard::cluster::Names;
-use switchyard_picture::share::FRAGMENT_MAX;
+use switchyard::cluster::NameHandling;
+use switchyard_picture::share::FRAGMENT_LENGTH_MAX;
 use switchyard_picture::text::Text;
 use yew::{Callback, Html, html};
 
@@ -21,30 +21,30 @@ pub enum Request {
 /// outcome of the last request.
 pub fn dialog(
     cx: &ViewContext,
-    answer: Option<&Answer>,
+    answer: Option<&ClusterAnswer>,
     status: &str,
     request: &Callback<Request>,
 ) -> Html {
-    let is_anonymous = cx.choices.names == Names::Anonymous;
-    let toggled_names = if is_anonymous { Names::Kept } else { Names::Anonymous };
+    let is_anonymous = cx.choices.names == NameHandling::Anonymous;
+    let toggled_names = if is_anonymous { NameHandling::Kept } else { NameHandling::Anonymous };
     let (link, link_status) = match answer {
         None => (None, cx.translate(Text::ClusterWorking).to_owned()),
-        Some(Answer::Link(Some(fragment))) if fragment.len() <= FRAGMENT_MAX => {
-            (Some(address::link(fragment)), String::new())
+        Some(ClusterAnswer::Link(Some(fragment))) if fragment.len() <= FRAGMENT_LENGTH_MAX => {
+            (Some(page_url::url_with_fragment(fragment)), String::new())
         }
-        Some(Answer::Refused(refusal)) => (None, format_refusal(cx.scene.ui.lang, refusal)),
+        Some(ClusterAnswer::Refused(refusal)) => (None, format_refusal(cx.scene.ui.lang, refusal)),
         Some(_) => (None, cx.translate(Text::ClusterNoLink).to_owned()),
     };
     let copied = link.clone().unwrap_or_default();
     html! {
         <Modal scene={cx.scene.clone()} title={Text::ClusterShare} name="cluster-share">
-            <p>{ cx.translate(Text::ClusterShareWhat) }</p>
+            <p>{ cx.translate(Text::ClusterShareHint) }</p>
             <label class="kube-tick">
                 <input type="checkbox" checked={is_anonymous} data-testid="cluster-anonymous" onchange={cx.choose.reform(move |_| Choice::Names(toggled_names))} />
                 { cx.translate(Text::ClusterAnonymous) }
             </label>
             <p class={if is_anonymous { "soft" } else { "bad" }}>
-                { cx.translate(if is_anonymous { Text::ClusterAnonymousHow } else { Text::ClusterNamesStay }) }
+                { cx.translate(if is_anonymous { Text::ClusterAnonymousHow } else { Text::ClusterNamesVisible }) }
             </p>
             if let Some(link) = &link {
                 <input type="text" readonly=true value={link.clone()} aria-label={cx.translate(Text::ClusterLink)} data-testid="cluster-link" />

@@ -5,19 +5,19 @@
 //! query uses the latest ones.
 
 use super::choices::{Choice, Choices, TABS, Tab};
-use super::parts::{ViewContext, format_refusal, short_name};
+use super::parts::{ViewContext, format_refusal, without_namespace};
 use super::share::{self, Request};
 use super::{capacity, header, pending, what_if};
-use crate::background::cluster::{Answer, Question};
+use crate::background::cluster::{ClusterAnswer, ClusterQuestion};
 use crate::background::{BackgroundWorker, WorkerMessage};
 use crate::browser;
 use crate::browser::save;
 use crate::shell::files;
-use crate::state::cluster::{ClusterDump, Source};
+use crate::state::cluster::{ClusterDump, DumpSource};
 use crate::state::{Command, Dialog, Scene};
 use crate::widgets::stylesheet::Stylesheet;
 use std::collections::VecDeque;
-use switchyard::cluster::{Overview, Phrase, Refusal, Sentence};
+use switchyard::cluster::{ClusterError, Overview, Phrase, Sentence};
 use switchyard_picture::text::Text;
 use yew::{Component, Context, Html, Properties, html};
 
@@ -48,7 +48,7 @@ struct LoadedCluster {
 enum State {
     Reading,
     Read(Box<LoadedCluster>),
-    Refused(Refusal),
+    Refused(ClusterError),
     /// The worker failed to start or has terminated. Holds the browser's error message.
     Failed(String),
 }
@@ -56,9 +56,9 @@ enum State {
 pub struct View {
     state: State,
     worker: Option<BackgroundWorker>,
-    pending_question: Option<Question>,
+    pending_question: Option<ClusterQuestion>,
     /// The cached answers, oldest first.
-    answers: VecDeque<(Question, Answer)>,
+    answers: VecDeque<(ClusterQuestion, ClusterAnswer)>,
     wants_file: bool,
     /// The outcome of the last request in the share dialog.
     status: String,
@@ -80,9 +80,9 @@ impl Component for View {
             status: String::new(),
         };
         match &*cx.props().dump.0 {
-            Source::Example => view.ask(cx, Question::ReadExample, &[]),
-            Source::Link(link) => view.ask(cx, Question::ReadLink(link.clone()), &[]),
-            Source::Files(files) => view.ask(cx, Question::ReadFiles, files),
+            DumpSource::Example => view.ask(cx, ClusterQuestion::ReadExample, &[]),
+            DumpSource::Link(link) => view.ask(cx, ClusterQuestion::ReadLink(link.clone()), &[]),
+            DumpSource::Files(files) => view.ask(cx, ClusterQuestion::ReadFiles, files),
         }
         view
     }
@@ -111,7 +111,7 @@ impl Component for View {
                 self.status = scene.translate(Text::ClusterWorking).to_owned();
             }
             (Msg::Share(Request::Copy(link)), _) => {
-                let is_copied = browser::copy(&link);
+                let is_copied = browser::copy_to_clipboard(&link);
                 cx.link().send_future(async { Msg::Copied(is_copied.await) });
             }
             (Msg::Copied(is_copied), _) => {
@@ -146,24 +146,24 @@ impl Component for View {
             }),
             _ => None,
         };
-        let notes = view_cx
-            .iter()
-            .flat_map(|view_cx| view_cx.overview.notes.iter().map(|note| view_cx.translated(note)));
+        let notes = view_cx.iter().flat_map(|view_cx| {
+            view_cx.overview.notes.iter().map(|note| view_cx.translate_sentence(note))
+        });
         let failed = |detail: String| {
-            html! { <div class="kube-lead" role="alert" data-testid="cluster-error"><h2>{ scene.translate(Text::ClusterUnread) }</h2><p class="bad">{ detail }</p></div> }
+            html! { <div class="kube-lead" role="alert" data-testid="cluster-error"><h2>{ scene.translate(Text::ClusterReadFailed) }</h2><p class="bad">{ detail }</p></div> }
         };
         html! {
             <section class="kube" id="stage" data-testid="cluster-view" aria-label={scene.translate(Text::ClusterTitle)} tabindex="-1">
                 <Stylesheet text={include_str!("style.css")} />
                 <div class="kube-head" id="cluster">
                     <p data-testid="cluster-origin">
-                        if let Some(view_cx) = &view_cx { <strong>{ header::size(view_cx) }</strong> }
-                        <span>{ header::origin(scene, dump) }</span>
+                        if let Some(view_cx) = &view_cx { <strong>{ header::size_summary(view_cx) }</strong> }
+                        <span>{ header::origin_note(scene, dump) }</span>
                     </p>
                     { header::buttons(scene, dump) }
                 </div>
                 { match (&self.state, &view_cx) {
-                    (_, Some(view_cx)) => self.answers(cx, view_cx),
+                    (_, Some(view_cx)) => self.answer_panel(cx, view_cx),
                     (State::Refused(refusal), _) => failed(format_refusal(scene.ui.lang, refusal)),
                     (State::Failed(error), _) => failed(error.clone()),
                     _ => html! { <div class="kube-lead" role="status"><h2 class="soft">{ scene.translate(Text::ClusterReading) }</h2></div> },
@@ -175,7 +175,7 @@ impl Component for View {
 }
 
 impl View {
-    fn ask(&mut self, cx: &Context<Self>, question: Question, files: &[web_sys::File]) {
+    fn ask(&mut self, cx: &Context<Self>, question: ClusterQuestion, files: &[web_sys::File]) {
         match BackgroundWorker::ask_about_cluster(
             &mut self.worker,
             &question,
@@ -191,38 +191,40 @@ impl View {
         let (State::Read(cluster), None) = (&self.state, &self.pending_question) else { return };
         let choices = &cluster.choices;
         let is_sharing = cx.props().scene.ui.dialog == Dialog::Cluster;
-        let list = std::mem::take(&mut self.wants_file).then_some(Question::List(choices.names));
+        let list =
+            std::mem::take(&mut self.wants_file).then_some(ClusterQuestion::List(choices.names));
         let mut needed =
-            [list, is_sharing.then_some(Question::Link(choices.names)), choices.question()]
+            [list, is_sharing.then_some(ClusterQuestion::Link(choices.names)), choices.question()]
                 .into_iter()
                 .flatten();
-        if let Some(question) = needed.find(|question| self.answer(question).is_none()) {
+        if let Some(question) = needed.find(|question| self.cached_answer(question).is_none()) {
             self.ask(cx, question, &[]);
         }
     }
 
-    /*>>cached_answer*/ fn answer(&self, question: &Question) -> Option<&Answer> {
+    fn cached_answer(&self, question: &ClusterQuestion) -> Option<&ClusterAnswer> {
         self.answers.iter().find(|(cached, _)| cached == question).map(|(_, answer)| answer)
     }
 
-    fn on_answer(&mut self, cx: &Context<Self>, answer: Answer) {
+    fn on_answer(&mut self, cx: &Context<Self>, answer: ClusterAnswer) {
         let Props { scene, dump } = cx.props();
         let Some(question) = self.pending_question.take() else { return };
-        if let Some(file) =
-            dump.only_file().filter(|_| question == Question::ReadFiles && is_manifest(&answer))
+        if let Some(file) = dump
+            .only_file()
+            .filter(|_| question == ClusterQuestion::ReadFiles && is_manifest(&answer))
         {
             scene.send(Command::Cluster(None));
-            return files::read(file.clone(), scene.emit.clone());
+            return files::open_as_run(file.clone(), scene.emit.clone());
         }
         match answer {
-            Answer::Read(overview) => {
+            ClusterAnswer::Read(overview) => {
                 let choices = Choices::initial(&overview);
                 self.state = State::Read(Box::new(LoadedCluster { overview, choices }));
             }
-            Answer::Refused(refusal) if matches!(self.state, State::Reading) => {
+            ClusterAnswer::Refused(refusal) if matches!(self.state, State::Reading) => {
                 self.state = State::Refused(refusal)
             }
-            Answer::List(text) => {
+            ClusterAnswer::List(text) => {
                 self.status = match save::text(&text, FILE_NAME) {
                     Ok(()) => scene.fill(Text::FileSaved, &[FILE_NAME]),
                     Err(error) => scene.fill(Text::ExportFailed, &[&error]),
@@ -237,36 +239,36 @@ impl View {
         }
     }
 
-    /*>>answer_panel*/ fn answers(&self, cx: &Context<Self>, view_cx: &ViewContext) -> Html {
+    fn answer_panel(&self, cx: &Context<Self>, view_cx: &ViewContext) -> Html {
         let tab = view_cx.choices.tab;
         let question = view_cx.choices.question();
-        let answer = question.as_ref().and_then(|question| self.answer(question));
+        let answer = question.as_ref().and_then(|question| self.cached_answer(question));
         let controls = match tab {
-            Tab::Why => pending::controls(view_cx),
+            Tab::WhyPending => pending::controls(view_cx),
             Tab::WhatIf => what_if::controls(view_cx),
             Tab::Fits => capacity::controls(view_cx),
             Tab::Repack => html! {},
         };
         let (subject, headline, body): (Html, Html, Html) = match answer {
-            Some(Answer::Why(explanation)) => (
+            Some(ClusterAnswer::Why(explanation)) => (
                 pod_summary(&explanation.pod, view_cx.paragraph(&explanation.about)),
-                view_cx.translated(&explanation.cause).into(),
+                view_cx.translate_sentence(&explanation.cause).into(),
                 pending::body(view_cx, explanation),
             ),
-            Some(Answer::WhatIf(what_if)) => {
+            Some(ClusterAnswer::WhatIf(what_if)) => {
                 (html! {}, lines(view_cx, &what_if.summary), what_if::body(view_cx, what_if))
             }
-            Some(Answer::Fits(fits)) => (
+            Some(ClusterAnswer::Fits(fits)) => (
                 pod_summary(&fits.pod, fits.requests.join(", ")),
-                view_cx.translated(&fits.summary).into(),
-                capacity::fits(view_cx, fits),
+                view_cx.translate_sentence(&fits.summary).into(),
+                capacity::fits_answer(view_cx, fits),
             ),
-            Some(Answer::Repack(repack)) => (
+            Some(ClusterAnswer::Repack(repack)) => (
                 view_cx.translate(Text::ClusterRepackHow).into(),
-                view_cx.translated(&repack.summary).into(),
-                capacity::repack(view_cx, repack),
+                view_cx.translate_sentence(&repack.summary).into(),
+                capacity::repack_answer(view_cx, repack),
             ),
-            Some(Answer::Refused(refusal)) => {
+            Some(ClusterAnswer::Refused(refusal)) => {
                 let problem = html! { <p class="bad" role="alert">{ format_refusal(view_cx.scene.ui.lang, refusal) }</p> };
                 (html! {}, view_cx.translate(Text::ClusterNoAnswer).into(), problem)
             }
@@ -285,7 +287,7 @@ impl View {
                     { body }
                 </div>
                 if view_cx.scene.ui.dialog == Dialog::Cluster {
-                    { share::dialog(view_cx, self.answer(&Question::Link(view_cx.choices.names)), &self.status, &cx.link().callback(Msg::Share)) }
+                    { share::dialog(view_cx, self.cached_answer(&ClusterQuestion::Link(view_cx.choices.names)), &self.status, &cx.link().callback(Msg::Share)) }
                 }
             </>
         }
@@ -293,25 +295,27 @@ impl View {
 }
 
 fn pod_summary(pod: &str, status: String) -> Html {
-    html! { <><strong>{ short_name(pod) }</strong>if !status.is_empty() { { " · " }{ status } }</> }
+    html! { <><strong>{ without_namespace(pod) }</strong>if !status.is_empty() { { " · " }{ status } }</> }
 }
 
 /// Renders `sentences` so that lines break between them rather than within them.
 fn lines(view_cx: &ViewContext, sentences: &[Sentence]) -> Html {
     sentences
         .iter()
-        .map(|sentence| html! { <><span>{ view_cx.translated(sentence) }</span>{ " " }</> })
+        .map(|sentence| html! { <><span>{ view_cx.translate_sentence(sentence) }</span>{ " " }</> })
         .collect()
 }
 
 /// Returns whether `answer` describes a file without nodes, or with workloads that have no pods
 /// yet. Such a file is simulated instead of analysed.
-fn is_manifest(answer: &Answer) -> bool {
+fn is_manifest(answer: &ClusterAnswer) -> bool {
     match answer {
-        Answer::Read(overview) => {
+        ClusterAnswer::Read(overview) => {
             overview.pods == 0 && overview.pending.is_empty() && !overview.workloads.is_empty()
         }
-        Answer::Refused(Refusal::Question(sentence)) => sentence.phrase == Phrase::NoNodes,
+        ClusterAnswer::Refused(ClusterError::Question(sentence)) => {
+            sentence.phrase == Phrase::NoNodes
+        }
         _ => false,
     }
 }

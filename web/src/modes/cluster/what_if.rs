@@ -1,9 +1,11 @@
 //! What-if analysis of a change: ready pods over time, problems, and pod moves.
 
 use super::choices::{CHANGE_KINDS, ChangeKind, Choice};
-use super::parts::{ViewContext, group, option};
+use super::parts::{ViewContext, option, option_group};
 use crate::state::filter_callback;
-use switchyard::cluster::{Group, Setback, SetbackKind, WhatIf, listed, span};
+use switchyard::cluster::{
+    NamedCount, Setback, SetbackKind, WhatIf, format_duration, format_name_list,
+};
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, TargetCast, html};
@@ -31,7 +33,7 @@ pub fn controls(cx: &ViewContext) -> Html {
                 .map(|(kind, ..)| Choice::ChangeKind(*kind))
         })];
     if choices.change_kind == ChangeKind::Scale {
-        let workloads = cx.workloads(&choices.workload).into_iter().collect();
+        let workloads = cx.workload_options(&choices.workload).into_iter().collect();
         controls.push(cx.chooser(
             "cluster-workload",
             Text::ClusterWorkload,
@@ -40,7 +42,7 @@ pub fn controls(cx: &ViewContext) -> Html {
         ));
         controls.push(replicas(cx));
     } else {
-        controls.push(cx.chooser("cluster-nodes", Text::ClusterWhich, targets(cx), |nodes| {
+        controls.push(cx.chooser("cluster-nodes", Text::ClusterNodes, targets(cx), |nodes| {
             Some(Choice::Nodes(nodes))
         }));
     }
@@ -48,12 +50,12 @@ pub fn controls(cx: &ViewContext) -> Html {
 }
 
 fn targets(cx: &ViewContext) -> Html {
-    let options = |prefix: &str, groups: &[Group], (singular, plural)| {
-        let line = |group: &Group| {
+    let options = |prefix: &str, groups: &[NamedCount], (singular, plural)| {
+        let line = |group: &NamedCount| {
             let value = format!("{prefix}{}", group.name);
             option(
                 &value,
-                &format!("{value} · {}", cx.count(group.count, singular, plural)),
+                &format!("{value} · {}", cx.format_count(group.count, singular, plural)),
                 &cx.choices.nodes,
             )
         };
@@ -63,9 +65,9 @@ fn targets(cx: &ViewContext) -> Html {
     let nodes = (Text::NodeCountOne, Text::NodeCount);
     html! {
         <>
-            { group(cx.translate(Text::ClusterZones), options("zone=", &overview.zones, nodes)) }
-            { group(cx.translate(Text::ClusterPools), options("pool=", &overview.pools, nodes)) }
-            { group(cx.translate(Text::ClusterWhich), options("", &overview.nodes, (Text::ClusterOnePod, Text::ClusterPods))) }
+            { option_group(cx.translate(Text::ClusterZones), options("zone=", &overview.zones, nodes)) }
+            { option_group(cx.translate(Text::ClusterPools), options("pool=", &overview.pools, nodes)) }
+            { option_group(cx.translate(Text::ClusterNodes), options("", &overview.nodes, (Text::ClusterOnePod, Text::ClusterPods))) }
         </>
     }
 }
@@ -103,15 +105,15 @@ pub fn body(cx: &ViewContext, result: &WhatIf) -> Html {
         .outages
         .iter()
         .take(limit_per_kind)
-        .map(|outage| html! { <li>{ cx.translated(outage) }</li> });
-    let cards: Vec<Html> = setbacks.map(|entry| setback(cx, entry)).chain(outages).collect();
+        .map(|outage| html! { <li>{ cx.translate_sentence(outage) }</li> });
+    let cards: Vec<Html> = setbacks.map(|entry| problem_card(cx, entry)).chain(outages).collect();
     let show_more = cx.show_more_after(cards.len(), result.setbacks.len() + result.outages.len());
     html! {
         <div class="kube-columns">
-            <div class="kube-stack">{ curve(cx, result) }{ cx.moves(&result.moves.iter().collect::<Vec<_>>()) }</div>
+            <div class="kube-stack">{ curve(cx, result) }{ cx.moves_table(&result.moves.iter().collect::<Vec<_>>()) }</div>
             if !cards.is_empty() {
                 <section class="kube-first" data-testid="cluster-setbacks">
-                    <h3>{ cx.translate(Text::ClusterSetbacks) }</h3>
+                    <h3>{ cx.translate(Text::ClusterProblems) }</h3>
                     <ul class="kube-cards">{ for cards.into_iter() }</ul>
                     { show_more }
                 </section>
@@ -120,7 +122,7 @@ pub fn body(cx: &ViewContext, result: &WhatIf) -> Html {
     }
 }
 
-/*>>problem_card*/ fn setback(cx: &ViewContext, setback: &Setback) -> Html {
+fn problem_card(cx: &ViewContext, setback: &Setback) -> Html {
     let title = match setback.kind {
         SetbackKind::Blocked => Text::ClusterBlocked,
         SetbackKind::Pending => Text::ClusterStaysPending,
@@ -129,8 +131,8 @@ pub fn body(cx: &ViewContext, result: &WhatIf) -> Html {
     cx.card(
         "kube-setback",
         cx.translate(title).to_owned(),
-        cx.translated(&setback.cause),
-        listed(&setback.pods),
+        cx.translate_sentence(&setback.cause),
+        format_name_list(&setback.pods),
     )
 }
 
@@ -153,9 +155,10 @@ fn curve(cx: &ViewContext, result: &WhatIf) -> Html {
         .map(|(at, ready)| format!("H{:.1}V{:.1}", 1_000.0 * *at as f64 / end as f64, y(*ready)))
         .collect();
     let line = format!("M-20 {:.1}{steps}H1020", y(first));
-    let summary = cx
-        .scene
-        .fill(Text::ClusterReadyTold, &[&first.to_string(), &min.to_string(), &last.to_string()]);
+    let summary = cx.scene.fill(
+        Text::ClusterReadySummary,
+        &[&first.to_string(), &min.to_string(), &last.to_string()],
+    );
     html! {
         <section>
             <h3>{ cx.translate(Text::ClusterReady) }<small>{ summary }</small></h3>
@@ -166,7 +169,7 @@ fn curve(cx: &ViewContext, result: &WhatIf) -> Html {
                     <path class="kube-before" d={format!("M-20 {:.1}H1020", y(first))} />
                     <path d={line} />
                 </svg>
-                <p><span>{ "0" }</span><span>{ span(end) }</span></p>
+                <p><span>{ "0" }</span><span>{ format_duration(end) }</span></p>
             </div>
         </section>
     }

@@ -3,17 +3,17 @@
 //! all its parameters counts as one action.
 
 use crate::browser;
-use crate::inspector::policies::{Chooser, input_policy_view};
+use crate::inspector::policies::{PolicyChooser, input_policy_view};
 use crate::state::action::{ActionContext, input_command};
 use crate::state::exercise::ActiveExercise;
-use crate::state::{Command, Scene, Selected, filter_callback};
+use crate::state::{Command, Scene, SelectedItem, filter_callback};
 use switchyard::scenario::{All, Input};
 use switchyard::subject::PictureKind;
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
 use switchyard_picture::actions;
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::exercise::label;
+use switchyard_picture::wording::exercise::allowed_input_label;
 use yew::{Callback, Component, Context, Event, Html, Properties, html};
 
 /// Maximum number of nodes in the node selector.
@@ -51,8 +51,8 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
     let starts_over = has_begun && active.starts_over_for_policy(scene.frame.at_end());
     let remaining = exercise.inputs_max.saturating_sub(used_count);
     let node = match selected(scene) {
-        Selected::Worker(id) => scene.frame.worker(id).map(|worker| worker.name.clone()),
-        Selected::Replica(id) => scene.frame.replica(id).map(|node| node.name.clone()),
+        SelectedItem::Worker(id) => scene.frame.worker(id).map(|worker| worker.name.clone()),
+        SelectedItem::Replica(id) => scene.frame.replica(id).map(|node| node.name.clone()),
         _ => None,
     };
     let allowed = exercise.may.iter().map(String::as_str);
@@ -60,11 +60,11 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
     let buttons = allowed.clone().filter(|name| family(name).is_none()).filter_map(|name| {
         // In Paxos no leader is elected: a node whose timer runs out proposes.
         let is_proposal = name == "timeout" && scene.frame.picture_kind == PictureKind::Paxos;
-        let text = scene.translate(if is_proposal { Text::TaskPropose } else { label(name)? });
-        let availability = if remaining == 0 { Err(scene.translate(Text::TaskNoneLeft).to_owned()) } else { request(scene, name, node.as_ref()) };
+        let text = scene.translate(if is_proposal { Text::ExercisePropose } else { allowed_input_label(name)? });
+        let availability = if remaining == 0 { Err(scene.translate(Text::ExerciseNoActionsLeft).to_owned()) } else { command_for_input_kind(scene, name, node.as_ref()) };
         let disabled = availability.is_err();
         let title = availability.as_ref().err().cloned();
-        let onclick = availability.map_or_else(|_| Callback::noop(), |command| scene.on(command));
+        let onclick = availability.map_or_else(|_| Callback::noop(), |command| scene.command_callback(command));
         Some(html! {
             <button key={name.to_owned()} class="plain boxed" data-testid={format!("do-{name}")} {title} aria-disabled={disabled.to_string()} {onclick}>{ text }</button>
         })
@@ -74,19 +74,19 @@ pub fn input_controls(scene: &Scene, active: &ActiveExercise) -> Html {
             { for allowed.filter_map(family).map(|family| html! { <PolicyForm key={format!("{} {family:?}", active.assignment.name())} scene={scene.clone()} {family} {starts_over} /> }) }
             <div class="verbs">if wants_node { { nodes(scene) } }{ for buttons }</div>
             if wants_node || exercise.inputs_max > 1 {
-                <h3>{ scene.fill(Text::TaskLeft, &[&remaining.to_string(), &exercise.inputs_max.to_string()]) }</h3>
+                <h3>{ scene.fill(Text::ExerciseActionsLeft, &[&remaining.to_string(), &exercise.inputs_max.to_string()]) }</h3>
             }
             if let Some(until) = exercise.scenario.until.filter(|_| used_count > 0 && !scene.frame.at_end()) {
-                <button class="plain boxed" data-testid="task-finish" onclick={scene.on(Command::Seek(until))}>{ scene.translate(Text::TaskFinish) }</button>
+                <button class="plain boxed" data-testid="task-finish" onclick={scene.command_callback(Command::Seek(until))}>{ scene.translate(Text::ExerciseFinish) }</button>
             }
         </div>
     }
 }
 
 /// Returns the current selection. If the only node is a single worker, it is selected implicitly.
-fn selected(scene: &Scene) -> Selected {
+fn selected(scene: &Scene) -> SelectedItem {
     match (&scene.frame.view.workers[..], scene.frame.view.control.is_empty()) {
-        ([worker], true) => Selected::Worker(worker.id),
+        ([worker], true) => SelectedItem::Worker(worker.id),
         _ => scene.ui.selected,
     }
 }
@@ -95,9 +95,10 @@ fn selected(scene: &Scene) -> Selected {
 fn nodes(scene: &Scene) -> Html {
     let view = &scene.frame.view;
     let selected = selected(scene);
-    let replicas = view.control.iter().map(|node| (Selected::Replica(node.id), node.name.clone()));
+    let replicas =
+        view.control.iter().map(|node| (SelectedItem::Replica(node.id), node.name.clone()));
     let workers =
-        view.workers.iter().map(|worker| (Selected::Worker(worker.id), worker.name.clone()));
+        view.workers.iter().map(|worker| (SelectedItem::Worker(worker.id), worker.name.clone()));
     let candidates: Vec<_> = replicas.chain(workers).take(NODES_MAX).collect();
     // An option that the user picked ignores its `selected` attribute, so the key forces it to be
     // recreated.
@@ -111,20 +112,24 @@ fn nodes(scene: &Scene) -> Html {
         candidates.iter().find(|(_, name)| *name == chosen).map(|(node, _)| Command::Select(*node))
     });
     html! {
-        <select data-testid="task-node" aria-label={scene.translate(Text::TaskNode)} {onchange}>
-            <option value="" selected={!is_chosen} disabled=true>{ scene.translate(Text::TaskNode) }</option>{ options }
+        <select data-testid="task-node" aria-label={scene.translate(Text::ExerciseNode)} {onchange}>
+            <option value="" selected={!is_chosen} disabled=true>{ scene.translate(Text::ExerciseNode) }</option>{ options }
         </select>
     }
 }
 
 /// Returns the command for the input kind `name`, or the reason why it is unavailable.
-/*>>command_for_input_kind*/ fn request(scene: &Scene, name: &str, node: Option<&String>) -> Result<Command, String> {
+fn command_for_input_kind(
+    scene: &Scene,
+    name: &str,
+    node: Option<&String>,
+) -> Result<Command, String> {
     let input = match (node_input(name), node) {
         (Some(make), Some(node)) => make(node.clone()),
-        (Some(_), None) => return Err(scene.translate(Text::TaskSelect).to_owned()),
+        (Some(_), None) => return Err(scene.translate(Text::ExerciseSelect).to_owned()),
         _ if name == "heal" => Input::Heal(All::All),
         _ => {
-            let halves = actions::action("halves")
+            let halves = actions::find_action("halves")
                 .map(|action| ActionContext::new(&scene.frame, &scene.ui).command(action));
             return halves.unwrap_or_else(|| Err(String::new()));
         }
@@ -137,7 +142,8 @@ fn nodes(scene: &Scene) -> Html {
 struct PolicyForm {
     /// The policy chosen so far, and the input that applies it.
     chosen: Option<(PolicyView, Input)>,
-    /// Keys of the parameters that the exercise sets to non-default values, which are visible from the start.
+    /// Keys of the parameters that the exercise sets to non-default values, which are visible from
+    /// the start.
     pinned: Vec<&'static str>,
 }
 
@@ -185,12 +191,12 @@ impl Component for PolicyForm {
             .filter(|(view, _)| *starts_over || view != active_policy)
             .map(|(_, input)| input.clone());
         let disabled = pending_input.is_none();
-        let onclick =
-            pending_input.map_or_else(Callback::noop, |input| scene.on(Command::TryPolicy(input)));
+        let onclick = pending_input
+            .map_or_else(Callback::noop, |input| scene.command_callback(Command::TryPolicy(input)));
         html! {
             <div class="rule">
-                <Chooser family={*family} {policy} lang={scene.ui.lang} prefix="task-" uses_pickers=true pinned={self.pinned.clone()} emit={cx.link().callback(|input| input)} />
-                <button class="plain main" data-testid="task-apply" aria-disabled={disabled.to_string()} {onclick}>{ scene.translate(if *starts_over { Text::TaskApplyAgain } else { Text::TaskApply }) }</button>
+                <PolicyChooser family={*family} {policy} lang={scene.ui.lang} prefix="task-" uses_pickers=true pinned={self.pinned.clone()} emit={cx.link().callback(|input| input)} />
+                <button class="plain main" data-testid="task-apply" aria-disabled={disabled.to_string()} {onclick}>{ scene.translate(if *starts_over { Text::ExerciseApplyAgain } else { Text::ExerciseApply }) }</button>
             </div>
         }
     }
@@ -199,16 +205,16 @@ impl Component for PolicyForm {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use switchyard::exercise::INPUTS;
+    use switchyard::exercise::SUPPORTED_INPUTS;
 
     #[test]
     fn every_allowed_input_has_a_control_and_a_label() {
-        for name in INPUTS {
+        for name in SUPPORTED_INPUTS {
             let has_control = node_input(name).is_some()
                 || family(name).is_some()
                 || ["heal", "partition"].contains(&name);
             assert!(has_control, "{name}");
-            assert!(label(name).is_some(), "{name}");
+            assert!(allowed_input_label(name).is_some(), "{name}");
         }
     }
 }

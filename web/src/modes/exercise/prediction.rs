@@ -22,8 +22,12 @@ impl Component for Prediction {
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
-        let answer =
-            cx.props().ui.exercise.as_ref().and_then(|exercise| exercise.assignment.answer());
+        let answer = cx
+            .props()
+            .ui
+            .exercise
+            .as_ref()
+            .and_then(|exercise| exercise.assignment.correct_choice());
         Self { answer, guess: None, is_revealed: false }
     }
 
@@ -70,16 +74,20 @@ impl Component for Prediction {
             }
         });
         let verdict = self.guess.map(|guess| {
-            scene.translate(if guess == correct { Text::GuessRight } else { Text::GuessWrong })
+            scene.translate(if guess == correct {
+                Text::PredictionRight
+            } else {
+                Text::PredictionWrong
+            })
         });
         let answer = file.choices.get(correct).map(|choice| {
-            scene.fill(Text::GuessAnswer, &[&format_time(at), choice.description(tag)])
+            scene.fill(Text::PredictionAnswer, &[&format_time(at), choice.description(tag)])
         });
         html! {
-            <section class="task" data-testid="prediction" aria-label={scene.translate(Text::GuessTitle)}>
+            <section class="task" data-testid="prediction" aria-label={scene.translate(Text::PredictionTitle)}>
                 <header>
-                    <h2>{ scene.translate(Text::GuessTitle) }</h2>
-                    <button class="plain" data-testid="task-again" onclick={scene.on(Command::Reset)}>{ scene.translate(Text::TaskAgain) }</button>
+                    <h2>{ scene.translate(Text::PredictionTitle) }</h2>
+                    <button class="plain" data-testid="task-again" onclick={scene.command_callback(Command::Reset)}>{ scene.translate(Text::ExerciseRestart) }</button>
                 </header>
                 <p>{ file.task.translate(tag) }</p>
                 <div class="deeds">
@@ -88,11 +96,11 @@ impl Component for Prediction {
                         if self.is_revealed {
                             <p data-testid="guess-answer"><strong>{ verdict.unwrap_or_default() }</strong>{ " " }{ answer.unwrap_or_default() }</p>
                         } else if !exercise.inputs.is_empty() {
-                            <p class="bad">{ scene.translate(Text::GuessChanged) }</p>
+                            <p class="bad">{ scene.translate(Text::PredictionChanged) }</p>
                         }
                     </div>
                     if self.guess.is_some() && !self.is_revealed {
-                        <button class="plain boxed" data-testid="guess-skip" onclick={scene.on(Command::Seek(at))}>{ scene.translate(Text::GuessSkip) }</button>
+                        <button class="plain boxed" data-testid="guess-skip" onclick={scene.command_callback(Command::Seek(at))}>{ scene.translate(Text::PredictionSkip) }</button>
                     }
                 </div>
             </section>

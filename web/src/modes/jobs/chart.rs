@@ -1,18 +1,18 @@
 //! Gantt charts for the job table: one with a row for each job and its waiting times, and one with
 //! all jobs in a single strip.
 
-use super::{format_time, names, setting_summary};
+use super::{format_table_seconds, setting_summary, short_and_full_name};
 use crate::state::Scene;
 use crate::widgets::drawing::drawing;
-use crate::widgets::glossary::term;
+use crate::widgets::glossary::glossary_term;
 use switchyard::clock::{Duration, Time};
-use switchyard::jobs::table::number;
-use switchyard::jobs::{Bar, JobSet, Method, Schedule, Solution, Times};
+use switchyard::jobs::table::format_micros;
+use switchyard::jobs::{GanttBar, JobSet, JobTimes, Schedule, SchedulingMethod, Solution};
 use switchyard_diagram::svg::{Area, Colour, Style, TextStyle};
 use switchyard_picture::chart::Scale;
-use switchyard_picture::chart::bars::{Bars, bar_area, caption_bar};
+use switchyard_picture::chart::bars::{BarRenderer, bar_area, caption_bar};
+use switchyard_picture::drawing::{draw_centred_label, small_style};
 use switchyard_picture::numbers::format_trimmed;
-use switchyard_picture::parts::{centred_label, small_style};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
@@ -43,7 +43,12 @@ impl Axis {
     fn labels(self) -> Html {
         drawing(None, Some(18.0), move |svg, area| {
             for (at, _) in self.ticks(area) {
-                svg.text(self.scale(area).x(at), 13.0, small_style().middle(), &number(at.0));
+                svg.text(
+                    self.scale(area).x(at),
+                    13.0,
+                    small_style().centred(),
+                    &format_micros(at.0),
+                );
             }
         })
     }
@@ -51,12 +56,12 @@ impl Axis {
 
 /// Renders the column headings shared by the Gantt table and the comparison table. If `axis` is
 /// given, its labels appear above the charts.
-/*>>table_head*/ pub(super) fn head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Html {
+pub(super) fn table_head(scene: &Scene, set: &JobSet, axis: Option<&Axis>) -> Html {
     // The Gantt table shows each formula below its heading. The comparison table only has it in the
     // heading's tooltip.
     let metric_heading = |name: Text, formula: Text| {
         html! {
-            <th scope="col" class="figure">{ term(scene, name) }if axis.is_some() { <small>{ scene.translate(formula) }</small> }</th>
+            <th scope="col" class="figure">{ glossary_term(scene, name) }if axis.is_some() { <small>{ scene.translate(formula) }</small> }</th>
         }
     };
     html! {
@@ -67,23 +72,23 @@ impl Axis {
             <td class="jobs-axis">{ for axis.map(|axis| axis.labels()) }</td>
             <th scope="col" class="figure">{ scene.translate(Text::JobsEnd) }</th>
             { metric_heading(Text::JobsWaiting, waiting_formula(set)) }
-            { metric_heading(Text::JobsTurnaround, Text::JobsTurnaroundIs) }
-            { metric_heading(Text::JobsResponse, Text::JobsResponseIs) }
+            { metric_heading(Text::JobsTurnaround, Text::JobsTurnaroundFormula) }
+            { metric_heading(Text::JobsResponse, Text::JobsResponseFormula) }
         </tr></thead>
         </>
     }
 }
 
 fn waiting_formula(set: &JobSet) -> Text {
-    if set.has_io() { Text::JobsWaitingIoIs } else { Text::JobsWaitingIs }
+    if set.has_io() { Text::JobsWaitingIoFormula } else { Text::JobsWaitingFormula }
 }
 
 /// Renders the formulas separately, for layouts in which they do not fit into the column headings.
 pub(super) fn formulas(scene: &Scene, set: &JobSet) -> Html {
     let formulas = [
         (Text::JobsWaiting, waiting_formula(set)),
-        (Text::JobsTurnaround, Text::JobsTurnaroundIs),
-        (Text::JobsResponse, Text::JobsResponseIs),
+        (Text::JobsTurnaround, Text::JobsTurnaroundFormula),
+        (Text::JobsResponse, Text::JobsResponseFormula),
     ];
     html! { <p class="jobs-formulas">{ for formulas.map(|(name, formula)| html! { <span>{ format!("{} = {}", scene.translate(name), scene.translate(formula)) }</span> }) }</p> }
 }
@@ -92,39 +97,39 @@ pub(super) fn formulas(scene: &Scene, set: &JobSet) -> Html {
 pub(super) fn chart(
     scene: &Scene,
     set: &JobSet,
-    method: Method,
+    method: SchedulingMethod,
     row_indices: &[usize],
     solution: &Solution,
     axis: &Axis,
 ) -> Html {
-    let [name, full_name] = names(method);
+    let [name, full_name] = short_and_full_name(method);
     let schedule = &solution.schedule;
     let rule = setting_summary(scene.ui.lang, method, &set.settings);
-    let row = |(index, times): (usize, &Times)| {
+    let row = |(index, times): (usize, &JobTimes)| {
         let job = &set.jobs[index];
         let late = job.deadline.is_some_and(|deadline| times.end > deadline);
         html! {
             <tr key={index} data-testid={format!("job-row-{index}")}>
                 <th scope="row" title={job.name.clone()}>{ &job.name }</th>
                 <td class="jobs-bars">{ bars(scene, set, row_indices, solution, axis, index) }</td>
-                <td data-testid={format!("job-end-{index}")} data-label={scene.translate(Text::JobsEnd)}>{ number(times.end.0) }</td>
-                <td class="main" data-label={scene.translate(Text::JobsWaiting)}>{ format_time(times.waiting) }</td>
-                <td data-label={scene.translate(Text::JobsTurnaround)}>{ format_time(times.turnaround) }
+                <td data-testid={format!("job-end-{index}")} data-label={scene.translate(Text::JobsEnd)}>{ format_micros(times.end.0) }</td>
+                <td class="main" data-label={scene.translate(Text::JobsWaiting)}>{ format_table_seconds(times.waiting) }</td>
+                <td data-label={scene.translate(Text::JobsTurnaround)}>{ format_table_seconds(times.turnaround) }
                     if late { <small class="bad">{ scene.translate(Text::JobsLate) }</small> }</td>
-                <td data-label={scene.translate(Text::JobsResponse)}>{ format_time(times.response) }</td>
+                <td data-label={scene.translate(Text::JobsResponse)}>{ format_table_seconds(times.response) }</td>
             </tr>
         }
     };
-    let mean = |metric: fn(&Times) -> Duration| format_trimmed(schedule.mean(metric), 2);
+    let mean = |metric: fn(&JobTimes) -> Duration| format_trimmed(schedule.mean(metric), 2);
     html! {
         <table class="jobs-table jobs-chart" data-testid="jobs-chart">
             <caption><strong>{ scene.translate(name) }</strong>
                 <span class="soft">{ scene.translate(full_name) }{ if rule.is_empty() { String::new() } else { format!(" · {rule}") } }</span></caption>
-            { head(scene, set, Some(axis)) }
+            { table_head(scene, set, Some(axis)) }
             <tbody>{ for schedule.times.iter().enumerate().map(row) }</tbody>
             <tfoot><tr>
                 <th scope="row">{ scene.translate(Text::JobsAverage) }</th>
-                <td class="jobs-sum" colspan="2">{ sum(schedule) }</td>
+                <td class="jobs-sum" colspan="2">{ mean_waiting_calculation(schedule) }</td>
                 <td class="main" data-testid="jobs-waiting" data-label={scene.translate(Text::JobsWaiting)}>{ mean(|job| job.waiting) }</td>
                 <td data-label={scene.translate(Text::JobsTurnaround)}>{ mean(|job| job.turnaround) }</td>
                 <td data-label={scene.translate(Text::JobsResponse)}>{ mean(|job| job.response) }</td>
@@ -135,14 +140,14 @@ pub(super) fn chart(
 
 /// Returns the calculation of the average waiting time. With more than a few jobs, shows the total
 /// instead of each term.
-/*>>mean_waiting_calculation*/ fn sum(schedule: &Schedule) -> String {
+fn mean_waiting_calculation(schedule: &Schedule) -> String {
     const TERMS_MAX: usize = 8;
     let count = schedule.times.len();
     if count > TERMS_MAX {
         let sum: u64 = schedule.times.iter().map(|times| times.waiting.0).sum();
-        return format!("{} ÷ {count} =", number(sum));
+        return format!("{} ÷ {count} =", format_micros(sum));
     }
-    let parts: Vec<_> = schedule.times.iter().map(|times| number(times.waiting.0)).collect();
+    let parts: Vec<_> = schedule.times.iter().map(|times| format_micros(times.waiting.0)).collect();
     format!("({}) ÷ {count} =", parts.join(" + "))
 }
 
@@ -156,7 +161,7 @@ fn bars(
     index: usize,
 ) -> Html {
     let arrival = set.jobs[index].arrival;
-    let colour = Colour::class(row_indices[index] as u16);
+    let colour = Colour::for_class(row_indices[index] as u16);
     let axis = *axis;
     let lang = scene.ui.lang;
     let all_bars = solution
@@ -172,17 +177,18 @@ fn bars(
     switchyard::order::sort_by_key(&mut runs, |(start, ..)| (start.0, 0));
     drawing(None, Some(40.0), move |svg, area| {
         let scale = axis.scale(area);
-        let mut bars = Bars::default();
+        let mut bars = BarRenderer::default();
         let mut idle_from = arrival;
         axis.ticks(area)
             .into_iter()
-            .for_each(|(at, _)| scale.draw_rule(svg, at, Style::line(Colour::Line, 1.0)));
+            .for_each(|(at, _)| scale.draw_vertical_line(svg, at, Style::line(Colour::Line, 1.0)));
         for &(start, end, is_io) in &runs {
             let wait = bar_area(scale, Area { y: 17.0, height: 7.0, ..area }, (idle_from, start));
             if wait.width > 0.0 {
-                let text = lang.fill(Text::JobsWaits, &[&number(start.since(idle_from).0)]);
+                let text = lang
+                    .translate_with(Text::JobsWaits, &[&format_micros(start.since(idle_from).0)]);
                 svg.rect(wait, 0.0, Style::fill(colour).fill_opacity(0.28));
-                centred_label(
+                draw_centred_label(
                     svg,
                     Area { y: 2.0, height: 14.0, ..wait },
                     TextStyle::new(11.0, Colour::Text),
@@ -190,10 +196,10 @@ fn bars(
                 );
             }
             let run = bar_area(scale, area.inset(0.0, 6.0), (start, end));
-            let length = number(end.since(start).0);
+            let length = format_micros(end.since(start).0);
             if is_io {
                 svg.rect(run.inset(1.0, 3.0), 4.0, Style::line(colour, 1.5));
-                centred_label(svg, run, small_style(), &[&format!("I/O {length}"), "I/O"]);
+                draw_centred_label(svg, run, small_style(), &[&format!("I/O {length}"), "I/O"]);
             } else {
                 bars.add(svg, run, Style::fill(colour));
                 caption_bar(svg, run, Colour::OnClass, &[&length]);
@@ -201,16 +207,20 @@ fn bars(
             idle_from = end;
         }
         bars.finish(svg);
-        axis.scale(area.inset(0.0, 8.0)).draw_rule(svg, arrival, Style::line(Colour::Text, 2.0));
+        axis.scale(area.inset(0.0, 8.0)).draw_vertical_line(
+            svg,
+            arrival,
+            Style::line(Colour::Text, 2.0),
+        );
     })
 }
 
 /// Draws all jobs in one strip, labelled with the times at which bars begin and end.
 pub(super) fn strip(set: &JobSet, row_indices: &[usize], schedule: &Schedule, axis: &Axis) -> Html {
-    let run = |bar: &Bar| {
+    let run = |bar: &GanttBar| {
         (
             (bar.start, bar.end),
-            Colour::class(row_indices[bar.job] as u16),
+            Colour::for_class(row_indices[bar.job] as u16),
             set.jobs[bar.job].name.clone(),
         )
     };
@@ -218,7 +228,7 @@ pub(super) fn strip(set: &JobSet, row_indices: &[usize], schedule: &Schedule, ax
     let axis = *axis;
     drawing(None, Some(46.0), move |svg, area| {
         let scale = axis.scale(Area { height: 26.0, ..area });
-        let mut bars = Bars::default();
+        let mut bars = BarRenderer::default();
         for (times, colour, name) in &runs {
             let run = bar_area(scale, scale.area, *times);
             bars.add(svg, run, Style::fill(*colour));
@@ -227,6 +237,9 @@ pub(super) fn strip(set: &JobSet, row_indices: &[usize], schedule: &Schedule, ax
         bars.finish(svg);
         let mut times: Vec<_> = runs.iter().flat_map(|((start, end), ..)| [*start, *end]).collect();
         times.dedup_by(|next, previous| scale.x(*next) - scale.x(*previous) < 4.0);
-        scale.draw_axis(svg, &times.into_iter().map(|at| (at, number(at.0))).collect::<Vec<_>>());
+        scale.draw_axis(
+            svg,
+            &times.into_iter().map(|at| (at, format_micros(at.0))).collect::<Vec<_>>(),
+        );
     })
 }

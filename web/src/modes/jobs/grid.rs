@@ -1,6 +1,6 @@
 //! The input grid for typed or pasted jobs.
 
-use super::fault;
+use super::cell_error_message;
 use crate::browser;
 use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::{Command, Scene, filter_callback};
@@ -11,7 +11,7 @@ use switchyard_picture::text::Text;
 use web_sys::{ClipboardEvent, HtmlInputElement};
 use yew::{Callback, Event, Html, InputEvent, KeyboardEvent, TargetCast, classes, html};
 
-/*>>column_label*/ pub(super) fn label(column: Column) -> Text {
+pub(super) fn column_label(column: Column) -> Text {
     match column {
         Column::Name => Text::JobsJob,
         Column::Arrival => Text::JobsArrival,
@@ -21,13 +21,13 @@ use yew::{Callback, Event, Html, InputEvent, KeyboardEvent, TargetCast, classes,
     }
 }
 
-/*>>cell_id*/ fn id(row_index: usize, column: Column) -> String {
+fn cell_id(row_index: usize, column: Column) -> String {
     format!("job-{row_index}-{}", column.index())
 }
 
 /// Renders the editable table, with an empty row at its end for the next job.
 pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
-    let faults = table::read_with_io(&jobs.rows).0.faults;
+    let faults = table::parse_jobs_with_io(&jobs.rows).0.faults;
     let rows = jobs.rows.len() + usize::from(jobs.rows.len() < JOBS_MAX);
     let empty = Row::default();
     let cell = |row_index: usize, column: Column, text: &str| {
@@ -35,17 +35,19 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
             .iter()
             .find(|(row, other, _)| (*row, *other) == (row_index, column))
             .map(|(.., fault)| *fault);
-        let error_message = error.map(|error| fault(scene.ui.lang, error));
-        let name = scene
-            .fill(Text::JobsCell, &[scene.translate(label(column)), &(row_index + 1).to_string()]);
+        let error_message = error.map(|error| cell_error_message(scene.ui.lang, error));
+        let name = scene.fill(
+            Text::JobsCell,
+            &[scene.translate(column_label(column)), &(row_index + 1).to_string()],
+        );
         let placeholder = (column == Column::Name).then(|| format!("P{}", row_index + 1));
         let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
             let text = event.target_dyn_into::<HtmlInputElement>()?.value();
-            Some(Command::Jobs(JobsRequest::Type(row_index, column, text)))
+            Some(Command::Jobs(JobsRequest::SetCell(row_index, column, text)))
         });
         html! {
             <td key={column.index()} class={classes!(error_message.map(|_| "bad"))}>
-                <input type="text" id={id(row_index, column)} data-testid={id(row_index, column)} autocomplete="off" spellcheck="false"
+                <input type="text" id={cell_id(row_index, column)} data-testid={cell_id(row_index, column)} autocomplete="off" spellcheck="false"
                     inputmode={if [Column::Name, Column::Burst].contains(&column) { "text" } else { "decimal" }} {placeholder} aria-label={name}
                     aria-invalid={error_message.is_some().to_string()} title={error_message} value={text.to_owned()} {oninput}
                     onpaste={paste(scene, row_index)} onkeydown={column_keys(row_index, column, rows)} />
@@ -61,22 +63,24 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
                 <td class="jobs-go">
                     if row_index < jobs.rows.len() {
                         <button class="plain square" title={remove.clone()} aria-label={remove} data-testid={format!("job-{row_index}-remove")}
-                            onclick={scene.on(Command::Jobs(JobsRequest::Remove(row_index)))}>{ icon("close") }</button>
+                            onclick={scene.command_callback(Command::Jobs(JobsRequest::Remove(row_index)))}>{ icon("close") }</button>
                     }
                 </td>
             </tr>
         }
     };
     let first_error = faults.first().map(|(row_index, column, error)| {
-        let cell_name = scene
-            .fill(Text::JobsCell, &[scene.translate(label(*column)), &(row_index + 1).to_string()]);
-        format!("{cell_name}: {}", fault(scene.ui.lang, *error))
+        let cell_name = scene.fill(
+            Text::JobsCell,
+            &[scene.translate(column_label(*column)), &(row_index + 1).to_string()],
+        );
+        format!("{cell_name}: {}", cell_error_message(scene.ui.lang, *error))
     });
     html! {
         <>
             <table class="jobs-grid" data-io={jobs.rows.iter().any(|row| row[Column::Burst.index()].contains(['(', '（'])).then_some("")}>
                 <thead><tr>
-                    { for Column::ALL.map(|column| html! { <th key={column.index()} scope="col">{ scene.translate(label(column)) }</th> }) }
+                    { for Column::ALL.map(|column| html! { <th key={column.index()} scope="col">{ scene.translate(column_label(column)) }</th> }) }
                     <td></td>
                 </tr></thead>
                 <tbody>{ for (0..rows).map(row) }</tbody>
@@ -84,7 +88,7 @@ pub(super) fn grid(scene: &Scene, jobs: &JobTable) -> Html {
             <p class={classes!("jobs-hint", first_error.as_ref().map(|_| "bad"))} role="status" data-testid="jobs-hint">
                 { first_error.unwrap_or_else(|| scene.translate(Text::JobsPasteHint).to_owned()) }
                 if !jobs.rows.is_empty() {
-                    <button class="link" data-testid="jobs-clear" onclick={scene.on(Command::Jobs(JobsRequest::Clear))}>{ scene.translate(Text::JobsClear) }</button>
+                    <button class="link" data-testid="jobs-clear" onclick={scene.command_callback(Command::Jobs(JobsRequest::Clear))}>{ scene.translate(Text::JobsClear) }</button>
                 }
             </p>
         </>
@@ -102,7 +106,7 @@ fn paste(scene: &Scene, row_index: usize) -> Callback<Event> {
             && text.contains(')');
         if !is_list
             && text.trim().contains(['\n', '\t', ' ', ';', '|'])
-            && !table::pasted(&text).is_empty()
+            && !table::split_pasted_rows(&text).is_empty()
         {
             event.prevent_default();
             emit.emit(Command::Jobs(JobsRequest::Paste(row_index, text)));
@@ -132,6 +136,6 @@ fn column_keys(row_index: usize, column: Column, rows: usize) -> Callback<Keyboa
             _ => return,
         };
         event.prevent_default();
-        browser::focus(&id(to, column));
+        browser::focus(&cell_id(to, column));
     })
 }

@@ -1,15 +1,15 @@
 //! Practice mode. The student fills in the Gantt chart for a job table generated from a seed, and
 //! gets an explanation of the first incorrect time slot.
 
-use super::{grid, names, settings};
+use super::{grid, settings, short_and_full_name};
 use crate::browser;
 use crate::state::jobs::{JobTable, JobsRequest};
 use crate::state::practice::{Practice, PracticeRequest};
 use crate::state::{Command, Scene, filter_callback};
 use switchyard::clock::Time;
-use switchyard::jobs::practice::{JOB_COUNT, QueueSnapshot, RankedJob, Slots};
-use switchyard::jobs::table::{Column, number};
-use switchyard::jobs::{Discipline, JobSet, Method};
+use switchyard::jobs::practice::{GanttSlots, JOB_COUNT, QueueSnapshot, RankedJob};
+use switchyard::jobs::table::{Column, format_micros};
+use switchyard::jobs::{Discipline, JobSet, SchedulingMethod};
 use switchyard_picture::numbers::format_trimmed;
 use switchyard_picture::text::Text;
 use yew::{Event, Html, KeyboardEvent, classes, html};
@@ -23,10 +23,10 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
     let Practice { seed, has_io, .. } = *practice;
     let choose = filter_callback(&scene.emit, |event: Event| {
         let key = browser::selected_value(&event)?;
-        Method::from_key(&key).map(JobsRequest::Choose).map(Command::Jobs)
+        SchedulingMethod::from_key(&key).map(JobsRequest::ChooseMethod).map(Command::Jobs)
     });
-    let option = |method: Method| {
-        html! { <option value={method.key()} selected={method == jobs.method}>{ scene.translate(names(method)[0]) }</option> }
+    let option = |method: SchedulingMethod| {
+        html! { <option value={method.key()} selected={method == jobs.method}>{ scene.translate(short_and_full_name(method)[0]) }</option> }
     };
     html! {
         <>
@@ -36,7 +36,7 @@ pub(super) fn practice(scene: &Scene, jobs: &JobTable, practice: &Practice) -> H
                 <div class="jobs-rules">
                     <label class="jobs-rule">
                         <span>{ scene.translate(Text::PracticeMethod) }</span>
-                        <select data-testid="practice-method" onchange={choose}>{ for Method::ALL.map(option) }</select>
+                        <select data-testid="practice-method" onchange={choose}>{ for SchedulingMethod::ALL.map(option) }</select>
                     </label>
                     <label class="jobs-rule">
                         <span>{ scene.translate(Text::PracticeWithIo) }</span>
@@ -62,7 +62,7 @@ fn table(scene: &Scene, jobs: &JobTable, seed: u32) -> Html {
     html! {
         <table class="practice-table" data-testid="practice-table">
             <caption>{ scene.fill(Text::PracticeTable, &[&seed.to_string()]) }</caption>
-            <thead><tr>{ for columns().map(|column| html! { <th scope="col">{ scene.translate(grid::label(column)) }</th> }) }</tr></thead>
+            <thead><tr>{ for columns().map(|column| html! { <th scope="col">{ scene.translate(grid::column_label(column)) }</th> }) }</tr></thead>
             <tbody>
                 { for jobs.rows.iter().map(|row| html! { <tr>{ for columns().map(|column| html! { <td>{ &row[column.index()] }</td> }) }</tr> }) }
             </tbody>
@@ -75,13 +75,13 @@ fn answer_form(
     set: &JobSet,
     jobs: &JobTable,
     practice: &Practice,
-    slots: &Slots,
+    slots: &GanttSlots,
 ) -> Html {
     let method = jobs.method;
     let last = slots.jobs.len() - 1;
     let cursor = practice.cursor;
     let answer_at = |slot: usize| practice.answer.get(slot).copied().flatten();
-    let first_mistake = slots.first_wrong(&practice.answer);
+    let first_mistake = slots.first_wrong_slot(&practice.answer);
     let is_solved = practice.is_checked && practice.first_unsolved_slot().is_none();
     let fill = PracticeRequest::Fill;
     let erase = PracticeRequest::Erase;
@@ -112,26 +112,26 @@ fn answer_form(
         let is_wrong = practice.is_checked && first_mistake == Some(slot);
         html! {
             <div key={slot} id={format!("slot-{slot}")} role="option" aria-selected={(slot == cursor).to_string()}
-                class={classes!(answer_at(slot).map(colour), is_wrong.then_some("wrong"))} onclick={scene.on(command(PracticeRequest::MoveTo(slot)))}>
-                <small>{ number(slots.start(slot).0) }</small><b>{ answer_at(slot).map(name) }</b>
+                class={classes!(answer_at(slot).map(colour), is_wrong.then_some("wrong"))} onclick={scene.command_callback(command(PracticeRequest::MoveTo(slot)))}>
+                <small>{ format_micros(slots.start_time(slot).0) }</small><b>{ answer_at(slot).map(name) }</b>
             </div>
         }
     };
     let button = |id: &'static str, class: &'static str, label: Text, request| {
-        html! { <button {class} data-testid={id} onclick={scene.on(command(request))}>{ scene.translate(label) }</button> }
+        html! { <button {class} data-testid={id} onclick={scene.command_callback(command(request))}>{ scene.translate(label) }</button> }
     };
     let [check_class, next_class] =
         if is_solved { ["plain boxed", "plain main"] } else { ["plain main", "plain boxed"] };
     html! {
         <div class="jobs-found practice">
-            <p><strong>{ scene.translate(names(method)[0]) }</strong>{ " · " }{ scene.translate(Text::PracticeTask) }</p>
+            <p><strong>{ scene.translate(short_and_full_name(method)[0]) }</strong>{ " · " }{ scene.translate(Text::PracticeTask) }</p>
             <div class="practice-slots" role="listbox" aria-orientation="horizontal" tabindex="0" data-testid="practice-slots"
                 aria-label={scene.translate(Text::Gantt)} aria-activedescendant={format!("slot-{cursor}")} {onkeydown}>
                 { for (0..=last).map(cell) }
             </div>
             <div class="practice-pad">
                 { for (0..JOB_COUNT).map(Some).chain([None]).map(|job| html! {
-                    <button class={colour(job)} data-testid={format!("fill-{}", colour(job))} onclick={scene.on(command(fill(job)))}>{ name(job) }</button>
+                    <button class={colour(job)} data-testid={format!("fill-{}", colour(job))} onclick={scene.command_callback(command(fill(job)))}>{ name(job) }</button>
                 }) }
                 { button("practice-erase", "plain boxed", Text::PracticeErase, erase) }
                 <small>{ scene.translate(Text::PracticeKeys) }</small>
@@ -145,7 +145,7 @@ fn answer_form(
             <div class={classes!("practice-verdict", first_mistake.map(|_| "wrong"))} role="status" data-testid="practice-verdict">
                 if practice.is_checked {
                     if let Some(slot) = first_mistake {
-                        { explanation(scene, set, method, slots.start(slot), slots.jobs[slot], answer_at(slot).flatten()) }
+                        { explanation(scene, set, method, slots.start_time(slot), slots.jobs[slot], answer_at(slot).flatten()) }
                     } else {
                         <p><strong>{ scene.translate(if is_solved { Text::PracticeRight } else { Text::PracticeSoFar }) }</strong></p>
                     }
@@ -160,7 +160,7 @@ fn answer_form(
 fn explanation(
     scene: &Scene,
     set: &JobSet,
-    method: Method,
+    method: SchedulingMethod,
     at: Time,
     correct: Option<usize>,
     answered: Option<usize>,
@@ -169,7 +169,7 @@ fn explanation(
         return html! {};
     };
     let name = |job: usize| set.jobs[job].name.as_str();
-    let time = number(at.0);
+    let time = format_micros(at.0);
     let [ranking_key, rule] = rule_texts(set, method);
     let ranked = |(job, value): &RankedJob| match value {
         Some(value) => scene.fill(
@@ -211,7 +211,7 @@ fn explanation(
 
 /// Returns the name of the value by which `method` ranks jobs, followed by the description of its
 /// rule.
-fn rule_texts(set: &JobSet, method: Method) -> [Text; 2] {
+fn rule_texts(set: &JobSet, method: SchedulingMethod) -> [Text; 2] {
     let by_burst = |whole_job_label| {
         if set.settings.next_burst && set.has_io() {
             Text::PracticeNextBurst
@@ -219,12 +219,12 @@ fn rule_texts(set: &JobSet, method: Method) -> [Text; 2] {
             whole_job_label
         }
     };
-    match method.discipline() {
-        _ if method == Method::Hrrn => [Text::MeasureResponseRatio, Text::PracticeRuleHrrn],
-        _ if method == Method::Feedback && set.settings.preempted_to_back => {
-            [Text::PracticeLevel, Text::PracticeRule408]
+    match method.closest_discipline() {
+        _ if method == SchedulingMethod::Hrrn => [Text::ScoreResponseRatio, Text::PracticeRuleHrrn],
+        _ if method == SchedulingMethod::Feedback && set.settings.preempted_to_back => {
+            [Text::PracticeLevel, Text::PracticeRuleMlfqPreemptedToBack]
         }
-        _ if method == Method::Feedback => [Text::PracticeLevel, Text::PracticeRuleMlfq],
+        _ if method == SchedulingMethod::Feedback => [Text::PracticeLevel, Text::PracticeRuleMlfq],
         Discipline::Fcfs => [Text::QueueKeyArrived, Text::PracticeRuleFcfs],
         Discipline::Sjf => [by_burst(Text::QueueKeyLength), Text::PracticeRuleSjf],
         Discipline::Srtf => [by_burst(Text::QueueKeyRemaining), Text::PracticeRuleSrtf],
@@ -232,8 +232,8 @@ fn rule_texts(set: &JobSet, method: Method) -> [Text; 2] {
             [Text::QueueKeyJoined, Text::PracticeRuleRr]
         }
         Discipline::RoundRobin => [Text::QueueKeyJoined, Text::PracticeRuleRrAfter],
-        Discipline::Priority => [Text::MeasurePriority, Text::PracticeRulePriority],
-        Discipline::PreemptivePriority => [Text::MeasurePriority, Text::PracticeRulePreemptive],
+        Discipline::Priority => [Text::ScorePriority, Text::PracticeRulePriority],
+        Discipline::PreemptivePriority => [Text::ScorePriority, Text::PracticeRulePreemptive],
         Discipline::Edf => [Text::QueueKeyDeadline, Text::PracticeRuleEdf],
     }
 }

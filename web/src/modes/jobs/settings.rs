@@ -1,50 +1,56 @@
 //! Controls for the scheduling conventions on which textbooks differ, such as tie-breaking.
 
 use crate::browser;
-use crate::state::jobs::{Field, JobTable, JobsRequest};
+use crate::state::jobs::{JobTable, JobsRequest, SettingField};
 use crate::state::{Command, Scene, filter_callback};
-use switchyard::jobs::{Discipline, JobSet, Method};
+use switchyard::jobs::{Discipline, JobSet, SchedulingMethod};
 use switchyard_picture::text::Text;
 use web_sys::HtmlInputElement;
 use yew::{Event, Html, InputEvent, TargetCast, html};
 
 /// Renders the settings that affect the jobs in `set` under any of `methods`.
-pub(super) fn settings(scene: &Scene, jobs: &JobTable, set: &JobSet, methods: &[Method]) -> Html {
-    let has =
-        |discipline| methods.contains(&Method::Basic(discipline)) && discipline.suits(&set.jobs);
+pub(super) fn settings(
+    scene: &Scene,
+    jobs: &JobTable,
+    set: &JobSet,
+    methods: &[SchedulingMethod],
+) -> Html {
+    let has = |discipline| {
+        methods.contains(&SchedulingMethod::Basic(discipline)) && discipline.applies_to(&set.jobs)
+    };
     let settings = &jobs.settings;
-    let has_feedback = methods.contains(&Method::Feedback);
+    let has_feedback = methods.contains(&SchedulingMethod::Feedback);
     html! {
         <div class="jobs-rules">
             if has(Discipline::RoundRobin) {
-                { field(scene, jobs, Field::Quantum) }
+                { field(scene, jobs, SettingField::Quantum) }
                 { chooser(scene, "jobs-ties", [Text::JobsTies, Text::JobsTiesBefore, Text::JobsTiesAfter], !settings.rules.arrival_first,
                     |after| JobsRequest::ArrivalFirst(!after)) }
             }
             if has(Discipline::Priority) || has(Discipline::PreemptivePriority) {
-                { chooser(scene, "jobs-larger", [Text::JobsUrgent, Text::JobsSmaller, Text::JobsLarger], settings.rules.larger_first,
+                { chooser(scene, "jobs-larger", [Text::JobsPriorityDirection, Text::JobsSmaller, Text::JobsLarger], settings.rules.larger_first,
                     JobsRequest::LargerFirst) }
             }
             if has_feedback {
-                { field(scene, jobs, Field::Levels) }
+                { field(scene, jobs, SettingField::Levels) }
                 { chooser(scene, "jobs-back", [Text::JobsPreempted, Text::JobsKeepsPlace, Text::JobsGoesBack], settings.preempted_to_back,
                     JobsRequest::PreemptedToBack) }
             }
             if set.has_io() && (has(Discipline::Sjf) || has(Discipline::Srtf)) {
-                { chooser(scene, "jobs-burst", [Text::JobsShortest, Text::JobsByWholeJob, Text::JobsByNextBurst], settings.next_burst,
+                { chooser(scene, "jobs-burst", [Text::JobsSjfBasis, Text::JobsByWholeJob, Text::JobsByNextBurst], settings.next_burst,
                     JobsRequest::NextBurst) }
             }
-            { field(scene, jobs, Field::ContextSwitch) }
-            <p class="soft">{ scene.translate(Text::JobsEqual) }if set.has_io() { { " " }{ scene.translate(Text::JobsIoRules) } }</p>
+            { field(scene, jobs, SettingField::ContextSwitch) }
+            <p class="soft">{ scene.translate(Text::JobsTieBreakNote) }if set.has_io() { { " " }{ scene.translate(Text::JobsIoRules) } }</p>
         </div>
     }
 }
 
-fn field(scene: &Scene, jobs: &JobTable, field: Field) -> Html {
+fn field(scene: &Scene, jobs: &JobTable, field: SettingField) -> Html {
     let (id, label, expected) = match field {
-        Field::Quantum => ("jobs-quantum", Text::JobsQuantum, Text::JobsNoNumber),
-        Field::Levels => ("jobs-levels", Text::JobsLevels, Text::JobsNoLevels),
-        Field::ContextSwitch => ("jobs-switch", Text::JobsSwitch, Text::JobsNoNumber),
+        SettingField::Quantum => ("jobs-quantum", Text::JobsQuantum, Text::JobsNoNumber),
+        SettingField::Levels => ("jobs-levels", Text::JobsLevels, Text::JobsNoLevels),
+        SettingField::ContextSwitch => ("jobs-switch", Text::JobsSwitch, Text::JobsNoNumber),
     };
     let oninput = filter_callback(&scene.emit, move |event: InputEvent| {
         Some(Command::Jobs(JobsRequest::Set(
@@ -57,7 +63,7 @@ fn field(scene: &Scene, jobs: &JobTable, field: Field) -> Html {
     html! {
         <label class="jobs-rule">
             <span>{ scene.translate(label) }</span>
-            <input type="text" inputmode={if field == Field::Levels { "text" } else { "decimal" }} autocomplete="off" data-testid={id}
+            <input type="text" inputmode={if field == SettingField::Levels { "text" } else { "decimal" }} autocomplete="off" data-testid={id}
                 aria-invalid={is_invalid.to_string()} value={text.clone()} {oninput} />
             if is_invalid { <small class="bad">{ scene.translate(expected) }</small> }
         </label>

@@ -4,15 +4,19 @@
 use crate::state::{Command, Scene};
 use crate::widgets::dialog::Modal;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::consensus::{BrokenRule, Consensus, ControlPolicy, MISTAKE, Plan, profile};
+use switchyard::consensus::{
+    BrokenRule, Consensus, ControlPlaneConfig, ControlPolicy, MISTAKE_PARAM_KEY, profile,
+};
 use switchyard::policy::{Entry, Family as _, Value};
 use switchyard::scenario::Scenario;
 use switchyard_picture::race::LANES_MAX;
-use switchyard_picture::text::{Lang, Text, phrase, policy_name, policy_summary};
+use switchyard_picture::text::{
+    Lang, Text, policy_name, policy_summary, translate_protocol_phrase,
+};
 use yew::{Component, Context, Html, html};
 
 /// The protocol selection dialog.
-/*>>ProtocolChooser*/ pub struct Chooser {
+pub struct ProtocolChooser {
     chosen: Vec<ControlPolicy>,
 }
 
@@ -25,15 +29,19 @@ pub enum Toggle {
     Mistake(&'static str, usize),
 }
 
-impl Component for Chooser {
+impl Component for ProtocolChooser {
     type Message = Toggle;
     type Properties = Scene;
 
     fn create(cx: &Context<Self>) -> Self {
         let session = cx.props().frame.session();
         let mut chosen: Vec<ControlPolicy> = Vec::new();
-        for control in
-            session.scenario().control.clone().into_iter().chain(session.scenario().compared())
+        for control in session
+            .scenario()
+            .control
+            .clone()
+            .into_iter()
+            .chain(session.scenario().compared_protocols())
         {
             if profile(control.key()).is_some()
                 && chosen.iter().all(|existing| existing.key() != control.key())
@@ -47,7 +55,7 @@ impl Component for Chooser {
     fn update(&mut self, _cx: &Context<Self>, toggle: Toggle) -> bool {
         let (Toggle::Protocol(key) | Toggle::Mistake(key, _)) = toggle;
         let with_mistake =
-            |control: ControlPolicy, rule| control.with(MISTAKE, Value::Choice(rule));
+            |control: ControlPolicy, rule| control.with(MISTAKE_PARAM_KEY, Value::Choice(rule));
         match (toggle, self.chosen.iter().position(|control| control.key() == key)) {
             (Toggle::Protocol(_), Some(index)) => drop(self.chosen.remove(index)),
             (Toggle::Protocol(_), None) => self.chosen.extend(ControlPolicy::new(key)),
@@ -69,7 +77,7 @@ impl Component for Chooser {
         let run = scene.emit.reform(move |_| {
             let scenario = frame.session().scenario().with_protocols(&chosen);
             let scenario = Scenario { title: title(&chosen, lang), ..scenario };
-            Command::Begin(Box::new(frame.session().config().with_scenario(scenario)), None)
+            Command::StartScenario(Box::new(frame.session().config().with_scenario(scenario)), None)
         });
         let count = self.chosen.len();
         html! {
@@ -79,30 +87,34 @@ impl Component for Chooser {
                 <ul class="protocol-list">{ for Consensus::TABLE.iter().filter_map(|entry| self.protocol_row(cx, entry)) }</ul>
                 <footer>
                     <button class="plain main" data-testid="run-protocols" disabled={!(1..=LANES_MAX).contains(&count)} onclick={run}>
-                        { lang.count(count.max(1) as u64, Text::ProtocolsRun, Text::ProtocolsCompare) }</button>
+                        { lang.translate_count(count.max(1) as u64, Text::ProtocolsRun, Text::ProtocolsCompare) }</button>
                 </footer>
             </Modal>
         }
     }
 }
 
-impl Chooser {
-    fn protocol_row(&self, cx: &Context<Self>, entry: &'static Entry<Plan>) -> Option<Html> {
+impl ProtocolChooser {
+    fn protocol_row(
+        &self,
+        cx: &Context<Self>,
+        entry: &'static Entry<ControlPlaneConfig>,
+    ) -> Option<Html> {
         let scene = cx.props();
         let key = entry.key;
         let rules = profile(entry.key)?.mistakes;
         let lang = scene.ui.lang;
         let selected = self.chosen.iter().find(|control| control.key() == key);
-        let mistake = selected.and_then(ControlPolicy::mistake);
+        let mistake = selected.and_then(ControlPolicy::injected_bug);
         let rule = |(number, rule): (usize, &'static BrokenRule)| {
             let checked = mistake == Some(rule.key);
             let onchange =
                 cx.link().callback(move |_| Toggle::Mistake(key, if checked { 0 } else { number }));
             html! {
                 <li>
-                    <label><input type="checkbox" data-testid={format!("break-{}", rule.key)} {checked} {onchange} />{ phrase(lang, rule.question) }</label>
-                    <button class="link" data-testid={format!("show-{}", rule.key)} onclick={scene.on(Command::OpenText(rule.example.to_owned()))}>
-                        { scene.translate(Text::ShowHarm) }</button>
+                    <label><input type="checkbox" data-testid={format!("break-{}", rule.key)} {checked} {onchange} />{ translate_protocol_phrase(lang, rule.question) }</label>
+                    <button class="link" data-testid={format!("show-{}", rule.key)} onclick={scene.command_callback(Command::OpenText(rule.example.to_owned()))}>
+                        { scene.translate(Text::ShowBugEffect) }</button>
                 </li>
             }
         };
@@ -124,7 +136,7 @@ impl Chooser {
 }
 
 fn title(chosen: &[ControlPolicy], lang: Lang) -> String {
-    lang.list(
+    lang.join_with_and(
         &chosen
             .iter()
             .map(|control| policy_name::<Consensus>(lang, control.entry()).to_owned())

@@ -1,20 +1,20 @@
 //! One protocol's lane in the comparison: its ring of replicas, its failover phases, and the tail
 //! of its log.
 
-use crate::stage::ring::ring;
+use crate::stage::ring::control_ring;
 use crate::state::{Command, Scene};
 use switchyard::view::{ControlView, EntryView};
 use switchyard_picture::frame::Frame;
-use switchyard_picture::layout::protocols::{self, Interval};
-use switchyard_picture::layout::ring::term_class;
+use switchyard_picture::layout::protocols::{self, FailoverPhase};
+use switchyard_picture::layout::ring::term_css_class;
 use switchyard_picture::numbers::format_decimal;
 use switchyard_picture::text::{Lang, Text};
-use switchyard_picture::wording::vocabulary::{Vocabulary, mistake_question};
+use switchyard_picture::wording::vocabulary::{Vocabulary, broken_rule_question};
 use yew::{Html, classes, html};
 
 pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> Html {
     let lang = scene.ui.lang;
-    let status = protocols::status(lane, lang);
+    let status = protocols::availability_cell(lane, lang);
     let open = {
         let lane = lane.clone();
         let name = name.clone();
@@ -25,17 +25,17 @@ pub(super) fn card(scene: &Scene, index: usize, lane: &Frame, name: String) -> H
             data-lane={index.to_string()}>
             <header>
                 <h2>if scene.ui.embed.is_some() { { &name } } else {
-                    <button class="link" title={scene.fill(Text::LaneAlone, &[&name])} onclick={open}>{ &name }</button>
+                    <button class="link" title={scene.fill(Text::OpenLaneAlone, &[&name])} onclick={open}>{ &name }</button>
                 }</h2>
                 <p data-testid="status">{ status.text }</p>
             </header>
-            <div class="protocol-yard" id={lane.side.id("yard")}>
+            <div class="protocol-yard" id={lane.side.element_id("yard")}>
                 <i data-site="gateway" hidden=true></i>
-                { ring(&Scene { frame: lane.clone(), ..scene.clone() }) }
-                <svg class="layer above" aria-hidden="true"><g class="marks" id={lane.side.id("marks")}></g></svg>
+                { control_ring(&Scene { frame: lane.clone(), ..scene.clone() }) }
+                <svg class="layer above" aria-hidden="true"><g class="marks" id={lane.side.element_id("marks")}></g></svg>
             </div>
             { failover(scene, lane) }
-            if let Some(question) = mistake_question(&lane.view, lang) {
+            if let Some(question) = broken_rule_question(&lane.view, lang) {
                 <p class="breach" data-testid="mistake"><b>{ scene.translate(Text::RuleBroken) }</b>{ " " }{ question }</p>
             }
         </article>
@@ -51,21 +51,21 @@ pub(super) fn open_lane(lane: &Frame, name: &str) -> Command {
     scenario.summary = String::new();
     scenario.expect = Default::default();
     scenario.compare.iter_mut().for_each(|compare| compare.with.clear());
-    Command::Begin(Box::new(config), Some(lane.view.now))
+    Command::StartScenario(Box::new(config), Some(lane.view.now))
 }
 
 /// Renders the phases from the leader's failure to the next reply, on a scale that all lanes share.
 fn failover(scene: &Scene, lane: &Frame) -> Html {
-    let intervals = protocols::failover(lane, scene.ui.lang);
+    let intervals = protocols::failover_phases(lane, scene.ui.lang);
     let scale = protocols::failover_axis_length(&scene.frame.protocol_frames);
-    let bar = |interval: &Interval| {
+    let bar = |interval: &FailoverPhase| {
         let style = format!(
             "width:{}%",
             format_decimal(interval.length.0 as f64 / scale.0 as f64 * 100.0, 2)
         );
         html! { <i class={format!("phase-{}", interval.phase)} ~style={style}></i> }
     };
-    let legend_item = |interval: &Interval| {
+    let legend_item = |interval: &FailoverPhase| {
         html! { <li><i class={format!("phase-{}", interval.phase)}></i>{ interval.name }{ " " }{ protocols::format_short_time(interval.length.as_secs_f64()) }</li> }
     };
     html! {
@@ -83,7 +83,7 @@ pub(super) fn log(lane: &Frame, lang: Lang, node: Option<&ControlView>) -> Html 
     let entry = |entry: &EntryView| {
         let uncommitted_class = (entry.index > node.replica.commit_index).then_some("open");
         html! {
-            <li class={classes!(term_class(vocabulary.ordinal(entry.term)), uncommitted_class)}>
+            <li class={classes!(term_css_class(vocabulary.term_ordinal(entry.term)), uncommitted_class)}>
                 if let Some(sign) = protocols::entry_letter(entry) { <b>{ sign }</b>{ " " } }{ vocabulary.term_label(entry.term) }
             </li>
         }

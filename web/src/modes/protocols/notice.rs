@@ -5,12 +5,12 @@ use crate::state::{Command, Scene};
 use switchyard_picture::numbers::format_time;
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::invariant_text;
-use switchyard_picture::wording::vocabulary::mistake_question;
+use switchyard_picture::wording::vocabulary::broken_rule_question;
 use yew::{Html, html};
 
 /// Renders the notice, or nothing if no rule is broken.
-/*>>broken_rule_notice*/ pub fn notice(scene: &Scene) -> Html {
-    mistake_question(&scene.frame.view, scene.ui.lang)
+pub fn broken_rule_notice(scene: &Scene) -> Html {
+    broken_rule_question(&scene.frame.view, scene.ui.lang)
         .map(|question| line(scene, question))
         .unwrap_or_default()
 }
@@ -19,8 +19,8 @@ fn line(scene: &Scene, question: &str) -> Html {
     let view = &scene.frame.view;
     let violation_link = view.broken.zip(view.broken_at).and_then(|(violation, seq)| {
         let at = format_time(scene.frame.trace().get(seq)?.at);
-        let label = scene.fill(Text::BrokenAt, &[scene.translate(invariant_text(violation.invariant)), &at]);
-        Some(html! { <button class="link" data-testid="harm" onclick={scene.on(Command::ExplainEvent(seq))}>{ "✕ " }{ label }</button> })
+        let label = scene.fill(Text::ViolatedAt, &[scene.translate(invariant_text(violation.invariant)), &at]);
+        Some(html! { <button class="link" data-testid="harm" onclick={scene.command_callback(Command::ExplainEvent(seq))}>{ "✕ " }{ label }</button> })
     });
     html! {
         <aside class="broken-rule" data-testid="mistake" aria-label={scene.translate(Text::RuleBroken)}>

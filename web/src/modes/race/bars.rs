@@ -9,7 +9,7 @@ use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::gantt::{Gantt, Window, lane_count};
 use switchyard_picture::chart::line::Series;
 use switchyard_picture::chart::metrics::bucket_points;
-use switchyard_picture::race::LaneState;
+use switchyard_picture::race::LaneSnapshot;
 use yew::Html;
 
 /// The height of a row in pixels, while all rows fit.
@@ -21,22 +21,22 @@ const QUEUE_CHART_HEIGHT: f64 = 28.0;
 
 /// Returns the spans in `window` during which tasks run. I/O spans are only shown in the chart of a
 /// single run.
-/*>>running_spans*/ pub(super) fn running(lane: &LaneState, window: Window) -> Vec<Span> {
+pub(super) fn running_spans(lane: &LaneSnapshot, window: Window) -> Vec<Span> {
     lane.session()
         .spans()
         .iter()
-        .filter(|span| span.stretch == TaskPhase::Run && window.shows(span))
+        .filter(|span| span.stretch == TaskPhase::Run && window.overlaps(span))
         .copied()
         .collect()
 }
 
-pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
+pub(super) fn chart(lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
     let height = f64::from(
         (lane_count(&axes.rows) * ROW_HEIGHT)
             .min(TOTAL_HEIGHT_MAX[axes.lanes.saturating_sub(2).min(4)]),
     );
     let SharedAxes { window, now, queue_max, .. } = *axes;
-    let spans = running(lane, window);
+    let spans = running_spans(lane, window);
     let rows = axes.rows.clone();
     let series = &lane.view.metrics.series;
     let waiting = bucket_points(series.waiting.iter().copied().map(f64::from), series.width);
@@ -57,7 +57,7 @@ pub(super) fn chart(lane: &LaneState, axes: &SharedAxes) -> Html {
             now,
             known_until: now,
             caption: &|_| String::new(),
-            group: None,
+            wrap_bar: None,
         };
         chart.draw_bars(svg, &spans.iter().collect::<Vec<_>>());
         queue.draw(svg, Scale { area: lower, range: (0.0, queue_max.max(1.0)), ..scale });

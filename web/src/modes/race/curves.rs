@@ -4,7 +4,7 @@
 use super::lane::letter_class;
 use crate::state::Scene;
 use crate::widgets::drawing::drawing;
-use switchyard::race::{Crossing, Curves, MEASURES, Measure, Point};
+use switchyard::race::{Crossing, Curves, LoadPoint, TURNAROUND_STATISTICS, TurnaroundStatistic};
 use switchyard_diagram::svg::{Colour, Style, SvgBuilder, TextStyle};
 use switchyard_picture::chart::Scale;
 use switchyard_picture::chart::line::{LineChart, Series};
@@ -18,7 +18,7 @@ use yew::{Html, classes, html};
 pub(super) fn curves(scene: &Scene, curves: &Curves, load_max: f64) -> Html {
     html! {
         <>
-            <div class="curves">{ for MEASURES.map(|measure| chart(scene, curves, measure, load_max)) }</div>
+            <div class="curves">{ for TURNAROUND_STATISTICS.map(|measure| chart(scene, curves, measure, load_max)) }</div>
             { for (0..curves.lanes.len()).filter_map(|lane| shortfall_note(scene, curves, lane)) }
             <details class="numbers-table"><summary>{ scene.translate(Text::SweepNumbers) }</summary>{ table(scene, curves) }</details>
         </>
@@ -37,14 +37,14 @@ fn shortfall_note(scene: &Scene, curves: &Curves, lane: usize) -> Option<Html> {
     Some(html! { <p class="bad" data-testid={format!("sweep-undone-{lane}")}>{ message }</p> })
 }
 
-fn title(measure: Measure) -> Text {
+fn title(measure: TurnaroundStatistic) -> Text {
     match measure {
-        Measure::Mean => Text::SweepMean,
-        Measure::P99 => Text::SweepP99,
+        TurnaroundStatistic::Mean => Text::SweepMean,
+        TurnaroundStatistic::P99 => Text::SweepP99,
     }
 }
 
-fn chart(scene: &Scene, curves: &Curves, measure: Measure, load_max: f64) -> Html {
+fn chart(scene: &Scene, curves: &Curves, measure: TurnaroundStatistic, load_max: f64) -> Html {
     let crossings = curves.crossings(measure);
     let sentences = describe_curves(scene, curves, measure, &crossings);
     let curves = curves.clone();
@@ -71,20 +71,21 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, load_max: f64) -> Htm
             let scale =
                 LineChart { x_name, ..LineChart::new(title, &series, span, top, format_seconds) }
                     .draw(svg, area);
-            (0..names.len()).for_each(|lane| band(svg, scale, &curves, measure, lane));
+            (0..names.len())
+                .for_each(|lane| draw_confidence_band(svg, scale, &curves, measure, lane));
             for crossing in &crossings {
                 let style = if crossing.clear {
                     Style::line(Colour::Text, 1.6)
                 } else {
                     Style::line(Colour::Soft, 1.2).dash("3 3")
                 };
-                scale.draw_rule(svg, crossing.rho, style);
+                scale.draw_vertical_line(svg, crossing.rho, style);
                 if crossing.clear {
                     let at = (scale.x(crossing.rho) - 5.0, scale.area.y + 14.0);
                     let text = format!("ρ {}", format_trimmed(crossing.rho, 2));
                     svg.haloed_text(
                         at,
-                        TextStyle::new(12.0, Colour::Text).bold().end(),
+                        TextStyle::new(12.0, Colour::Text).bold().right_aligned(),
                         Colour::Ground,
                         &text,
                     );
@@ -100,18 +101,31 @@ fn chart(scene: &Scene, curves: &Curves, measure: Measure, load_max: f64) -> Htm
 }
 
 /// Returns the series for `lane`, with the colour of its badge and a distinct dash pattern.
-fn line<'a>(curves: &Curves, measure: Measure, lane: usize, name: &'a str) -> Series<'a, f64> {
+fn line<'a>(
+    curves: &Curves,
+    measure: TurnaroundStatistic,
+    lane: usize,
+    name: &'a str,
+) -> Series<'a, f64> {
     const DASHES: [&str; 6] = ["", "8 3", "2 3", "10 3 2 3", "16 4", "5 2 1 2 1 2"];
-    let mean = |point: &Point| Some((point.rho, point.lanes.get(lane)?.estimate(measure)?.mean));
-    let style = Style::line(Colour::term(lane as u64 + 1), 2.2).dash(DASHES[lane % DASHES.len()]);
+    let mean =
+        |point: &LoadPoint| Some((point.rho, point.lanes.get(lane)?.estimate(measure)?.mean));
+    let style =
+        Style::line(Colour::for_term(lane as u64 + 1), 2.2).dash(DASHES[lane % DASHES.len()]);
     Series::new(name, curves.points.iter().filter_map(mean).collect(), style)
 }
 
 /// Draws the confidence band of `lane`.
-/*>>draw_confidence_band*/ fn band(svg: &mut SvgBuilder, scale: Scale<f64>, curves: &Curves, measure: Measure, lane: usize) {
+fn draw_confidence_band(
+    svg: &mut SvgBuilder,
+    scale: Scale<f64>,
+    curves: &Curves,
+    measure: TurnaroundStatistic,
+    lane: usize,
+) {
     // `side` is 0 for the interval's lower bound and 1 for its upper bound.
     let edge = |side: usize| {
-        move |point: &Point| {
+        move |point: &LoadPoint| {
             Some((
                 scale.x(point.rho),
                 scale.y(point.lanes.get(lane)?.estimate(measure)?.interval?[side]),
@@ -124,7 +138,7 @@ fn line<'a>(curves: &Curves, measure: Measure, lane: usize, name: &'a str) -> Se
         .filter_map(edge(1))
         .chain(curves.points.iter().rev().filter_map(edge(0)))
         .collect();
-    svg.polyline(&outline, Style::fill(Colour::term(lane as u64 + 1)).fill_opacity(0.1));
+    svg.polyline(&outline, Style::fill(Colour::for_term(lane as u64 + 1)).fill_opacity(0.1));
 }
 
 /// Returns a round number of at least `max` for the top of an axis that has a tick at its midpoint.
@@ -142,13 +156,13 @@ fn axis_max(max: f64) -> f64 {
 fn describe_curves(
     scene: &Scene,
     curves: &Curves,
-    measure: Measure,
+    measure: TurnaroundStatistic,
     crossings: &[Crossing],
 ) -> Vec<String> {
     let name = |lane: usize| lane_letter(lane).to_string();
     if crossings.is_empty() {
-        let winner = curves.clear_winners(measure).into_iter().flatten().next();
-        return match (winner.map(name), curves.are_clear(measure)) {
+        let winner = curves.significant_winners(measure).into_iter().flatten().next();
+        return match (winner.map(name), curves.are_winners_significant(measure)) {
             (None, true) => Vec::new(),
             (None, false) => vec![scene.translate(Text::SweepNever).to_owned()],
             (Some(winner), true) => vec![scene.fill(Text::SweepAlways, &[&winner])],
@@ -166,28 +180,31 @@ fn describe_curves(
 }
 
 fn table(scene: &Scene, curves: &Curves) -> Html {
-    let winners = MEASURES.map(|measure| curves.clear_winners(measure));
-    let cell = |point_index: usize, point: &Point, lane: usize, measure: Measure| {
+    let winners = TURNAROUND_STATISTICS.map(|measure| curves.significant_winners(measure));
+    let cell = |point_index: usize,
+                point: &LoadPoint,
+                lane: usize,
+                measure: TurnaroundStatistic| {
         let estimate = point.lanes.get(lane).and_then(|cell| cell.estimate(measure));
         let best = winners[measure as usize][point_index] == Some(lane);
         let is_disqualified = point.shortfalls().get(lane).is_some_and(Option::is_some);
         html! {
             <td class={classes!(best.then_some("best"), is_disqualified.then_some("barred"))}>{ estimate.map_or("–".to_owned(), |estimate| format_seconds(estimate.mean)) }
                 if best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
-                if is_disqualified { <span class="unseen">{ scene.translate(Text::Barred) }</span> }</td>
+                if is_disqualified { <span class="unseen">{ scene.translate(Text::Disqualified) }</span> }</td>
         }
     };
     html! {
         <div class="wide"><table>
             <thead>
                 <tr><th scope="col" rowspan="2">{ "ρ" }</th>
-                    { for MEASURES.map(|measure| html! { <th scope="colgroup" colspan={curves.lanes.len().to_string()}>{ scene.translate(title(measure)) }</th> }) }</tr>
-                <tr>{ for MEASURES.iter().flat_map(|_| 0..curves.lanes.len()).map(|lane| html! { <th scope="col"><span class={letter_class(lane)}>{ lane_letter(lane) }</span></th> }) }</tr>
+                    { for TURNAROUND_STATISTICS.map(|measure| html! { <th scope="colgroup" colspan={curves.lanes.len().to_string()}>{ scene.translate(title(measure)) }</th> }) }</tr>
+                <tr>{ for TURNAROUND_STATISTICS.iter().flat_map(|_| 0..curves.lanes.len()).map(|lane| html! { <th scope="col"><span class={letter_class(lane)}>{ lane_letter(lane) }</span></th> }) }</tr>
             </thead>
             <tbody>
                 { for curves.points.iter().enumerate().map(|(point_index, point)| html! {
                     <tr><th scope="row">{ format_trimmed(point.rho, 4) }</th>
-                        { for MEASURES.iter().flat_map(|measure| (0..curves.lanes.len()).map(|lane| cell(point_index, point, lane, *measure))) }</tr>
+                        { for TURNAROUND_STATISTICS.iter().flat_map(|measure| (0..curves.lanes.len()).map(|lane| cell(point_index, point, lane, *measure))) }</tr>
                 }) }
             </tbody>
         </table></div>

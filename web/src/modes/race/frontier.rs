@@ -4,9 +4,9 @@
 use super::lane::letter_class;
 use crate::state::Scene;
 use crate::widgets::stylesheet::Stylesheet;
-use switchyard::race::{Work, frontier_without};
+use switchyard::race::{WorkCounts, frontier_without_shortfalls};
 use switchyard_picture::numbers::{format_decimal, format_seconds, format_trimmed};
-use switchyard_picture::race::{LaneState, lane_letter};
+use switchyard_picture::race::{LaneSnapshot, lane_letter};
 use switchyard_picture::text::Text;
 use yew::{Html, classes, html};
 
@@ -23,13 +23,13 @@ fn range(values: impl Iterator<Item = f64> + Clone) -> [f64; 2] {
 /// Renders the verdict and the chart. Returns `None` for a race without node pools.
 pub(super) fn chart(
     scene: &Scene,
-    lanes: &[LaneState],
-    shortfalls: &[Option<Work>],
+    lanes: &[LaneSnapshot],
+    shortfalls: &[Option<WorkCounts>],
 ) -> Option<Html> {
     lanes.iter().find_map(|lane| lane.view.metrics.elastic.as_ref()?.pools)?;
     let points: Vec<_> =
         lanes.iter().map(|lane| Some([lane.view.metrics.cost, lane.view.metrics.p99()?])).collect();
-    let is_on_frontier = frontier_without(shortfalls, &points);
+    let is_on_frontier = frontier_without_shortfalls(shortfalls, &points);
     let [cost_range, p99_range] =
         [0, 1].map(|axis| range(points.iter().flatten().map(|point| point[axis])));
     let share = |value: f64, [low, high]: [f64; 2]| (value - low) / (high - low) * 100.0;

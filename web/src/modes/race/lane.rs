@@ -3,28 +3,28 @@
 
 use super::{SharedAxes, bars};
 use crate::browser;
-use crate::inspector::policies::Chooser;
+use crate::inspector::policies::PolicyChooser;
 use crate::inspector::resilience::ResilienceForm;
 use crate::state::race::LaneRequest;
 use crate::state::{Command, Scene, filter_callback};
 use crate::widgets::icons::icon;
 use crate::widgets::plot::left_style;
 use switchyard::clock::Time;
-use switchyard::race::{Move, Work, WorkerAction};
+use switchyard::race::{TaskTransition, WorkCounts, WorkerAction};
 use switchyard::scenario::{Binding, Input};
 use switchyard::script::Role;
 use switchyard::trace::PolicyFamily;
 use switchyard::view::PolicyView;
 use switchyard_picture::numbers::{format_decimal, format_time};
-use switchyard_picture::race::{LaneChoice, LaneState, lane_letter};
-use switchyard_picture::script::{halt_sentence, scripted_role};
+use switchyard_picture::race::{LaneChoice, LaneSnapshot, lane_letter};
+use switchyard_picture::script::{describe_script_halt, scripted_role};
 use switchyard_picture::text::Text;
-use switchyard_picture::wording::policy::name_of;
+use switchyard_picture::wording::policy::policy_name_of_input;
 use web_sys::Element;
 use yew::{Callback, Event, Html, MouseEvent, TargetCast, html};
 
 /// Renders the lane's letter and its policy selectors.
-/*>>header*/ pub(super) fn head(
+pub(super) fn header(
     scene: &Scene,
     index: usize,
     choices: &[LaneChoice],
@@ -45,7 +45,7 @@ use yew::{Callback, Event, Html, MouseEvent, TargetCast, html};
     let resilience = scene.frame.view.metrics.resilience.as_ref();
     let late = policies.binding == Binding::Late;
     let chooser = |family: PolicyFamily, policy: PolicyView| {
-        html! { <Chooser {family} {policy} {lang} prefix={prefix.clone()} emit={emit.clone()} /> }
+        html! { <PolicyChooser {family} {policy} {lang} prefix={prefix.clone()} emit={emit.clone()} /> }
     };
     let name = scene.fill(Text::LaneName, &[&lane_letter(index).to_string()]);
     let remove = scene.fill(Text::RemoveLane, &[&lane_letter(index).to_string()]);
@@ -77,18 +77,18 @@ use yew::{Callback, Event, Html, MouseEvent, TargetCast, html};
             if resilience.is_some() || role == Some(Role::Autoscaler) || choices.iter().any(|choice| !choice.overrides.is_empty()) {
                 <strong class="racer-name" data-testid={format!("{prefix}name")}>{ differing_policies(scene, index, choices) }</strong>
                 <details class="params"><summary>{ scene.translate(Text::ChangePolicies) }</summary>
-                    { resilience.map(|view| ResilienceForm { lang, prefix: &prefix, emit: emit.clone() }.all(policies, view.availability.is_some())) }
+                    { resilience.map(|view| ResilienceForm { lang, prefix: &prefix, emit: emit.clone() }.render_controls(policies, view.availability.is_some())) }
                     { scheduling }
                 </details>
             } else {
                 { scheduling }
             }
             if lacks_script {
-                <button class="link" data-testid={format!("{prefix}script")} onclick={scene.on(Command::Lanes(LaneRequest::Script(index)))}>{ scene.translate(Text::ScriptUse) }</button>
+                <button class="link" data-testid={format!("{prefix}script")} onclick={scene.command_callback(Command::Lanes(LaneRequest::Script(index)))}>{ scene.translate(Text::ScriptUse) }</button>
             }
             if is_removable {
                 <button class="plain square racer-go" data-testid={format!("lane-{index}-remove")} title={remove.clone()} aria-label={remove}
-                    onclick={scene.on(Command::Lanes(LaneRequest::Remove(index)))}>{ icon("close") }</button>
+                    onclick={scene.command_callback(Command::Lanes(LaneRequest::Remove(index)))}>{ icon("close") }</button>
             }
         </div>
     }
@@ -100,7 +100,7 @@ pub(super) fn letter_class(index: usize) -> String {
 }
 
 /// Renders the lane's schedule and queue length. Clicking seeks to the time under the pointer.
-pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneState, axes: &SharedAxes) -> Html {
+pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneSnapshot, axes: &SharedAxes) -> Html {
     let tally = &lane.view.tally;
     let counts = [tally.completed, tally.running, tally.waiting + tally.submitting]
         .map(|count| count.to_string());
@@ -136,7 +136,12 @@ pub(super) fn chart(scene: &Scene, index: usize, lane: &LaneState, axes: &Shared
 }
 
 /// Renders a note on how much of the offered work the lane left unfinished.
-pub(super) fn shortfall_note(scene: &Scene, index: usize, lane: &LaneState, work: Work) -> Html {
+pub(super) fn shortfall_note(
+    scene: &Scene,
+    index: usize,
+    lane: &LaneSnapshot,
+    work: WorkCounts,
+) -> Html {
     let text = if lane.view.metrics.clients().is_some() {
         Text::LaneUndoneRequests
     } else {
@@ -147,15 +152,15 @@ pub(super) fn shortfall_note(scene: &Scene, index: usize, lane: &LaneState, work
 }
 
 /// Renders the script error that halted the lane, if any.
-pub(super) fn halt_notice(scene: &Scene, index: usize, lane: &LaneState) -> Option<Html> {
-    let message = halt_sentence(scene.ui.lang, &lane.session())?;
+pub(super) fn halt_notice(scene: &Scene, index: usize, lane: &LaneSnapshot) -> Option<Html> {
+    let message = describe_script_halt(scene.ui.lang, &lane.session())?;
     Some(
         html! { <p class="racer-undone bad" role="alert" data-testid={format!("halt-{index}")}>{ message }</p> },
     )
 }
 
 /// Describes the lane's first difference from lane A, with a link that seeks to it.
-pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneState]) -> Html {
+pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneSnapshot]) -> Html {
     let (Some(first), Some(lane)) = (lanes.first(), lanes.get(index)) else { return html! {} };
     if index == 0 {
         return html! { <p class="parted soft">{ scene.translate(Text::FirstLane) }</p> };
@@ -163,7 +168,7 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneState]) -> Ht
     let Some(difference) = lane.first_difference else {
         return html! { <p class="parted soft" data-testid={format!("parted-{index}")}>{ scene.translate(Text::NotDiverged) }</p> };
     };
-    let describe = |lane: &LaneState, step: Move| {
+    let describe = |lane: &LaneSnapshot, step: TaskTransition| {
         let text = match step.doing {
             WorkerAction::Starts => Text::MoveStarts,
             WorkerAction::Stops => Text::MoveStops,
@@ -186,7 +191,7 @@ pub(super) fn divergence(scene: &Scene, index: usize, lanes: &[LaneState]) -> Ht
     };
     html! {
         <p class="parted" data-testid={format!("parted-{index}")}>
-            <button class="link" onclick={scene.on(Command::Seek(difference.at))} title={scene.translate(Text::DivergedHint)}>
+            <button class="link" onclick={scene.command_callback(Command::Seek(difference.at))} title={scene.translate(Text::DivergedHint)}>
                 { scene.fill(Text::DivergedAt, &[&format_time(difference.at)]) }</button>
             <span>{ message }</span>
         </p>
@@ -205,14 +210,14 @@ fn differing_policies(scene: &Scene, index: usize, choices: &[LaneChoice]) -> St
         format!("{}: {value}", path.rsplit('.').next().unwrap_or(path))
     };
     let mut names: Vec<_> = differing
-        .map(|input| name_of(scene.ui.lang, &input))
+        .map(|input| policy_name_of_input(scene.ui.lang, &input))
         .chain(choices[index].overrides.iter().map(format_override))
         .collect();
     let has_autoscaler_script = choices[index].policies.script(Role::Autoscaler).is_some();
     names.extend(has_autoscaler_script.then(|| scene.translate(Text::ScriptYours).to_owned()));
     if names.is_empty() {
-        scene.translate(Text::AsItIs).to_owned()
+        scene.translate(Text::Unchanged).to_owned()
     } else {
-        scene.ui.lang.list(&names)
+        scene.ui.lang.join_with_and(&names)
     }
 }

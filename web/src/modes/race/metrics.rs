@@ -3,19 +3,22 @@
 
 use super::lane::letter_class;
 use crate::state::Scene;
-use crate::widgets::glossary::term;
-use switchyard::race::{self, Better, Estimate, FIGURES, Unit, Work};
+use crate::widgets::glossary::glossary_term;
+use switchyard::race::{self, BetterDirection, Estimate, RACE_METRICS, Unit, WorkCounts};
 use switchyard_picture::numbers::{format_decimal, format_percent, format_seconds};
-use switchyard_picture::race::{LaneState, lane_letter};
+use switchyard_picture::race::{LaneSnapshot, lane_letter};
 use switchyard_picture::text::Text;
 use switchyard_picture::wording::metrics::{
-    BATCH, DEFAULT_METRICS, DISKS, ELASTIC, RESILIENCE, TURNAROUND_MEAN_KEY, format_value,
+    BATCH_METRICS, DEFAULT_METRICS, DISK_METRICS, ELASTIC_METRICS, RESILIENCE_METRICS,
+    TURNAROUND_MEAN_KEY, format_value,
 };
 use yew::{Html, classes, html};
 
-/// Metrics and their verdict texts in order of priority, for races that do not show mean turnaround. The first metric that has a strict winner among the lanes that finish their work decides.
+/// Metrics and their verdict texts in order of priority, for races that do not show mean
+/// turnaround. The first metric that has a strict winner among the lanes that finish their work
+/// decides.
 const VERDICTS: [(&str, Text); 11] = [
-    ("clients_failed", Text::VerdictFewest),
+    ("clients_failed", Text::VerdictFewestFailures),
     ("detector_time", Text::VerdictQuickest),
     ("availability_downtime", Text::VerdictDowntime),
     ("clients_p99", Text::VerdictTail),
@@ -24,7 +27,7 @@ const VERDICTS: [(&str, Text); 11] = [
     ("batch_starved", Text::VerdictStarved),
     ("batch_done", Text::VerdictJobsDone),
     ("batch_turnaround", Text::VerdictJobs),
-    ("disks_broken", Text::VerdictPromises),
+    ("disks_broken", Text::VerdictFewestViolations),
     ("disks_wrong_results", Text::VerdictResults),
 ];
 
@@ -36,7 +39,7 @@ pub(super) struct MetricRow {
     key: &'static str,
     label: Text,
     unit: Unit,
-    better: Better,
+    better: BetterDirection,
     values: Vec<Option<f64>>,
     best: Vec<bool>,
     /// Whether each lane leaves too much work unfinished to win this metric.
@@ -44,27 +47,29 @@ pub(super) struct MetricRow {
 }
 
 /// Computes the metrics that suit the scenario, for all lanes.
-/*>>metric_rows*/ pub(super) fn table(
+pub(super) fn metric_rows(
     scene: &Scene,
-    lanes: &[LaneState],
-    shortfalls: &[Option<Work>],
+    lanes: &[LaneSnapshot],
+    shortfalls: &[Option<WorkCounts>],
 ) -> Vec<MetricRow> {
     let uses_deadlines = has_deadlines(scene);
     let reserves = scene.frame.session().scenario().reserves_cpu();
     let build_row = |(key, label): (&'static str, Text)| {
-        let definition = FIGURES.iter().find(|metric| metric.key == key);
-        let value = |lane: &LaneState| match definition {
+        let definition = RACE_METRICS.iter().find(|metric| metric.key == key);
+        let value = |lane: &LaneSnapshot| match definition {
             Some(definition) => definition.value(&lane.view.metrics, &lane.view.tally),
             None => Some((lane.view.tally.waiting + lane.view.tally.submitting) as f64),
         };
         let values: Vec<_> = lanes.iter().map(value).collect();
         let (unit, better) = definition
-            .map_or((Unit::Count, Better::Less), |definition| (definition.unit, definition.better));
+            .map_or((Unit::Count, BetterDirection::Less), |definition| {
+                (definition.unit, definition.better)
+            });
         let estimates: Vec<_> =
             values.iter().map(|value| Estimate::from_values(value.as_slice())).collect();
         let best = definition.map_or_else(
-            || race::best(better, &values),
-            |definition| definition.best(&estimates, shortfalls),
+            || race::mark_best(better, &values),
+            |definition| definition.mark_best_lanes(&estimates, shortfalls),
         );
         let disqualified = shortfalls
             .iter()
@@ -77,8 +82,12 @@ pub(super) struct MetricRow {
     };
     // A scenario without deadlines has no misses, so show utilisation instead.
     let replace_missed = |(key, label): (&'static str, Text)| {
-if key == "missed" && !uses_deadlines { ("utilisation", Text::BusyShort) } else { (key, label) }
-};
+        if key == "missed" && !uses_deadlines {
+            ("utilisation", Text::BusyShort)
+        } else {
+            (key, label)
+        }
+    };
     let available_rows = |metrics: &[(&'static str, Text)]| -> Vec<MetricRow> {
         // Keep these rows even before they have values, so that the layout does not shift.
         let is_always_shown =
@@ -90,16 +99,16 @@ if key == "missed" && !uses_deadlines { ("utilisation", Text::BusyShort) } else 
             .filter(|row| is_always_shown(row) || row.values.iter().any(Option::is_some))
             .collect()
     };
-    let resilience_rows = available_rows(&RESILIENCE);
+    let resilience_rows = available_rows(&RESILIENCE_METRICS);
     let metrics = &scene.frame.view.metrics;
     if !resilience_rows.is_empty() {
         resilience_rows
     } else if metrics.batch.is_some() {
-        available_rows(&BATCH)
+        available_rows(&BATCH_METRICS)
     } else if metrics.elastic.is_some() {
-        available_rows(&ELASTIC)
+        available_rows(&ELASTIC_METRICS)
     } else if metrics.disks.is_some() {
-        available_rows(&DISKS)
+        available_rows(&DISK_METRICS)
     } else {
         DEFAULT_METRICS.map(replace_missed).map(build_row).into()
     }
@@ -126,11 +135,11 @@ pub(super) fn lane_metrics(scene: &Scene, index: usize, table: &[MetricRow]) -> 
                 let all_equal = row.values.iter().all(|value| *value == row.values[0]);
                 html! {
                     <div key={row.key} class={classes!(best.then_some("best"), is_disqualified.then_some("barred"), all_equal.then_some("alike"))} data-testid={format!("lane-{index}-{}", row.key)}>
-                        <dt>{ term(scene, row.label) }</dt>
+                        <dt>{ glossary_term(scene, row.label) }</dt>
                         <dd>
                             { row.values.get(index).copied().flatten().map_or("–".to_owned(), |value| format_value(row.unit, value)) }
                             if best { <span class="unseen">{ scene.translate(Text::BestOfLanes) }</span> }
-                            if is_disqualified { <span class="unseen">{ scene.translate(Text::Barred) }</span> }
+                            if is_disqualified { <span class="unseen">{ scene.translate(Text::Disqualified) }</span> }
                             if let Some(change) = relative_change(row, index) { <small>{ change }</small> }
                         </dd>
                     </div>
@@ -157,7 +166,7 @@ impl MetricRow {
             .iter()
             .flatten()
             .copied()
-            .filter(move |value| best.is_some_and(|best| !self.better.than(*value, best)))
+            .filter(move |value| best.is_some_and(|best| !self.better.is_better(*value, best)))
     }
 
     /// Returns whether the winning value is strictly better than some other value.
@@ -174,7 +183,7 @@ fn lane_badges(indices: impl Iterator<Item = usize>) -> Html {
 
 /// Returns the fallback verdict that the lanes that finish their work are ahead, or `None` if all
 /// lanes finish it.
-fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<Work>]) -> Option<Html> {
+fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<WorkCounts>]) -> Option<Html> {
     let shares = shortfalls
         .iter()
         .enumerate()
@@ -191,7 +200,11 @@ fn shortfall_verdict(scene: &Scene, shortfalls: &[Option<Work>]) -> Option<Html>
     )
 }
 
-fn first_verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<Work>]) -> Option<Html> {
+fn first_verdict(
+    scene: &Scene,
+    table: &[MetricRow],
+    shortfalls: &[Option<WorkCounts>],
+) -> Option<Html> {
     let is_ahead = |row: &MetricRow, index: usize| row.best[index] && shortfalls[index].is_none();
     // A lane that leaves work unfinished may have the best value of a metric, but does not win with
     // it.
@@ -223,9 +236,13 @@ fn relative_change(row: &MetricRow, index: usize) -> Option<String> {
 }
 
 /// Renders a one-sentence verdict on which lanes are ahead.
-pub(super) fn verdict(scene: &Scene, table: &[MetricRow], shortfalls: &[Option<Work>]) -> Html {
+pub(super) fn verdict(
+    scene: &Scene,
+    table: &[MetricRow],
+    shortfalls: &[Option<WorkCounts>],
+) -> Html {
     let (verdict, otherwise) = match table.iter().find(|row| row.key == TURNAROUND_MEAN_KEY) {
-        None => (first_verdict(scene, table, shortfalls), Text::VerdictOpen),
+        None => (first_verdict(scene, table, shortfalls), Text::VerdictUndecided),
         Some(mean) if mean.values.iter().all(Option::is_none) => (None, Text::VerdictNone),
         Some(mean) => (mean_verdict(scene, mean), Text::VerdictEven),
     };

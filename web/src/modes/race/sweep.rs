@@ -5,8 +5,8 @@ use super::curves;
 use crate::background::{SweepPlan, SweepStatus};
 use crate::state::race::{Race, SweepRequest};
 use crate::state::{Command, Scene, filter_callback};
-use crate::widgets::draft::DraftInput;
-use switchyard::race::load;
+use crate::widgets::draft_input::DraftInput;
+use switchyard::race::offered_load;
 use switchyard_picture::numbers::{format_percent, format_trimmed};
 use switchyard_picture::text::{Text, TranslateError as _};
 use web_sys::HtmlInputElement;
@@ -14,7 +14,7 @@ use yew::{Event, Html, TargetCast, html};
 
 /// Renders the sweep tab.
 pub(super) fn sweep(scene: &Scene, race: &Race) -> Html {
-    let scenario_load = load(scene.frame.session().scenario());
+    let scenario_load = offered_load(scene.frame.session().scenario());
     let problem = match (&scenario_load, race.sweep_plan.loads()) {
         (Err(problem), _) => Some(problem.to_string()),
         (_, Err(message)) => Some(message),
@@ -66,11 +66,11 @@ fn plan(scene: &Scene, race: &Race, blocked: bool) -> Html {
             { number("sweep-points", Text::SweepPoints, plan.points.to_string(), "1", |plan, value| plan.points = value as usize) }
             { number("sweep-seeds", Text::SweepSeeds, plan.seeds.to_string(), "1", |plan, value| plan.seeds = (value as u32).clamp(1, 1_000)) }
             if let SweepStatus::Running(progress, _) = &race.sweep {
-                <button class="plain boxed" data-testid="sweep-cancel" onclick={scene.on(Command::Sweep(SweepRequest::Cancel))}>{ scene.translate(Text::Cancel) }</button>
+                <button class="plain boxed" data-testid="sweep-cancel" onclick={scene.command_callback(Command::Sweep(SweepRequest::Cancel))}>{ scene.translate(Text::Cancel) }</button>
                 <div class="sweep-progress"><progress max="1" value={progress.to_string()} aria-label={scene.translate(Text::SweepProgress)} data-testid="sweep-progress"></progress>
                     <span class="number">{ format_percent(*progress) }{ " %" }</span></div>
             } else {
-                <button class="plain main" data-testid="sweep-start" disabled={blocked} onclick={scene.on(Command::Sweep(SweepRequest::Start))}>{ scene.translate(Text::SweepStart) }</button>
+                <button class="plain main" data-testid="sweep-start" disabled={blocked} onclick={scene.command_callback(Command::Sweep(SweepRequest::Start))}>{ scene.translate(Text::SweepStart) }</button>
             }
         </div>
     }

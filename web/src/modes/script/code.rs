@@ -12,24 +12,24 @@ use js_sys::{Function, Reflect};
 use std::ops::Range;
 use std::rc::Rc;
 use switchyard::clock::Time;
-use switchyard::script::Fault;
+use switchyard::script::ScriptError;
 use switchyard_picture::numbers::format_time;
-use switchyard_picture::script::edit::{self, Edit, to_bytes, to_utf16};
-use switchyard_picture::script::fault_sentence;
-use switchyard_picture::script::tokens::{self, Kind, Token};
+use switchyard_picture::script::describe_script_error;
+use switchyard_picture::script::edit::{self, Edit, to_byte_offset, to_utf16_offset};
+use switchyard_picture::script::tokens::{self, Token, TokenKind};
 use switchyard_picture::text::{Lang, Text};
 use wasm_bindgen::JsCast;
 use web_sys::HtmlTextAreaElement;
 use yew::{Callback, Component, Context, Html, KeyboardEvent, NodeRef, Properties, classes, html};
 
 /// Idle time after typing before the script is run, in milliseconds.
-/*>>DEBOUNCE_MS*/ const PAUSE_MS: u32 = 450;
+const DEBOUNCE_MS: u32 = 450;
 
 #[derive(PartialEq, Properties)]
 pub struct Props {
     /// The source that was last submitted to be run.
     pub source: Rc<str>,
-    pub fault: Option<Fault>,
+    pub fault: Option<ScriptError>,
     /// The simulated time at which `fault` halted the run, if it did.
     pub stopped: Option<Time>,
     pub lang: Lang,
@@ -55,7 +55,7 @@ pub struct CodeField {
     /// The text before it was replaced, until the next edit. A series of examples keeps the text
     /// before the first.
     replaced: Option<Rc<str>>,
-    /*>>debounce_timer*/ pause: Option<Timeout>,
+    debounce_timer: Option<Timeout>,
     /// Whether Tab indents. Tab moves the focus instead after Escape, or while the user is just
     /// tabbing through the page.
     tab_indents: Rc<std::cell::Cell<bool>>,
@@ -72,14 +72,15 @@ impl Component for CodeField {
             text,
             has_stale_area: true,
             replaced: None,
-            pause: None,
+            debounce_timer: None,
             tab_indents: Rc::default(),
         }
     }
 
     fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
         let Some(area) = self.area.cast::<HtmlTextAreaElement>() else { return false };
-        let fix = cx.props().fault.as_ref().and_then(|fault| edit::fix(&area.value(), fault));
+        let fix =
+            cx.props().fault.as_ref().and_then(|fault| edit::suggested_fix(&area.value(), fault));
         if let (Msg::Fix, Some(fix)) = (&msg, fix) {
             apply(&area, &fix);
         }
@@ -93,9 +94,9 @@ impl Component for CodeField {
         }
         self.text = area.value().into();
         let link = cx.link().clone();
-        self.pause = matches!(msg, Msg::Input)
-            .then(|| Timeout::new(PAUSE_MS, move || link.send_message(Msg::Pause)));
-        if self.pause.is_none() && self.text != cx.props().source {
+        self.debounce_timer = matches!(msg, Msg::Input)
+            .then(|| Timeout::new(DEBOUNCE_MS, move || link.send_message(Msg::Pause)));
+        if self.debounce_timer.is_none() && self.text != cx.props().source {
             cx.props().ontry.emit(Rc::clone(&self.text));
         }
         true
@@ -113,7 +114,7 @@ impl Component for CodeField {
                 .filter(|text| *text != new.source);
             self.text = Rc::clone(&new.source);
             self.has_stale_area = true;
-            self.pause = None;
+            self.debounce_timer = None;
         }
         (&new.source, &new.fault, new.stopped, new.lang)
             != (&old.source, &old.fault, old.stopped, old.lang)
@@ -189,7 +190,11 @@ impl CodeField {
             let text = area.value();
             let [from, to] = [area.selection_start(), area.selection_end()]
                 .map(|position| position.ok().flatten().unwrap_or(0));
-            let edit = edit::edit_for_key(&key, &text, to_bytes(&text, from)..to_bytes(&text, to))?;
+            let edit = edit::edit_for_key(
+                &key,
+                &text,
+                to_byte_offset(&text, from)..to_byte_offset(&text, to),
+            )?;
             event.prevent_default();
             apply(&area, &edit);
             Some(Msg::Input)
@@ -200,7 +205,7 @@ impl CodeField {
         // Once the text has been edited, the error's position is no longer valid.
         let fault = props.fault.as_ref().filter(|_| self.text == props.source);
         let error_range =
-            fault.and_then(|fault| edit::fault_range(&self.text, fault)).unwrap_or_default();
+            fault.and_then(|fault| edit::error_range(&self.text, fault)).unwrap_or_default();
         let mut offset = 0;
         let line = |(index, tokens): (usize, Vec<Token>)| {
             let has_error = fault.is_some_and(|fault| fault.line as usize == index + 1);
@@ -209,20 +214,20 @@ impl CodeField {
             offset += 1;
             html! { <div class={classes!(has_error.then_some("wrong"))} data-line={(index + 1).to_string()}>{ spans }</div> }
         };
-        tokens::lines(&self.text).into_iter().enumerate().map(line).collect()
+        tokens::tokenise_lines(&self.text).into_iter().enumerate().map(line).collect()
     }
 
-    fn fault(&self, cx: &Context<Self>, fault: &Fault) -> Html {
+    fn fault(&self, cx: &Context<Self>, fault: &ScriptError) -> Html {
         let Props { lang, stopped, .. } = cx.props();
-        let message = fault_sentence(*lang, fault);
+        let message = describe_script_error(*lang, fault);
         let message = stopped.map_or_else(
             || message.clone(),
-            |at| lang.fill(Text::ScriptHalted, &[&format_time(at), &message]),
+            |at| lang.translate_with(Text::ScriptHalted, &[&format_time(at), &message]),
         );
         html! {
             <div class="code-fault">
                 <p data-testid="script-fault">{ message }</p>
-                if edit::fix(&self.text, fault).is_some() {
+                if edit::suggested_fix(&self.text, fault).is_some() {
                     <button class="plain main" data-testid="script-fix" onclick={cx.link().callback(|_| Msg::Fix)}>{ lang.translate(Text::ScriptFix) }</button>
                 }
             </div>
@@ -235,11 +240,11 @@ fn span(token: &Token, offset: &mut usize, error_range: &Range<usize>) -> Html {
     let is_in_error = *offset < error_range.end && error_range.start < *offset + token.text.len();
     *offset += token.text.len();
     let kind = match token.kind {
-        Kind::Plain => None,
-        Kind::Keyword => Some("code-keyword"),
-        Kind::Literal => Some("code-literal"),
-        Kind::Field => Some("code-field"),
-        Kind::Comment => Some("code-comment"),
+        TokenKind::Plain => None,
+        TokenKind::Keyword => Some("code-keyword"),
+        TokenKind::Literal => Some("code-literal"),
+        TokenKind::Field => Some("code-field"),
+        TokenKind::Comment => Some("code-comment"),
     };
     html! { <span class={classes!(kind, is_in_error.then_some("code-culprit"))}>{ token.text }</span> }
 }
@@ -247,7 +252,10 @@ fn span(token: &Token, offset: &mut usize, error_range: &Range<usize>) -> Html {
 fn apply(area: &HtmlTextAreaElement, edit: &Edit) {
     let old = area.value();
     let select = |text: &str, range: &Range<usize>| {
-        let _ = area.set_selection_range(to_utf16(text, range.start), to_utf16(text, range.end));
+        let _ = area.set_selection_range(
+            to_utf16_offset(text, range.start),
+            to_utf16_offset(text, range.end),
+        );
     };
     let new = edit.apply(&old);
     let _ = area.focus();

@@ -8,15 +8,15 @@ use crate::state::script::ScriptRequest;
 use crate::state::{Command, Scene};
 use gloo_timers::callback::Timeout;
 use std::rc::Rc;
-use switchyard::exercise::{Judge, Judged, Judging, Test};
+use switchyard::exercise::{GradingState, Judge, Test, TestVerdict};
 use switchyard::script::Script;
-use switchyard_picture::script::verdict::judgement;
+use switchyard_picture::script::comparison_text::describe_test_result;
 use switchyard_picture::text::Text;
 use wasm_bindgen_futures::spawn_local;
 use yew::{Component, Context, Html, Properties, html};
 
 /// Number of steps that the tests run before yielding to the browser.
-/*>>STEPS_PER_SLICE*/ const STEPS: u64 = 5_000;
+const STEPS_PER_SLICE: u64 = 5_000;
 /// Time for which the tests wait for the editor to submit its latest text, in milliseconds.
 const SETTLING_MS: u32 = 100;
 
@@ -32,14 +32,14 @@ pub enum Msg {
     /// Starts the tests.
     RunTests,
     /// Continues the tests for another slice of steps.
-    /*>>ContinueTests*/ Judge,
+    ContinueTests,
 }
 
 #[derive(Default)]
 pub struct Tests {
     /// The test results for the running script. Empty until the tests have run.
-    results: Vec<Judged>,
-    running: Option<(Judge, Judging)>,
+    results: Vec<TestVerdict>,
+    running: Option<(Judge, GradingState)>,
     timer: Option<Timeout>,
 }
 
@@ -57,17 +57,18 @@ impl Component for Tests {
         if matches!(msg, Msg::RunTests) {
             // Moving the focus out of the editor submits its latest text.
             browser::focus("run-tests");
-            self.timer = Some(Timeout::new(SETTLING_MS, move || link.send_message(Msg::Judge)));
+            self.timer =
+                Some(Timeout::new(SETTLING_MS, move || link.send_message(Msg::ContinueTests)));
             return true;
         }
         let Some((coding, script)) = exercise.assignment.coding().zip(script.as_ref()) else {
             return self.timer.take().is_some();
         };
-        self.timer = Some(Timeout::new(0, move || link.send_message(Msg::Judge)));
+        self.timer = Some(Timeout::new(0, move || link.send_message(Msg::ContinueTests)));
         let (judge, judging) = self
             .running
-            .get_or_insert_with(|| (Judge::new(coding, &[]), Judging::new(script.clone())));
-        let Some(judged) = judge.advance(judging, STEPS) else { return false };
+            .get_or_insert_with(|| (Judge::new(coding, &[]), GradingState::new(script.clone())));
+        let Some(judged) = judge.advance(judging, STEPS_PER_SLICE) else { return false };
         *self = Self { results: judged, ..Self::default() };
         if self.is_solved() {
             scene.send(Command::Script(ScriptRequest::Solved));
@@ -96,7 +97,7 @@ impl Component for Tests {
         let onmousedown = |event: yew::MouseEvent| event.prevent_default();
         let label = if self.timer.is_some() { Text::CodeRunning } else { Text::CodeRun };
         html! {
-            <section class="desk-result code-tests" data-testid="exercise" aria-label={scene.translate(Text::TaskTitle)}>
+            <section class="desk-result code-tests" data-testid="exercise" aria-label={scene.translate(Text::ExerciseTitle)}>
                 <header>
                     <h3>{ title }</h3>
                     <button class="plain main" id="run-tests" data-testid="run-tests" {onmousedown} aria-disabled={script.is_none().to_string()}
@@ -104,7 +105,7 @@ impl Component for Tests {
                 </header>
                 <ol class="goals">{ for file.tests.iter().enumerate().map(|(index, test)| test_row(scene, test, self.results.get(index))) }</ol>
                 <div role="status" data-testid="tests-result">{ script.as_ref().map(|script| self.result(scene, script)) }</div>
-                { crate::modes::exercise::hints(scene, &file.hints) }
+                { crate::modes::exercise::nested_hints(scene, &file.hints) }
             </section>
         }
     }
@@ -126,7 +127,7 @@ impl Tests {
         let source = script.source().to_owned();
         let lang = scene.ui.lang;
         let copy = move |_| {
-            let is_copied = browser::copy(&source);
+            let is_copied = browser::copy_to_clipboard(&source);
             let emit = emit.clone();
             spawn_local(async move {
                 emit.emit(Command::ShowNote(lang.translate(if is_copied.await {
@@ -140,15 +141,15 @@ impl Tests {
             <div class="solved">
                 <p><strong>{ scene.translate(Text::CodeSolved) }</strong></p>
                 <button class="plain boxed" data-testid="copy-script" onclick={copy}>{ scene.translate(Text::CodeCopy) }</button>
-                { scene.ui.editor.as_ref().map(|editor| super::download(scene, editor)) }
+                { scene.ui.editor.as_ref().map(|editor| super::download_button(scene, editor)) }
             </div>
         }
     }
 }
 
-fn test_row(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
+fn test_row(scene: &Scene, test: &Test, judged: Option<&TestVerdict>) -> Html {
     let (class, status_label) = match judged.map(|judged| judged.passed) {
-        None => ("open", Text::GoalOpen),
+        None => ("open", Text::GoalPending),
         Some(true) => ("reached", Text::GoalReached),
         Some(false) => ("missed", Text::GoalMissed),
     };
@@ -157,9 +158,9 @@ fn test_row(scene: &Scene, test: &Test, judged: Option<&Judged>) -> Html {
         <li {class} data-testid="goal" data-mark={class}>
             <span class="unseen">{ scene.translate(status_label) }{ ": " }</span>{ description }
             if let Some(judged) = judged {
-                { " " }<span class="soft">{ judgement(scene.ui.lang, judged) }</span>
+                { " " }<span class="soft">{ describe_test_result(scene.ui.lang, judged) }</span>
                 if !judged.passed {
-                    { " " }<button class="link" data-testid="show-seed" onclick={scene.on(Command::Script(ScriptRequest::Seed(judged.seed)))}>
+                    { " " }<button class="link" data-testid="show-seed" onclick={scene.command_callback(Command::Script(ScriptRequest::ShowSeed(judged.seed)))}>
                         { scene.fill(Text::CodeShow, &[&judged.seed.to_string()]) }</button>
                 }
             }
@@ -173,6 +174,8 @@ pub fn start_over_button(scene: &Scene) -> Html {
     else {
         return html! {};
     };
-    let onclick = scene.on(Command::Script(ScriptRequest::Try(coding.start().source().into())));
-    html! { <button class="plain" data-testid="task-again" {onclick}>{ scene.translate(Text::TaskAgain) }</button> }
+    let onclick = scene.command_callback(Command::Script(ScriptRequest::TrySource(
+        coding.starter_script().source().into(),
+    )));
+    html! { <button class="plain" data-testid="task-again" {onclick}>{ scene.translate(Text::ExerciseRestart) }</button> }
 }

@@ -1,21 +1,22 @@
 //! Draws a task graph as boxes joined by edges. The boxes show task names if there is enough space.
 
-use super::{Props, State, VertexMark, available_size, truncate_middle};
+use super::{Props, State, VertexStatus, available_size, truncate_middle};
 use crate::browser;
 use switchyard::order::Sort as _;
 use switchyard::view::VertexView;
-use switchyard_picture::layout::layers::{Item, Layers, Position, Sizes};
+use switchyard_picture::layout::layers::{GraphItem, LayerSizes, LayeredLayout, Position};
 use switchyard_picture::text;
 use yew::{Html, KeyboardEvent, classes, html};
 
 /// Sizes for a horizontal layout of boxes with task and node names.
-const NAMED: Sizes =
-    Sizes { cell: (152, 28), layer_gap: 34, gap: 5, lane: 10, rows: 4, is_vertical: false };
+const NAMED: LayerSizes =
+    LayerSizes { cell: (152, 28), layer_gap: 34, gap: 5, lane: 10, rows: 4, is_vertical: false };
 /// Sizes for a vertical layout, whose narrower boxes omit the node name.
-const NAMED_VERTICAL: Sizes = Sizes { cell: (112, 28), layer_gap: 30, is_vertical: true, ..NAMED };
+const NAMED_VERTICAL: LayerSizes =
+    LayerSizes { cell: (112, 28), layer_gap: 30, is_vertical: true, ..NAMED };
 /// Sizes for small boxes without names.
-const UNNAMED: Sizes =
-    Sizes { cell: (20, 20), layer_gap: 40, gap: 4, lane: 7, rows: 6, is_vertical: false };
+const UNNAMED: LayerSizes =
+    LayerSizes { cell: (20, 20), layer_gap: 40, gap: 4, lane: 7, rows: 6, is_vertical: false };
 /// Factor by which a layout with names may overflow more than one without names and still be
 /// preferred.
 const NAMED_GROWTH_MAX: f64 = 2.2;
@@ -26,7 +27,7 @@ const NODE_NAME_MAX: usize = 6;
 
 /// The computed layout of the boxes and edges.
 pub(super) struct Boxes {
-    layers: Layers,
+    layers: LayeredLayout,
     cell: (u32, u32),
     named: bool,
     /// Whether each edge is on the critical path, in the order of `layers.lines()`.
@@ -35,10 +36,10 @@ pub(super) struct Boxes {
 
 impl Boxes {
     /// Returns the candidate layout that best fits the available space.
-    pub fn new(vertices: &[VertexView], items: &[Item], narrow: bool) -> Self {
+    pub fn new(vertices: &[VertexView], items: &[GraphItem], narrow: bool) -> Self {
         let (width, height) = available_size(narrow);
-        let layout = |(sizes, named): (Sizes, bool)| {
-            let layers = Layers::new(items, sizes);
+        let layout = |(sizes, named): (LayerSizes, bool)| {
+            let layers = LayeredLayout::new(items, sizes);
             let overflow = f64::from(layers.width) / f64::from(width);
             let overflow = overflow.max(f64::from(layers.height) / f64::from(height)).max(1.0);
             (if named { overflow } else { overflow * NAMED_GROWTH_MAX }, layers, sizes.cell, named)
@@ -47,15 +48,17 @@ impl Boxes {
             (NAMED, true),
             (NAMED_VERTICAL, true),
             (UNNAMED, false),
-            (Sizes { is_vertical: true, ..UNNAMED }, false),
+            (LayerSizes { is_vertical: true, ..UNNAMED }, false),
         ];
-        let best = candidates.into_iter().map(layout).min_by(|(left_overflow, ..), (right_overflow, ..)| left_overflow.total_cmp(right_overflow));
+        let best = candidates.into_iter().map(layout).min_by(
+            |(left_overflow, ..), (right_overflow, ..)| left_overflow.total_cmp(right_overflow),
+        );
         let (_, layers, cell, named) = best.expect("there are four ways");
         let mut path: Vec<usize> =
             (0..vertices.len()).filter(|index| vertices[*index].critical).collect();
         path.order_by_key(|index| vertices[*index].level);
         let steps: Vec<(usize, usize)> = path.windows(2).map(|pair| (pair[0], pair[1])).collect();
-        let critical = layers.lines().map(|line| steps.contains(&(line.from, line.to))).collect();
+        let critical = layers.edges().map(|line| steps.contains(&(line.from, line.to))).collect();
         Self { layers, cell, named, critical }
     }
 
@@ -74,7 +77,7 @@ impl Boxes {
     /// Renders, as one SVG path, the edges that match both flags: on the critical path, and
     /// dependency satisfied.
     fn edges(&self, props: &Props, (critical, is_satisfied): (bool, bool)) -> Html {
-        let lines = self.layers.lines().zip(&self.critical);
+        let lines = self.layers.edges().zip(&self.critical);
         let matching = lines.filter(|(line, is_critical)| {
             **is_critical == critical
                 && (props.marks[line.from].state == State::Done) == is_satisfied
@@ -114,7 +117,7 @@ impl Boxes {
         }
     }
 
-    fn box_contents(&self, props: &Props, index: usize, mark: &VertexMark) -> Html {
+    fn box_contents(&self, props: &Props, index: usize, mark: &VertexStatus) -> Html {
         let (_, symbol, _) = mark.state.appearance();
         let (width, height) = self.cell;
         if !self.named {
@@ -125,7 +128,7 @@ impl Boxes {
             <>
                 <text class="tick" x="13" y={baseline.clone()} aria-hidden="true">{ symbol }</text>
                 <text class="name" x="24" y={baseline.clone()}>{ truncate_middle(&props.model.vertices[index].name, TASK_NAME_MAX) }</text>{ " " }
-                if let Some(node) = props.node(mark).filter(|_| width > NAMED_VERTICAL.cell.0) {
+                if let Some(node) = props.node_name(mark).filter(|_| width > NAMED_VERTICAL.cell.0) {
                     <text class="node" x={(width - 8).to_string()} y={baseline}>{ truncate_middle(node, NODE_NAME_MAX) }</text>
                 }
             </>
@@ -171,18 +174,18 @@ mod tests {
     /// Returns the vertices and the layout for a YAML list of tasks.
     fn lay_out(tasks: &str, narrow: bool) -> (Vec<VertexView>, Boxes) {
         let text = format!("version: 1\nnodes: [{{}}]\nworkload: [{{tasks: [{tasks}]}}]\n");
-        let vertices = World::new(&Scenario::parse(&text).unwrap()).unwrap().graph();
-        let item = |vertex: &VertexView| Item {
+        let vertices = World::new(&Scenario::parse(&text).unwrap()).unwrap().dependency_graph();
+        let item = |vertex: &VertexView| GraphItem {
             layer: vertex.level as usize,
             dependencies: vertex.after.iter().map(|index| *index as usize).collect(),
         };
-        let items: Vec<Item> = vertices.iter().map(item).collect();
+        let items: Vec<GraphItem> = vertices.iter().map(item).collect();
         let boxes = Boxes::new(&vertices, &items, narrow);
         (vertices, boxes)
     }
 
     /// Returns the YAML of a fork-join graph with `count` parallel tasks.
-    /*>>fork_join_yaml*/ fn fan(count: usize) -> String {
+    fn fork_join_yaml(count: usize) -> String {
         let middle = |index: usize| format!("{{name: m{index}, work: 1s, after: [a]}}");
         let middle: Vec<_> = (0..count).map(middle).collect();
         let after: Vec<_> = (0..count).map(|index| format!("m{index}")).collect();
@@ -198,10 +201,10 @@ mod tests {
         let (_, chain) = lay_out("{name: a, work: 1s}, {name: b, work: 1s, after: [a]}", false);
         assert!(chain.named);
         assert!(chain.layers.width > chain.layers.height);
-        let (_, fan_of_40) = lay_out(&fan(40), false);
+        let (_, fan_of_40) = lay_out(&fork_join_yaml(40), false);
         assert!(!fan_of_40.named);
         assert!(fan_of_40.layers.width > 4 * fan_of_40.layers.height);
-        let (_, on_a_phone) = lay_out(&fan(40), true);
+        let (_, on_a_phone) = lay_out(&fork_join_yaml(40), true);
         assert!(on_a_phone.layers.height > on_a_phone.layers.width);
     }
 
@@ -212,7 +215,7 @@ mod tests {
             false,
         );
         let marked =
-            boxes.layers.lines().zip(&boxes.critical).filter(|(_, is_critical)| **is_critical);
+            boxes.layers.edges().zip(&boxes.critical).filter(|(_, is_critical)| **is_critical);
         let marked: Vec<_> = marked
             .map(|(line, _)| (vertices[line.from].name.as_str(), vertices[line.to].name.as_str()))
             .collect();

@@ -2,8 +2,8 @@
 //! `SQUARES_MAX` tasks, a square represents several tasks of a level and shows a running one, or
 //! else the least advanced.
 
-use super::{Props, State, VertexMark, available_size};
-use crate::state::{Command, Selected};
+use super::{Props, State, VertexStatus, available_size};
+use crate::state::{Command, SelectedItem};
 use std::collections::BTreeMap;
 use std::ops::Range;
 use switchyard::order::Sort as _;
@@ -53,8 +53,8 @@ impl Squares {
             _ => 5,
         };
         let (_, picture_height) = available_size(narrow);
-// Leave space for the list of running tasks below the squares.
-let available_height = picture_height - 44;
+        // Leave space for the list of running tasks below the squares.
+        let available_height = picture_height - 44;
         let rows = (available_height / (side + GAP)).max(1) as usize;
         let mut order: Vec<usize> = (0..vertices.len()).collect();
         order.order_by_key(|index| (vertices[*index].level, *index));
@@ -102,7 +102,7 @@ let available_height = picture_height - 44;
                     f64::from(event.client_y()) - bounds.top(),
                 );
                 if let super::GraphLayout::Squares(squares) = &props.model.picture
-                    && let Some(index) = squares.hit(at, &props.marks)
+                    && let Some(index) = squares.vertex_at(at, &props.marks)
                 {
                     props.on_select(index);
                 }
@@ -143,14 +143,14 @@ let available_height = picture_height - 44;
     }
 
     /// Returns the vertex that `cell` displays: a running task, or else the least advanced.
-    fn shown_task(&self, cell: &Cell, marks: &[VertexMark]) -> usize {
+    fn shown_task(&self, cell: &Cell, marks: &[VertexStatus]) -> usize {
         let vertices = &self.order[cell.range.clone()];
         let running = vertices.iter().find(|index| marks[**index].state == State::Running);
         *running.or_else(|| vertices.iter().min_by_key(|index| marks[**index].state)).unwrap_or(&0)
     }
 
     /// Returns the vertex displayed by the square at the given point.
-    /*>>vertex_at*/ fn hit(&self, (x, y): (f64, f64), marks: &[VertexMark]) -> Option<usize> {
+    fn vertex_at(&self, (x, y): (f64, f64), marks: &[VertexStatus]) -> Option<usize> {
         let within =
             |at: f64, from: u32| at >= f64::from(from) && at < f64::from(from + self.side + GAP);
         let cell = self.cells.iter().find(|cell| within(x, cell.x) && within(y, cell.y))?;
@@ -168,10 +168,10 @@ fn running(props: &Props) -> Html {
     let running_tasks =
         || props.marks.iter().enumerate().filter(|(_, mark)| mark.state == State::Running);
     let omitted = running_tasks().count().saturating_sub(NAMED_MAX);
-    let button = |(index, mark): (usize, &VertexMark)| {
+    let button = |(index, mark): (usize, &VertexStatus)| {
         let task = mark.task?;
-        let onclick = props.emit.reform(move |_| Command::Select(Selected::Task(task)));
-        let node = props.node(mark).unwrap_or_default().to_owned();
+        let onclick = props.emit.reform(move |_| Command::Select(SelectedItem::Task(task)));
+        let node = props.node_name(mark).unwrap_or_default().to_owned();
         let name = props.model.vertices[index].name.clone();
         Some(
             html! { <li key={index}><button {onclick} class="pod">{ name }<small>{ node }</small></button></li> },
@@ -180,7 +180,7 @@ fn running(props: &Props) -> Html {
     html! {
         <ul class="graph-running" aria-label={props.lang.translate(Text::GraphRuns)}>
             { for running_tasks().take(NAMED_MAX).filter_map(button) }
-            if omitted > 0 { <li class="soft">{ props.lang.fill(Text::AndMore, &[&omitted.to_string()]) }</li> }
+            if omitted > 0 { <li class="soft">{ props.lang.translate_with(Text::AndMore, &[&omitted.to_string()]) }</li> }
         </ul>
     }
 }
@@ -203,8 +203,8 @@ mod tests {
         levels.iter().map(vertex).collect()
     }
 
-    fn marks(states: &[State]) -> Vec<VertexMark> {
-        states.iter().map(|state| VertexMark { state: *state, task: None, node: None }).collect()
+    fn marks(states: &[State]) -> Vec<VertexStatus> {
+        states.iter().map(|state| VertexStatus { state: *state, task: None, node: None }).collect()
     }
 
     #[test]
@@ -215,10 +215,10 @@ mod tests {
         let at = |cell: usize| {
             (f64::from(squares.cells[cell].x) + 1.0, f64::from(squares.cells[cell].y) + 1.0)
         };
-        let marks = marks(&[State::Held; 4]);
-        let found: Vec<_> = (0..4).map(|cell| squares.hit(at(cell), &marks)).collect();
+        let marks = marks(&[State::Blocked; 4]);
+        let found: Vec<_> = (0..4).map(|cell| squares.vertex_at(at(cell), &marks)).collect();
         assert_eq!(found, [Some(1), Some(0), Some(2), Some(3)]);
-        assert_eq!(squares.hit((0.0, 0.0), &marks), None);
+        assert_eq!(squares.vertex_at((0.0, 0.0), &marks), None);
         assert!(squares.cells[1].x == squares.cells[2].x);
         assert!(squares.cells[3].x > squares.cells[2].x + squares.side + GAP);
     }
@@ -230,7 +230,7 @@ mod tests {
         assert_eq!(many.cells.iter().map(|cell| cell.range.len()).sum::<usize>(), 12_000);
         let mut states = [State::Done; 12_000];
         assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 0);
-        states[1] = State::Held;
+        states[1] = State::Blocked;
         assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 1);
         states[2] = State::Running;
         assert_eq!(many.shown_task(&many.cells[0], &marks(&states)), 2);

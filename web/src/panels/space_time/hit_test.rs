@@ -62,7 +62,8 @@ impl SpaceTime {
         hits.min_by(|(left, _), (right, _)| left.total_cmp(right)).map(|(_, seq)| seq)
     }
 
-    /// Returns the event at which keyboard navigation starts: the selected event or, if there is none, the latest past event. Returns `None` if that event is outside the visible range.
+    /// Returns the event at which keyboard navigation starts: the selected event or, if there is
+    /// none, the latest past event. Returns `None` if that event is outside the visible range.
     pub(super) fn initial_target(&self, cx: &Context<Self>) -> Option<Seq> {
         let scene = cx.props();
         let (first, end) = self.marks.range;
@@ -104,7 +105,7 @@ impl SpaceTime {
                 .find(|event| event.seq > current.seq && in_row(event, row))
                 .map(|event| event.seq),
             ArrowTarget::Up => (0..row).rev().find_map(nearest),
-            ArrowTarget::Down => (row + 1..self.rows.owners.len()).find_map(nearest),
+            ArrowTarget::Down => (row + 1..self.rows.participants.len()).find_map(nearest),
         }
     }
 }

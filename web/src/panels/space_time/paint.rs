@@ -11,9 +11,11 @@ use switchyard::clock::Time;
 use switchyard::consensus::Role;
 use switchyard::ids::{ClassId, Seq, TaskId};
 use switchyard::trace::{MessageKind, Trace};
-use switchyard_picture::layout::space_time::backdrop::{Interval, LaneState, term_of};
-use switchyard_picture::layout::space_time::marks::{Dot, Line, Marks, Weight};
-use switchyard_picture::layout::space_time::plan::{Rows, Window};
+use switchyard_picture::layout::space_time::axes::{ParticipantRows, Window};
+use switchyard_picture::layout::space_time::backdrop::{Interval, NodeActivity, sender_term};
+use switchyard_picture::layout::space_time::marks::{
+    DiagramContents, EventDot, EventEmphasis, MessageLine,
+};
 use switchyard_picture::ticks;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
@@ -28,16 +30,16 @@ pub struct Picture<'a> {
     pub now: Time,
     /// The time up to which the run has been simulated.
     pub known_until: Time,
-    pub rows: &'a Rows,
-    pub marks: &'a Marks,
+    pub rows: &'a ParticipantRows,
+    pub marks: &'a DiagramContents,
     pub intervals: &'a [Interval],
     pub trace: &'a Trace,
     /// The class of each task, indexed by task ID.
     pub classes: &'a [ClassId],
     /// The selected task.
-    /*>>selected_task*/ pub task: Option<TaskId>,
+    pub selected_task: Option<TaskId>,
     /// The row of the selected participant.
-    /*>>selected_row*/ pub row: Option<usize>,
+    pub selected_row: Option<usize>,
     /// The selected event.
     pub selected_event: Option<Seq>,
     /// The causal past and future of the hovered or focused event.
@@ -76,12 +78,12 @@ impl Canvas {
     }
 
     /// Returns the height of one lane.
-    pub fn lane_height(&self, rows: &Rows) -> f64 {
-        (self.height - AXIS_HEIGHT) / rows.owners.len().max(1) as f64
+    pub fn lane_height(&self, rows: &ParticipantRows) -> f64 {
+        (self.height - AXIS_HEIGHT) / rows.participants.len().max(1) as f64
     }
 
     /// Returns the y coordinate of the centre of lane `row`.
-    pub fn y(&self, rows: &Rows, row: usize) -> f64 {
+    pub fn y(&self, rows: &ParticipantRows, row: usize) -> f64 {
         AXIS_HEIGHT + self.lane_height(rows) * (row as f64 + 0.5)
     }
 
@@ -118,7 +120,7 @@ impl Canvas {
     fn background(&self, colours: &Colours, picture: &Picture) {
         let context = &self.context;
         let lane_height = self.lane_height(picture.rows);
-        if let Some(row) = picture.row {
+        if let Some(row) = picture.selected_row {
             self.fill(&colours.accent, 0.09);
             context.fill_rect(0.0, AXIS_HEIGHT + row as f64 * lane_height, self.width, lane_height);
         }
@@ -128,7 +130,7 @@ impl Canvas {
             (self.width / 110.0).max(2.0) as u64,
         );
         context.begin_path();
-        for row in 0..picture.rows.owners.len() {
+        for row in 0..picture.rows.participants.len() {
             let y = self.y(picture.rows, row).round() + 0.5;
             context.move_to(0.0, y);
             context.line_to(self.width, y);
@@ -174,11 +176,11 @@ impl Canvas {
             )
         };
         match interval.state {
-            LaneState::Role(term, Role::Leader) => {
+            NodeActivity::Role(term, Role::Leader) => {
                 self.fill(colours.term(term - 1), 0.34);
                 bar(0.78);
             }
-            LaneState::Role(term, Role::Candidate | Role::PreCandidate) => {
+            NodeActivity::Role(term, Role::Candidate | Role::PreCandidate) => {
                 // Candidates are striped, as in the terms panel.
                 self.fill(colours.term(term.saturating_sub(1)), 0.5);
                 let mut x = left;
@@ -192,15 +194,15 @@ impl Canvas {
                     x += 6.0;
                 }
             }
-            LaneState::Role(_, Role::Follower) => {}
-            LaneState::Down => {
+            NodeActivity::Role(_, Role::Follower) => {}
+            NodeActivity::Down => {
                 self.fill(&colours.panel, 1.0);
                 context.fill_rect(left, y - 1.5, right - left, 3.0);
                 self.path([(left, y, right, y)]);
                 self.stroke((&colours.bad, 5, 80, true));
             }
-            LaneState::Run(class, task) => {
-                let chosen = picture.task == Some(task);
+            NodeActivity::Run(class, task) => {
+                let chosen = picture.selected_task == Some(task);
                 self.fill(colours.class(class.0), if chosen { 0.85 } else { 0.3 });
                 bar(if chosen { 0.62 } else { 0.46 });
             }
@@ -252,7 +254,7 @@ impl Canvas {
             let ends = self.line_endpoints(picture, line);
             if line.lost {
                 let [_, _, end_x, end_y] = ends;
-crosses.push((end_x, end_y));
+                crosses.push((end_x, end_y));
             }
             lines_by_style.entry(self.line_style(colours, picture, line)).or_default().push(ends);
         }
@@ -272,7 +274,7 @@ crosses.push((end_x, end_y));
 
     /// Returns `[x1, y1, x2, y2]` for a message's line. The line of a lost message stops at three
     /// quarters of its length, where the cross is drawn.
-    pub fn line_endpoints(&self, picture: &Picture, line: &Line) -> [f64; 4] {
+    pub fn line_endpoints(&self, picture: &Picture, line: &MessageLine) -> [f64; 4] {
         let x1 = self.x(&picture.window, line.times.0);
         let y1 = self.y(picture.rows, line.rows.0);
         let x2 = self.x(&picture.window, line.times.1);
@@ -281,21 +283,26 @@ crosses.push((end_x, end_y));
         [x1, y1, x1 + (x2 - x1) * fraction, y1 + (y2 - y1) * fraction]
     }
 
-    fn line_style<'a>(&self, colours: &'a Colours, picture: &Picture, line: &Line) -> Style<'a> {
+    fn line_style<'a>(
+        &self,
+        colours: &'a Colours,
+        picture: &Picture,
+        line: &MessageLine,
+    ) -> Style<'a> {
         if let Some(cone) = picture.cone {
             let event = |seq: Seq| picture.trace.get(seq);
             let arrived = line.end.filter(|_| !line.lost);
-            let in_past = arrived.and_then(event).is_some_and(|end| cone.has_past(end));
+            let in_past = arrived.and_then(event).is_some_and(|end| cone.past_contains(end));
             let in_future =
-                event(line.sent).is_some_and(|sent| cone.has_future(sent, picture.trace));
+                event(line.sent).is_some_and(|sent| cone.future_contains(sent, picture.trace));
             return match (in_past, in_future) {
                 (true, _) => (&colours.accent, 6, 90, false),
                 (_, true) => (colours.class(1), 6, 90, line.lost),
                 _ => (&colours.soft, 3, 14, line.lost),
             };
         }
-        let chosen = picture.task.is_some() && line.task == picture.task;
-        let faded = picture.task.is_some() && !chosen;
+        let chosen = picture.selected_task.is_some() && line.task == picture.selected_task;
+        let faded = picture.selected_task.is_some() && !chosen;
         let (colour, width, opacity) = match line.kind {
             MessageKind::Heartbeat
             | MessageKind::LeaderBeat
@@ -304,7 +311,7 @@ crosses.push((end_x, end_y));
             _ => match line.task.and_then(|task| picture.classes.get(task.index())) {
                 Some(class) => (colours.class(class.0), 5, 85),
                 None => (
-                    term_of(picture.intervals, line)
+                    sender_term(picture.intervals, line)
                         .map_or(colours.soft.as_str(), |term| colours.term(term.saturating_sub(1))),
                     5,
                     75,
@@ -318,19 +325,20 @@ crosses.push((end_x, end_y));
         }
     }
 
-    fn dot(&self, colours: &Colours, picture: &Picture, dot: &Dot) {
+    fn dot(&self, colours: &Colours, picture: &Picture, dot: &EventDot) {
         let context = &self.context;
         let x = self.x(&picture.window, dot.at);
         let y = self.y(picture.rows, dot.row);
         let class = dot.task.and_then(|task| picture.classes.get(task.index()));
         let outside = picture.cone.is_some_and(|cone| {
-            picture
-                .trace
-                .get(dot.seq)
-                .is_none_or(|event| !cone.has_past(event) && !cone.has_future(event, picture.trace))
+            picture.trace.get(dot.seq).is_none_or(|event| {
+                !cone.past_contains(event) && !cone.future_contains(event, picture.trace)
+            })
         });
         let faded = outside
-            || (picture.task.is_some() && dot.task != picture.task && dot.weight == Weight::Plain);
+            || (picture.selected_task.is_some()
+                && dot.task != picture.selected_task
+                && dot.emphasis == EventEmphasis::Plain);
         let disc = |radius: f64| {
             context.begin_path();
             // `arc` cannot fail for a positive radius.
@@ -338,16 +346,16 @@ crosses.push((end_x, end_y));
             context.fill();
         };
         let opacity = if faded { 0.22 } else { 1.0 };
-        match dot.weight {
-            Weight::Light => {
+        match dot.emphasis {
+            EventEmphasis::Light => {
                 self.fill(&colours.soft, 0.5 * opacity);
                 disc(1.3);
             }
-            Weight::Plain => {
+            EventEmphasis::Plain => {
                 self.fill(class.map_or(&colours.text, |class| colours.class(class.0)), opacity);
                 disc(2.5);
             }
-            Weight::Elected => {
+            EventEmphasis::Elected => {
                 self.fill(&colours.text, opacity);
                 context.begin_path();
                 // The outline of a crown.
@@ -372,7 +380,7 @@ crosses.push((end_x, end_y));
                 context.close_path();
                 context.fill();
             }
-            Weight::Fault => {
+            EventEmphasis::Fault => {
                 let cross_radius = 4.5;
                 self.path([
                     (x - cross_radius, y - cross_radius, x + cross_radius, y + cross_radius),
@@ -380,7 +388,7 @@ crosses.push((end_x, end_y));
                 ]);
                 self.stroke((&colours.bad, 11, (opacity * 100.0) as u8, false));
             }
-            Weight::Recovery => {
+            EventEmphasis::Recovery => {
                 self.path([(x, y - 5.0, x, y + 5.0)]);
                 self.stroke((&colours.good, 11, (opacity * 100.0) as u8, false));
             }

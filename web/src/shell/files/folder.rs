@@ -1,6 +1,6 @@
 //! Lists the files of a dropped folder through the browser's File and Directory Entries API.
 
-use super::{FILES_MAX, call, get};
+use super::{FILES_MAX, call_js_method, js_property};
 use js_sys::{Array, Promise};
 use switchyard::cluster::is_manifest_name;
 use wasm_bindgen::{JsCast, JsValue};
@@ -14,8 +14,8 @@ const ENTRIES_MAX: usize = 10 * FILES_MAX;
 
 /// Returns the dropped entries if they include a folder. The browser provides entries only during
 /// the drop event.
-/*>>entries_if_folder_dropped*/ pub fn entries(data: &DataTransfer) -> Option<Vec<JsValue>> {
-    let items = get(data, "items").unchecked_into::<Array>();
+pub fn entries_if_folder_dropped(data: &DataTransfer) -> Option<Vec<JsValue>> {
+    let items = js_property(data, "items").unchecked_into::<Array>();
     let entries: Vec<JsValue> = items
         .iter()
         .filter_map(|item| call_method(&item, "webkitGetAsEntry"))
@@ -26,12 +26,12 @@ const ENTRIES_MAX: usize = 10 * FILES_MAX;
 
 /// Returns the YAML and JSON files under `entries`, skipping hidden ones, or `None` if there are
 /// too many entries.
-/*>>manifest_files*/ pub async fn files(entries: Vec<JsValue>) -> Option<Vec<File>> {
+pub async fn manifest_files(entries: Vec<JsValue>) -> Option<Vec<File>> {
     let mut pending: Vec<(JsValue, usize)> = entries.into_iter().map(|entry| (entry, 0)).collect();
     let mut found = Vec::new();
     let mut entries_left = ENTRIES_MAX;
     while let Some((entry, depth)) = pending.pop() {
-        let name = get(&entry, "name").as_string().unwrap_or_default();
+        let name = js_property(&entry, "name").as_string().unwrap_or_default();
         if depth > 0 && name.starts_with('.') {
             continue;
         }
@@ -57,18 +57,18 @@ const ENTRIES_MAX: usize = 10 * FILES_MAX;
 }
 
 fn is_folder(entry: &JsValue) -> bool {
-    get(entry, "isDirectory").as_bool() == Some(true)
+    js_property(entry, "isDirectory").as_bool() == Some(true)
 }
 
 fn call_method(object: &JsValue, method: &str) -> Option<JsValue> {
-    call(object, method, &JsValue::UNDEFINED, &JsValue::UNDEFINED)
+    call_js_method(object, method, &JsValue::UNDEFINED, &JsValue::UNDEFINED)
 }
 
 /// Calls a method that takes a success and an error callback. Returns the success value, or `None`
 /// on error.
 async fn call_with_callbacks(object: &JsValue, method: &str) -> Option<JsValue> {
     let promise = Promise::new(&mut |resolve, reject| {
-        if call(object, method, &resolve, &reject).is_none() {
+        if call_js_method(object, method, &resolve, &reject).is_none() {
             // Rejecting a promise does not fail.
             let _ = reject.call0(&JsValue::NULL);
         }

@@ -1,17 +1,19 @@
 //! Commands for actions on workers, control nodes, the gateway and network links.
 
-use super::{ActionContext, refuse};
+use super::{ActionContext, unavailable};
 use crate::state::command::Command;
-use crate::state::selection::Selected;
+use crate::state::selection::SelectedItem;
 use switchyard::clock::Duration;
 use switchyard::consensus::ReplicaSet;
-use switchyard::scenario::{ALL, ChangeWay, GATEWAY, Impair, Input, LEADER, NodeSpec, Slow};
+use switchyard::scenario::{
+    ALL_PEERS, GATEWAY, Impair, Input, LEADER, MembershipMethod, NodeSpec, Slow,
+};
 use switchyard::view::{ControlView, Health, WorkerView};
 use switchyard_picture::frame::Frame;
 use switchyard_picture::text::{Lang, Text, TranslateError as _};
 
 /// Returns the command that applies `input` to the selected worker, if the session allows it.
-/*>>apply_to_selected_worker*/ pub(super) fn on_worker(
+pub(super) fn apply_to_selected_worker(
     context: &ActionContext,
     input: impl Fn(String) -> Input,
 ) -> Result<Command, String> {
@@ -21,18 +23,18 @@ use switchyard_picture::text::{Lang, Text, TranslateError as _};
 
 /// Returns the command that applies `input` to the selected worker or control node, if the session
 /// allows it.
-/*>>apply_to_selected_node*/ pub(super) fn on_node(
+pub(super) fn apply_to_selected_node(
     context: &ActionContext,
     input: impl Fn(String) -> Input,
 ) -> Result<Command, String> {
     match context.selected {
-        Selected::Replica(_) => on_replica(context, input),
-        _ => on_worker(context, input),
+        SelectedItem::Replica(_) => apply_to_selected_replica(context, input),
+        _ => apply_to_selected_worker(context, input),
     }
 }
 
 /// Returns the command that applies `input` to the selected control node, if the session allows it.
-/*>>apply_to_selected_replica*/ pub(super) fn on_replica(
+pub(super) fn apply_to_selected_replica(
     context: &ActionContext,
     input: impl Fn(String) -> Input,
 ) -> Result<Command, String> {
@@ -43,13 +45,13 @@ use switchyard_picture::text::{Lang, Text, TranslateError as _};
 pub(super) const UNSYNCED_WRITES: u32 = 16;
 
 pub(super) fn lying_disk(context: &ActionContext, writes: u32) -> Result<Command, String> {
-    on_replica(context, |node| Input::LyingDisk { node, writes })
+    apply_to_selected_replica(context, |node| Input::LyingDisk { node, writes })
 }
 
 /// Isolates the selected site. A control node is cut off only from its peers, so workers and the
 /// gateway still reach it. Any other site is cut off from all sites.
 pub(super) fn isolate(context: &ActionContext) -> Result<Command, String> {
-    if !matches!(context.selected, Selected::Replica(_)) {
+    if !matches!(context.selected, SelectedItem::Replica(_)) {
         return allowed_command(context, Input::Isolate(selected_site(context)?));
     }
     let isolated = selected_replica(context)?;
@@ -67,7 +69,7 @@ pub(super) fn isolate(context: &ActionContext) -> Result<Command, String> {
 /// Adds loss, duplication and delay to the messages that the selected site sends from now on.
 pub(super) fn impair(context: &ActionContext) -> Result<Command, String> {
     let from = selected_site(context)?;
-    let to = ALL.to_owned();
+    let to = ALL_PEERS.to_owned();
     allowed_command(
         context,
         Input::Impair(Impair {
@@ -83,8 +85,8 @@ pub(super) fn impair(context: &ActionContext) -> Result<Command, String> {
 /// Returns the name by which an `Input` refers to the selected worker, control node or gateway.
 pub(super) fn selected_site(context: &ActionContext) -> Result<String, String> {
     match context.selected {
-        Selected::Gateway => Ok(GATEWAY.to_owned()),
-        Selected::Replica(_) => selected_replica(context).map(|node| node.name.clone()),
+        SelectedItem::Gateway => Ok(GATEWAY.to_owned()),
+        SelectedItem::Replica(_) => selected_replica(context).map(|node| node.name.clone()),
         _ => selected_worker(context).map(|worker| worker.name.clone()),
     }
 }
@@ -104,7 +106,7 @@ pub(super) fn crash_leader(context: &ActionContext) -> Result<Command, String> {
     let leader = context
         .frame
         .leader()
-        .ok_or_else(|| context.lang.translate(Text::RingNobody).to_owned())?;
+        .ok_or_else(|| context.lang.translate(Text::RingNoLeader).to_owned())?;
     // Protocols that run side by side each have their own leader, so use the `LEADER` alias.
     allowed_command(
         context,
@@ -116,7 +118,7 @@ pub(super) fn crash_leader(context: &ActionContext) -> Result<Command, String> {
 
 pub(super) fn selected_replica<'a>(context: &ActionContext<'a>) -> Result<&'a ControlView, String> {
     let node = match context.selected {
-        Selected::Replica(id) => context.frame.replica(id),
+        SelectedItem::Replica(id) => context.frame.replica(id),
         _ => None,
     };
     node.ok_or_else(|| context.lang.translate(Text::SelectReplicaFirst).to_owned())
@@ -124,9 +126,9 @@ pub(super) fn selected_replica<'a>(context: &ActionContext<'a>) -> Result<&'a Co
 
 /// Slows the selected node: a worker runs at half speed, and a control node gets a processing
 /// delay.
-/*>>slow_down_selected*/ pub(super) fn slow(context: &ActionContext) -> Result<Command, String> {
+pub(super) fn slow_down_selected(context: &ActionContext) -> Result<Command, String> {
     let slow = match context.selected {
-        Selected::Replica(_) => {
+        SelectedItem::Replica(_) => {
             Slow::control(selected_replica(context)?.name.clone(), Duration::from_millis(20))
         }
         _ => Slow::worker(selected_worker(context)?.name.clone(), 0.5),
@@ -134,20 +136,22 @@ pub(super) fn selected_replica<'a>(context: &ActionContext<'a>) -> Result<&'a Co
     allowed_command(context, Input::Slow(slow))
 }
 
-/*>>restore_full_speed*/ pub(super) fn full_speed(context: &ActionContext) -> Result<Command, String> {
-    if let Selected::Replica(_) = context.selected {
-        return on_replica(context, |node| Input::Slow(Slow::control(node, Duration::ZERO)));
+pub(super) fn restore_full_speed(context: &ActionContext) -> Result<Command, String> {
+    if let SelectedItem::Replica(_) = context.selected {
+        return apply_to_selected_replica(context, |node| {
+            Input::Slow(Slow::control(node, Duration::ZERO))
+        });
     }
     let worker = selected_worker(context)?;
     if worker.health != Health::Slow {
-        return refuse(context, Text::FastestAlready);
+        return unavailable(context, Text::FastestAlready);
     }
     allowed_command(context, Input::Slow(Slow::worker(worker.name.clone(), 1.0)))
 }
 
 pub(super) fn selected_worker<'a>(context: &ActionContext<'a>) -> Result<&'a WorkerView, String> {
     let worker = match context.selected {
-        Selected::Worker(id) => context.frame.worker(id),
+        SelectedItem::Worker(id) => context.frame.worker(id),
         _ => None,
     };
     worker.ok_or_else(|| context.lang.translate(Text::SelectWorkerFirst).to_owned())
@@ -162,7 +166,7 @@ pub(super) fn allowed_command(context: &ActionContext, input: Input) -> Result<C
 /// # Errors
 /// Returns an error with a localised reason if the session would reject `input` now.
 pub fn input_command(frame: &Frame, lang: Lang, input: Input) -> Result<Command, String> {
-    match frame.session().allows(&input) {
+    match frame.session().check_input(&input) {
         Ok(()) => Ok(Command::ApplyInput(input)),
         Err(rejected) => Err(lang.translate_error(&rejected.0)),
     }
@@ -196,18 +200,18 @@ pub(super) fn joint_change(
     let leader = context
         .frame
         .leader()
-        .ok_or_else(|| context.lang.translate(Text::RingNobody).to_owned())?;
+        .ok_or_else(|| context.lang.translate(Text::RingNoLeader).to_owned())?;
     let before = leader.replica.membership.voters;
     let after = change(before, node);
     if before == after {
-        return refuse(context, Text::ChangesNothing);
+        return unavailable(context, Text::ChangesNothing);
     }
     let voters = after.iter().map(|id| context.frame.replica_name(id)).collect();
-    allowed_command(context, Input::SetReplicas { voters, way: ChangeWay::Joint })
+    allowed_command(context, Input::SetReplicas { voters, way: MembershipMethod::Joint })
 }
 
 /// Adds a new control node as a learner.
-/*>>add_control_node*/ pub(super) fn add_control(context: &ActionContext) -> Result<Command, String> {
+pub(super) fn add_control_node(context: &ActionContext) -> Result<Command, String> {
     allowed_command(
         context,
         Input::AddLearner(format!("n{}", context.frame.view.control.len() + 1)),

@@ -1,16 +1,16 @@
 //! Commands for actions on services.
 
 use super::node::allowed_command;
-use super::{ActionContext, refuse};
+use super::{ActionContext, unavailable};
 use crate::state::command::Command;
-use crate::state::selection::Selected;
+use crate::state::selection::SelectedItem;
 use switchyard::scenario::{Image, Input, Rollout};
 use switchyard::view::ServiceView;
 use switchyard_picture::text::Text;
 
 fn selected_service<'a>(context: &ActionContext<'a>) -> Result<&'a ServiceView, String> {
     let service = match context.selected {
-        Selected::Service(id) => context.frame.service(id),
+        SelectedItem::Service(id) => context.frame.service(id),
         _ => None,
     };
     service.ok_or_else(|| context.lang.translate(Text::SelectServiceFirst).to_owned())
@@ -23,7 +23,7 @@ pub(super) fn scale(context: &ActionContext, delta: i16) -> Result<Command, Stri
         Some(replicas) => {
             allowed_command(context, Input::Scale { service: service.name.clone(), replicas })
         }
-        None => refuse(context, Text::NoContainers),
+        None => unavailable(context, Text::NoContainers),
     }
 }
 

@@ -18,15 +18,15 @@ const VERSION: u32 = 1;
 /// The JSON file format for several runs.
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-/*>>RunListFile*/ struct List {
+struct RunListFile {
     #[serde(rename = "switchyard-runs")]
     version: u32,
-    runs: Vec<Listed>,
+    runs: Vec<RunListEntry>,
 }
 
 #[derive(Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-/*>>RunListEntry*/ struct Listed {
+struct RunListEntry {
     name: String,
     saved_ms: u64,
     link: String,
@@ -58,18 +58,18 @@ pub fn file_name(name: &str) -> String {
 
 /// Serialises several runs and their links into one JSON file.
 pub fn serialise_list(runs: &[(SavedRun, String)]) -> String {
-    let to_entry = |(entry, link): &(SavedRun, String)| Listed {
+    let to_entry = |(entry, link): &(SavedRun, String)| RunListEntry {
         name: entry.name.clone(),
-        saved_ms: entry.kept_ms,
+        saved_ms: entry.saved_at_ms,
         link: link.clone(),
     };
-    let list = List { version: VERSION, runs: runs.iter().map(to_entry).collect() };
+    let list = RunListFile { version: VERSION, runs: runs.iter().map(to_entry).collect() };
     serde_json::to_string_pretty(&list).expect("a list of runs has text keys and whole numbers")
 }
 
 /// Returns whether `bytes` look like a list of runs.
 pub fn is_list(bytes: &[u8]) -> bool {
-    let head = import::text(&bytes[..bytes.len().min(200)]).unwrap_or_default();
+    let head = import::decode_file(&bytes[..bytes.len().min(200)]).unwrap_or_default();
     head.trim_start()
         .strip_prefix('{')
         .is_some_and(|rest| rest.trim_start().trim_start_matches('"').starts_with(FORMAT_KEY))
@@ -83,14 +83,14 @@ pub fn read_links(name: &str, bytes: &[u8]) -> Option<ImportResult> {
     if is_list(bytes) {
         return Some(prefix_problems(name, read_list(bytes)));
     }
-    let run = decode_run(stem(name), None, &library::link_in(bytes)?);
+    let run = decode_run(stem(name), None, &library::share_link_in(bytes)?);
     Some(prefix_problems(name, run.map(|run| (vec![run], Vec::new()))))
 }
 
 /// Converts the result of opening a scenario file, in any supported format, into an imported run.
 pub fn from_scenario(name: &str, opened: OpenResult) -> ImportResult {
     let run = opened.map(|contents| {
-        let link = RunLink::to(contents.config);
+        let link = RunLink::from_config(contents.config);
         (
             vec![ImportedRun {
                 name: stem(name).to_owned(),
@@ -118,8 +118,8 @@ fn prefix_problems(name: &str, result: Result<ImportResult, String>) -> ImportRe
 }
 
 fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
-    let text = import::text(bytes).map_err(|error| error.to_string())?;
-    let list: List = serde_json::from_str(&text).map_err(|error| error.to_string())?;
+    let text = import::decode_file(bytes).map_err(|error| error.to_string())?;
+    let list: RunListFile = serde_json::from_str(&text).map_err(|error| error.to_string())?;
     if list.version != VERSION {
         return Err(format!(
             "{FORMAT_KEY}: {} was written by another version: expected {VERSION}",
@@ -132,9 +132,10 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
     for run in runs {
         match decode_run(&run.name, Some(run.saved_ms), &run.link) {
             Ok(run) => imported.push(run),
-            Err(problem) => {
-                problems.push(format!("{:?}: {problem}", switchyard::hint::short(&run.name)))
-            }
+            Err(problem) => problems.push(format!(
+                "{:?}: {problem}",
+                switchyard::hint::truncate_for_message(&run.name)
+            )),
         }
     }
     if !excess.is_empty() {
@@ -161,7 +162,7 @@ mod tests {
     }
 
     fn run(name: &str, at: u64) -> (SavedRun, String) {
-        let mut link = RunLink::to(library::builtin(1).unwrap().into());
+        let mut link = RunLink::from_config(library::builtin(1).unwrap().into());
         link.link.at = Time(at);
         (SavedRun::new(&link, at.to_string(), name, 7 + at), link.encode())
     }
@@ -175,7 +176,7 @@ mod tests {
         assert_eq!(problems, [""; 0]);
         for (run, (entry, text)) in imported.iter().zip(&runs) {
             assert_eq!(&run.name, &entry.name);
-            assert_eq!(run.saved_ms, Some(entry.kept_ms));
+            assert_eq!(run.saved_ms, Some(entry.saved_at_ms));
             assert_eq!(&run.text, text);
             assert_eq!(run.link.link.at, entry.at);
         }

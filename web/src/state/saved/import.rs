@@ -11,7 +11,7 @@ use web_sys::File;
 ///
 /// # Errors
 /// Returns an error if the runs cannot be stored, in which case none is saved.
-/*>>import_files*/ pub async fn read(lang: Lang, chosen: Vec<File>) -> Result<String, StorageError> {
+pub async fn import_files(lang: Lang, chosen: Vec<File>) -> Result<String, StorageError> {
     let mut files = Vec::new();
     for file in chosen {
         let name = file.name();
@@ -35,23 +35,30 @@ pub async fn import_runs(
         let (file_runs, problems) = match bytes {
             Ok(bytes) => match file::read_links(&name, &bytes) {
                 Some(runs) => runs,
-                None => file::from_scenario(&name, background::open(&name, &bytes, None).await),
+                None => {
+                    file::from_scenario(&name, background::parse_file(&name, &bytes, None).await)
+                }
             },
             Err(problem) => (Vec::new(), vec![format!("{name}: {problem}")]),
         };
         runs.extend(file_runs);
-        messages.extend(
-            problems
-                .into_iter()
-                .map(|problem| lang.fill(Text::NotImported, &[&lang.translate_error(&problem)])),
-        );
+        messages.extend(problems.into_iter().map(|problem| {
+            lang.translate_with(Text::NotImported, &[&lang.translate_error(&problem)])
+        }));
     }
     let total = runs.len();
     if total > 0 {
         let added = store::import_runs(runs).await?;
-        messages.insert(0, lang.count(added as u64, Text::ImportedOne, Text::Imported));
+        messages.insert(0, lang.translate_count(added as u64, Text::ImportedOne, Text::Imported));
         if added < total {
-            messages.insert(1, lang.count((total - added) as u64, Text::KnownOne, Text::Known));
+            messages.insert(
+                1,
+                lang.translate_count(
+                    (total - added) as u64,
+                    Text::AlreadySavedOne,
+                    Text::AlreadySaved,
+                ),
+            );
         }
     }
     Ok(messages.join(" "))

@@ -5,7 +5,7 @@
 //! it early. Browser failures become a [`StorageError`], which can be shown to the user.
 
 use super::file::ImportedRun;
-use super::{RUNS_MAX, SavedRun, free_name, fresh_id};
+use super::{RUNS_MAX, SavedRun, fresh_id, unique_name};
 use idb::{
     Database, DatabaseEvent, Error, Factory, ObjectStore, ObjectStoreParams, TransactionMode,
     TransactionResult,
@@ -49,12 +49,13 @@ impl StorageError {
         match self {
             Self::Forbidden => lang.translate(Text::StoreForbidden).to_owned(),
             Self::Full => lang.translate(Text::StoreFull).to_owned(),
-            Self::TooMany => lang.fill(Text::StoreMany, &[&RUNS_MAX.to_string()]),
-            Self::TooLong(length) => {
-                lang.fill(Text::StoreLong, &[&length.to_string(), &LINK_LIMIT.to_string()])
-            }
+            Self::TooMany => lang.translate_with(Text::StoreTooManyRuns, &[&RUNS_MAX.to_string()]),
+            Self::TooLong(length) => lang.translate_with(
+                Text::StoreRunTooLong,
+                &[&length.to_string(), &LINK_LIMIT.to_string()],
+            ),
             Self::NotFound => lang.translate(Text::StoreGone).to_owned(),
-            Self::Failed(message) => lang.fill(Text::StoreFailed, &[message]),
+            Self::Failed(message) => lang.translate_with(Text::StoreFailed, &[message]),
         }
     }
 
@@ -105,7 +106,7 @@ pub fn new_id() -> String {
 ///
 /// # Errors
 /// Returns an error if the browser refuses or fails to read the database.
-/*>>list_runs*/ pub async fn entries() -> Result<Listing, StorageError> {
+pub async fn list_runs() -> Result<Listing, StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[ENTRIES], TransactionMode::ReadOnly)?;
     let values = transaction.object_store(ENTRIES)?.get_all(None, None)?.await?;
@@ -117,7 +118,7 @@ pub fn new_id() -> String {
             None => listing.unreadable_count += 1,
         }
     }
-    listing.entries.order_by(|a, b| (b.kept_ms, &b.id).cmp(&(a.kept_ms, &a.id)));
+    listing.entries.order_by(|a, b| (b.saved_at_ms, &b.id).cmp(&(a.saved_at_ms, &a.id)));
     Ok(listing)
 }
 
@@ -125,7 +126,7 @@ pub fn new_id() -> String {
 ///
 /// # Errors
 /// Returns an error if the database cannot be read or the run no longer exists.
-/*>>load_link*/ pub async fn link(id: &str) -> Result<String, StorageError> {
+pub async fn load_link(id: &str) -> Result<String, StorageError> {
     let database = open().await?;
     let transaction = database.transaction(&[LINKS], TransactionMode::ReadOnly)?;
     let value = transaction.object_store(LINKS)?.get(JsValue::from_str(id))?.await?;
@@ -175,11 +176,11 @@ pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, Stor
     if text.len() > LINK_LIMIT {
         return Err(StorageError::TooLong(text.len()));
     }
-    let existing = entries().await?.entries;
+    let existing = list_runs().await?.entries;
     if existing.iter().filter(|entry| entry.closed_tab.is_none()).count() >= RUNS_MAX {
         return Err(StorageError::TooMany);
     }
-    let entry = SavedRun::new(link, new_id(), &free_name(name, &existing), now_ms());
+    let entry = SavedRun::new(link, new_id(), &unique_name(name, &existing), now_ms());
     let name = entry.name.clone();
     put(&[(entry, Some(text))]).await?;
     Ok(name)
@@ -191,7 +192,7 @@ pub async fn save(link: &RunLink, text: &str, name: &str) -> Result<String, Stor
 /// # Errors
 /// Returns an error if there would be too many runs or storage fails. No run is then saved.
 pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> {
-    let mut existing = entries().await?.entries;
+    let mut existing = list_runs().await?.entries;
     existing.retain(|entry| entry.closed_tab.is_none());
     let mut new_runs: Vec<(SavedRun, String)> = Vec::new();
     for run in runs {
@@ -201,7 +202,7 @@ pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> 
         let mut is_duplicate =
             new_runs.iter().any(|(other, text)| other.name == entry.name && *text == run.text);
         for other in same_name {
-            is_duplicate |= link(&other.id).await? == run.text;
+            is_duplicate |= load_link(&other.id).await? == run.text;
         }
         if !is_duplicate {
             new_runs.push((entry, run.text));
@@ -211,7 +212,7 @@ pub async fn import_runs(runs: Vec<ImportedRun>) -> Result<usize, StorageError> 
         return Err(StorageError::TooMany);
     }
     for (entry, _) in &mut new_runs {
-        entry.name = free_name(&entry.name, &existing);
+        entry.name = unique_name(&entry.name, &existing);
         existing.push(entry.clone());
     }
     let runs: Vec<_> =

@@ -38,7 +38,7 @@ impl LabelIndex {
             .values()
             .for_each(|value| add_to(self.labelled.entry(value.clone()).or_default()));
         for selector in pod.selectors() {
-            add_to(match self.rarest(selector) {
+            add_to(match self.rarest_required_value(selector) {
                 Some(value) => self.selecting.entry(value.to_owned()).or_default(),
                 None => &mut self.selecting_any,
             });
@@ -47,7 +47,8 @@ impl LabelIndex {
 
     /// Returns the templates that `selector` may match, in ID order.
     pub(super) fn candidates(&self, selector: &Selector) -> &[TemplateId] {
-        self.rarest(selector).map_or(&self.all, |value| templates_with(&self.labelled, value))
+        self.rarest_required_value(selector)
+            .map_or(&self.all, |value| templates_with(&self.labelled, value))
     }
 
     /// Returns the templates that `pod` may select or be selected by, in ID order.
@@ -65,7 +66,7 @@ impl LabelIndex {
     }
 
     /// Returns the label value required by `selector` that the fewest templates have.
-    /*>>rarest_required_value*/ fn rarest<'a>(&self, selector: &'a Selector) -> Option<&'a str> {
+    fn rarest_required_value<'a>(&self, selector: &'a Selector) -> Option<&'a str> {
         selector.required_values().min_by_key(|value| templates_with(&self.labelled, value).len())
     }
 }

@@ -1,7 +1,7 @@
 //! Per-node arrays of flags and free resources that decisions scan, and accessors for the rest of
 //! the state.
 
-use super::{Bound, Cluster, NodeId, PodId, Template, TemplateId};
+use super::{BoundPod, Cluster, NodeId, PodId, PreparedTemplate, TemplateId};
 use crate::kube::demand::{CPU, MEMORY, ResourceId};
 use crate::kube::label::{Labels, Selector};
 use crate::kube::node::Node;
@@ -44,9 +44,9 @@ pub(in crate::kube) struct NodeCapacity {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(in crate::kube) enum NodeStatus {
     /// A node that was removed.
-    /*>>Removed*/ Gone,
+    Removed,
     /// A node that is neither cordoned nor has a `NoSchedule` or `NoExecute` taint.
-    /*>>Unrestricted*/ Plain,
+    Unrestricted,
     /// A node that has a `NoSchedule` or `NoExecute` taint and is not cordoned.
     Tainted,
     /// A cordoned node, which may also have taints.
@@ -60,7 +60,7 @@ impl NodeStatus {
         } else if node.taints.iter().any(|taint| taint.effect != Effect::PreferNoSchedule) {
             Self::Tainted
         } else {
-            Self::Plain
+            Self::Unrestricted
         }
     }
 }
@@ -84,11 +84,11 @@ impl Cluster {
         self.nodes[node.index()].as_deref().expect("only nodes that are there are looked at")
     }
 
-    pub(in crate::kube) fn template(&self, template: TemplateId) -> &Template {
+    pub(in crate::kube) fn template(&self, template: TemplateId) -> &PreparedTemplate {
         &self.templates[template.0 as usize]
     }
 
-    pub(in crate::kube) fn templates(&self) -> &[Arc<Template>] {
+    pub(in crate::kube) fn templates(&self) -> &[Arc<PreparedTemplate>] {
         &self.templates
     }
 
@@ -135,7 +135,7 @@ impl Cluster {
     }
 
     /// Returns the bound pods of `template`.
-    pub(in crate::kube) fn pods_of(&self, template: TemplateId) -> impl Iterator<Item = &Bound> {
+    pub(in crate::kube) fn pods_of(&self, template: TemplateId) -> impl Iterator<Item = &BoundPod> {
         self.pods_by_template[template.0 as usize].iter().filter_map(|pod| self.pod(*pod))
     }
 

@@ -36,7 +36,7 @@ pub struct Policy {
 
 /// The rule for choosing among several scaling policies.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>SelectPolicy*/ pub enum Select {
+pub enum SelectPolicy {
     /// The policy that allows the largest change.
     Max,
     /// The policy that allows the smallest change.
@@ -45,13 +45,16 @@ pub struct Policy {
     Disabled,
 }
 
+/// The older name of [`SelectPolicy`].
+pub use self::SelectPolicy as Select;
+
 /// The limits on how fast the replica count may change in one direction.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Behavior {
     /// The stabilisation window, during which past recommendations still count.
     pub stabilization: Duration,
     /// The rule for choosing among `policies`.
-    pub select: Select,
+    pub select: SelectPolicy,
     /// The rate limits.
     pub policies: Vec<Policy>,
 }
@@ -59,21 +62,31 @@ pub struct Behavior {
 impl Behavior {
     /// Returns the Kubernetes default for scaling up: 4 pods or 100 % every 15 s, whichever is
     /// more.
-    /*>>default_scale_up*/ pub fn up() -> Self {
+    pub fn default_scale_up() -> Self {
         let period = Duration::from_secs(15);
         let policies = vec![
             Policy { kind: PolicyKind::Pods, value: 4, period },
             Policy { kind: PolicyKind::Percent, value: 100, period },
         ];
-        Self { stabilization: Duration::ZERO, select: Select::Max, policies }
+        Self { stabilization: Duration::ZERO, select: SelectPolicy::Max, policies }
+    }
+
+    /// The older name of [`Self::default_scale_up`].
+    pub fn up() -> Self {
+        Self::default_scale_up()
     }
 
     /// Returns the Kubernetes default for scaling down: 100 % every 15 s, with a stabilisation
     /// window of 5 minutes.
-    /*>>default_scale_down*/ pub fn down() -> Self {
+    pub fn default_scale_down() -> Self {
         let policies =
             vec![Policy { kind: PolicyKind::Percent, value: 100, period: Duration::from_secs(15) }];
-        Self { stabilization: Duration::from_secs(300), select: Select::Max, policies }
+        Self { stabilization: Duration::from_secs(300), select: SelectPolicy::Max, policies }
+    }
+
+    /// The older name of [`Self::default_scale_down`].
+    pub fn down() -> Self {
+        Self::default_scale_down()
     }
 
     fn longest_period(&self) -> Duration {
@@ -116,14 +129,21 @@ impl Autoscaler {
     pub fn new(min: u32, max: u32) -> Self {
         let recommendations = VecDeque::new();
         let changes = VecDeque::new();
-        Self { min, max, up: Behavior::up(), down: Behavior::down(), recommendations, changes }
+        Self {
+            min,
+            max,
+            up: Behavior::default_scale_up(),
+            down: Behavior::default_scale_down(),
+            recommendations,
+            changes,
+        }
     }
 
     /// Computes the new desired replica count from the `current` one and the count `recommended` by
     /// the metrics. Assumes that the caller applies the change.
     pub fn step(&mut self, now: Time, current: u32, recommended: u32) -> Step {
         let stabilized = self.stabilize(now, current, recommended);
-        let desired = self.limit(now, current, stabilized).min(self.max).max(self.min);
+        let desired = self.apply_rate_limits(now, current, stabilized).min(self.max).max(self.min);
         if desired != current {
             self.changes.push_back((now, i64::from(desired) - i64::from(current)));
         }
@@ -153,7 +173,7 @@ impl Autoscaler {
         current.max(lowest).min(highest)
     }
 
-    /*>>apply_rate_limits*/ fn limit(&self, now: Time, current: u32, desired: u32) -> u32 {
+    fn apply_rate_limits(&self, now: Time, current: u32, desired: u32) -> u32 {
         let clamp = |limit: i64| u32::try_from(limit.max(0)).unwrap_or(u32::MAX);
         match desired.cmp(&current) {
             std::cmp::Ordering::Greater => {
@@ -172,13 +192,13 @@ impl Autoscaler {
             match policy.kind {
                 PolicyKind::Pods => start + i64::from(policy.value),
                 // Adding 99 rounds the division up.
-PolicyKind::Percent => (start * (100 + i64::from(policy.value)) + 99) / 100,
+                PolicyKind::Percent => (start * (100 + i64::from(policy.value)) + 99) / 100,
             }
         });
         let limit = match self.up.select {
-            Select::Max => limits.max(),
-            Select::Min => limits.min(),
-            Select::Disabled => None,
+            SelectPolicy::Max => limits.max(),
+            SelectPolicy::Min => limits.min(),
+            SelectPolicy::Disabled => None,
         };
         limit.unwrap_or(i64::from(current))
     }
@@ -192,9 +212,9 @@ PolicyKind::Percent => (start * (100 + i64::from(policy.value)) + 99) / 100,
             }
         });
         let limit = match self.down.select {
-            Select::Max => limits.min(),
-            Select::Min => limits.max(),
-            Select::Disabled => None,
+            SelectPolicy::Max => limits.min(),
+            SelectPolicy::Min => limits.max(),
+            SelectPolicy::Disabled => None,
         };
         limit.unwrap_or(i64::from(current))
     }
@@ -212,7 +232,11 @@ mod tests {
 
     /// Returns the desired count after each of `recommendations`, applied 15 seconds apart and
     /// starting from `current` pods.
-    /*>>desired_counts*/ fn run(autoscaler: &mut Autoscaler, mut current: u32, recommendations: &[u32]) -> Vec<u32> {
+    fn desired_counts(
+        autoscaler: &mut Autoscaler,
+        mut current: u32,
+        recommendations: &[u32],
+    ) -> Vec<u32> {
         let mut steps = Vec::new();
         for (index, recommended) in recommendations.iter().enumerate() {
             current =
@@ -226,10 +250,10 @@ mod tests {
     fn autoscaler_scales_up_at_once_and_down_after_five_minutes() {
         let mut autoscaler = Autoscaler::new(1, 100);
         // At most 4 pods or twice as many in each 15 seconds.
-        assert_eq!(run(&mut autoscaler, 1, &[50, 50, 50, 50, 50]), [5, 10, 20, 40, 50]);
+        assert_eq!(desired_counts(&mut autoscaler, 1, &[50, 50, 50, 50, 50]), [5, 10, 20, 40, 50]);
         let mut autoscaler = Autoscaler::new(1, 100);
         let recommendations: Vec<u32> = [8].into_iter().chain([2; 22]).collect();
-        let steps = run(&mut autoscaler, 8, &recommendations);
+        let steps = desired_counts(&mut autoscaler, 8, &recommendations);
         assert_eq!(steps.iter().filter(|pods| **pods == 8).count(), 20, "{steps:?}");
         assert_eq!(steps[20..], [2, 2, 2]);
     }
@@ -237,7 +261,7 @@ mod tests {
     #[test]
     fn highest_recommendation_in_the_window_limits_scale_down() {
         let mut autoscaler = Autoscaler::new(1, 100);
-        assert_eq!(run(&mut autoscaler, 10, &[10, 3, 7, 5, 4]), [10; 5]);
+        assert_eq!(desired_counts(&mut autoscaler, 10, &[10, 3, 7, 5, 4]), [10; 5]);
         let mut last = autoscaler.step(Time(310_000_000), 10, 2);
         assert_eq!(last, Step { recommended: 2, stabilized: 7, desired: 7 });
         last = autoscaler.step(Time(320_000_000), 7, 2);
@@ -256,20 +280,25 @@ mod tests {
         let pods = PolicyKind::Pods;
         let percent = PolicyKind::Percent;
         for (select, policies, recommended, expected) in [
-            (Select::Max, &[policy(pods, 4, 15), policy(percent, 10, 15)][..], 99, [24, 28, 32]),
-            (Select::Min, &[policy(pods, 4, 15), policy(percent, 10, 15)], 99, [22, 25, 28]),
+            (
+                SelectPolicy::Max,
+                &[policy(pods, 4, 15), policy(percent, 10, 15)][..],
+                99,
+                [24, 28, 32],
+            ),
+            (SelectPolicy::Min, &[policy(pods, 4, 15), policy(percent, 10, 15)], 99, [22, 25, 28]),
             // The first step uses up the allowance of the whole 30-second period.
-            (Select::Max, &[policy(pods, 4, 30)], 99, [24, 24, 28]),
-            (Select::Disabled, &[policy(pods, 4, 15)], 99, [20, 20, 20]),
-            (Select::Max, &[policy(pods, 4, 15), policy(percent, 10, 15)], 0, [16, 12, 8]),
-            (Select::Min, &[policy(pods, 4, 15), policy(percent, 10, 15)], 0, [18, 16, 14]),
-            (Select::Disabled, &[policy(pods, 4, 15)], 0, [20, 20, 20]),
+            (SelectPolicy::Max, &[policy(pods, 4, 30)], 99, [24, 24, 28]),
+            (SelectPolicy::Disabled, &[policy(pods, 4, 15)], 99, [20, 20, 20]),
+            (SelectPolicy::Max, &[policy(pods, 4, 15), policy(percent, 10, 15)], 0, [16, 12, 8]),
+            (SelectPolicy::Min, &[policy(pods, 4, 15), policy(percent, 10, 15)], 0, [18, 16, 14]),
+            (SelectPolicy::Disabled, &[policy(pods, 4, 15)], 0, [20, 20, 20]),
         ] {
             let behavior = behavior(select, policies);
             let mut autoscaler =
                 Autoscaler { up: behavior.clone(), down: behavior, ..Autoscaler::new(1, 100) };
             assert_eq!(
-                run(&mut autoscaler, 20, &[recommended; 3]),
+                desired_counts(&mut autoscaler, 20, &[recommended; 3]),
                 expected,
                 "{select:?} {policies:?}"
             );
@@ -278,8 +307,12 @@ mod tests {
 
     #[test]
     fn bounds_hold_whatever_is_recommended() {
-        let mut autoscaler = Autoscaler { down: Behavior::up(), ..Autoscaler::new(3, 6) };
-        assert_eq!(run(&mut autoscaler, 4, &[1_000, 0, 0, 0, u32::MAX]), [6, 3, 3, 3, 6]);
+        let mut autoscaler =
+            Autoscaler { down: Behavior::default_scale_up(), ..Autoscaler::new(3, 6) };
+        assert_eq!(
+            desired_counts(&mut autoscaler, 4, &[1_000, 0, 0, 0, u32::MAX]),
+            [6, 3, 3, 3, 6]
+        );
         assert_eq!(Autoscaler::new(3, 6).step(Time::ZERO, 9, 9).desired, 6);
         assert_eq!(Autoscaler::new(3, 6).step(Time::ZERO, 0, 0).desired, 3);
     }

@@ -15,11 +15,11 @@ pub fn area_bound(capacity: u64, items: &[u64]) -> usize {
 /// that does not fit beside the large ones. Every item must fit in a bin.
 pub fn martello_toth_bound(capacity: u64, items: &[u64]) -> usize {
     let kinds = ItemKinds::new(capacity, items);
-    kinds_bound(&kinds, &kinds.count).max(usize::from(!items.is_empty()))
+    martello_toth_bound_for_counts(&kinds, &kinds.count).max(usize::from(!items.is_empty()))
 }
 
 /// Returns the L2 bound for `count[i]` items of each kind `i`.
-/*>>martello_toth_bound_for_counts*/ pub(super) fn kinds_bound(kinds: &ItemKinds, count: &[u32]) -> usize {
+pub(super) fn martello_toth_bound_for_counts(kinds: &ItemKinds, count: &[u32]) -> usize {
     let capacity = i128::from(kinds.capacity.max(1));
     let kind = |kind: usize| (i128::from(kinds.size[kind]), i128::from(count[kind]));
     let above_half = kinds.size.partition_point(|&size| size > kinds.capacity - size);

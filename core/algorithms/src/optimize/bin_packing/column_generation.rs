@@ -10,7 +10,7 @@
 //! solves again for the remaining items. If that fails, limited discrepancy search tries other
 //! patterns (Harvey and Ginsberg, 1995).
 
-use super::bounds::kinds_bound;
+use super::bounds::martello_toth_bound_for_counts;
 use super::{ItemKinds, Pattern};
 use crate::optimize::knapsack::knapsack;
 use crate::optimize::{Budget, StepMeter};
@@ -42,7 +42,7 @@ struct Relaxation {
 
 /// Returns a packing with fewer than `best_bins` bins, if one was found, and a lower bound on the
 /// number of bins.
-/*>>relax_and_round*/ pub(super) fn round(
+pub(super) fn relax_and_round(
     kinds: &ItemKinds,
     best_bins: usize,
     bound: usize,
@@ -77,7 +77,8 @@ fn dive(
         bins.extend(rest);
         return true;
     }
-    if kinds_bound(&kinds, &kinds.count) > max_bins || !meter.is_within_budget() {
+    if martello_toth_bound_for_counts(&kinds, &kinds.count) > max_bins || !meter.is_within_budget()
+    {
         return false;
     }
     let Some(mut relaxation) =
@@ -92,7 +93,7 @@ fn dive(
     for (pattern, multiplicity) in &relaxation.used {
         for _ in 0..(multiplicity + 1.0 - ROUND_UP_THRESHOLD) as usize {
             if pattern.iter().zip(&kinds.count).all(|(in_bin, remaining)| in_bin <= remaining) {
-                kinds.take(pattern);
+                kinds.remove_items(pattern);
                 bins.push(pattern.clone());
                 fixed_bins += 1;
             }
@@ -111,7 +112,7 @@ fn dive(
     }
     for (rank, (pattern, _)) in relaxation.used.iter().enumerate().take(discrepancies + 1) {
         let mut remaining = kinds.clone();
-        remaining.take(pattern);
+        remaining.remove_items(pattern);
         bins.push(pattern.clone());
         // Choosing the pattern at `rank` uses up `rank` of the allowed discrepancies.
         if dive(remaining, max_bins - 1, discrepancies - rank, bins, pool, meter) {
@@ -122,7 +123,8 @@ fn dive(
     false
 }
 
-/// Solves the linear relaxation, stopping early at the iteration limit. Returns `None` if the step budget runs out or a knapsack search gives up.
+/// Solves the linear relaxation, stopping early at the iteration limit. Returns `None` if the step
+/// budget runs out or a knapsack search gives up.
 fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut StepMeter) -> Option<Relaxation> {
     let mut program = Program::new(kinds);
     let mut bound = 0;
@@ -132,7 +134,7 @@ fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut StepMeter) -> Option<Re
             return None;
         }
         if let Some(pooled) = program.best_pooled_pattern(pool, meter) {
-            program.enter(pooled);
+            program.pivot_into_basis(pooled);
             continue;
         }
         let prices: Vec<u64> =
@@ -140,14 +142,15 @@ fn relax(kinds: &ItemKinds, pool: &mut Pool, meter: &mut StepMeter) -> Option<Re
         let (value, column) = program.best_pattern(&prices, meter)?;
         bound = bound.max(program.farley_bound(&prices, value));
         let bins: f64 = program.multiplicities.iter().sum();
-        // Stop if no pattern is worth more than one bin, or if the bound is reached. The small terms allow for rounding errors.
-if value as f64 <= PRICE_SCALE * (1.0 + 1e-7) || bins <= bound as f64 + 1e-9 {
+        // Stop if no pattern is worth more than one bin, or if the bound is reached. The small
+        // terms allow for rounding errors.
+        if value as f64 <= PRICE_SCALE * (1.0 + 1e-7) || bins <= bound as f64 + 1e-9 {
             break;
         }
         pool.push(program.expand_pattern(&column));
-        program.enter(column);
+        program.pivot_into_basis(column);
     }
-    Some(Relaxation { used: program.used(), bound })
+    Some(Relaxation { used: program.used_patterns(), bound })
 }
 
 /// The state of the revised simplex method, with an explicit basis inverse.
@@ -196,7 +199,7 @@ impl<'a> Program<'a> {
     /// if that value exceeds one bin.
     fn best_pooled_pattern(&self, pool: &Pool, meter: &mut StepMeter) -> Option<Pattern> {
         // Estimated work: one step per four entries scanned.
-meter.spend((pool.len() * self.rows.len()) as u64 / 4);
+        meter.spend((pool.len() * self.rows.len()) as u64 / 4);
         let dual_value = |pattern: &&Pattern| {
             let in_bin = self.rows.iter().map(|&kind| f64::from(pattern[kind]));
             in_bin.zip(&self.prices).map(|(in_bin, price)| in_bin * price).sum::<f64>()
@@ -231,7 +234,7 @@ meter.spend((pool.len() * self.rows.len()) as u64 / 4);
         let steps_left = meter.budget.saturating_sub(meter.steps);
         let found = knapsack(self.kinds.capacity as u64, &weights, &profits, Budget(steps_left));
         // Setting up the knapsack is estimated at 10 steps per item.
-meter.spend(found.steps + 10 * weights.len() as u64);
+        meter.spend(found.steps + 10 * weights.len() as u64);
         let best = found.optimum()?;
         let mut pattern = vec![0; self.rows.len()];
         for (&row, _) in row_of.iter().zip(&best.answer).filter(|(_, taken)| **taken) {
@@ -250,7 +253,7 @@ meter.spend(found.steps + 10 * weights.len() as u64);
     }
 
     /// Pivots `column` into the basis. It replaces the pattern whose multiplicity reaches 0 first.
-    /*>>pivot_into_basis*/ fn enter(&mut self, column: Pattern) {
+    fn pivot_into_basis(&mut self, column: Pattern) {
         let dot_with_column = |inverse: &Vec<f64>| {
             inverse.iter().zip(&column).map(|(a, &in_bin)| a * f64::from(in_bin)).sum()
         };
@@ -289,7 +292,7 @@ meter.spend(found.steps + 10 * weights.len() as u64);
     }
 
     /// Returns the patterns in use, indexed by item kind, with their multiplicities.
-    /*>>used_patterns*/ fn used(&self) -> Vec<(Pattern, f64)> {
+    fn used_patterns(&self) -> Vec<(Pattern, f64)> {
         // Multiplicities up to 1e-6 are rounding errors.
         let used = self
             .basis

@@ -5,7 +5,7 @@
 //! waste allowed. A filling is dominated, and skipped, if a larger remaining item could replace one
 //! or two of its items, since that exchange never harms a packing. Failed states are memoised.
 
-use super::bounds::kinds_bound;
+use super::bounds::martello_toth_bound_for_counts;
 use super::{ItemKinds, Pattern};
 use crate::optimize::StepMeter;
 use std::collections::BTreeSet;
@@ -25,12 +25,12 @@ const FAILURES_MAX: usize = 200_000;
 
 /// Decides whether the items fit in `bins` bins. Returns `Some(Some(patterns))` if they do,
 /// `Some(None)` if they provably do not, and `None` if the search gave up.
-/*>>pack_by_bin_completion*/ pub(super) fn complete(
+pub(super) fn pack_by_bin_completion(
     kinds: &ItemKinds,
     bins: usize,
     meter: &mut StepMeter,
 ) -> Option<Option<Vec<Pattern>>> {
-    let allowed_waste = i128::from(kinds.capacity) * bins as i128 - kinds.total();
+    let allowed_waste = i128::from(kinds.capacity) * bins as i128 - kinds.total_size();
     let Ok(allowed_waste) = u64::try_from(allowed_waste) else { return Some(None) };
     let allowed_waste = i64::try_from(allowed_waste).unwrap_or(i64::MAX);
     let remaining = kinds.count.clone();
@@ -39,12 +39,12 @@ const FAILURES_MAX: usize = 200_000;
         remaining,
         bins: Vec::new(),
         failures: BTreeSet::new(),
-        is_complete: true,
+        is_exhaustive: true,
     };
     if search.fill(bins, allowed_waste, meter) {
         Some(Some(search.bins))
     } else {
-        search.is_complete.then_some(None)
+        search.is_exhaustive.then_some(None)
     }
 }
 
@@ -56,7 +56,7 @@ struct Completion<'a> {
     /// States known to be infeasible: the number of bins left, and the remaining item counts.
     failures: BTreeSet<(usize, Vec<u32>)>,
     /// Whether the search has been exhaustive so far.
-    /*>>is_exhaustive*/ is_complete: bool,
+    is_exhaustive: bool,
 }
 
 impl Completion<'_> {
@@ -65,12 +65,12 @@ impl Completion<'_> {
     fn fill(&mut self, bins_left: usize, allowed_waste: i64, meter: &mut StepMeter) -> bool {
         let Some(largest) = self.remaining.iter().position(|&count| count > 0) else { return true };
         if !meter.spend(STEPS_PER_KIND * self.remaining.len() as u64) {
-            self.is_complete = false;
+            self.is_exhaustive = false;
             return false;
         }
         let state = (bins_left, self.remaining.clone());
         if bins_left == 0
-            || kinds_bound(self.kinds, &self.remaining) > bins_left
+            || martello_toth_bound_for_counts(self.kinds, &self.remaining) > bins_left
             || self.failures.contains(&state)
         {
             return false;
@@ -90,11 +90,11 @@ impl Completion<'_> {
                 .zip(&pattern)
                 .for_each(|(remaining, in_bin)| *remaining += in_bin);
             if !meter.is_within_budget() {
-                self.is_complete = false;
+                self.is_exhaustive = false;
                 return false;
             }
         }
-        if self.is_complete && self.failures.len() < FAILURES_MAX {
+        if self.is_exhaustive && self.failures.len() < FAILURES_MAX {
             self.failures.insert(state);
         }
         false
@@ -127,9 +127,11 @@ impl Completion<'_> {
         bin.extend(largest, self.kinds.capacity - sizes[largest], meter);
         let mut fillings = bin.fillings;
         if fillings.len() > FILLINGS_MAX {
-            self.is_complete = false;
+            self.is_exhaustive = false;
         }
-        fillings.sort_by(|(a_waste, a_pattern), (b_waste, b_pattern)| a_waste.cmp(b_waste).then_with(|| b_pattern.cmp(a_pattern)));
+        fillings.sort_by(|(a_waste, a_pattern), (b_waste, b_pattern)| {
+            a_waste.cmp(b_waste).then_with(|| b_pattern.cmp(a_pattern))
+        });
         fillings
     }
 }
@@ -171,7 +173,8 @@ impl OpenBin<'_> {
         self.contents[kind] = before;
     }
 
-    /// Returns whether a remaining item could be added, or could replace one smaller item or two items of no greater total size.
+    /// Returns whether a remaining item could be added, or could replace one smaller item or two
+    /// items of no greater total size.
     fn is_dominated(&self, free: i64) -> bool {
         let packed_kinds = || (0..self.sizes.len()).filter(|&kind| self.contents[kind] > 0);
         let can_replace = |larger: i64, removed: i64| removed <= larger && larger - removed <= free;
@@ -196,7 +199,7 @@ impl OpenBin<'_> {
 
 #[cfg(test)]
 mod tests {
-    use super::{ItemKinds, StepMeter, complete};
+    use super::{ItemKinds, StepMeter, pack_by_bin_completion};
     use crate::optimize::Budget;
     use switchyard_base::rng::Rng;
 
@@ -213,7 +216,8 @@ mod tests {
         })
     }
 
-    /// Runs bin completion directly, because the linear program would leave it nothing to refute in small cases.
+    /// Runs bin completion directly, because the linear program would leave it nothing to refute in
+    /// small cases.
     #[test]
     fn completion_agrees_with_brute_force() {
         let mut rng = Rng::stream(1, "completion");
@@ -223,7 +227,8 @@ mod tests {
             let items: Vec<u64> = (0..1 + rng.below(9)).map(|_| 1 + rng.below(capacity)).collect();
             let kinds = ItemKinds::new(capacity, &items);
             for bins in 1..=4 {
-                let found = complete(&kinds, bins, &mut StepMeter::new(Budget::SECONDS));
+                let found =
+                    pack_by_bin_completion(&kinds, bins, &mut StepMeter::new(Budget::SECONDS));
                 let packing = found.expect("small cases are decided");
                 assert_eq!(
                     packing.is_some(),

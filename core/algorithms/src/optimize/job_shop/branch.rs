@@ -6,11 +6,11 @@
 //! its machine so far (weights as in Boussemart et al., 2004). Alternate calls first try the order
 //! of the best schedule, or the order with more slack.
 
-use super::windows::{Mark, Windows};
+use super::time_windows::{TimeWindows, UndoMark};
 use super::{Schedule, Shop};
 use crate::optimize::StepMeter;
 
-/*>>BranchOutcome*/ pub(super) enum Verdict {
+pub(super) enum BranchOutcome {
     /// No better schedule exists.
     Refuted,
     /// A better schedule was found.
@@ -19,7 +19,7 @@ use crate::optimize::StepMeter;
     Undecided,
 }
 
-/*>>BranchingSearch*/ pub(super) struct Branch {
+pub(super) struct BranchingSearch {
     /// The weight of each machine: 1 plus the number of conflicts on it so far.
     weight: Vec<f64>,
     search_count: u32,
@@ -27,12 +27,12 @@ use crate::optimize::StepMeter;
 
 /// A backtracking point: `first` before `second` is being tried, and the reverse order remains.
 struct ChoicePoint {
-    mark: Mark,
+    mark: UndoMark,
     first: usize,
     second: usize,
 }
 
-impl Branch {
+impl BranchingSearch {
     pub(super) fn new(shop: &Shop) -> Self {
         Self { weight: vec![1.0; shop.by_machine.len()], search_count: 0 }
     }
@@ -40,14 +40,14 @@ impl Branch {
     /// Searches for a schedule better than `best`, for about `steps` steps at most.
     pub(super) fn search(
         &mut self,
-        windows: &mut Windows,
+        windows: &mut TimeWindows,
         best: &Schedule,
         meter: &mut StepMeter,
         steps: u64,
-    ) -> Verdict {
+    ) -> BranchOutcome {
         self.search_count += 1;
         let step_limit = meter.steps + steps;
-        let root = windows.mark();
+        let root = windows.undo_mark();
         let mut is_feasible = windows.try_horizon(best.makespan(windows.shop) - 1, meter);
         let mut choice_points: Vec<ChoicePoint> = Vec::new();
         let verdict = loop {
@@ -56,29 +56,30 @@ impl Branch {
                     self.weight[machine] += 1.0;
                 }
                 let Some(ChoicePoint { mark, first, second }) = choice_points.pop() else {
-                    break Verdict::Refuted;
+                    break BranchOutcome::Refuted;
                 };
                 windows.undo_to(mark);
-                is_feasible = windows.decide(second, first, meter);
+                is_feasible = windows.fix_order(second, first, meter);
                 continue;
             }
             let Some((first, second)) = self.next_pair(windows, best, meter) else {
-                break Verdict::Found(Schedule { starts: windows.head.clone() });
+                break BranchOutcome::Found(Schedule { starts: windows.head.clone() });
             };
             if !meter.is_within_budget() || meter.steps > step_limit {
-                break Verdict::Undecided;
+                break BranchOutcome::Undecided;
             }
-            choice_points.push(ChoicePoint { mark: windows.mark(), first, second });
-            is_feasible = windows.decide(first, second, meter);
+            choice_points.push(ChoicePoint { mark: windows.undo_mark(), first, second });
+            is_feasible = windows.fix_order(first, second, meter);
         };
         windows.undo_to(root);
         verdict
     }
 
-    /// Returns the next pair of operations to branch on, in the order to try first, or `None` if every pair is ordered.
+    /// Returns the next pair of operations to branch on, in the order to try first, or `None` if
+    /// every pair is ordered.
     fn next_pair(
         &self,
-        windows: &Windows,
+        windows: &TimeWindows,
         best: &Schedule,
         meter: &mut StepMeter,
     ) -> Option<(usize, usize)> {
@@ -87,7 +88,7 @@ impl Branch {
             meter.spend((operations.len() * operations.len()) as u64 / 2);
             for (index, &a) in operations.iter().enumerate() {
                 for &b in &operations[index + 1..] {
-                    if windows.is_decided(a, b) {
+                    if windows.is_order_fixed(a, b) {
                         continue;
                     }
                     let slack_product =
@@ -111,7 +112,7 @@ impl Branch {
 
 #[cfg(test)]
 mod tests {
-    use super::{Branch, Schedule, Shop, StepMeter, Verdict, Windows};
+    use super::{BranchOutcome, BranchingSearch, Schedule, Shop, StepMeter, TimeWindows};
     use crate::optimize::Budget;
     use crate::optimize::job_shop::Operation;
     use switchyard_base::rng::Rng;
@@ -130,8 +131,8 @@ mod tests {
                 continue;
             };
             let old_job_ready = job_ready[job];
-let old_machine_ready = machine_ready[machine];
-let end = old_job_ready.max(old_machine_ready) + time;
+            let old_machine_ready = machine_ready[machine];
+            let end = old_job_ready.max(old_machine_ready) + time;
             next_step[job] += 1;
             job_ready[job] = end;
             machine_ready[machine] = end;
@@ -158,18 +159,18 @@ let end = old_job_ready.max(old_machine_ready) + time;
             let starts =
                 shop.time.iter().scan(0, |end, time| Some(std::mem::replace(end, *end + time)));
             let mut best = Schedule { starts: starts.collect() };
-            let mut windows = Windows::new(&shop).expect("machines have few operations");
-            let mut branch = Branch::new(&shop);
+            let mut windows = TimeWindows::new(&shop).expect("machines have few operations");
+            let mut branch = BranchingSearch::new(&shop);
             let mut meter = StepMeter::new(Budget::SECONDS);
             loop {
                 match branch.search(&mut windows, &best, &mut meter, u64::MAX / 2) {
-                    Verdict::Found(better) => {
+                    BranchOutcome::Found(better) => {
                         assert!(better.makespan(&shop) < best.makespan(&shop));
                         best = better;
                         improved += 1;
                     }
-                    Verdict::Refuted => break,
-                    Verdict::Undecided => panic!("small shops are decided"),
+                    BranchOutcome::Refuted => break,
+                    BranchOutcome::Undecided => panic!("small shops are decided"),
                 }
             }
             let expected = brute_force(&jobs, &mut [0; 3], &mut [0; 3], &mut [0; 3]);

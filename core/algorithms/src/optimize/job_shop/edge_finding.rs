@@ -9,7 +9,7 @@
 pub(super) const MACHINE_OPERATIONS_MAX: usize = 64;
 
 /// One number for each operation of a machine.
-/*>>OperationTimes*/ pub(super) type Row = [i64; MACHINE_OPERATIONS_MAX];
+pub(super) type OperationTimes = [i64; MACHINE_OPERATIONS_MAX];
 
 /// Raises each head in `raised` to the completion time of the sets that must precede the operation.
 /// Returns `false` if some set cannot meet its deadline.
@@ -18,10 +18,10 @@ pub(super) const MACHINE_OPERATIONS_MAX: usize = 64;
 /// operation `i`.
 pub(super) fn raise_heads(
     by_head: &[usize],
-    head: &Row,
-    deadline: &Row,
-    time: &Row,
-    raised: &mut Row,
+    head: &OperationTimes,
+    deadline: &OperationTimes,
+    time: &OperationTimes,
+    raised: &mut OperationTimes,
 ) -> bool {
     const MINUS_INFINITY: i64 = i64::MIN / 4;
     let mut ends = [MINUS_INFINITY; MACHINE_OPERATIONS_MAX];

@@ -21,13 +21,13 @@ pub(super) struct Sequence<'a> {
 }
 
 /// The operations that could run next on one machine while a schedule is being built.
-/*>>ReadyOperations*/ pub(super) struct Ready<'a> {
+pub(super) struct ReadyOperations<'a> {
     pub(super) operations: &'a [usize],
     /// The time of each operation plus that of all later operations of its job.
     work_left: &'a [i64],
 }
 
-impl Ready<'_> {
+impl ReadyOperations<'_> {
     pub(super) fn most_work_left(&self) -> usize {
         let work_left =
             |operation: &usize| (self.work_left[*operation], std::cmp::Reverse(*operation));
@@ -70,7 +70,10 @@ impl<'a> Sequence<'a> {
     /// Builds an active schedule with the algorithm of Giffler and Thompson (1960). Each step finds
     /// the operation that could end first, and `choose` picks one of the operations that could
     /// start on its machine before that end.
-    /*>>from_dispatch_rule*/ pub(super) fn dispatched(shop: &'a Shop, choose: &mut dyn FnMut(&Ready) -> usize) -> Self {
+    pub(super) fn from_dispatch_rule(
+        shop: &'a Shop,
+        choose: &mut dyn FnMut(&ReadyOperations) -> usize,
+    ) -> Self {
         let mut work_left = shop.time.clone();
         for operation in (0..shop.len()).rev() {
             work_left[operation] += shop.job_successor(operation).map_or(0, |next| work_left[next]);
@@ -95,7 +98,7 @@ impl<'a> Sequence<'a> {
                         && shop.machine[operation] == shop.machine[first]
                         && start(operation) < first_end
                 });
-                choose(&Ready {
+                choose(&ReadyOperations {
                     operations: &conflicting.collect::<Vec<_>>(),
                     work_left: &work_left,
                 })
@@ -136,7 +139,7 @@ impl<'a> Sequence<'a> {
 
     /// Moves the operation at index `from` in the order of `machine` to index `to`. The caller must
     /// avoid cycles, and call `compute_paths` afterwards.
-    /*>>move_operation*/ pub(super) fn shift(&mut self, machine: usize, from: usize, to: usize) {
+    pub(super) fn move_operation(&mut self, machine: usize, from: usize, to: usize) {
         let low = from.min(to);
         let high = from.max(to);
         if from < to {
@@ -201,7 +204,7 @@ impl<'a> Sequence<'a> {
         operation.map_or(0, |operation| self.shop.time[operation] + self.tail[operation])
     }
 
-    /*>>to_schedule*/ pub(super) fn schedule(&self) -> Schedule {
+    pub(super) fn to_schedule(&self) -> Schedule {
         Schedule { starts: self.head.clone() }
     }
 }

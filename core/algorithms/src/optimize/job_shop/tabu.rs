@@ -37,10 +37,10 @@ struct Block {
     last: usize,
 }
 
-/*>>TabuSearch*/ pub(super) struct Tabu<'a> {
+pub(super) struct TabuSearch<'a> {
     shop: &'a Shop,
     /// The move number until which `a` may not be put before `b`, at index `a * shop.len() + b`.
-    /*>>forbidden_until*/ forbidden: Vec<u32>,
+    forbidden_until: Vec<u32>,
     rng: Rng,
     walks: u32,
 }
@@ -53,11 +53,11 @@ struct Move {
     to: usize,
 }
 
-impl<'a> Tabu<'a> {
+impl<'a> TabuSearch<'a> {
     pub(super) fn new(shop: &'a Shop) -> Self {
         Self {
             shop,
-            forbidden: vec![0; shop.len() * shop.len()],
+            forbidden_until: vec![0; shop.len() * shop.len()],
             rng: Rng::stream(0, "job shop"),
             walks: 0,
         }
@@ -81,7 +81,7 @@ impl<'a> Tabu<'a> {
                 Sequence::from_schedule(self.shop, best)
             } else if self.walks.is_multiple_of(RESTART_EVERY) {
                 let rng = &mut self.rng;
-                Sequence::dispatched(self.shop, &mut |ready| {
+                Sequence::from_dispatch_rule(self.shop, &mut |ready| {
                     ready.operations[rng.below(ready.operations.len() as u64) as usize]
                 })
             } else {
@@ -99,9 +99,9 @@ impl<'a> Tabu<'a> {
             if sequence.machine_successor(operation).is_some() {
                 let machine = self.shop.machine[operation];
                 let position = sequence.position[operation];
-                sequence.shift(machine, position, position + 1);
+                sequence.move_operation(machine, position, position + 1);
                 if !sequence.compute_paths() {
-                    sequence.shift(machine, position, position + 1);
+                    sequence.move_operation(machine, position, position + 1);
                 }
             }
         }
@@ -117,7 +117,7 @@ impl<'a> Tabu<'a> {
         meter: &mut StepMeter,
         step_limit: u64,
     ) {
-        self.forbidden.fill(0);
+        self.forbidden_until.fill(0);
         let mut best_makespan = best.makespan(self.shop);
         let mut lowest = sequence.makespan;
         let mut lowest_at = 0;
@@ -125,7 +125,7 @@ impl<'a> Tabu<'a> {
         loop {
             if sequence.makespan < best_makespan {
                 best_makespan = sequence.makespan;
-                *best = sequence.schedule();
+                *best = sequence.to_schedule();
             }
             // Estimated work of one move: 8 steps per operation, plus a fixed overhead.
             let has_budget =
@@ -135,8 +135,8 @@ impl<'a> Tabu<'a> {
             }
             moves += 1;
             let Some(candidate) = self.next_move(sequence, best_makespan, moves) else { return };
-            self.forbid_return(sequence, candidate, moves);
-            sequence.shift(candidate.machine, candidate.from, candidate.to);
+            self.forbid_undo(sequence, candidate, moves);
+            sequence.move_operation(candidate.machine, candidate.from, candidate.to);
             assert!(sequence.compute_paths(), "moves that could close a cycle are not made");
             if sequence.makespan < lowest {
                 lowest = sequence.makespan;
@@ -158,8 +158,8 @@ impl<'a> Tabu<'a> {
         let mut segment = Vec::new();
         for block in self.critical_blocks(sequence) {
             for candidate in moves_of(block).filter(|candidate| is_acyclic(sequence, *candidate)) {
-                let estimate = estimate(sequence, candidate, &mut segment);
-                let draw = self.rng.bits();
+                let estimate = estimate_makespan(sequence, candidate, &mut segment);
+                let draw = self.rng.next_u64();
                 if (estimate < best_makespan
                     || !self.is_forbidden(sequence, candidate, move_number))
                     && chosen.is_none_or(|(lowest, tie, _)| (estimate, draw) < (lowest, tie))
@@ -211,15 +211,16 @@ impl<'a> Tabu<'a> {
     }
 
     fn is_forbidden(&self, sequence: &Sequence, candidate: Move, move_number: u32) -> bool {
-        swapped_pairs(sequence, candidate)
-            .any(|(first, second)| self.forbidden[first * self.shop.len() + second] > move_number)
+        swapped_pairs(sequence, candidate).any(|(first, second)| {
+            self.forbidden_until[first * self.shop.len() + second] > move_number
+        })
     }
 
     /// Forbids undoing the reversals that `candidate` makes, for a random tenure.
-    /*>>forbid_undo*/ fn forbid_return(&mut self, sequence: &Sequence, candidate: Move, move_number: u32) {
+    fn forbid_undo(&mut self, sequence: &Sequence, candidate: Move, move_number: u32) {
         let until = move_number + TENURE + self.rng.below(u64::from(TENURE) + 1) as u32;
         for (first, second) in swapped_pairs(sequence, candidate) {
-            self.forbidden[second * self.shop.len() + first] = until;
+            self.forbidden_until[second * self.shop.len() + first] = until;
         }
     }
 }
@@ -269,7 +270,7 @@ fn is_acyclic(sequence: &Sequence, candidate: Move) -> bool {
 
 /// Estimates the makespan after `candidate` as the longest path through the shifted operations,
 /// assuming that all other times stay the same.
-/*>>estimate_makespan*/ fn estimate(sequence: &Sequence, candidate: Move, segment: &mut Vec<(usize, i64)>) -> i64 {
+fn estimate_makespan(sequence: &Sequence, candidate: Move, segment: &mut Vec<(usize, i64)>) -> i64 {
     let shop = sequence.shop;
     let order = &sequence.order[candidate.machine];
     let low = candidate.from.min(candidate.to);

@@ -5,8 +5,8 @@
 //! cannot take another item or swap one for a larger one, and that stays within the total waste
 //! allowed for each resource. Failed states are memoised.
 
-use super::{Node, RESOURCES_MAX, Set};
-use crate::optimize::fit::Shares;
+use super::{Node, NodeSet, RESOURCES_MAX};
+use crate::optimize::fit::ShareScale;
 use crate::optimize::{Budget, StepMeter, set_bits};
 use std::cmp::Reverse;
 use std::collections::BTreeSet;
@@ -21,13 +21,13 @@ const FIRST_TURN_STEPS: u64 = 2_000;
 /// The factor by which the step budget grows after both node orders gave up.
 const TURN_GROWTH: u64 = 4;
 
-/// A bit set of indices into `Packing::items`.
+/// A bit set of indices into `PackingProblem::items`.
 type Items = u128;
 
 /// An amount for each resource.
 type Amounts = [u64; RESOURCES_MAX];
 
-/*>>PackingProblem*/ pub(super) struct Packing {
+pub(super) struct PackingProblem {
     capacity: Vec<Amounts>,
     /// The demand of each item, largest first.
     items: Vec<Amounts>,
@@ -42,13 +42,13 @@ type Amounts = [u64; RESOURCES_MAX];
     order: Vec<usize>,
 }
 
-impl Packing {
+impl PackingProblem {
     pub(super) fn new(nodes: &[Node], items: &[Vec<u64>], pairs: &[(usize, usize)]) -> Self {
         let capacity: Vec<Amounts> = nodes.iter().map(|node| amounts(&node.capacity)).collect();
         let total_capacity = capacity
             .iter()
             .fold([0; RESOURCES_MAX], |total_capacity, capacity| plus(&total_capacity, capacity));
-        let shares = Shares::new(total_capacity);
+        let shares = ShareScale::new(total_capacity);
         let mut input_index: Vec<usize> = (0..items.len()).collect();
         input_index
             .order_by_key(|&item| (Reverse(shares.sum(&items[item], &total_capacity)), item));
@@ -76,7 +76,7 @@ impl Packing {
     /// Decides whether all items fit on the nodes in `set`. Returns `Some(Some(_))` with the node
     /// of each input item if they do, `Some(None)` if they provably do not, and `None` if the
     /// budget ran out.
-    pub(super) fn pack(&self, set: Set, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
+    pub(super) fn pack(&self, set: NodeSet, meter: &mut StepMeter) -> Option<Option<Vec<usize>>> {
         let mut nodes: Vec<usize> =
             self.order.iter().copied().filter(|node| set >> node & 1 == 1).collect();
         let total_capacity = nodes.iter().fold([0; RESOURCES_MAX], |total_capacity, &node| {
@@ -88,8 +88,8 @@ impl Packing {
         }
         meter.spend((nodes.len() * self.items.len()) as u64);
         // Try the largest nodes first, and then the smallest first.
-for _ in 0..2 {
-nodes.reverse();
+        for _ in 0..2 {
+            nodes.reverse();
             if let Some(contents) = self.first_fit(&nodes) {
                 return Some(Some(self.node_of(&nodes, &contents)));
             }
@@ -160,7 +160,7 @@ nodes.reverse();
 }
 
 struct Attempt<'a> {
-    packing: &'a Packing,
+    packing: &'a PackingProblem,
     nodes: &'a [usize],
     /// The items on each node that has been filled so far.
     contents: Vec<Items>,
@@ -205,7 +205,7 @@ impl Attempt<'_> {
         meter: &mut StepMeter,
     ) -> bool {
         // Estimated work: a fixed overhead, plus one step per two candidates.
-if !meter.spend(10 + u64::from(candidates.count_ones()) / 2) {
+        if !meter.spend(10 + u64::from(candidates.count_ones()) / 2) {
             self.gave_up = true;
             return false;
         }

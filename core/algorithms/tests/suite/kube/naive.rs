@@ -1,19 +1,19 @@
 //! A naive reference implementation of the filters, which rescans all pods for every check.
 
 use switchyard_algorithms::kube::{
-    Bound, Cluster, Container, Effect, Labels, Node, NodeId, NodePolicy, PodId, PodTemplate,
+    BoundPod, Cluster, Container, Effect, Labels, Node, NodeId, NodePolicy, PodId, PodTemplate,
     PodTerm, SpreadConstraint, Status, WhenUnsatisfiable,
 };
 
 /// A pod to schedule, and the cluster to check it against.
-/*>>NaiveScheduler*/ pub struct Naive<'a> {
+pub struct NaiveScheduler<'a> {
     pub cluster: &'a Cluster,
     pub pod: &'a PodTemplate,
 }
 
-impl Naive<'_> {
+impl NaiveScheduler<'_> {
     /// Returns the status from the first filter that rejects `node`, or `Status::Fits`.
-    /*>>filter_status*/ pub fn verdict(&self, node: NodeId) -> Status {
+    pub fn filter_status(&self, node: NodeId) -> Status {
         let spec = self.cluster.node(node).expect("it is there");
         if spec.unschedulable
             || !self.matches_node_name(spec)
@@ -123,11 +123,11 @@ impl Naive<'_> {
         Some((node, victims))
     }
 
-    fn pods(&self) -> impl Iterator<Item = (&Bound, NodeId)> {
+    fn pods(&self) -> impl Iterator<Item = (&BoundPod, NodeId)> {
         self.cluster.pods().map(|(_, bound)| (bound, bound.node))
     }
 
-    fn template(&self, bound: &Bound) -> &PodTemplate {
+    fn template(&self, bound: &BoundPod) -> &PodTemplate {
         self.cluster.pod_template(bound.template)
     }
 

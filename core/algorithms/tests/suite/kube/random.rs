@@ -10,7 +10,7 @@ use switchyard_base::rng::Rng;
 
 /// The scheduling features that the generated pods use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>PodFeatures*/ pub enum Shape {
+pub enum PodFeatures {
     /// Only resource requests.
     Resources,
     /// Resource requests, node labels, tolerations and images.
@@ -53,7 +53,7 @@ impl Action {
             Self::Namespace(name, labels) => scheduler.set_namespace(name.clone(), labels.clone()),
             Self::Place(template, start) => {
                 let template =
-                    scheduler.template(PodTemplate::clone(template)).expect("it is sound");
+                    scheduler.add_template(PodTemplate::clone(template)).expect("it is sound");
                 let decision = scheduler.schedule(template);
                 if let Some(node) = decision.node {
                     scheduler.bind(template, node, *start).expect("the node is there");
@@ -68,28 +68,28 @@ impl Action {
 /// A seeded generator of random actions.
 pub struct ActionGenerator {
     rng: Rng,
-    shape: Shape,
+    shape: PodFeatures,
     nodes: u32,
     templates: Vec<PodTemplate>,
 }
 
 impl ActionGenerator {
-    pub fn new(seed: u64, shape: Shape) -> Self {
+    pub fn new(seed: u64, shape: PodFeatures) -> Self {
         let mut generator =
             Self { rng: Rng::stream(seed, "kube"), shape, nodes: 0, templates: Vec::new() };
         generator.templates = (0..6).map(|_| generator.pod()).collect();
         generator
     }
 
-    /*>>next_action*/ pub fn step(&mut self) -> Action {
+    pub fn next_action(&mut self) -> Action {
         let id = NodeId(self.below(self.nodes.max(1)));
         // Start with 6 nodes. After that, each arm's share of the 40 values is its probability.
-match self.below(40) {
+        match self.below(40) {
             _ if self.nodes < 6 => self.add(),
             0 => self.add(),
             1 => Action::Update(id, self.node(id.0)),
             2 if self.nodes > 8 => Action::Remove(id),
-            3 if self.shape == Shape::All => {
+            3 if self.shape == PodFeatures::All => {
                 let namespace = if self.below(2) == 0 { "default" } else { "other" };
                 Action::Namespace(
                     namespace.into(),
@@ -155,7 +155,7 @@ match self.below(40) {
             ..Node::default()
         };
         node.pods_max = self.maybe(|generator| generator.below(6));
-        if self.shape != Shape::Resources {
+        if self.shape != PodFeatures::Resources {
             node.labels = self.labels(&["zone", "disk", "kubernetes.io/hostname"]);
             node.taints = self.random_list(2, Self::taint);
             node.images = self
@@ -260,7 +260,7 @@ match self.below(40) {
             priority: self.below(4) as i32 - 1,
             ..PodTemplate::default()
         };
-        if self.shape == Shape::Resources {
+        if self.shape == PodFeatures::Resources {
             return pod;
         }
         pod.tolerations = self.random_list(2, Self::toleration);
@@ -271,7 +271,7 @@ match self.below(40) {
             required,
             preferred: self.random_list(3, |generator| generator.weighted(Self::node_term)),
         };
-        if self.shape == Shape::Nodes {
+        if self.shape == PodFeatures::Nodes {
             return pod;
         }
         pod.namespace = self.pick(&["default", "other"]).to_owned();

@@ -4,7 +4,7 @@ use crate::optimize::config;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
 use switchyard_algorithms::optimize::heft::{Dag, Schedule};
-use switchyard_algorithms::optimize::list::{Rule, map};
+use switchyard_algorithms::optimize::list::{Rule, map_tasks};
 use switchyard_algorithms::optimize::start_order::{Cycle, start_order};
 
 type Edges = Vec<(usize, usize, u64)>;
@@ -70,7 +70,7 @@ proptest! {
             Rule::MinMin, Rule::MaxMin, Rule::Sufferage,
         ];
         for rule in rules {
-            let mapping = map(rule, &time, &ready);
+            let mapping = map_tasks(rule, &time, &ready);
             for machine in 0..ready.len() {
                 let assigned = mapping.machine.iter().zip(&time).filter(|(chosen, _)| **chosen == machine);
                 prop_assert_eq!(mapping.ready[machine], ready[machine] + assigned.map(|(_, time)| time[machine]).sum::<u64>());

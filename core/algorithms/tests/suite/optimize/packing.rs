@@ -3,7 +3,7 @@
 use crate::optimize::config;
 use proptest::collection::vec;
 use proptest::prelude::{Strategy, prop_assert, prop_assert_eq, proptest};
-use switchyard_algorithms::optimize::fit::{Fit, Order, bins, pack};
+use switchyard_algorithms::optimize::fit::{Fit, Order, bin_count, pack};
 use switchyard_algorithms::optimize::min_cost::{self, Node};
 use switchyard_algorithms::optimize::{Budget, bin_packing, makespan, vector_packing};
 
@@ -71,16 +71,19 @@ fn brute_force_makespan(lengths: &[u64], loads: &mut [u64]) -> u64 {
 }
 
 /// Generates a bin capacity with `resources` dimensions, and items that each fit in it.
-/*>>capacity_and_items*/ fn vectors(resources: usize, items: usize) -> impl Strategy<Value = (Vec<u64>, Vec<Vec<u64>>)> {
+fn capacity_and_items(
+    resources: usize,
+    items: usize,
+) -> impl Strategy<Value = (Vec<u64>, Vec<Vec<u64>>)> {
     vec(1..24_u64, resources).prop_flat_map(move |capacity| {
         let item: Vec<_> = capacity.iter().map(|&capacity| 0..=capacity).collect();
         (proptest::strategy::Just(capacity), vec(item, 0..items))
     })
 }
 
-/*>>is_valid_packing*/ fn is_packing(capacity: &[u64], items: &[Vec<u64>], bin_of: &[usize]) -> bool {
+fn is_valid_packing(capacity: &[u64], items: &[Vec<u64>], bin_of: &[usize]) -> bool {
     bin_of.len() == items.len()
-        && (0..bins(bin_of)).all(|bin| {
+        && (0..bin_count(bin_of)).all(|bin| {
             (0..capacity.len()).all(|resource| {
                 let contents = items.iter().zip(bin_of).filter(|(_, item_bin)| **item_bin == bin);
                 contents.map(|(item, _)| item[resource]).sum::<u64>() <= capacity[resource]
@@ -96,19 +99,19 @@ proptest! {
     #![proptest_config(config(400))]
 
     #[test]
-    fn bin_packing_agrees_with_brute_force((capacity, items) in vectors(1, 9)) {
+    fn bin_packing_agrees_with_brute_force((capacity, items) in capacity_and_items(1, 9)) {
         let expected = brute_force_bins(&items, &mut Vec::new(), &capacity);
         let found = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget::SECONDS).unwrap();
         let best = found.optimum().unwrap();
         prop_assert_eq!(best.value, expected as i64);
-        prop_assert_eq!(bins(&best.answer), expected);
-        prop_assert!(is_packing(&capacity, &items, &best.answer));
+        prop_assert_eq!(bin_count(&best.answer), expected);
+        prop_assert!(is_valid_packing(&capacity, &items, &best.answer));
     }
 
     /// The bounds are from Johnson (1973), Dósa (2007), and Dósa and Sgall (2013).
     #[test]
-    fn fit_heuristics_stay_within_their_proven_bounds((capacity, items) in vectors(1, 25)) {
-        let needed = |fit, order| bins(&pack(&items, &capacity, fit, order).unwrap());
+    fn fit_heuristics_stay_within_their_proven_bounds((capacity, items) in capacity_and_items(1, 25)) {
+        let needed = |fit, order| bin_count(&pack(&items, &capacity, fit, order).unwrap());
         let found = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget::SECONDS).unwrap();
         let optimum = found.optimum().unwrap().value as usize;
         prop_assert!(needed(Fit::First, Order::Given) <= 17 * optimum / 10);
@@ -125,32 +128,32 @@ proptest! {
     }
 
     #[test]
-    fn bin_packing_out_of_budget_returns_a_packing_and_a_bound((capacity, items) in vectors(1, 25), steps in 0..20_000_u64) {
+    fn bin_packing_out_of_budget_returns_a_packing_and_a_bound((capacity, items) in capacity_and_items(1, 25), steps in 0..20_000_u64) {
         let optimum = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget::SECONDS).unwrap().bound;
         let found = bin_packing::search(capacity[0], &scalar_sizes(&items), Budget(steps)).unwrap();
         let best = found.best.as_ref().unwrap();
-        prop_assert!(is_packing(&capacity, &items, &best.answer));
+        prop_assert!(is_valid_packing(&capacity, &items, &best.answer));
         prop_assert!(found.bound <= optimum);
         prop_assert!(optimum <= best.value);
         prop_assert_eq!(found.proved, found.gap() == Some(0));
     }
 
     #[test]
-    fn vector_packing_agrees_with_brute_force((capacity, items) in (1..4_usize).prop_flat_map(|resources| vectors(resources, 8))) {
+    fn vector_packing_agrees_with_brute_force((capacity, items) in (1..4_usize).prop_flat_map(|resources| capacity_and_items(resources, 8))) {
         let expected = brute_force_bins(&items, &mut Vec::new(), &capacity);
         let found = vector_packing::search(&capacity, &items, Budget::SECONDS).unwrap();
         let best = found.optimum().unwrap();
         prop_assert_eq!(best.value, expected as i64);
-        prop_assert_eq!(bins(&best.answer), expected);
-        prop_assert!(is_packing(&capacity, &items, &best.answer));
-        prop_assert!(vector_packing::bound(&capacity, &items) <= expected);
+        prop_assert_eq!(bin_count(&best.answer), expected);
+        prop_assert!(is_valid_packing(&capacity, &items, &best.answer));
+        prop_assert!(vector_packing::bin_count_lower_bound(&capacity, &items) <= expected);
     }
 
     #[test]
-    fn every_rule_packs_vectors((capacity, items) in vectors(3, 20)) {
+    fn every_rule_packs_vectors((capacity, items) in capacity_and_items(3, 20)) {
         for fit in [Fit::Next, Fit::First, Fit::Best, Fit::Worst, Fit::DotProduct] {
             for order in [Order::Given, Order::DecreasingSum, Order::DecreasingDominant] {
-                prop_assert!(is_packing(&capacity, &items, &pack(&items, &capacity, fit, order).unwrap()));
+                prop_assert!(is_valid_packing(&capacity, &items, &pack(&items, &capacity, fit, order).unwrap()));
             }
         }
     }
@@ -197,7 +200,7 @@ fn first_fit_decreasing_can_need_eleven_bins_for_nine() {
     let items: Vec<u64> =
         sizes.iter().flat_map(|&(size, count)| std::iter::repeat_n(size, count)).collect();
     let vectors: Vec<Vec<u64>> = items.iter().map(|&item| vec![item]).collect();
-    assert_eq!(bins(&pack(&vectors, &[100], Fit::First, Order::DecreasingSum).unwrap()), 11);
+    assert_eq!(bin_count(&pack(&vectors, &[100], Fit::First, Order::DecreasingSum).unwrap()), 11);
     assert_eq!(
         bin_packing::search(100, &items, Budget::SECONDS).unwrap().optimum().unwrap().value,
         9
@@ -208,7 +211,7 @@ fn first_fit_decreasing_can_need_eleven_bins_for_nine() {
 fn next_and_worst_fit_can_need_nearly_twice_the_bins() {
     let items: Vec<Vec<u64>> =
         [[50], [1]].iter().cycle().take(40).map(|item| item.to_vec()).collect();
-    let needed = |fit| bins(&pack(&items, &[100], fit, Order::Given).unwrap());
+    let needed = |fit| bin_count(&pack(&items, &[100], fit, Order::Given).unwrap());
     assert_eq!([Fit::Next, Fit::Worst, Fit::First, Fit::Best].map(needed), [20, 20, 11, 11]);
 }
 

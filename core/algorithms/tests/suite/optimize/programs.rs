@@ -24,10 +24,10 @@ fn subset_sums(values: &[u64]) -> Vec<u64> {
 
 /// Returns the minimum cost of assigning each row a distinct column outside the bit set `used`, by
 /// brute force.
-/*>>brute_force_assignment_cost*/ fn cheapest(cost: &[Vec<i64>], used: u32) -> i64 {
+fn brute_force_assignment_cost(cost: &[Vec<i64>], used: u32) -> i64 {
     let Some((row, rest)) = cost.split_first() else { return 0 };
     let free = (0..row.len()).filter(|column| used >> column & 1 == 0);
-    free.map(|column| row[column] + cheapest(rest, used | 1 << column))
+    free.map(|column| row[column] + brute_force_assignment_cost(rest, used | 1 << column))
         .min()
         .expect("there are as many columns as rows")
 }
@@ -131,7 +131,7 @@ proptest! {
         (rows..7).prop_flat_map(move |columns| vec(vec(-20..20_i64, columns), rows))
     })) {
         let (chosen, total) = assign(&cost);
-        prop_assert_eq!(total, cheapest(&cost, 0));
+        prop_assert_eq!(total, brute_force_assignment_cost(&cost, 0));
         prop_assert_eq!(chosen.iter().collect::<std::collections::BTreeSet<_>>().len(), cost.len());
     }
 

@@ -1,16 +1,19 @@
 //! The fields of PersistentVolumeClaims, PersistentVolumes and StorageClasses.
 
-use crate::node::{REGIONS, ZONES};
-use crate::read::shape::{BETA_CLASS, DEFAULT_CLASS, NO_PROVISIONER, SELECTED_NODE};
+use crate::node::{REGION_LABELS, ZONE_LABELS};
+use crate::read::shape::{
+    BETA_STORAGE_CLASS_ANNOTATION, DEFAULT_STORAGE_CLASS_ANNOTATION, NO_PROVISIONER,
+    SELECTED_NODE_ANNOTATION,
+};
 use switchyard_algorithms::kube::{Labels, NodeTerm, Operator, Requirement, Selector};
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_import::kubernetes::object::Object;
-use switchyard_import::kubernetes::placement::{node_terms, selector};
+use switchyard_import::kubernetes::placement::{read_label_selector, read_node_terms};
 use switchyard_import::kubernetes::read_list;
 use switchyard_import::kubernetes::value::{
-    annotation, at, list_at, metadata_labels, quantities, text_at, to_read_error,
+    annotation, list_at, metadata_labels, read_quantities, text_at, to_read_error, value_at,
 };
-use switchyard_import::tree::{read, required, text};
+use switchyard_import::tree::{read_optional, read_required, read_string};
 
 /// A claim that a pod mounts.
 #[derive(Clone, Debug, PartialEq)]
@@ -26,15 +29,17 @@ impl MountedClaim {
     /// Reads the claim from an entry of a pod's `volumes`. Returns `None` for a volume without a
     /// claim.
     pub fn from_volume(pod: &str, volume: &Node) -> Result<Option<Self>, ReadError> {
-        if let Some(template) = at(volume, &["ephemeral", "volumeClaimTemplate"]) {
+        if let Some(template) = value_at(volume, &["ephemeral", "volumeClaimTemplate"]) {
             let name = format!("{pod}-{}", text_at(volume, &["name"]).unwrap_or_default());
             return Ok(Some(Self {
                 name,
-                template: Some(Claim::template(template)?),
+                template: Some(Claim::from_template(template)?),
                 is_ephemeral: true,
             }));
         }
-        let name = at(volume, &["persistentVolumeClaim", "claimName"]).map(text).transpose()?;
+        let name = value_at(volume, &["persistentVolumeClaim", "claimName"])
+            .map(read_string)
+            .transpose()?;
         Ok(name.map(|name| Self { name, template: None, is_ephemeral: false }))
     }
 }
@@ -62,29 +67,31 @@ pub struct Claim {
 
 impl Claim {
     pub fn from_yaml(node: &Node) -> Result<Self, ReadError> {
-        let size = read(node, "spec", |spec| {
-            read(spec, "resources", |resources| quantities(resources, "requests"))
+        let size = read_optional(node, "spec", |spec| {
+            read_optional(spec, "resources", |resources| read_quantities(resources, "requests"))
         })?
         .flatten();
         Ok(Self {
             exists: true,
             volume: text_at(node, &["spec", "volumeName"]).unwrap_or_default().to_owned(),
             is_bound: text_at(node, &["status", "phase"]).is_none_or(|phase| phase == "Bound"),
-            is_deleted: at(node, &["metadata", "deletionTimestamp"]).is_some(),
+            is_deleted: value_at(node, &["metadata", "deletionTimestamp"]).is_some(),
             class: class(node).map(str::to_owned),
-            selected_node: annotation(node, SELECTED_NODE).map(str::to_owned),
+            selected_node: annotation(node, SELECTED_NODE_ANNOTATION).map(str::to_owned),
             size: size.and_then(|requests| requests.get("storage").copied()).unwrap_or(0),
             modes: modes(node),
             is_block: is_block(node),
-            selector: read(node, "spec", |spec| read(spec, "selector", selector))?
-                .flatten()
-                .unwrap_or_default(),
+            selector: read_optional(node, "spec", |spec| {
+                read_optional(spec, "selector", read_label_selector)
+            })?
+            .flatten()
+            .unwrap_or_default(),
         })
     }
 
     /// Reads a claim template. Its phase is ignored, because the API server sets a StatefulSet's
     /// templates to `Pending`.
-    /*>>from_template*/ pub fn template(node: &Node) -> Result<Self, ReadError> {
+    pub fn from_template(node: &Node) -> Result<Self, ReadError> {
         Ok(Self { exists: false, is_bound: true, ..Self::from_yaml(node)? })
     }
 
@@ -113,11 +120,13 @@ pub struct Volume {
 
 impl Volume {
     pub fn from_yaml(node: &Node) -> Result<Self, ReadError> {
-        let affinity = read(node, "spec", |spec| {
-            read(spec, "nodeAffinity", |affinity| read(affinity, "required", node_terms))
+        let affinity = read_optional(node, "spec", |spec| {
+            read_optional(spec, "nodeAffinity", |affinity| {
+                read_optional(affinity, "required", read_node_terms)
+            })
         })?;
         let labels = metadata_labels(node)?;
-        let size = read(node, "spec", |spec| quantities(spec, "capacity"))?;
+        let size = read_optional(node, "spec", |spec| read_quantities(spec, "capacity"))?;
         let reserved = |key| text_at(node, &["spec", "claimRef", key]);
         Ok(Self {
             affinity: affinity.flatten().flatten(),
@@ -126,7 +135,7 @@ impl Volume {
                 .map(|name| format!("{}/{name}", reserved("namespace").unwrap_or("default"))),
             is_available: text_at(node, &["status", "phase"])
                 .is_none_or(|phase| phase == "Available")
-                && at(node, &["metadata", "deletionTimestamp"]).is_none(),
+                && value_at(node, &["metadata", "deletionTimestamp"]).is_none(),
             class: class(node).unwrap_or_default().to_owned(),
             size: size.and_then(|capacity| capacity.get("storage").copied()).unwrap_or(0),
             modes: modes(node),
@@ -135,7 +144,7 @@ impl Volume {
         })
     }
 
-    /*>>can_satisfy*/ pub fn suits(&self, claim: &Claim, class: &str) -> bool {
+    pub fn can_satisfy(&self, claim: &Claim, class: &str) -> bool {
         self.is_available
             && (self.class == class && self.size >= claim.size && self.is_block == claim.is_block)
             && claim.modes.iter().all(|mode| self.modes.contains(mode))
@@ -160,9 +169,9 @@ impl StorageClass {
         let node = object.node;
         let expression = |entry: &Node| {
             Requirement::new(
-                required(entry, "key", text)?,
+                read_required(entry, "key", read_string)?,
                 Operator::In,
-                read_list(entry, "values", text)?,
+                read_list(entry, "values", read_string)?,
             )
             .map_err(to_read_error)
         };
@@ -170,7 +179,7 @@ impl StorageClass {
             |entry: &Node| Ok(term(read_list(entry, "matchLabelExpressions", expression)?));
         Ok(Self {
             name: object.name()?,
-            is_default: annotation(node, DEFAULT_CLASS) == Some("true"),
+            is_default: annotation(node, DEFAULT_STORAGE_CLASS_ANNOTATION) == Some("true"),
             waits_for_consumer: text_at(node, &["volumeBindingMode"])
                 == Some("WaitForFirstConsumer"),
             can_provision: text_at(node, &["provisioner"]) != Some(NO_PROVISIONER),
@@ -180,11 +189,15 @@ impl StorageClass {
 }
 
 fn class<'n>(node: &'n Node) -> Option<&'n str> {
-    annotation(node, BETA_CLASS).or_else(|| text_at(node, &["spec", "storageClassName"]))
+    annotation(node, BETA_STORAGE_CLASS_ANNOTATION)
+        .or_else(|| text_at(node, &["spec", "storageClassName"]))
 }
 
 fn modes(node: &Node) -> Vec<String> {
-    list_at(node, &["spec", "accessModes"]).iter().filter_map(|mode| text(mode).ok()).collect()
+    list_at(node, &["spec", "accessModes"])
+        .iter()
+        .filter_map(|mode| read_string(mode).ok())
+        .collect()
 }
 
 fn is_block(node: &Node) -> bool {
@@ -204,7 +217,7 @@ fn zones(labels: &Labels) -> Option<Vec<NodeTerm>> {
     let mut unlabelled = Vec::new();
     // The first key of each list is the current one.
     for (key, current_key) in
-        [ZONES, REGIONS].iter().flat_map(|keys| keys.map(|key| (key, keys[0])))
+        [ZONE_LABELS, REGION_LABELS].iter().flat_map(|keys| keys.map(|key| (key, keys[0])))
     {
         unlabelled.extend(Requirement::new(key, Operator::DoesNotExist, Vec::new()));
         let Some(values) = labels.get(key) else { continue };

@@ -1,7 +1,7 @@
 //! The changes that start a run: drains, upgrades, outages, changes of replicas.
 
 use super::{Event, Run};
-use crate::node::{self, UNREACHABLE};
+use crate::node::{self, UNREACHABLE_TAINT};
 use crate::pod::{Controller, Phase, Pod, Workload};
 use crate::sentence::Phrase;
 use crate::what_if::SetbackKind;
@@ -23,7 +23,7 @@ impl Run<'_> {
     pub fn drain(&mut self, nodes: &[NodeId]) -> bool {
         nodes.iter().for_each(|id| node::edit(&mut self.scheduler, *id, node::cordon));
         self.draining = nodes.to_vec();
-        self.queue.on_taints(self.scheduler.cluster());
+        self.queue.on_taints_change(self.scheduler.cluster());
         let leaving: Vec<usize> = nodes.iter().flat_map(|id| self.movable_pods(*id)).collect();
         leaving.iter().for_each(|index| self.evictions.request(*index));
         self.advance(&|run| leaving.iter().all(|index| run.pods[*index].pod.bound_id.is_none()))
@@ -43,17 +43,17 @@ impl Run<'_> {
     pub(super) fn on_restarted(&mut self, id: NodeId) {
         self.scheduler.update_node(id, self.snapshot.node(id).clone()).expect("it was so");
         self.draining.clear();
-        self.queue.on_taints(self.scheduler.cluster());
-        self.queue.on_capacity(self.scheduler.cluster(), id);
+        self.queue.on_taints_change(self.scheduler.cluster());
+        self.queue.on_capacity_freed(self.scheduler.cluster(), id);
     }
 
     /// Makes `nodes` unreachable. The Node objects remain, so their zones still count in spread
     /// constraints.
-    /*>>make_unreachable*/ pub fn lose(&mut self, nodes: &[NodeId]) {
+    pub fn make_unreachable(&mut self, nodes: &[NodeId]) {
         let mut lost_by_zone: BTreeMap<&str, u32> = BTreeMap::new();
         for id in nodes {
             node::edit(&mut self.scheduler, *id, |node| {
-                node.taints.push(node::taint(UNREACHABLE, Effect::NoSchedule));
+                node.taints.push(node::taint(UNREACHABLE_TAINT, Effect::NoSchedule));
                 // A pod that tolerates the taint would not start there either.
                 node.pods_max = Some(0);
             });
@@ -66,9 +66,10 @@ impl Run<'_> {
                 self.pods[index].is_unreachable = true;
                 self.set_phase(index, Phase::Unready);
                 match self.pods[index].pod.toleration_seconds {
-                    Some(seconds) => self
-                        .events
-                        .push(Reverse((tainted_at + u64::from(seconds), Event::Expired(index)))),
+                    Some(seconds) => self.events.push(Reverse((
+                        tainted_at + u64::from(seconds),
+                        Event::TolerationExpired(index),
+                    ))),
                     None => self.setbacks.push((
                         SetbackKind::Lost,
                         index,
@@ -81,7 +82,7 @@ impl Run<'_> {
 
     /// Returns the indices of a workload's pods, ending with those that scaling down deletes first:
     /// unbound, then unready, then the newest pods, or the highest ordinals in a StatefulSet.
-    /*>>replica_indices*/ pub fn replicas(&self, workload: usize) -> Vec<usize> {
+    pub fn replica_indices(&self, workload: usize) -> Vec<usize> {
         let pods = &self.snapshot.pods;
         let name = &self.snapshot.workloads[workload].name;
         let is_replica = |pod: &Pod| {
@@ -109,8 +110,12 @@ impl Run<'_> {
         };
         let mut ordinals = next.ordinal.into_iter().flat_map(|first| first..).filter(is_free);
         for (number, pod) in (existing.len()..replicas).zip(workload.future_pods()) {
-            let name =
-                format!("{}/{} #{}", next.namespace(), node::short_key(&next.name), number + 1);
+            let name = format!(
+                "{}/{} #{}",
+                next.namespace(),
+                node::unqualified_name(&next.name),
+                number + 1
+            );
             let index = self.track(Pod { name, ordinal: ordinals.next(), ..pod.clone() });
             self.uncreated.push(index);
         }

@@ -4,10 +4,10 @@
 use super::Run;
 use crate::detail::Detail;
 use crate::filter::RejectionGroup;
-use crate::node::short_key;
+use crate::node::unqualified_name;
 use crate::obstacle::Obstacles;
-use crate::pod::{Controller, Phase, Pod, not_created};
-use crate::sentence::{Phrase, Sentence, span};
+use crate::pod::{Controller, Phase, Pod, not_created_sentence};
+use crate::sentence::{Phrase, Sentence, format_duration};
 use crate::snapshot::Snapshot;
 use crate::what_if::{Setback, SetbackKind, WhatIf};
 use crate::{budget, quota};
@@ -82,7 +82,7 @@ impl Availability {
             workloads().filter(|(serving, _)| serving.down_since.is_none() && serving.downtime > 0);
         permanent
             .chain(temporary.map(|(serving, workload)| {
-                Phrase::DownFor.with(&[&workload.name, &span(serving.downtime)])
+                Phrase::DownFor.with(&[&workload.name, &format_duration(serving.downtime)])
             }))
             .collect()
     }
@@ -111,7 +111,8 @@ impl Run<'_> {
     /// Returns the reason why `pod` does not reach the scheduler.
     fn hold_reason(&self, pod: &Pod) -> Option<Sentence> {
         let awaits_predecessor = self.unready_predecessor(pod).map(|predecessor| {
-            not_created().with_detail(Detail::AwaitsOrdinal, &[&short_key(&predecessor.name)])
+            not_created_sentence()
+                .with_detail(Detail::AwaitsOrdinal, &[&unqualified_name(&predecessor.name)])
         });
         awaits_predecessor
             .or_else(|| pod.hold_reason.clone())
@@ -128,7 +129,7 @@ impl Run<'_> {
                 (
                     SetbackKind::Blocked,
                     eviction.pod_index,
-                    budget::refusal(&self.budgets, pod(&eviction.pod_index)),
+                    budget::eviction_refusal(&self.budgets, pod(&eviction.pod_index)),
                 )
             })
             .collect();
@@ -157,7 +158,8 @@ impl Run<'_> {
                 pod: pod(&waiting[0]),
                 pod_name: &name,
             };
-            let cause = obstacles.cause(&RejectionGroup::all(&self.scheduler, *template));
+            let cause =
+                obstacles.explain_cause(&RejectionGroup::for_template(&self.scheduler, *template));
             problems.extend(
                 waiting
                     .iter()

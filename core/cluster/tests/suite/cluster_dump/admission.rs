@@ -1,12 +1,12 @@
 //! Pods that are yet to be created: what admission adds to them, and what it refuses.
 
-use super::{Edit, cause, cluster, file, joined_text, node, object, pod, workload};
+use super::{Edit, cluster, file, joined_text, node, object, pending_cause, pod, workload};
 use serde_json::{Value, json};
-use switchyard_cluster::{Change, Fits};
+use switchyard_cluster::{CapacityReport, Change};
 
 /// Counts how many replicas of `new_pod` fit on a node with 4 CPUs, given the `extra` objects.
-fn fits(extra: &[Value], new_pod: &Value) -> Fits {
-    cluster(&[&[node("n1", 4, 8)], extra].concat()).fits(&file(new_pod)).unwrap()
+fn fits(extra: &[Value], new_pod: &Value) -> CapacityReport {
+    cluster(&[&[node("n1", 4, 8)], extra].concat()).capacity_for_manifest(&file(new_pod)).unwrap()
 }
 
 fn quota(hard: Value) -> Value {
@@ -150,10 +150,10 @@ fn a_rollout_that_a_quota_refuses_is_pending() {
     let web = web.with_field(&["status"], json!({"replicas": 1, "conditions": failure}));
     let items = [
         node("n1", 16, 8),
-        pod("web-1", "n1", 1_000, 64).deployed(),
+        pod("web-1", "n1", 1_000, 64).in_web_deployment(),
         web,
         quota(json!({"cpu": 4})),
     ];
     assert_eq!(cluster(&items).overview().pending[0].pod, "default/deployment/web");
-    assert!(cause(&items, "web").ends_with("of which 1 is used, and it needs 8."));
+    assert!(pending_cause(&items, "web").ends_with("of which 1 is used, and it needs 8."));
 }

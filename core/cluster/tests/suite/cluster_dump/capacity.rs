@@ -9,7 +9,7 @@ use switchyard_cluster::Phrase;
 #[test]
 fn cpu_is_stranded_where_memory_runs_out() {
     let snapshot = cluster(&[node("n1", 8, 4), node("n2", 2, 16), pod("db-1", "n1", 1_000, 1_024)]);
-    let fits = snapshot.fits(&file(pod("new-1", "", 1_000, 1_024))).unwrap();
+    let fits = snapshot.capacity_for_manifest(&file(pod("new-1", "", 1_000, 1_024))).unwrap();
     assert_eq!(fits.summary.text, "5 more fit, on 2 nodes.");
     let stranded: Vec<_> = fits.stranded.iter().map(|entry| entry.summary.text.as_str()).collect();
     assert_eq!(
@@ -26,7 +26,7 @@ fn limit_ranges_and_quotas_apply_to_a_new_pod() {
         object("ResourceQuota", "team").spec("hard", json!({"requests.cpu": 3})),
     ];
     let fits = cluster(&items)
-        .fits(&file("kind: Pod\nmetadata: {name: bare}\nspec: {containers: [{}]}"))
+        .capacity_for_manifest(&file("kind: Pod\nmetadata: {name: bare}\nspec: {containers: [{}]}"))
         .unwrap();
     assert_eq!(fits.count, 6);
     assert_eq!(fits.room, 16);
@@ -54,12 +54,12 @@ struct RandomCluster {
     items: Vec<Value>,
     /// The millicores and mebibytes that each node has free.
     free: Vec<[i64; 2]>,
-    pods: Vec<Placed>,
+    pods: Vec<PlacedPod>,
     /// Number of pods of each app that must stay ready.
     min_ready: Vec<usize>,
 }
 
-/*>>PlacedPod*/ struct Placed {
+struct PlacedPod {
     app: usize,
     node: usize,
     /// The requested millicores and mebibytes.
@@ -104,9 +104,9 @@ fn random_cluster(rng: &mut Rng) -> RandomCluster {
                 requests[1],
             );
             let pod = pod.with_field(&["status", "conditions"], ready);
-            generated.items.push(if app == 0 { pod.avoiding(&name) } else { pod });
+            generated.items.push(if app == 0 { pod.with_anti_affinity(&name) } else { pod });
             (0..2).for_each(|resource| generated.free[node][resource] -= requests[resource] as i64);
-            generated.pods.push(Placed {
+            generated.pods.push(PlacedPod {
                 app,
                 node,
                 requests: requests.map(|amount| amount as i64),
@@ -136,15 +136,17 @@ fn fits_count_equals_repeated_placement() {
             pod(&format!("new-{number}"), node_name, requests[0], requests[1]),
         ) {
             (0, pod) => pod,
-            (1, pod) => pod.avoiding("new"),
+            (1, pod) => pod.with_anti_affinity("new"),
             (2, pod) => pod.spread_by_zone("new"),
             (_, pod) => pod.spec("nodeSelector", json!({ZONE: "z1"})),
         };
-        let fits = cluster(&items).fits(&file(new_pod(0, ""))).unwrap();
+        let fits = cluster(&items).capacity_for_manifest(&file(new_pod(0, ""))).unwrap();
         // Each placement is written into the dump, which is read anew.
         let mut placed = 0;
-        while let Some(node_name) =
-            cluster(&[&items[..], &[new_pod(999, "")]].concat()).why("new-999").unwrap().node
+        while let Some(node_name) = cluster(&[&items[..], &[new_pod(999, "")]].concat())
+            .explain_pod("new-999")
+            .unwrap()
+            .node
         {
             items.push(new_pod(placed, &node_name));
             placed += 1;
@@ -168,7 +170,7 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
         for step in repack.freed.iter().flat_map(|freed| &freed.moves) {
             let index = number(&step.pod);
             let to = number(&step.to);
-            let Placed { app, requests, is_ready, .. } = pods[index];
+            let PlacedPod { app, requests, is_ready, .. } = pods[index];
             assert!(step.down >= now, "seed {seed}: two pods are away at once");
             pods[index].is_ready = false;
             let ready = pods.iter().filter(|pod| pod.app == app && pod.is_ready).count();
@@ -184,7 +186,7 @@ fn no_move_of_a_repacking_breaks_a_budget_or_overfills_a_node() {
             (0..2).for_each(|resource| free[to][resource] -= requests[resource]);
             assert!(free[to].iter().all(|left| *left >= 0), "seed {seed}: {step:?}");
             // An unready pod does not necessarily become ready on another node.
-            pods[index] = Placed { app, node: to, requests, is_ready };
+            pods[index] = PlacedPod { app, node: to, requests, is_ready };
             now = step.ready;
             moves += 1;
         }

@@ -1,6 +1,8 @@
 //! Tests of the explanation of a pending pod and of its remedies.
 
-use super::{Edit, REQUIRED, ZONE, cause, cluster, example, joined_text, node, object, pod};
+use super::{
+    Edit, REQUIRED, ZONE, cluster, example_cluster, joined_text, node, object, pending_cause, pod,
+};
 use serde_json::{Value, json};
 use switchyard_cluster::Explanation;
 
@@ -15,7 +17,7 @@ fn remedies(explanation: &Explanation) -> Vec<String> {
 
 #[track_caller]
 fn assert_explanation(items: &[Value], name: &str, cause: &str, changes: &[&str]) {
-    let explanation = cluster(items).why(name).unwrap();
+    let explanation = cluster(items).explain_pod(name).unwrap();
     assert_eq!(explanation.cause.text.as_str(), cause);
     assert!(!explanation.schedulable);
     assert_eq!(remedies(&explanation), changes);
@@ -23,7 +25,7 @@ fn assert_explanation(items: &[Value], name: &str, cause: &str, changes: &[&str]
 
 #[test]
 fn explanation_names_the_zone_that_the_spread_requires() {
-    let explanation = example().why("checkout-6").unwrap();
+    let explanation = example_cluster().explain_pod("checkout-6").unwrap();
     assert_eq!(
         explanation.cause.text,
         "It fits on 3 nodes, but all are in zone a, and the next replica has to go to zone c."
@@ -69,7 +71,7 @@ fn free_cpu_and_memory_on_different_nodes_do_not_fit_a_pod() {
         &[&[node("n1", 4, 8), node("n2", 4, 8), pod("web-1", "", 2_000, 2_048)], &full[..]]
             .concat(),
     );
-    let explanation = snapshot.why("web").unwrap();
+    let explanation = snapshot.explain_pod("web").unwrap();
     let cause = "It asks for 2Gi memory, but the 1 node that passes the earlier filters has at most 1Gi free (n2).";
     assert_eq!(explanation.cause.text, cause);
     assert_eq!(remedies(&explanation)[0], "Ask for 1Gi memory instead of 2Gi memory → n2");
@@ -95,9 +97,10 @@ fn the_only_node_with_the_label_has_a_taint() {
 #[test]
 fn three_replicas_that_avoid_each_other_need_three_nodes() {
     let pods = [("web-1", "n1"), ("web-2", "n2"), ("web-3", "")]
-        .map(|(name, node_name)| pod(name, node_name, 100, 64).avoiding("web"));
-    let explanation =
-        cluster(&[&[node("n1", 4, 8), node("n2", 4, 8)], &pods[..]].concat()).why("web").unwrap();
+        .map(|(name, node_name)| pod(name, node_name, 100, 64).with_anti_affinity("web"));
+    let explanation = cluster(&[&[node("n1", 4, 8), node("n2", 4, 8)], &pods[..]].concat())
+        .explain_pod("web")
+        .unwrap();
     assert_eq!(
         explanation.cause.text,
         "It fits on 2 nodes, but would share a node with a pod that its anti-affinity avoids. On n1 it collides with web-1."
@@ -139,7 +142,7 @@ fn a_host_port_is_taken_once_on_a_node() {
     };
     let explanation =
         cluster(&[node("n1", 4, 8), listening("edge-1", "n1"), listening("edge-2", "")])
-            .why("edge-2")
+            .explain_pod("edge-2")
             .unwrap();
     assert_eq!(
         explanation.cause.text,
@@ -155,7 +158,7 @@ fn a_host_port_is_taken_once_on_each_address() {
     };
     let runs = |old, new| {
         cluster(&[node("n1", 4, 8), listening("a-1", "n1", old), listening("b-1", "", new)])
-            .why("b-1")
+            .explain_pod("b-1")
             .unwrap()
             .schedulable
     };
@@ -183,7 +186,10 @@ fn a_pod_without_a_single_remedy_gets_its_nearest_node() {
             .spec("taints", json!([{"key": "db", "value": "main", "effect": "NoExecute"}]))
     };
     assert_eq!(
-        cause(&[tainted("n1").spec("unschedulable", json!(true)), tainted("n2"), web], "web-1"),
+        pending_cause(
+            &[tainted("n1").spec("unschedulable", json!(true)), tainted("n2"), web],
+            "web-1"
+        ),
         "Every uncordoned node has a taint that it does not tolerate: db. No single change was found that helps; n2 comes nearest. \
          n2 has the taint db=main:NoExecute. n2 does not match disk in (nvme,ssd). n2 lacks 1 cpu."
     );
@@ -222,7 +228,10 @@ fn a_priority_class_lets_a_pod_preempt_the_lowest() {
 #[test]
 fn remedies_never_preempt_a_sibling_replica() {
     let items = [node("n1", 2, 8), pod("web-1", "n1", 2_000, 64), pod("web-2", "", 2_000, 64)];
-    assert_eq!(remedies(&cluster(&items).why("web-2").unwrap()), ["Add a node like n1 → new"]);
+    assert_eq!(
+        remedies(&cluster(&items).explain_pod("web-2").unwrap()),
+        ["Add a node like n1 → new"]
+    );
 }
 
 #[test]
@@ -234,7 +243,7 @@ fn sidecar_request_is_added_to_later_init_containers() {
     ]);
     let explanation =
         cluster(&[node("n1", 2, 8), pod("web-1", "", 1_000, 64).spec("initContainers", inits)])
-            .why("web-1");
+            .explain_pod("web-1");
     assert_eq!(
         explanation.unwrap().cause.text,
         "It asks for 2.5 cpu, but the largest node that it may use has 2 allocatable."
@@ -244,8 +253,9 @@ fn sidecar_request_is_added_to_later_init_containers() {
 #[test]
 fn succeeded_pod_holds_no_resources() {
     let done = pod("job-1", "n1", 3_000, 64).with_field(&["status", "phase"], json!("Succeeded"));
-    let explanation =
-        cluster(&[node("n1", 4, 8), done, pod("web-1", "", 3_000, 64)]).why("web-1").unwrap();
+    let explanation = cluster(&[node("n1", 4, 8), done, pod("web-1", "", 3_000, 64)])
+        .explain_pod("web-1")
+        .unwrap();
     assert!(explanation.schedulable);
     assert_eq!(explanation.node.as_deref(), Some("n1"));
 }
@@ -255,7 +265,7 @@ fn many_nodes_that_fail_alike_are_one_bar() {
     let make_node =
         |n: u64| node(&format!("n{n}"), 1 + n % 2, 8).spec("unschedulable", json!(n < 10));
     let items: Vec<_> = (0..100).map(make_node).chain([pod("web-1", "", 3_000, 64)]).collect();
-    let explanation = cluster(&items).why("web-1").unwrap();
+    let explanation = cluster(&items).explain_pod("web-1").unwrap();
     let bars: Vec<_> = explanation.zones[0]
         .bars
         .iter()
@@ -271,14 +281,14 @@ fn pod_name_must_match_exactly_one_pod() {
         pod("web-1", "", 100, 64).with_field(&["metadata", "namespace"], json!(namespace))
     };
     let snapshot = cluster(&[node("n1", 4, 8), pod_in("red"), pod_in("blue")]);
-    assert_eq!(snapshot.why("blue/web-1").unwrap().pod, "blue/web-1");
+    assert_eq!(snapshot.explain_pod("blue/web-1").unwrap().pod, "blue/web-1");
     assert_eq!(
-        snapshot.why("web-1").unwrap_err().to_string(),
+        snapshot.explain_pod("web-1").unwrap_err().to_string(),
         "\"web-1\" is ambiguous: red/web-1, blue/web-1"
     );
     assert!(
         snapshot
-            .why("mail")
+            .explain_pod("mail")
             .unwrap_err()
             .to_string()
             .starts_with("there is no pod or workload \"mail\"")

@@ -1,11 +1,11 @@
 //! Formats of a dump, and the errors for a bad one.
 
-use super::{Edit, cluster, file, joined_text, list, node, object, pod};
+use super::{Edit, cluster, file, joined_text, list_file, node, object, pod};
 use serde_json::json;
 use switchyard_cluster::{EXAMPLE, File, Snapshot, is_dump};
 
 /// A node and a pod as `kubectl` prints them, including fields that the analysis ignores.
-/*>>KUBECTL_ITEMS*/ const PRINTED: &str = "\
+const KUBECTL_ITEMS: &str = "\
 - apiVersion: v1
   kind: Node
   metadata:
@@ -37,14 +37,14 @@ use switchyard_cluster::{EXAMPLE, File, Snapshot, is_dump};
     nodeName: node-N
 ";
 
-/// Returns a List with two header lines followed by `count` copies of [`PRINTED`], each 29 lines
-/// long.
-/*>>kubectl_list*/ fn printed(count: usize) -> String {
-    let items: String = (0..count).map(|n| PRINTED.replace("-N", &format!("-{n}"))).collect();
+/// Returns a List with two header lines followed by `count` copies of [`KUBECTL_ITEMS`], each 29
+/// lines long.
+fn kubectl_list(count: usize) -> String {
+    let items: String = (0..count).map(|n| KUBECTL_ITEMS.replace("-N", &format!("-{n}"))).collect();
     format!("apiVersion: v1\nitems:\n{items}kind: List\n")
 }
 
-/*>>read_error*/ fn refusal(text: &str) -> String {
+fn read_error(text: &str) -> String {
     Snapshot::read(&[file(text)]).unwrap_err().to_string()
 }
 
@@ -80,7 +80,8 @@ fn files_are_merged_and_the_later_object_wins() {
         r#"{"kind": "NodeList", "items": [{"metadata": {"name": "n1"}, "status": {"capacity": {"cpu": 2}}}]}"#,
     );
     let pods = file(format!("{}\n{}", pod("web-1", "n1", 100, 64), pod("web-2", "gone", 100, 64)));
-    let snapshot = Snapshot::read(&[pods, nodes, list(&[pod("web-1", "n1", 700, 64)])]).unwrap();
+    let snapshot =
+        Snapshot::read(&[pods, nodes, list_file(&[pod("web-1", "n1", 700, 64)])]).unwrap();
     assert_eq!(snapshot.overview().pods, 1);
     assert_eq!(snapshot.overview().usage[0].requested, 700);
     assert!(
@@ -92,20 +93,20 @@ fn files_are_merged_and_the_later_object_wins() {
 fn a_large_text_is_read_like_a_small_one() {
     // From 200 kB on, the fields that are not read are skipped before parsing.
     for count in [2, 500] {
-        let snapshot = Snapshot::read(&[file(printed(count))]).unwrap();
+        let snapshot = Snapshot::read(&[file(kubectl_list(count))]).unwrap();
         let cpu = &snapshot.overview().usage[0];
         assert_eq!(cpu.requested, 250 * count as i64);
         assert_eq!(cpu.allocatable, 3_920 * count as i64);
-        assert_eq!(snapshot.fits_like("web-1").unwrap().count, 14 * count);
+        assert_eq!(snapshot.capacity_for_existing("web-1").unwrap().count, 14 * count);
     }
 }
 
 #[test]
 fn an_error_has_its_file_line_and_path() {
     for count in [1, 500] {
-        let text = printed(count);
+        let text = kubectl_list(count);
         let (before, after) = text.rsplit_once("250m").unwrap();
-        let message = refusal(&format!("{before}250x{after}"));
+        let message = read_error(&format!("{before}250x{after}"));
         let path = format!("items.{}.spec.containers.0.resources.requests.cpu", 2 * count - 1);
         for part in
             ["dump: ", &format!("line {}, column 16", 29 * count + 1), &path, "no suffix \"x\""]
@@ -133,7 +134,7 @@ fn invalid_dumps_are_rejected_with_a_message() {
             ["line 7", "minAvailable"],
         ),
     ] {
-        let message = refusal(&text);
+        let message = read_error(&text);
         assert!(parts.iter().all(|part| message.contains(part)), "{message}");
     }
 }
@@ -162,6 +163,6 @@ fn truncated_dump_gives_a_result_or_an_error() {
 fn is_dump_distinguishes_dumps_from_manifests_and_scenarios() {
     let manifest = "apiVersion: apps/v1\nkind: Deployment\n---\n{apiVersion: v1, kind: List, items: [{kind: Node}]}";
     let pods = "apiVersion: v1\nitems:\n- kind: Pod\n  metadata:\n    resourceVersion: \"7\"";
-    let texts = [&printed(1), EXAMPLE, pods, manifest, "version: 1\nnodes: [{count: 2}]"];
+    let texts = [&kubectl_list(1), EXAMPLE, pods, manifest, "version: 1\nnodes: [{count: 2}]"];
     assert_eq!(texts.map(|text| is_dump(text.as_bytes())), [true, true, true, false, false]);
 }

@@ -8,7 +8,7 @@
 use super::{array_items, cluster};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
-use switchyard_cluster::{Change, Explanation, Phrase, Sentence, Snapshot, listed};
+use switchyard_cluster::{Change, Explanation, Phrase, Sentence, Snapshot, format_name_list};
 
 /// The filter rows of an `Explanation`, each with the matching text in the scheduler's message.
 /// Resources are omitted, because the scheduler counts a node once for each resource that it lacks.
@@ -33,11 +33,15 @@ fn answers_are_those_of_a_real_control_plane() {
         let snapshot = cluster(array_items(&case["items"]));
         match text(&case["question"]) {
             "why" if real["scores"].is_object() => {
-                assert_placed(name, &snapshot.why(subject).unwrap(), &real["scores"])
+                assert_placed(name, &snapshot.explain_pod(subject).unwrap(), &real["scores"])
             }
-            "why" => assert_pending(name, &snapshot.why(subject).unwrap(), real),
+            "why" => assert_pending(name, &snapshot.explain_pod(subject).unwrap(), real),
             "fits" => {
-                assert_eq!(snapshot.fits_like(subject).unwrap().count, real["replicas"], "{name}")
+                assert_eq!(
+                    snapshot.capacity_for_existing(subject).unwrap().count,
+                    real["replicas"],
+                    "{name}"
+                )
             }
             "drain" => assert_eq!(&setbacks(&snapshot, subject), real, "{name}"),
             "repack" => {
@@ -81,14 +85,18 @@ fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
             .filter(|reason| reason.contains(filter_text))
             .map(|reason| reason.split_once(' ').unwrap().0);
         let expected: usize = counts.map(|count| count.parse::<usize>().unwrap()).sum();
-        assert_eq!(ruled_out(explanation, phrase), expected, "{name}: {reasons}: {phrase:?}");
+        assert_eq!(
+            rejected_node_count(explanation, phrase),
+            expected,
+            "{name}: {reasons}: {phrase:?}"
+        );
     }
     let preempt =
         explanation.remedies.iter().find(|remedy| remedy.change.phrase == Phrase::Preempt);
     let victims: Vec<&str> = array_items(&real["victims"]).iter().map(text).collect();
     assert_eq!(
         preempt.map(|remedy| (remedy.node.as_deref().unwrap(), remedy.change.values[0].clone())),
-        real["nominated"].as_str().map(|node| (node, listed(&victims))),
+        real["nominated"].as_str().map(|node| (node, format_name_list(&victims))),
         "{name}"
     );
     for helped in array_items(&real["helped"]) {
@@ -101,7 +109,7 @@ fn assert_pending(name: &str, explanation: &Explanation, real: &Value) {
     }
 }
 
-/*>>rejected_node_count*/ fn ruled_out(explanation: &Explanation, phrase: Phrase) -> usize {
+fn rejected_node_count(explanation: &Explanation, phrase: Phrase) -> usize {
     let before =
         std::iter::once(explanation.nodes).chain(explanation.rows.iter().map(|row| row.left));
     before

@@ -5,14 +5,14 @@ use serde_json::{Value, json};
 
 /// Returns the first remedy for `web`, formatted as `change: effect`.
 fn first_remedy(items: &[Value]) -> String {
-    let remedy = cluster(items).why("web").unwrap().remedies.remove(0);
+    let remedy = cluster(items).explain_pod("web").unwrap().remedies.remove(0);
     format!("{}: {}", remedy.change, remedy.effect)
 }
 
 #[test]
 fn old_replicas_keep_their_anti_affinity_until_deleted() {
     let pods = [("web-0", "n1"), ("web-1", "n2"), ("web-2", "")]
-        .map(|(name, node_name)| pod(name, node_name, 100, 64).avoiding("web"));
+        .map(|(name, node_name)| pod(name, node_name, 100, 64).with_anti_affinity("web"));
     let remedy_for = |pods: [Value; 3], extra: &[Value]| {
         first_remedy(&[&[node("n1", 4, 8), node("n2", 4, 8)], &pods[..], extra].concat())
     };
@@ -23,12 +23,12 @@ fn old_replicas_keep_their_anti_affinity_until_deleted() {
     };
     // With `maxUnavailable` 1, only the pending old pod would be deleted.
     assert_eq!(
-        remedy_for(pods.clone().map(Edit::deployed), &[]),
+        remedy_for(pods.clone().map(Edit::in_web_deployment), &[]),
         expected(", and roll out with maxUnavailable 2")
     );
     let recreated =
         workload("Deployment", &pods[2], 3).spec("strategy", json!({"type": "Recreate"}));
-    assert_eq!(remedy_for(pods.clone().map(Edit::deployed), &[recreated]), expected(""));
+    assert_eq!(remedy_for(pods.clone().map(Edit::in_web_deployment), &[recreated]), expected(""));
     assert_eq!(
         remedy_for(pods.map(|replica| replica.owned_by("StatefulSet", "web")), &[]),
         expected(", and delete all its pods")
@@ -37,7 +37,7 @@ fn old_replicas_keep_their_anti_affinity_until_deleted() {
 
 #[test]
 fn rollout_needs_capacity_for_its_surge_and_all_replicas() {
-    let replica = |name, node_name| pod(name, node_name, 3_000, 64).deployed();
+    let replica = |name, node_name| pod(name, node_name, 3_000, 64).in_web_deployment();
     let tainted =
         node("n2", 4, 8).spec("taints", json!([{"key": "batch", "effect": "NoSchedule"}]));
     let mut items = vec![node("n1", 3, 8), tainted, replica("web-1", "n1"), replica("web-2", "")];

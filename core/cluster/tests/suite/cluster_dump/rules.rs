@@ -24,7 +24,7 @@ fn entries(map: &Value) -> impl Iterator<Item = (&String, &Value)> {
     map.as_object().into_iter().flatten()
 }
 
-/*>>labelled_nodes*/ fn labelled(nodes: &Value) -> impl Iterator<Item = Value> {
+fn labelled_nodes(nodes: &Value) -> impl Iterator<Item = Value> {
     entries(nodes)
         .map(|(name, labels)| node(name, 4, 8).with_field(&["metadata", "labels"], labels.clone()))
 }
@@ -47,7 +47,7 @@ fn selector(requirements: &Value) -> Value {
 fn assert_scores(case: &Value, plugin: Plugin, items: &[Value]) {
     let snapshot = cluster(items);
     let scheduler = snapshot.scheduler();
-    let (_, template) = snapshot.pending().next().unwrap();
+    let (_, template) = snapshot.pending_pods().next().unwrap();
     let ids: Vec<_> = entries(&case["expect"])
         .map(|(name, _)| scheduler.cluster().node_named(name).unwrap())
         .collect();
@@ -78,7 +78,7 @@ fn taints_and_node_affinity_agree_with_the_vectors() {
     for case in vectors("TaintToleration filter") {
         let explanation =
             cluster(&[node("n", 4, 8).spec("taints", case["taints"].clone()), tolerating(&case)])
-                .why("new");
+                .explain_pod("new");
         assert_eq!(explanation.unwrap().schedulable, case["expect"] == "fits", "{}", case["id"]);
     }
     for case in vectors("NodeAffinity score") {
@@ -89,7 +89,7 @@ fn taints_and_node_affinity_agree_with_the_vectors() {
         assert_scores(
             &case,
             Plugin::NodeAffinity,
-            &labelled(&case["nodes"]).chain([new]).collect::<Vec<_>>(),
+            &labelled_nodes(&case["nodes"]).chain([new]).collect::<Vec<_>>(),
         );
     }
 }
@@ -117,7 +117,7 @@ fn affinity_between_pods_agrees_with_the_vectors() {
             pod_without_requests("new", &Value::Null, &case["pod_labels"]),
             &case["pod_terms"],
         );
-        let items = labelled(&case["nodes"])
+        let items = labelled_nodes(&case["nodes"])
             .chain(array_items(&case["existing"]).iter().enumerate().map(old))
             .chain([new]);
         assert_scores(&case, Plugin::InterPodAffinity, &items.collect::<Vec<_>>());
@@ -139,7 +139,7 @@ fn spreads_agree_with_the_vectors() {
         });
         ["nodes", "candidate_nodes", "other_nodes"]
             .iter()
-            .flat_map(|key| labelled(&case[key]))
+            .flat_map(|key| labelled_nodes(&case[key]))
             .chain(old)
             .chain([new])
             .collect()
@@ -148,7 +148,7 @@ fn spreads_agree_with_the_vectors() {
         assert_scores(&case, Plugin::PodTopologySpread, &items(&case, "ScheduleAnyway"));
     }
     for case in vectors("PodTopologySpread filter") {
-        let explanation = cluster(&items(&case, "DoNotSchedule")).why("new").unwrap();
+        let explanation = cluster(&items(&case, "DoNotSchedule")).explain_pod("new").unwrap();
         for bar in &explanation.zones[0].bars {
             assert_eq!(
                 bar.passed == explanation.rows.len(),
@@ -181,7 +181,7 @@ fn preemption_agrees_with_the_vectors() {
                     .map(|entry| ranked(entry["name"].as_str().unwrap(), name, entry)),
             );
         }
-        let explanation = cluster(&items).why("new").unwrap();
+        let explanation = cluster(&items).explain_pod("new").unwrap();
         let remedy = explanation
             .remedies
             .iter()
@@ -199,7 +199,11 @@ fn preemption_agrees_with_the_vectors() {
 fn replicas_are_spread_by_default() {
     let next = |kind| {
         let replica = pod("web-1", "n1", 100, 64).owned_by(kind, "web");
-        cluster(&[node("n1", 16, 32), node("n2", 2, 4), replica]).why("web").unwrap().node.unwrap()
+        cluster(&[node("n1", 16, 32), node("n2", 2, 4), replica])
+            .explain_pod("web")
+            .unwrap()
+            .node
+            .unwrap()
     };
     assert_eq!(["ReplicaSet", "StatefulSet", "Job"].map(next), ["n2", "n2", "n1"]);
 }

@@ -1,13 +1,14 @@
 //! Shared clusters: the fields and names that a link holds.
 
-use super::{Edit, REQUIRED, ZONE, budget, file, list, node, object, pod};
+use super::{Edit, REQUIRED, ZONE, budget, file, list_file, node, object, pod};
 use serde_json::{Value, json};
 use switchyard_cluster::{
-    Change, EXAMPLE, File, Names, Phrase, Snapshot, from_link, is_dump, shared, to_link,
+    Change, EXAMPLE, File, NameHandling, Phrase, Snapshot, export_for_sharing, from_link, is_dump,
+    to_link,
 };
 
 /// Builds a cluster in which every name chosen by its owners contains `acme`.
-/*>>private_dump*/ fn private() -> File {
+fn private_dump() -> File {
     let host = |name| {
         let node = node(name, 4, 8).label(ZONE, "acme-east").label("acme.com/tier", "acme-gold");
         node.label("account", "123456789012")
@@ -32,7 +33,7 @@ use switchyard_cluster::{
         .with_field(&["status", "conditions"], json!([{"type": "Ready", "status": "False", "message": "no acme"}]));
     let in_namespace =
         |object: Value| object.with_field(&["metadata", "namespace"], json!("acme-prod"));
-    list(&[
+    list_file(&[
         host("acme-1").with_field(&["status", "addresses"], json!([{"address": "acme.internal"}])),
         host("acme-2")
             .spec("taints", json!([{"key": "acme-only", "value": "acme", "effect": "NoSchedule"}]))
@@ -54,19 +55,19 @@ use switchyard_cluster::{
     ])
 }
 
-/*>>anonymize*/ pub fn anonymous(original: &File) -> File {
-    file(shared(std::slice::from_ref(original), Names::Anonymous).unwrap())
+pub fn anonymize(original: &File) -> File {
+    file(export_for_sharing(std::slice::from_ref(original), NameHandling::Anonymous).unwrap())
 }
 
 /// Returns the query results for every pending pod, node and workload without any names: nodes
 /// appear as indices, and sentences as their phrases.
-/*>>query_results*/ pub fn answers(dump: &File) -> Vec<String> {
+pub fn query_results(dump: &File) -> Vec<String> {
     let snapshot = Snapshot::read(std::slice::from_ref(dump)).unwrap();
     let overview = snapshot.overview();
     let mut results = Vec::new();
     let node_index = |name: &String| overview.nodes.iter().position(|node| node.name == *name);
     for pending in &overview.pending {
-        let explanation = snapshot.why(&pending.pod).unwrap();
+        let explanation = snapshot.explain_pod(&pending.pod).unwrap();
         let remedies: Vec<_> = explanation
             .remedies
             .iter()
@@ -97,8 +98,10 @@ use switchyard_cluster::{
             .collect();
         results.push(format!("{moves:?} {setbacks:?} {:?}", result.ready));
     }
-    for fits in
-        overview.workloads.iter().map(|workload| snapshot.fits_like(&workload.name).unwrap())
+    for fits in overview
+        .workloads
+        .iter()
+        .map(|workload| snapshot.capacity_for_existing(&workload.name).unwrap())
     {
         results.push(format!(
             "{:?} {} {} {}",
@@ -114,14 +117,14 @@ use switchyard_cluster::{
 
 #[test]
 fn anonymous_dump_contains_no_private_names() {
-    let text = String::from_utf8(anonymous(&private()).bytes).unwrap().to_lowercase();
+    let text = String::from_utf8(anonymize(&private_dump()).bytes).unwrap().to_lowercase();
     assert!(["acme", "123456789012", "hunter2"].iter().all(|word| !text.contains(word)), "{text}");
-    assert!(is_dump(&anonymous(&private()).bytes));
+    assert!(is_dump(&anonymize(&private_dump()).bytes));
 }
 
 #[test]
 fn dump_with_kept_names_omits_secrets_environments_and_annotations() {
-    let text = shared(&[private()], Names::Kept).unwrap();
+    let text = export_for_sharing(&[private_dump()], NameHandling::Kept).unwrap();
     assert!(text.contains("acmeshop-1"), "{text}");
     assert!(
         ["hunter2", "TOKEN", "acme.com/owner"].iter().all(|secret| !text.contains(secret)),
@@ -132,18 +135,18 @@ fn dump_with_kept_names_omits_secrets_environments_and_annotations() {
 #[test]
 fn an_anonymous_dump_gives_the_same_answers() {
     // The node that has the image wins, although the pod names it without a tag.
-    assert!(answers(&private())[0].starts_with("FitsNow Some(Some(1))"));
-    for dump in [private(), file(EXAMPLE)] {
-        assert_eq!(answers(&anonymous(&dump)), answers(&dump));
+    assert!(query_results(&private_dump())[0].starts_with("FitsNow Some(Some(1))"));
+    for dump in [private_dump(), file(EXAMPLE)] {
+        assert_eq!(query_results(&anonymize(&dump)), query_results(&dump));
     }
 }
 
 #[test]
 fn link_round_trips_and_a_truncated_link_is_rejected() {
-    let link = to_link(&shared(&[file(EXAMPLE)], Names::Kept).unwrap()).unwrap();
+    let link = to_link(&export_for_sharing(&[file(EXAMPLE)], NameHandling::Kept).unwrap()).unwrap();
     assert_eq!(
-        answers(&from_link(&format!("https://example.org/play/#{link}")).unwrap()),
-        answers(&file(EXAMPLE))
+        query_results(&from_link(&format!("https://example.org/play/#{link}")).unwrap()),
+        query_results(&file(EXAMPLE))
     );
     for corrupt in [&link[..link.len() / 2], "k1.", "k1.%%"] {
         assert_eq!(

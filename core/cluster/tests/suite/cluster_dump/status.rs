@@ -1,7 +1,7 @@
 //! Tests of statuses in a dump: failures that the cluster reports, nominated nodes, and resizes.
 
-use super::sharing::{anonymous, answers};
-use super::{Edit, budget, cause, cluster, list, node, pod, workload};
+use super::sharing::{anonymize, query_results};
+use super::{Edit, budget, cluster, list_file, node, pending_cause, pod, workload};
 use serde_json::{Value, json};
 use switchyard_cluster::{Change, Detail, WhatIf};
 
@@ -12,31 +12,35 @@ fn with_condition(object: Value, kind: &str, status: &str) -> Value {
     )
 }
 
-/*>>drain_first_node*/ fn drained(extra: &[Value]) -> WhatIf {
+fn drain_first_node(extra: &[Value]) -> WhatIf {
     let items = [&[node("n1", 4, 8), node("n2", 4, 8)], extra].concat();
     cluster(&items).what_if(&Change::Drain("n1".into())).unwrap()
 }
 
 #[test]
 fn reported_failure_is_trusted_when_the_files_show_no_obstacle() {
-    let running = pod("web-1", "n1", 100, 64).deployed();
-    let rejected = with_condition(pod("web-2", "", 100, 64).deployed(), "PodScheduled", "False");
+    let running = pod("web-1", "n1", 100, 64).in_web_deployment();
+    let rejected =
+        with_condition(pod("web-2", "", 100, 64).in_web_deployment(), "PodScheduled", "False");
     for failing_object in
         [rejected, with_condition(workload("Deployment", &running, 2), "ReplicaFailure", "True")]
     {
         let items = [node("n1", 4, 8), running.clone(), failing_object];
         let snapshot = cluster(&items);
         let expected_text = "The cluster says \"no way\". These files do not show why.";
-        let explanation = snapshot.why(&snapshot.overview().pending[0].pod).unwrap();
+        let explanation = snapshot.explain_pod(&snapshot.overview().pending[0].pod).unwrap();
         assert!(!explanation.schedulable);
         assert_eq!(explanation.cause.text.as_str(), expected_text);
         assert_eq!(
             explanation.cause.details().collect::<Vec<_>>(),
             [(Detail::ClusterSays, &["no way".to_owned()][..])]
         );
-        assert_eq!(snapshot.fits_like("web").unwrap().count, 0);
-        assert_eq!(drained(&items[1..]).setbacks[0].cause.text, expected_text);
-        assert_eq!(answers(&anonymous(&list(&items))), answers(&list(&items)));
+        assert_eq!(snapshot.capacity_for_existing("web").unwrap().count, 0);
+        assert_eq!(drain_first_node(&items[1..]).setbacks[0].cause.text, expected_text);
+        assert_eq!(
+            query_results(&anonymize(&list_file(&items))),
+            query_results(&list_file(&items))
+        );
     }
 }
 
@@ -62,12 +66,13 @@ fn a_budget_that_expects_no_pods_or_reports_no_slack_blocks() {
             "says \"PodDisruptionBudget web: disruptionsAllowed=0",
         ),
     ] {
-        let result = drained(&[replica, rule]);
+        let result = drain_first_node(&[replica, rule]);
         assert!(result.moves.is_empty(), "{result:?}");
         assert!(result.setbacks[0].cause.text.contains(expected_text), "{result:?}");
     }
     assert_eq!(
-        drained(&[web().owned_by("Job", "web"), budget("web", "minAvailable", json!(0))]).setbacks,
+        drain_first_node(&[web().owned_by("Job", "web"), budget("web", "minAvailable", json!(0))])
+            .setbacks,
         []
     );
 }
@@ -77,12 +82,15 @@ fn an_ordered_stateful_set_creates_no_pod_behind_an_unready_one() {
     let replica = |name, node_name| pod(name, node_name, 100, 64).owned_by("StatefulSet", "db");
     let pods = [with_condition(replica("db-0", "n2"), "Ready", "False"), replica("db-1", "n1")];
     assert!(
-        drained(&pods).setbacks[0].cause.text.starts_with("It is not created before db-0 is ready")
+        drain_first_node(&pods).setbacks[0]
+            .cause
+            .text
+            .starts_with("It is not created before db-0 is ready")
     );
     let parallel =
         workload("StatefulSet", &pods[1], 2).spec("podManagementPolicy", json!("Parallel"));
-    assert_eq!(drained(&[&pods[..], &[parallel]].concat()).setbacks, []);
-    let ready: Vec<u64> = drained(&[replica("db-0", "n1"), replica("db-1", "n1")])
+    assert_eq!(drain_first_node(&[&pods[..], &[parallel]].concat()).setbacks, []);
+    let ready: Vec<u64> = drain_first_node(&[replica("db-0", "n1"), replica("db-1", "n1")])
         .moves
         .iter()
         .map(|pod_move| pod_move.ready)
@@ -102,14 +110,14 @@ fn nominated_pod_reserves_capacity_and_waits_for_its_victim() {
             .with_field(&["status", "nominatedNodeName"], json!("n1")),
     ];
     assert!(
-        cause(&items, "web-1")
+        pending_cause(&items, "web-1")
             .ends_with("at most 0 free (n1). Room is reserved for nominated pods: pay-1.")
     );
     assert_eq!(
-        cause(&items, "pay-1"),
+        pending_cause(&items, "pay-1"),
         "It is nominated for n1, and waits there for old-1 to stop."
     );
-    let remedies = |items: &[Value]| cluster(items).why("pay-1").unwrap().remedies;
+    let remedies = |items: &[Value]| cluster(items).explain_pod("pay-1").unwrap().remedies;
     let [wait] = &remedies(&items)[..] else {
         panic!("the preemption under way is the only remedy")
     };
@@ -120,7 +128,7 @@ fn nominated_pod_reserves_capacity_and_waits_for_its_victim() {
         [],
         "waiting does not suffice"
     );
-    assert_eq!(cluster(&items).fits_like("web").unwrap().count, 0);
+    assert_eq!(cluster(&items).capacity_for_existing("web").unwrap().count, 0);
 }
 
 #[test]

@@ -1,19 +1,19 @@
 //! Claims, volumes and storage classes.
 
-use super::sharing::{anonymous, answers};
-use super::{Edit, HOSTNAME, ZONE, cause, cluster, list, node, object, pod, workload};
+use super::sharing::{anonymize, query_results};
+use super::{Edit, HOSTNAME, ZONE, cluster, list_file, node, object, pending_cause, pod, workload};
 use serde_json::{Value, json};
 use switchyard_cluster::Change;
 
 /// Returns two nodes: `a1` in zone `a` has free capacity, and `b1` in zone `b` is cordoned.
-/*>>nodes_in_two_zones*/ fn zones() -> [Value; 2] {
+fn nodes_in_two_zones() -> [Value; 2] {
     [
         node("a1", 4, 8).label(ZONE, "a"),
         node("b1", 4, 8).label(ZONE, "b").spec("unschedulable", json!(true)),
     ]
 }
 
-/*>>with_claim*/ fn mounting(pod: Value, claim: &str) -> Value {
+fn with_claim(pod: Value, claim: &str) -> Value {
     pod.spec("volumes", json!([{"persistentVolumeClaim": {"claimName": claim}}]))
 }
 
@@ -36,7 +36,7 @@ fn with_disk_class(object: Value) -> Value {
     object.spec("storageClassName", json!("disk"))
 }
 
-/*>>class_in_zone_b*/ fn in_zone_b() -> Value {
+fn class_in_zone_b() -> Value {
     class("csi").with_field(
         &["allowedTopologies"],
         json!([{"matchLabelExpressions": [{"key": ZONE, "values": ["b"]}]}]),
@@ -72,7 +72,7 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
         (vec![waiting(), local()], false, "On a1 the claim data gets no volume of the class disk"),
         (vec![large, local(), small.clone()], false, "gets no volume"),
         (vec![waiting(), local(), small], true, "It fits on 1 node."),
-        (vec![waiting(), in_zone_b()], false, "Its claim data ties it to 1 node."),
+        (vec![waiting(), class_in_zone_b()], false, "Its claim data ties it to 1 node."),
         (vec![selected, class("csi")], false, "is being provisioned for b1. b1 is cordoned."),
         (
             vec![claim("data", "pv"), object("PersistentVolume", "pv").label(ZONE, "b__c")],
@@ -83,8 +83,10 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
         (vec![waiting()], true, "Not checked: StorageClass disk."),
         (vec![claim("data", "pv")], true, "Not checked: PersistentVolume pv."),
     ] {
-        let items = [&zones()[..], &extra, &[mounting(pod("db-0", "", 100, 64), "data")]].concat();
-        let explanation = cluster(&items).why("db-0").unwrap();
+        let items =
+            [&nodes_in_two_zones()[..], &extra, &[with_claim(pod("db-0", "", 100, 64), "data")]]
+                .concat();
+        let explanation = cluster(&items).explain_pod("db-0").unwrap();
         assert!(explanation.schedulable == runs, "{expected_text}: {}", explanation.cause);
         assert!(
             explanation.cause.text.contains(expected_text),
@@ -98,17 +100,23 @@ fn a_claim_holds_its_pod_back_or_ties_it_to_nodes() {
 fn an_ephemeral_volume_is_a_new_claim() {
     let volumes =
         json!([{"name": "tmp", "ephemeral": {"volumeClaimTemplate": with_disk_class(json!({}))}}]);
-    let items =
-        [&zones()[..], &[in_zone_b(), pod("web-1", "", 100, 64).spec("volumes", volumes)]].concat();
-    assert!(cause(&items, "web-1").starts_with("Its claim web-1-tmp ties it to 1 node."));
+    let items = [
+        &nodes_in_two_zones()[..],
+        &[class_in_zone_b(), pod("web-1", "", 100, 64).spec("volumes", volumes)],
+    ]
+    .concat();
+    assert!(pending_cause(&items, "web-1").starts_with("Its claim web-1-tmp ties it to 1 node."));
 }
 
 #[test]
 fn read_write_once_pod_claim_is_free_once_its_pod_is_gone() {
     let mut items = vec![node("n1", 4, 8), node("n2", 4, 8), object("PersistentVolume", "pv")];
     items.push(claim("data", "pv").spec("accessModes", json!(["ReadWriteOncePod"])));
-    items.push(mounting(pod("db-1", "n1", 100, 64), "data"));
-    assert_eq!(cause(&items, "db"), "Its claim data is ReadWriteOncePod, and db-1 uses it.");
+    items.push(with_claim(pod("db-1", "n1", 100, 64), "data"));
+    assert_eq!(
+        pending_cause(&items, "db"),
+        "Its claim data is ReadWriteOncePod, and db-1 uses it."
+    );
     assert_eq!(cluster(&items).what_if(&Change::Drain("n1".into())).unwrap().moves[0].bound, 30);
 }
 
@@ -118,18 +126,19 @@ fn stateful_set_uses_retained_claims_and_then_free_volumes() {
     let set =
         workload("StatefulSet", &pod("db", "", 100, 64), 0).spec("volumeClaimTemplates", templates);
     let free = ["pv1", "pv2"].map(|name| with_disk_class(volume(name, HOSTNAME, "a1")));
-    let mut items = [&zones()[..], &free, &[set, class("kubernetes.io/no-provisioner")]].concat();
-    assert_eq!(cluster(&items).fits_like("db").unwrap().count, 2);
+    let mut items =
+        [&nodes_in_two_zones()[..], &free, &[set, class("kubernetes.io/no-provisioner")]].concat();
+    assert_eq!(cluster(&items).capacity_for_existing("db").unwrap().count, 2);
     items.extend([claim("data-db-0", "old0"), volume("old0", ZONE, "a")]);
-    assert_eq!(cluster(&items).fits_like("db").unwrap().count, 3);
+    assert_eq!(cluster(&items).capacity_for_existing("db").unwrap().count, 3);
     items.extend([claim("data-db-1", "old1"), volume("old1", ZONE, "b")]);
-    assert_eq!(cluster(&items).fits_like("db").unwrap().count, 1);
-    assert_eq!(answers(&anonymous(&list(&items))), answers(&list(&items)));
+    assert_eq!(cluster(&items).capacity_for_existing("db").unwrap().count, 1);
+    assert_eq!(query_results(&anonymize(&list_file(&items))), query_results(&list_file(&items)));
 }
 
 #[test]
 fn the_next_pod_of_a_stateful_set_keeps_a_shared_claim() {
-    let replica = mounting(pod("db-0", "b1", 100, 64), "shared").owned_by("StatefulSet", "db");
+    let replica = with_claim(pod("db-0", "b1", 100, 64), "shared").owned_by("StatefulSet", "db");
     let extra = [
         workload("StatefulSet", &replica, 1),
         replica,
@@ -137,7 +146,7 @@ fn the_next_pod_of_a_stateful_set_keeps_a_shared_claim() {
         volume("pv", ZONE, "b"),
     ];
     assert!(
-        cause(&[&zones()[..], &extra].concat(), "db")
+        pending_cause(&[&nodes_in_two_zones()[..], &extra].concat(), "db")
             .starts_with("Its claim shared ties it to 1 node.")
     );
 }

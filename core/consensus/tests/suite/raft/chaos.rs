@@ -2,8 +2,8 @@
 //! microseconds.
 
 use crate::raft::cluster::{Cluster, Envelope, id};
-use crate::raft::machine::Command;
 use crate::raft::properties::Coverage;
+use crate::raft::state_machine::Command;
 use std::collections::BTreeMap;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
@@ -144,7 +144,7 @@ impl Chaos {
                 election_timeout_min: Duration::from_millis(40),
                 election_timeout_max: Duration::from_millis(120),
                 heartbeat: Duration::from_millis(20),
-                ..Params::paper()
+                ..Params::without_extensions()
             };
         }
         // Removed replicas would disrupt the cluster for ever without leader stickiness.
@@ -184,7 +184,7 @@ impl Chaos {
         (0..CLIENTS)
             .for_each(|client| chaos.schedule(u64::from(client) * 10 * MS, Event::Client(client)));
         chaos.schedule(chaos.mean_fault_interval, Event::Fault);
-        chaos.collect();
+        chaos.collect_effects();
         chaos
     }
 
@@ -234,12 +234,12 @@ impl Chaos {
             Event::Timer(replica, timer, event_number) => {
                 if self.timers.get(&(replica, timer)) == Some(&event_number) {
                     self.timers.remove(&(replica, timer));
-                    self.cluster.fire(replica, timer);
+                    self.cluster.fire_timer(replica, timer);
                 }
             }
             Event::Fault => {
                 if at < FAULTS_UNTIL {
-                    self.fault();
+                    self.inject_fault();
                     let wait = 1 + self.rng.below(2 * self.mean_fault_interval);
                     self.schedule(wait, Event::Fault);
                 }
@@ -252,7 +252,7 @@ impl Chaos {
             Event::Client(client) => self.step_client(client),
             Event::ReconcileMembers => self.reconcile_members(),
         }
-        self.collect();
+        self.collect_effects();
         match self.cluster.checker.violation.take() {
             Some(violation) => {
                 Err(format!("at {} in step {number}: {violation}", Duration(self.now)))
@@ -271,7 +271,7 @@ impl Chaos {
     }
 
     /// Collects the messages, timer changes and notes that the replicas have produced.
-    /*>>collect_effects*/ fn collect(&mut self) {
+    fn collect_effects(&mut self) {
         let mut sent = std::mem::take(&mut self.cluster.network);
         for envelope in sent.drain(..) {
             if self.draw_per_mille(self.loss_per_mille) {
@@ -298,7 +298,7 @@ impl Chaos {
         let cluster = &mut self.cluster;
         let mut elected = None;
         for (replica, reason) in cluster.notes.drain(..) {
-            self.coverage.note(replica, &reason);
+            self.coverage.record_decision(replica, &reason);
             if matches!(reason, Why::BecameLeader { .. }) {
                 elected = Some(replica);
             }
@@ -360,7 +360,7 @@ impl Chaos {
         ids.into_iter().filter(|_| self.rng.below(2) == 0).collect()
     }
 
-    /*>>inject_fault*/ fn fault(&mut self) {
+    fn inject_fault(&mut self) {
         if self.faults.is_empty() {
             return;
         }
@@ -396,7 +396,7 @@ impl Chaos {
                 self.cut_between(all_replicas.difference(unreachable), unreachable);
                 self.heal_later();
             }
-            Fault::Change => self.change(replica),
+            Fault::Change => self.change_membership(replica),
             Fault::Transfer => {
                 if let Some(leader) = self.cluster.leader() {
                     self.cluster.transfer(leader, replica);
@@ -425,7 +425,7 @@ impl Chaos {
         self.schedule(wait, Event::Heal);
     }
 
-    /*>>change_membership*/ fn change(&mut self, replica: ReplicaId) {
+    fn change_membership(&mut self, replica: ReplicaId) {
         let Some(leader) = self.cluster.leader() else { return };
         let change = match self.rng.below(6) {
             0 => Change::AddLearner(replica),
@@ -437,7 +437,7 @@ impl Chaos {
                 Change::Joint { voters, learners }
             }
         };
-        self.cluster.change(leader, change);
+        self.cluster.change_membership(leader, change);
     }
 
     /// Lets a client submit its current command, which it retries until the command is applied
@@ -446,7 +446,8 @@ impl Chaos {
         let command = |done: u32| -> Command { client * COMMANDS_EACH + done };
         let done = self.clients[client as usize].done;
         let ids: Vec<_> = self.cluster.ids().collect();
-        if ids.iter().any(|id| self.cluster.machine(*id).done.contains(&command(done))) {
+        if ids.iter().any(|id| self.cluster.machine(*id).executed_commands.contains(&command(done)))
+        {
             self.clients[client as usize].done += 1;
         }
         let done = self.clients[client as usize].done;
@@ -478,7 +479,7 @@ impl Chaos {
             self.cluster.sync(replica);
             self.restart(replica);
         }
-        self.collect();
+        self.collect_effects();
         self.schedule(0, Event::ReconcileMembers);
     }
 
@@ -492,7 +493,7 @@ impl Chaos {
             return;
         }
         for replica in self.cluster.ids() {
-            if view.membership.everybody().contains(replica) {
+            if view.membership.all_members().contains(replica) {
                 self.restart(replica);
             } else if self.cluster.is_up(replica) && self.cluster.role(replica) != Role::Leader {
                 self.cluster.crash(replica, 0);
@@ -509,9 +510,9 @@ impl Chaos {
         }
         let Some(leader) = self.cluster.leader() else { return false };
         let view = self.cluster.view(leader);
-        let members = view.membership.everybody();
+        let members = view.membership.all_members();
         let state = self.cluster.machine(leader);
-        state.done.len() as u32 == CLIENTS * COMMANDS_EACH
+        state.executed_commands.len() as u32 == CLIENTS * COMMANDS_EACH
             && !view.membership.is_joint()
             && view.commit_index == view.last_index
             && members

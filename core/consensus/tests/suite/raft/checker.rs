@@ -1,7 +1,7 @@
 //! The safety properties that must hold after every step (Raft paper, figure 3), checked from
 //! outside the protocol.
 
-use crate::raft::machine::{Command, Machine, digest};
+use crate::raft::state_machine::{Command, StateMachine, digest};
 use std::collections::BTreeMap;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::raft::Log;
@@ -131,7 +131,7 @@ impl Checker {
     }
 
     /// Checks State Machine Safety for a state restored from a snapshot.
-    pub fn on_restore(&mut self, id: ReplicaId, machine: &Machine) {
+    pub fn on_restore(&mut self, id: ReplicaId, machine: &StateMachine) {
         let offset = (machine.applied.0 as usize).checked_sub(1);
         let committed = offset.and_then(|offset| self.committed.get(offset));
         if committed.is_none_or(|committed| committed.digest != machine.digest) {
@@ -152,7 +152,7 @@ impl Checker {
         replica: ReplicaId,
         id: RequestId,
         index: Index,
-        machine: &Machine,
+        machine: &StateMachine,
     ) {
         let min_index = self.min_read_indices[&id];
         if index < min_index || machine.applied < index {

@@ -1,20 +1,21 @@
 //! A Raft cluster in which the test controls every message, timer and disk.
 
 use crate::raft::checker::Checker;
-use crate::raft::machine::{Command, Machine};
+use crate::raft::state_machine::{Command, StateMachine};
 use std::collections::{BTreeMap, VecDeque};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::raft::{self, Params, Raft, Setting, SettingRole, Timer, Why};
+use switchyard_consensus::raft::{self, Params, PresetRole, PresetState, Raft, Timer, Why};
 use switchyard_consensus::{
-    Boot, Change, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol,
-    ReplicaSet, ReplicaView, Request, RequestId, Response, Role, SessionId, Stamp, Term,
+    Change, Effect, Entries, Entry, Index, Membership, Outbox, Payload, Proposal, Protocol,
+    ReplicaSet, ReplicaView, Request, RequestId, Response, Role, SessionId, Stamp, StartupConfig,
+    Term,
 };
 
-pub type Replica = Raft<Command, Arc<Machine>>;
-pub type Message = raft::Message<Command, Arc<Machine>>;
-pub type Storage = raft::Storage<Command, Arc<Machine>>;
+pub type Replica = Raft<Command, Arc<StateMachine>>;
+pub type Message = raft::Message<Command, Arc<StateMachine>>;
+pub type Storage = raft::Storage<Command, Arc<StateMachine>>;
 
 /// The nominal size of a snapshot in bytes.
 pub const SNAPSHOT_BYTES: u64 = 100;
@@ -39,7 +40,7 @@ struct Node {
     held: VecDeque<Vec<Effect<Replica>>>,
     /// Whether writes stay pending until [`Cluster::sync`].
     slow_disk: bool,
-    machine: Machine,
+    machine: StateMachine,
     timers: BTreeMap<Timer, (Duration, Duration)>,
 }
 
@@ -63,7 +64,7 @@ pub fn id(number: u8) -> ReplicaId {
     ReplicaId(number)
 }
 
-/*>>replica_set*/ pub fn set(numbers: &[u8]) -> ReplicaSet {
+pub fn replica_set(numbers: &[u8]) -> ReplicaSet {
     numbers.iter().map(|number| id(*number)).collect()
 }
 
@@ -80,7 +81,7 @@ pub fn entries(terms: &[u64]) -> Entries<Command> {
 }
 
 /// Returns a storage whose log has one entry for each of `terms`.
-/*>>storage_with_log*/ pub fn disk(current_term: u64, terms: &[u64]) -> Storage {
+pub fn storage_with_log(current_term: u64, terms: &[u64]) -> Storage {
     let mut storage = Storage { current_term: Term(current_term), ..Storage::default() };
     storage.write(raft::Write::Append { previous: Index(0), entries: entries(terms) });
     storage
@@ -94,7 +95,7 @@ impl Cluster {
 
     /// Creates a cluster with one voter for each of `disks`.
     pub fn with_disks(disks: Vec<Storage>, params: Params) -> Self {
-        let initial = Membership::from_voters(ReplicaSet::first(disks.len()));
+        let initial = Membership::from_voters(ReplicaSet::first_n(disks.len()));
         let mut cluster = Self {
             nodes: Vec::new(),
             params,
@@ -124,7 +125,7 @@ impl Cluster {
             disk,
             held: VecDeque::new(),
             slow_disk: false,
-            machine: Machine::default(),
+            machine: StateMachine::default(),
             timers: BTreeMap::new(),
         };
         self.nodes.push(node);
@@ -149,7 +150,7 @@ impl Cluster {
         self.replica(id).view()
     }
 
-    pub fn machine(&self, id: ReplicaId) -> &Machine {
+    pub fn machine(&self, id: ReplicaId) -> &StateMachine {
         &self.nodes[id.index()].machine
     }
 
@@ -161,7 +162,7 @@ impl Cluster {
         self.nodes[id.index()].timers.get(&timer).copied()
     }
 
-    /*>>log_terms*/ pub fn log(&self, id: ReplicaId) -> Vec<u64> {
+    pub fn log_terms(&self, id: ReplicaId) -> Vec<u64> {
         self.replica(id).storage().log.iter().map(|entry| entry.term.0).collect()
     }
 
@@ -173,7 +174,7 @@ impl Cluster {
         self.replica(id).storage().current_term.0
     }
 
-    /*>>commit_index*/ pub fn commit(&self, id: ReplicaId) -> u64 {
+    pub fn commit_index(&self, id: ReplicaId) -> u64 {
         self.view(id).commit_index.0
     }
 
@@ -284,12 +285,12 @@ impl Cluster {
     }
 
     /// Fires `timer` on the replica `id`.
-    /*>>fire_timer*/ pub fn fire(&mut self, id: ReplicaId, timer: Timer) {
+    pub fn fire_timer(&mut self, id: ReplicaId, timer: Timer) {
         self.nodes[id.index()].timers.remove(&timer);
         self.handle(id, |replica, out| replica.on_timer(timer, out));
     }
 
-    pub fn request(&mut self, id: ReplicaId, request: Request<Command, Arc<Machine>>) {
+    pub fn request(&mut self, id: ReplicaId, request: Request<Command, Arc<StateMachine>>) {
         if let Request::Read(request) = request {
             self.checker.on_read_asked(request);
         }
@@ -327,9 +328,9 @@ impl Cluster {
         let node = &mut self.nodes[id.index()];
         let membership = node.initial;
         let storage = node.disk.clone();
-        node.machine = Machine::default();
+        node.machine = StateMachine::default();
         node.slow_disk = false;
-        let boot = Boot { id, params: self.params, membership, storage };
+        let boot = StartupConfig { id, params: self.params, membership, storage };
         node.replica = Some(Raft::start(boot, &mut self.out));
         self.handle(id, |_, _| {});
     }
@@ -378,7 +379,7 @@ impl Cluster {
         self.answer_to(request)
     }
 
-    /*>>change_membership*/ pub fn change(&mut self, to: ReplicaId, change: Change) -> Option<Response> {
+    pub fn change_membership(&mut self, to: ReplicaId, change: Change) -> Option<Response> {
         let request = self.next_request();
         self.request(to, Request::Change(request, change));
         self.answer_to(request)
@@ -397,21 +398,21 @@ impl Cluster {
         request
     }
 
-    /*>>response_to*/ pub fn answer(&mut self, request: RequestId) -> Option<Response> {
+    pub fn response_to(&mut self, request: RequestId) -> Option<Response> {
         self.answer_to(request)
     }
 
     /// Fires the election timer, after the shorter stickiness timer if that is pending.
     pub fn time_out(&mut self, id: ReplicaId) {
         if self.timer(id, Timer::Stickiness).is_some() {
-            self.fire(id, Timer::Stickiness);
+            self.fire_timer(id, Timer::Stickiness);
         }
-        self.fire(id, Timer::Election);
+        self.fire_timer(id, Timer::Election);
     }
 
     /// Delivers, in the order of sending, every message that `passes`, and those sent in answer;
     /// the others are lost.
-    /*>>deliver_only*/ pub fn settle_if(&mut self, passes: impl Fn(&Envelope) -> bool) {
+    pub fn deliver_only(&mut self, passes: impl Fn(&Envelope) -> bool) {
         while !self.network.is_empty() {
             let envelope = self.network.remove(0);
             if passes(&envelope) {
@@ -421,23 +422,24 @@ impl Cluster {
         assert_eq!(self.checker.violation, None);
     }
 
-    /*>>deliver_all*/ pub fn settle(&mut self) {
-        self.settle_if(|_| true);
+    pub fn deliver_all(&mut self) {
+        self.deliver_only(|_| true);
     }
 
-    /// Delivers all messages between the replicas in `among`, including replies, and drops the others.
-    /*>>deliver_among*/ pub fn settle_among(&mut self, among: &[u8]) {
-        let among = set(among);
-        self.settle_if(|envelope| among.contains(envelope.from) && among.contains(envelope.to));
+    /// Delivers all messages between the replicas in `among`, including replies, and drops the
+    /// others.
+    pub fn deliver_among(&mut self, among: &[u8]) {
+        let among = replica_set(among);
+        self.deliver_only(|envelope| among.contains(envelope.from) && among.contains(envelope.to));
     }
 
     /// Elects `leader` with all messages delivered, then completes one heartbeat round.
     pub fn elect(&mut self, leader: ReplicaId) {
         self.time_out(leader);
-        self.settle();
+        self.deliver_all();
         assert_eq!(self.role(leader), Role::Leader);
-        self.fire(leader, Timer::Heartbeat);
-        self.settle();
+        self.fire_timer(leader, Timer::Heartbeat);
+        self.deliver_all();
     }
 
     /// Returns the messages in flight to `to`.
@@ -450,7 +452,7 @@ impl Cluster {
     }
 
     /// Removes and returns the first message in flight to `to`.
-    /*>>take_message_to*/ pub fn take(&mut self, to: ReplicaId) -> Option<Envelope> {
+    pub fn take_message_to(&mut self, to: ReplicaId) -> Option<Envelope> {
         let position = self.network.iter().position(|envelope| envelope.to == to)?;
         Some(self.network.remove(position))
     }
@@ -466,12 +468,16 @@ impl Cluster {
     }
 
     /// Recreates a replica from its disk with the given role and commit index.
-    pub fn preset(&mut self, id: ReplicaId, role: SettingRole, commit_index: u64) {
+    pub fn preset(&mut self, id: ReplicaId, role: PresetRole, commit_index: u64) {
         let node = &mut self.nodes[id.index()];
-        let boot =
-            Boot { id, params: self.params, membership: node.initial, storage: node.disk.clone() };
-        let setting = Setting { role, commit_index: Index(commit_index) };
-        node.replica = Some(Raft::in_setting(boot, setting, &mut self.out));
+        let boot = StartupConfig {
+            id,
+            params: self.params,
+            membership: node.initial,
+            storage: node.disk.clone(),
+        };
+        let setting = PresetState { role, commit_index: Index(commit_index) };
+        node.replica = Some(Raft::from_preset(boot, setting, &mut self.out));
         node.machine.applied = Index(commit_index);
         self.out.clear();
     }

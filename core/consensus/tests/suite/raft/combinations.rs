@@ -1,6 +1,8 @@
 //! Raft's optional features together with late messages, slow disks and lost entries.
 
-use crate::raft::cluster::{Cluster, Envelope, Message, Replica, disk, entries, id, set};
+use crate::raft::cluster::{
+    Cluster, Envelope, Message, Replica, entries, id, replica_set, storage_with_log,
+};
 use switchyard_consensus::raft::{Appended, Campaign, Params, Timer};
 use switchyard_consensus::{
     Change, Entries, Entry, Index, Membership, Payload, Protocol, Reads, Response, Role, Term,
@@ -27,11 +29,11 @@ pub fn cluster_with_leader(params: Params) -> Cluster {
 }
 
 /// Commits `count` commands without replica 2.
-/*>>commit_without_replica_2*/ pub fn commit_without_last(cluster: &mut Cluster, count: u32) {
-    let first = cluster.commit(id(0)) as u32;
+pub fn commit_without_replica_2(cluster: &mut Cluster, count: u32) {
+    let first = cluster.commit_index(id(0)) as u32;
     for command in first..first + count {
         cluster.propose(id(0), command);
-        cluster.settle_among(&[0, 1]);
+        cluster.deliver_among(&[0, 1]);
     }
 }
 
@@ -51,7 +53,7 @@ fn a_follower_honours_a_lease_after_its_term_was_raised() {
         }
         deliver(&mut cluster, 2, 1, request_vote(2, 1));
         assert_eq!(cluster.view(id(1)).voted_for, None);
-        cluster.fire(id(1), Timer::Stickiness);
+        cluster.fire_timer(id(1), Timer::Stickiness);
         deliver(&mut cluster, 2, 1, request_vote(2, 1));
         assert_eq!(cluster.view(id(1)).voted_for, Some(id(2)));
     }
@@ -60,7 +62,10 @@ fn a_follower_honours_a_lease_after_its_term_was_raised() {
 #[test]
 fn only_a_granted_vote_restarts_the_election_timer() {
     for (last_index, is_granted) in [(1, false), (2, true)] {
-        let mut cluster = Cluster::with_disks(vec![disk(1, &[1, 1]); 3], Params::paper());
+        let mut cluster = Cluster::with_disks(
+            vec![storage_with_log(1, &[1, 1]); 3],
+            Params::without_extensions(),
+        );
         cluster.timer_changes.clear();
         deliver(&mut cluster, 2, 1, request_vote(2, last_index));
         assert_eq!(cluster.term(id(1)), 2);
@@ -73,7 +78,7 @@ fn only_a_granted_vote_restarts_the_election_timer() {
 
 #[test]
 fn a_leader_that_is_deposed_by_a_refused_candidate_campaigns_again() {
-    let mut cluster = cluster_with_leader(Params::paper());
+    let mut cluster = cluster_with_leader(Params::without_extensions());
     deliver(&mut cluster, 2, 0, request_vote(2, 0));
     assert!(cluster.timer(id(0), Timer::Election).is_some());
 }
@@ -96,9 +101,11 @@ fn a_pre_vote_counts_only_for_the_next_term() {
 #[test]
 fn only_a_refusal_of_a_later_round_shows_lost_entries() {
     let mut cluster = cluster_with_leader(Params::default());
-    commit_without_last(&mut cluster, 3);
-    cluster.fire(id(0), Timer::Heartbeat);
-    let Message::AppendEntries { round: latest, .. } = cluster.take(id(1)).unwrap().message else {
+    commit_without_replica_2(&mut cluster, 3);
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    let Message::AppendEntries { round: latest, .. } =
+        cluster.take_message_to(id(1)).unwrap().message
+    else {
         panic!("a heartbeat")
     };
     for (round, next_index) in [(latest - 1, 5), (latest, 3)] {
@@ -110,35 +117,36 @@ fn only_a_refusal_of_a_later_round_shows_lost_entries() {
 }
 
 /// Returns a cluster whose leader has begun to send the snapshot up to index 10 to replica 2.
-/*>>cluster_sending_snapshot*/ fn sending_snapshot() -> Cluster {
-    let mut cluster = cluster_with_leader(Params { snapshot_entries: 10, ..Params::paper() });
-    commit_without_last(&mut cluster, 9);
-    cluster.fire(id(0), Timer::Heartbeat);
-    cluster.settle_if(|envelope| !matches!(envelope.message, Message::InstallSnapshot { .. }));
+fn cluster_sending_snapshot() -> Cluster {
+    let mut cluster =
+        cluster_with_leader(Params { snapshot_entries: 10, ..Params::without_extensions() });
+    commit_without_replica_2(&mut cluster, 9);
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    cluster.deliver_only(|envelope| !matches!(envelope.message, Message::InstallSnapshot { .. }));
     cluster
 }
 
 #[test]
 fn compaction_waits_for_a_transfer_until_its_receiver_falls_silent() {
-    let mut cluster = sending_snapshot();
-    cluster.fire(id(0), Timer::CheckQuorum);
-    commit_without_last(&mut cluster, 20);
+    let mut cluster = cluster_sending_snapshot();
+    cluster.fire_timer(id(0), Timer::CheckQuorum);
+    commit_without_replica_2(&mut cluster, 20);
     assert_eq!(cluster.view(id(0)).first_index, Index(11));
-    cluster.fire(id(0), Timer::CheckQuorum);
-    commit_without_last(&mut cluster, 1);
+    cluster.fire_timer(id(0), Timer::CheckQuorum);
+    commit_without_replica_2(&mut cluster, 1);
     assert_eq!(cluster.view(id(0)).first_index, Index(32));
 }
 
 #[test]
 fn the_entries_after_a_slow_transfer_stay_until_the_receiver_is_twice_as_far_behind() {
-    let mut cluster = sending_snapshot();
-    commit_without_last(&mut cluster, 20);
-    cluster.fire(id(0), Timer::Heartbeat);
-    cluster.settle_if(|envelope| !matches!(envelope.message, Message::AppendEntries { .. }));
-    commit_without_last(&mut cluster, 20);
+    let mut cluster = cluster_sending_snapshot();
+    commit_without_replica_2(&mut cluster, 20);
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    cluster.deliver_only(|envelope| !matches!(envelope.message, Message::AppendEntries { .. }));
+    commit_without_replica_2(&mut cluster, 20);
     assert_eq!(cluster.view(id(0)).snapshot, Some((Index(41), Term(1))));
     assert_eq!(cluster.view(id(0)).first_index, Index(11));
-    commit_without_last(&mut cluster, 1);
+    commit_without_replica_2(&mut cluster, 1);
     assert_eq!(cluster.view(id(0)).first_index, Index(52));
 }
 
@@ -147,22 +155,22 @@ fn a_read_is_answered_after_the_last_follower_was_removed() {
     let mut cluster = Cluster::new(2, Params::default());
     cluster.elect(id(0));
     let read = cluster.read(id(0));
-    cluster.change(id(0), Change::Remove(id(1)));
-    cluster.fire(id(0), Timer::Heartbeat);
-    assert_eq!(cluster.answer(read), Some(Response::ReadAt { id: read, index: Index(1) }));
+    cluster.change_membership(id(0), Change::Remove(id(1)));
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    assert_eq!(cluster.response_to(read), Some(Response::ReadAt { id: read, index: Index(1) }));
 }
 
 #[test]
 fn a_confirmed_read_is_answered_after_its_replica_was_elected() {
-    let mut cluster = cluster_with_leader(Params::paper());
-    commit_without_last(&mut cluster, 1);
+    let mut cluster = cluster_with_leader(Params::without_extensions());
+    commit_without_replica_2(&mut cluster, 1);
     let read = cluster.read(id(1));
-    cluster.settle_if(|envelope| {
+    cluster.deliver_only(|envelope| {
         envelope.to != id(1) || matches!(envelope.message, Message::ReadIndexReply { .. })
     });
-    assert_eq!(cluster.answer(read), None);
+    assert_eq!(cluster.response_to(read), None);
     cluster.elect(id(1));
-    assert_eq!(cluster.answer(read), Some(Response::ReadAt { id: read, index: Index(2) }));
+    assert_eq!(cluster.response_to(read), Some(Response::ReadAt { id: read, index: Index(2) }));
 }
 
 fn append(entries: Entries<u32>, commit: u64) -> Message {
@@ -180,21 +188,33 @@ fn append(entries: Entries<u32>, commit: u64) -> Message {
 #[test]
 fn an_early_append_claims_only_the_commits_that_are_applied() {
     let mut message = append(entries(&[2]), 3);
-    assert!(Replica::release_early(&mut message, &disk(2, &[2]), Index(1)));
+    assert!(Replica::release_early(&mut message, &storage_with_log(2, &[2]), Index(1)));
     assert_eq!(message, append(entries(&[2]), 1));
 }
 
 #[test]
 fn an_append_waits_until_its_term_is_durable() {
-    assert!(!Replica::release_early(&mut append(entries(&[2]), 0), &disk(1, &[]), Index(0)));
+    assert!(!Replica::release_early(
+        &mut append(entries(&[2]), 0),
+        &storage_with_log(1, &[]),
+        Index(0)
+    ));
 }
 
 #[test]
 fn a_change_of_the_members_waits_while_a_commit_counts_a_pending_write() {
     let change = Entries::one(Entry {
         term: Term(2),
-        payload: Payload::Membership(Membership::from_voters(set(&[0, 1]))),
+        payload: Payload::Membership(Membership::from_voters(replica_set(&[0, 1]))),
     });
-    assert!(!Replica::release_early(&mut append(change.clone(), 3), &disk(2, &[2; 2]), Index(2)));
-    assert!(Replica::release_early(&mut append(change, 3), &disk(2, &[2; 3]), Index(2)));
+    assert!(!Replica::release_early(
+        &mut append(change.clone(), 3),
+        &storage_with_log(2, &[2; 2]),
+        Index(2)
+    ));
+    assert!(Replica::release_early(
+        &mut append(change, 3),
+        &storage_with_log(2, &[2; 3]),
+        Index(2)
+    ));
 }

@@ -56,7 +56,7 @@ impl Coverage {
         *self.counts.entry(event).or_default() += 1;
     }
 
-    /*>>record_decision*/ pub fn note(&mut self, replica: ReplicaId, reason: &Why) {
+    pub fn record_decision(&mut self, replica: ReplicaId, reason: &Why) {
         let event = match *reason {
             Why::BecameCandidate { term, .. } => {
                 self.candidates.entry(term).or_default().insert(replica);
@@ -166,7 +166,7 @@ fn one_seed() {
 }
 
 /// Asserts that one of `seeds` violates safety under `rules`, in which a rule is disabled.
-/*>>assert_safety_violated*/ fn assert_needed(rules: Rules, seeds: std::ops::Range<u64>) {
+fn assert_safety_violated(rules: Rules, seeds: std::ops::Range<u64>) {
     let first = seeds.start;
     let end = seeds.end;
     match run(seeds, rules) {
@@ -180,25 +180,25 @@ fn one_seed() {
 
 #[test]
 fn without_persisted_votes_something_breaks() {
-    assert_needed(Rules { vote_persisted: false, ..Rules::ALL }, 0..2_000);
+    assert_safety_violated(Rules { vote_persisted: false, ..Rules::ALL }, 0..2_000);
 }
 
 #[test]
 fn without_comparing_logs_something_breaks() {
-    assert_needed(Rules { log_up_to_date: false, ..Rules::ALL }, 0..2_000);
+    assert_safety_violated(Rules { log_up_to_date: false, ..Rules::ALL }, 0..2_000);
 }
 
 #[test]
 fn without_the_own_term_rule_something_breaks() {
-    assert_needed(Rules { own_term_commit: false, ..Rules::ALL }, 0..2_000);
+    assert_safety_violated(Rules { own_term_commit: false, ..Rules::ALL }, 0..2_000);
 }
 
 #[test]
 fn with_two_votes_a_term_something_breaks() {
-    assert_needed(Rules { one_vote_per_term: false, ..Rules::ALL }, 0..2_000);
+    assert_safety_violated(Rules { one_vote_per_term: false, ..Rules::ALL }, 0..2_000);
 }
 
 #[test]
 fn with_one_majority_in_a_joint_configuration_something_breaks() {
-    assert_needed(Rules { joint_majorities: false, ..Rules::ALL }, 0..2_000);
+    assert_safety_violated(Rules { joint_majorities: false, ..Rules::ALL }, 0..2_000);
 }

@@ -73,7 +73,7 @@ fn run(program: &str, checker: &str, case: &str) -> Result<Vec<f64>, Box<dyn Err
 }
 
 /// Returns the minimum, median and maximum of `numbers`.
-/*>>min_median_max*/ fn spread(numbers: impl Iterator<Item = f64>) -> [f64; 3] {
+fn spread(numbers: impl Iterator<Item = f64>) -> [f64; 3] {
     let mut numbers: Vec<_> = numbers.collect();
     numbers.sort_by(f64::total_cmp);
     [0, numbers.len() / 2, numbers.len() - 1].map(|index| numbers[index])

@@ -4,7 +4,7 @@
 //! Empty rows, rows that begin with `#` and Excel's `sep=` line are skipped. A quoted cell must end
 //! on its line, because no value in a history has a line break, so an unclosed quote is a mistake.
 
-use crate::{Error, Place};
+use crate::{Error, SourcePosition};
 
 /// Minimum number of cells in a row of a history.
 pub(super) const CELLS_MIN: usize = 5;
@@ -15,7 +15,7 @@ const CELLS_MAX: usize = 1_000;
 pub(super) struct Cell {
     /// The cell's content, without quotes and surrounding whitespace.
     pub(super) text: String,
-    pub(super) position: Place,
+    pub(super) position: SourcePosition,
 }
 
 /// Splits `text` into rows. Every returned row has at least one cell.
@@ -39,7 +39,7 @@ pub(super) fn rows(text: &str) -> Result<Vec<Vec<Cell>>, Error> {
 fn row(text: &str, line: usize, separator: char) -> Result<Vec<Cell>, Error> {
     let mut cells = Vec::new();
     let mut chars = text.chars().zip(1..).peekable();
-    let mut cell = Cell { text: String::new(), position: Place { line, column: 1 } };
+    let mut cell = Cell { text: String::new(), position: SourcePosition { line, column: 1 } };
     let mut is_quoted = false;
     while let Some((ch, column)) = chars.next() {
         match ch {
@@ -48,8 +48,10 @@ fn row(text: &str, line: usize, separator: char) -> Result<Vec<Cell>, Error> {
             }
             '"' if is_quoted || cell.text.is_empty() => is_quoted = !is_quoted,
             _ if ch == separator && !is_quoted => {
-                let next =
-                    Cell { text: String::new(), position: Place { line, column: column + 1 } };
+                let next = Cell {
+                    text: String::new(),
+                    position: SourcePosition { line, column: column + 1 },
+                };
                 cells.push(std::mem::replace(&mut cell, next));
                 if cells.len() == CELLS_MAX {
                     return Err(cell.position.error(format!(

@@ -8,7 +8,7 @@
 use super::cells::Cell;
 use crate::{Error, Value};
 
-/*>>SECONDS_PER_DAY*/ const DAY: i64 = 86_400;
+const SECONDS_PER_DAY: i64 = 86_400;
 /// Units, and the power of 10 that each is in seconds.
 const UNITS: [(&str, i32); 6] =
     [("ns", -9), ("us", -6), ("µs", -6), ("μs", -6), ("ms", -3), ("s", 0)];
@@ -30,7 +30,7 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
     for cell in cells.iter_mut() {
         cell.text = cell.text.chars().map(switchyard_text::to_half_width).collect();
     }
-    ungroup(cells);
+    remove_thousands_separators(cells);
     check_thousands(cells)?;
     let mut first = None;
     let mut instants = Vec::new();
@@ -58,17 +58,18 @@ pub(super) fn normalise(cells: &mut [&mut Cell]) -> Result<(), Error> {
         }
         cell.text = text;
     }
-    // Clock times that are all after 18:00 or before 06:00 are assumed to cross midnight if the first of them is in the evening.
+    // Clock times that are all after 18:00 or before 06:00 are assumed to cross midnight if the
+    // first of them is in the evening.
     let hours = |range: std::ops::Range<i64>| {
         instants.iter().filter(|(_, seconds)| range.contains(&(seconds / 3_600))).count()
     };
-    if instants.first().is_some_and(|(_, seconds)| *seconds >= DAY / 2)
+    if instants.first().is_some_and(|(_, seconds)| *seconds >= SECONDS_PER_DAY / 2)
         && hours(0..6) + hours(18..24) == instants.len()
     {
         instants
             .iter_mut()
-            .filter(|(_, seconds)| *seconds < DAY / 2)
-            .for_each(|(_, seconds)| *seconds += DAY);
+            .filter(|(_, seconds)| *seconds < SECONDS_PER_DAY / 2)
+            .for_each(|(_, seconds)| *seconds += SECONDS_PER_DAY);
     }
     let start = instants.iter().map(|(_, seconds)| *seconds).min().unwrap_or(0);
     for (index, seconds) in instants {
@@ -94,7 +95,7 @@ fn is_grouped_by(text: &str, separator: char) -> bool {
 
 /// Removes thousands separators. Spaces and apostrophes are always removed; a comma or point only
 /// if a time such as `1,200.5` proves its role.
-/*>>remove_thousands_separators*/ fn ungroup(cells: &mut [&mut Cell]) {
+fn remove_thousands_separators(cells: &mut [&mut Cell]) {
     for separator in [' ', '\u{a0}', '\u{202f}', '\'', ',', '.'] {
         let proves = |cell: &&mut Cell| {
             is_grouped_by(&cell.text, separator) && cell.text.matches(['.', ',']).count() > 1
@@ -181,7 +182,7 @@ fn parse_instant(text: &str) -> Option<(Form, i64, &str)> {
     }
     let (form, days) =
         if day.is_empty() { (Form::Clock, 0) } else { (Form::Date, parse_date(day)?) };
-    is_digits(fraction).then_some((form, days * DAY + seconds, fraction))
+    is_digits(fraction).then_some((form, days * SECONDS_PER_DAY + seconds, fraction))
 }
 
 fn numbers(text: &str, separators: &[char]) -> Option<Vec<i64>> {
@@ -199,6 +200,7 @@ fn parse_date(text: &str) -> Option<i64> {
     };
     // Start the year in March, so that the leap day is its last day.
     let (year, month) = if month > 2 { (year, month - 3) } else { (year - 1, month + 9) };
-    // This is Hinnant's `days_from_civil`: five months from March on have 153 days, and 1970-01-01 is day 719,469.
-Some(year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469)
+    // This is Hinnant's `days_from_civil`: five months from March on have 153 days, and 1970-01-01
+    // is day 719,469.
+    Some(year * 365 + year / 4 - year / 100 + year / 400 + (month * 153 + 2) / 5 + day - 719_469)
 }

@@ -146,7 +146,7 @@ impl<'c> Log<'c> {
         errors: &mut Errors,
     ) {
         let first_seen = self.first_seen_from.entry(offset).or_insert(u64::MAX);
-        *first_seen = call.end.time.min(*first_seen);
+        *first_seen = call.completion.time.min(*first_seen);
         let (other, first) = *self.records.entry(offset).or_insert((message, call));
         if other != message {
             errors.add("inconsistent-offsets", &[first, call], || {

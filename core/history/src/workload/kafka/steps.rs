@@ -1,6 +1,6 @@
 //! The operations of `kafka`, parsed.
 
-use crate::workload::calls::{Call, items};
+use crate::workload::calls::{Call, array_items};
 use crate::workload::report::CheckResult;
 use serde_json::Value as Json;
 
@@ -30,7 +30,7 @@ pub(super) fn parse<'c>(
 ) -> Vec<(&'c Call<'c>, Step<'c>)> {
     let mut steps = Vec::new();
     for call in calls {
-        let step = step(call, &call.end.value).or_else(|| {
+        let step = step(call, &call.completion.value).or_else(|| {
             result.add_finding("malformed", || {
                 call.malformed_finding(
                     "keys that are strings, and offsets that are integers of 64 bits",
@@ -46,7 +46,7 @@ pub(super) fn parse<'c>(
 fn step<'c>(call: &Call<'c>, value: &'c Json) -> Option<Step<'c>> {
     Some(match (call.invoke.f, value) {
         ("send", _) => {
-            let [_, key, message] = items(&call.invoke.value[0]) else { return None };
+            let [_, key, message] = array_items(&call.invoke.value[0]) else { return None };
             let is_acknowledged =
                 call.answer().is_some() && !std::ptr::eq(value, &call.invoke.value);
             // An acknowledged send has the value `[["send", key, [offset, message]]]`.
@@ -54,7 +54,7 @@ fn step<'c>(call: &Call<'c>, value: &'c Json) -> Option<Step<'c>> {
             Step::Send { key: key.as_str()?, message, offset }
         }
         // A completed poll has the value `[["poll", {key: records}]]`.
-("poll", _) => Step::Poll(polled(&value[0][1])?),
+        ("poll", _) => Step::Poll(polled(&value[0][1])?),
         ("assign", Json::Object(offsets)) => {
             let offset =
                 |json: &Json| if json.is_null() { Some(None) } else { json.as_i64().map(Some) };
@@ -77,7 +77,7 @@ fn polled(messages: &Json) -> Option<Vec<(&str, Vec<Record<'_>>)>> {
         return Some(polled);
     }
     for (key, records) in messages.as_object()?.iter().filter(|(_, records)| !records.is_null()) {
-        let records = records.as_array()?.iter().map(|record| match items(record) {
+        let records = records.as_array()?.iter().map(|record| match array_items(record) {
             [offset, message] => Some((offset.as_i64()?, message)),
             _ => None,
         });

@@ -1,15 +1,15 @@
 //! Tests of the files written for a workload run, including invalid and extreme values from nodes.
 
-use super::{history, report};
+use super::{check_script, history_from_script};
 use serde_json::json;
 use switchyard_history::workload::{
     Entry, Kind, Options, Workload, check, history_edn, history_txt, results_edn,
 };
-use switchyard_history::{Holds, Question, Value, judge, read};
+use switchyard_history::{ConsistencyCheck, Holds, Value, judge, read};
 
 #[test]
 fn a_history_is_written_as_jepsen_writes_it() {
-    let mut history = history(r#"final; 0 txn [["r",1,null]] => error 30"#);
+    let mut history = history_from_script(r#"final; 0 txn [["r",1,null]] => error 30"#);
     history.push(Entry::nemesis(5, "start-partition", json!({"n0": ["n1"]})));
     assert_eq!(
         history_edn(&history).lines().skip(1).collect::<Vec<_>>(),
@@ -40,18 +40,22 @@ fn both_files_of_a_history_are_read_back() {
         ),
         ("0 add 1 => ok; 1 read null => ok [1]", Holds::Yes),
     ] {
-        let mut history = history(script);
+        let mut history = history_from_script(script);
         history.insert(1, Entry::nemesis(1, "stop-partition", json!(" 7 :ok :read 1")));
         for text in [history_edn(&history), history_txt(&history)] {
             let parsed = read(&text).unwrap();
-            assert_eq!(judge(&parsed, &Question::about(&parsed)).unwrap().holds, holds, "{text}");
+            assert_eq!(
+                judge(&parsed, &ConsistencyCheck::default_for(&parsed)).unwrap().holds,
+                holds,
+                "{text}"
+            );
         }
     }
 }
 
 #[test]
 fn results_have_a_part_for_each_checker() {
-    let report = report(
+    let report = check_script(
         Workload::GCounter,
         "0 add 2 => ok; 1 read null => ok 3; final; 0 read null => ok 2",
     );

@@ -1,11 +1,13 @@
 //! Tests of the echo, ID, set, counter and register workloads, and of the checks common to all
 //! workloads.
 
-use super::{assert_findings, finding_names, history, report, sentence};
+use super::{
+    assert_findings, check_script, finding_names, first_finding_sentence, history_from_script,
+};
 use serde_json::json;
 use switchyard_history::workload::Workload::{Broadcast, Echo, LinKv, PnCounter, UniqueIds};
 use switchyard_history::workload::{Options, Rules, check};
-use switchyard_history::{Holds, Work};
+use switchyard_history::{Holds, WorkBudget};
 
 #[test]
 fn every_echo_comes_back() {
@@ -40,7 +42,7 @@ fn ids_are_compared_by_structure() {
 
 #[test]
 fn availability_is_the_share_of_ok() {
-    let history = history("0 generate null => ok 1; 1 generate null => error 11");
+    let history = history_from_script("0 generate null => ok 1; 1 generate null => error 11");
     let found = [0.5, 0.51].map(|share| {
         let mut options = Options::default();
         options.availability = Some(share);
@@ -98,7 +100,7 @@ fn set_checker_reports_lost_and_unexpected_values() {
 
 #[test]
 fn a_value_that_a_node_lacks_is_valid_only_for_maelstrom() {
-    let report = report(
+    let report = check_script(
         Broadcast,
         "0 broadcast 17 => ok; final; 3 read null => ok []; 0 read null => ok [17]",
     );
@@ -121,7 +123,7 @@ fn stable_latency_runs_to_the_last_read_without_the_value() {
     let script =
         "0 broadcast 1 => ok; 0 broadcast 2 => ok; 1 read null => ok []; 0 broadcast 3 => ok;
                   1 read null => ok [1,2,3]";
-    let latencies = report(Broadcast, script).stable_latencies.unwrap();
+    let latencies = check_script(Broadcast, script).stable_latencies.unwrap();
     assert_eq!(latencies.min, 0);
     assert_eq!(latencies.median, 100);
     assert_eq!(latencies.max, 300);
@@ -152,7 +154,7 @@ fn a_counter_ends_at_a_sum_of_its_adds() {
         ],
     );
     assert_eq!(
-        sentence(
+        first_finding_sentence(
             PnCounter,
             "0 add 3 => ok; 1 add 1 => info; 2 add 5 => info; final; 0 read null => ok 6"
         ),
@@ -186,7 +188,10 @@ fn a_register_is_linearizable_with_its_errors() {
         ],
     );
     assert_eq!(
-        sentence(LinKv, "0 write [0,1] => ok; 0 write [0,2] => ok; 1 read [0,null] => ok [0,1]"),
+        first_finding_sentence(
+            LinKv,
+            "0 write [0,1] => ok; 0 write [0,2] => ok; 1 read [0,null] => ok [0,1]"
+        ),
         "key 0 is not linearizable: at 0.5 s n1 answered a read with 1, when the key held 2",
     );
 }
@@ -194,8 +199,11 @@ fn a_register_is_linearizable_with_its_errors() {
 #[test]
 fn exhausted_work_budget_gives_an_unknown_verdict() {
     let mut options = Options::default();
-    options.work = Work(0);
-    let counter = history("0 add 1 => ok; 1 add 1 => info; final; 0 read null => ok 1");
+    options.work = WorkBudget(0);
+    let counter = history_from_script("0 add 1 => ok; 1 add 1 => info; final; 0 read null => ok 1");
     assert_eq!(check(PnCounter, &counter, &options).verdict, Holds::Unknown);
-    assert_eq!(check(LinKv, &history("0 write [0,1] => ok"), &options).verdict, Holds::Unknown);
+    assert_eq!(
+        check(LinKv, &history_from_script("0 write [0,1] => ok"), &options).verdict,
+        Holds::Unknown
+    );
 }

@@ -22,7 +22,7 @@ pub(in crate::table) struct BurstUnits {
     /// Whether a burst above 0 has no unit.
     pub has_bare_number: bool,
     /// The unit of the first CPU burst, if no burst names another. Bare numbers take it.
-    /*>>inherited_unit*/ pub shared: Option<f64>,
+    pub inherited_unit: Option<f64>,
 }
 
 /// One burst as it is written.
@@ -41,7 +41,7 @@ impl Row<'_> {
 
     fn listed_bursts(&self) -> Result<Option<RowBursts>, ScenarioError> {
         const EXPECTED: &str = "a list of bursts such as 3 (2) 2";
-        let cell = self.text("length").filter(|cell| cell.contains(['(', '（']));
+        let cell = self.cell_text("length").filter(|cell| cell.contains(['(', '（']));
         let Some((cell, (index, column_unit))) = cell.zip(self.columns.position_of("length"))
         else {
             return Ok(None);
@@ -56,11 +56,11 @@ impl Row<'_> {
             })
         });
         let units = self.burst_units(&texts.collect::<Vec<_>>());
-        let unit = heading_unit.or(units.shared).unwrap_or(column_unit);
+        let unit = heading_unit.or(units.inherited_unit).unwrap_or(column_unit);
         let bursts = parse_burst_list(&list, |text| {
             self.survey.number_format.parse_time(text, unit, MINUTE).ok()
         })
-        .ok_or_else(|| self.number_error("length", cell, NumberError::NoNumber, EXPECTED))?;
+        .ok_or_else(|| self.number_error("length", cell, NumberError::NotANumber, EXPECTED))?;
         Ok(Some(RowBursts { bursts, units }))
     }
 
@@ -82,7 +82,7 @@ impl Row<'_> {
             let in_column = |error| ScenarioError { column: column.index as u32 + 1, ..error };
             let length = self.survey.number_format.parse_time(
                 cell,
-                column.unit.or(units.shared).unwrap_or(1.0),
+                column.unit.or(units.inherited_unit).unwrap_or(1.0),
                 MINUTE,
             );
             let length = length.map_err(|cause| {
@@ -113,7 +113,7 @@ impl Row<'_> {
             has_bare_number: bursts
                 .iter()
                 .any(|burst| burst.heading_unit.is_none() && is_positive(burst.text)),
-            shared: first.filter(|first| written.iter().all(|unit| unit == first)),
+            inherited_unit: first.filter(|first| written.iter().all(|unit| unit == first)),
             written,
         }
     }

@@ -1,6 +1,6 @@
 //! Realistic Compose applications, in which every active service must become ready or complete.
 
-use super::{read, read_all};
+use super::{import_compose, import_files};
 use switchyard_scenario::Condition;
 
 #[test]
@@ -109,8 +109,10 @@ networks:
 volumes:
   db-data:
 ";
-    let opened =
-        read_all(&[("docker-compose.yml", text), (".env", "DB_PASSWORD='s3cr3t'\nWORKERS=4\n")]);
+    let opened = import_files(&[
+        ("docker-compose.yml", text),
+        (".env", "DB_PASSWORD='s3cr3t'\nWORKERS=4\n"),
+    ]);
     assert_eq!(opened.0.scenario.title, "bookshop");
     opened.expect_no_note("variables");
     opened.expect_no_note("DB_PASSWORD");
@@ -145,7 +147,7 @@ volumes:
 
 #[test]
 fn wordpress() {
-    let opened = read(
+    let opened = import_compose(
         "version: '3.1'
 
 services:
@@ -198,7 +200,7 @@ volumes:
 
 #[test]
 fn a_monitoring_stack_for_a_swarm() {
-    let opened = read(
+    let opened = import_compose(
         "version: \"3.8\"
 
 networks: {net: {driver: overlay, attachable: true}}
@@ -268,7 +270,7 @@ services:
 
 #[test]
 fn kafka_with_zookeeper() {
-    let opened = read(
+    let opened = import_compose(
         "version: '2.1'
 x-kafka: &kafka
   image: confluentinc/cp-kafka:7.3.2
@@ -331,7 +333,7 @@ services:
 
 #[test]
 fn machine_learning_with_gpus() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   jupyter:
     image: quay.io/jupyter/pytorch-notebook:cuda12-latest

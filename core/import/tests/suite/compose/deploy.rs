@@ -1,11 +1,11 @@
 //! The `deploy` section: replicas, resources, placement and updates.
 
-use super::{Opened, read};
+use super::{ImportedProject, import_compose};
 use switchyard_scenario::{Amounts, Portion, ServiceKind};
 
 #[test]
 fn limits_reserve_nothing() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   web: {image: nginx, deploy: {replicas: 3, resources: {limits: {cpus: '4', memory: 12G}}}}
   old: {image: nginx, cpus: 3, mem_limit: 2g, mem_reservation: 512m}
@@ -28,7 +28,7 @@ fn limits_reserve_nothing() {
 }
 
 /// Runs the scenario, and returns the node names of each service's containers, in service order.
-fn container_nodes(opened: &Opened, overrides: &[(&str, &str)]) -> Vec<Vec<String>> {
+fn container_nodes(opened: &ImportedProject, overrides: &[(&str, &str)]) -> Vec<Vec<String>> {
     let view = opened.run_to_end(overrides);
     let nodes_of = |service| {
         let nodes = view
@@ -47,7 +47,7 @@ fn container_nodes(opened: &Opened, overrides: &[(&str, &str)]) -> Vec<Vec<Strin
 
 #[test]
 fn generated_machines_satisfy_constraints() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   a: {image: x, deploy: {placement: {constraints: ['node.role == worker', 'node.labels.zone==a']}}}
   b: {image: x, deploy: {placement: {constraints: [node.role==manager]}}}
@@ -65,8 +65,9 @@ fn generated_machines_satisfy_constraints() {
 
 #[test]
 fn a_global_service_has_one_container_on_each_machine() {
-    let opened =
-        read("services: {agent: {image: agent, deploy: {mode: global}}, web: {image: web}}");
+    let opened = import_compose(
+        "services: {agent: {image: agent, deploy: {mode: global}}, web: {image: web}}",
+    );
     assert_eq!(opened.service("agent").kind, ServiceKind::Daemon);
     assert_eq!(container_nodes(&opened, &[])[0], ["w1", "w2", "w3"]);
     assert_eq!(container_nodes(&opened, &[("nodes.0.count", "5")])[0].len(), 5);
@@ -74,7 +75,7 @@ fn a_global_service_has_one_container_on_each_machine() {
 
 #[test]
 fn swarm_jobs_run_to_completion() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   once: {image: x, deploy: {mode: replicated-job, replicas: 4, max_concurrent: 2}}
   each: {image: x, deploy: {mode: global-job}}
@@ -87,7 +88,7 @@ fn swarm_jobs_run_to_completion() {
 
 #[test]
 fn containers_are_replaced_one_by_one_and_stopped_first() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   a: {image: x, scale: 8}
   b: {image: x, deploy: {replicas: 8, update_config: {delay: 5s}}}
@@ -105,11 +106,11 @@ fn containers_are_replaced_one_by_one_and_stopped_first() {
 
 #[test]
 fn max_replicas_per_node_is_enforced() {
-    let one_per_node = read(
+    let one_per_node = import_compose(
         "services: {db: {image: x, deploy: {replicas: 5, placement: {max_replicas_per_node: 1}}}}",
     );
     assert_eq!(container_nodes(&one_per_node, &[])[0], ["w1", "w2", "w3", "w4", "w5"]);
-    let two_per_node = read(
+    let two_per_node = import_compose(
         "services: {db: {image: x, deploy: {replicas: 6, placement: {max_replicas_per_node: 2}}}}",
     );
     let crashed =
@@ -122,7 +123,7 @@ fn max_replicas_per_node_is_enforced() {
 
 #[test]
 fn containers_spread_over_the_label_that_they_prefer() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   web: {image: x, deploy: {replicas: 6, placement: {preferences: [{spread: node.labels.datacenter}]}}}
 ",

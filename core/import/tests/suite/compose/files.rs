@@ -1,12 +1,12 @@
 //! Projects of several files: includes, `extends` and overrides.
 
-use super::{assert_rejected, open, read, read_all};
+use super::{assert_rejected, import_compose, import_files, try_import_files};
 use switchyard_scenario::{Condition, RestartPolicy};
 
 #[test]
 fn files_that_are_included_are_read() {
     let web = "include:\n  - database.yaml\nservices:\n  web: {image: nginx, depends_on: [db]}\n";
-    let opened = read_all(&[
+    let opened = import_files(&[
         ("compose.yaml", web),
         (
             "database.yaml",
@@ -20,17 +20,17 @@ fn files_that_are_included_are_read() {
 #[test]
 fn a_file_may_do_nothing_but_include() {
     let root = "include: [a/compose.yaml, ./b/compose.yaml]";
-    let opened = read_all(&[
+    let opened = import_files(&[
         ("docker-compose.yml", root),
         ("a/compose.yaml", "services: {a: {image: a}}"),
         ("b/compose.yaml", "services: {b: {image: b}}"),
     ]);
-    assert_eq!(opened.names(), ["a", "b"]);
+    assert_eq!(opened.service_names(), ["a", "b"]);
 }
 
 #[test]
 fn an_included_project_has_its_own_folder_and_variables() {
-    let opened = read_all(&[
+    let opened = import_files(&[
         (
             "compose.yaml",
             "include:
@@ -64,7 +64,7 @@ services: {web: {image: 'web:$TAG'}}",
 
 #[test]
 fn the_including_file_overrides_an_included_service() {
-    let opened = read_all(&[
+    let opened = import_files(&[
         ("compose.yaml", "include: [db.yaml]\nservices: {db: {image: 'postgres:17'}}"),
         ("db.yaml", "services: {db: {image: 'postgres:16', restart: always}}"),
     ]);
@@ -80,12 +80,12 @@ services:
   web: {image: nginx, depends_on: {db: {condition: service_healthy}, cache: {condition: service_started}}}
   cache: {image: redis}
 ";
-    let opened = read(text);
+    let opened = import_compose(text);
     assert_eq!(opened.dependencies("web"), ["cache"]);
     opened.expect_note("database.yaml is included but missing: its services are left out");
     opened.expect_note("web depends on db, which is not defined");
     opened.expect_final_containers(&[("web", 1), ("cache", 1)]);
-    read("include: [base.yaml]\nservices: {web: {restart: always}}")
+    import_compose("include: [base.yaml]\nservices: {web: {restart: always}}")
         .expect_final_containers(&[("web", 1)]);
     assert_rejected(
         &[("compose.yaml", "include: [database.yaml]")],
@@ -110,7 +110,10 @@ fn the_number_of_included_files_is_limited() {
     };
     let files: Vec<_> = (0..15).map(|level| (name(level), text(level))).collect();
     let files: Vec<_> = files.iter().map(|(name, text)| (name.as_str(), text.as_str())).collect();
-    assert_eq!(open(&files).unwrap_err().to_string(), "more than 200 files are named here");
+    assert_eq!(
+        try_import_files(&files).unwrap_err().to_string(),
+        "more than 200 files are named here"
+    );
 }
 
 #[test]
@@ -122,16 +125,17 @@ fn an_error_in_another_file_names_it() {
         ],
         "db.yaml, line 4, column 12, services.db.scale: the text \"many\" where a whole number from 0 to 5000 was expected",
     );
-    let error = open(&[("compose.yaml", "include: [db.yaml]"), ("db.yaml", "services: {")])
-        .unwrap_err()
-        .to_string();
+    let error =
+        try_import_files(&[("compose.yaml", "include: [db.yaml]"), ("db.yaml", "services: {")])
+            .unwrap_err()
+            .to_string();
     assert!(error.starts_with("db.yaml, line "), "{error}");
     assert!(error.contains("this is not YAML"), "{error}");
 }
 
 #[test]
 fn a_service_may_extend_one_of_another_file() {
-    let opened = read_all(&[
+    let opened = import_files(&[
         (
             "compose.yaml",
             "services:
@@ -180,7 +184,7 @@ fn a_service_may_extend_one_of_another_file() {
 
 #[test]
 fn reset_and_override_tags_control_merging() {
-    let opened = read_all(&[
+    let opened = import_files(&[
         ("compose.yaml", "include: [{path: [base.yaml, over.yaml]}]"),
         (
             "base.yaml",
@@ -198,7 +202,7 @@ fn reset_and_override_tags_control_merging() {
 ",
         ),
     ]);
-    assert_eq!(opened.names(), ["web", "db"]);
+    assert_eq!(opened.service_names(), ["web", "db"]);
     assert_eq!(opened.dependencies("web"), ["db"]);
     let web = opened.service("web");
     assert_eq!(web.labels.get("c").map(String::as_str), Some("3"));
@@ -206,7 +210,7 @@ fn reset_and_override_tags_control_merging() {
     assert_eq!(web.restart.policy, Some(RestartPolicy::Never));
     opened.expect_no_note("ports");
     // In a single file, the tags have nothing to override.
-    let single_file = read(
+    let single_file = import_compose(
         "services: {web: {image: !override nginx, ports: !reset [], depends_on: !reset [db]}}",
     );
     assert_eq!(single_file.service("web").image.name.as_str(), "nginx");
@@ -218,25 +222,25 @@ fn an_override_file_applies_to_default_file_names() {
     let override_file =
         ("docker-compose.override.yml", "services: {web: {scale: 2}, tool: {image: tool}}");
     let text = "services: {web: {image: web}}";
-    let opened = read_all(&[("docker-compose.yml", text), override_file]);
+    let opened = import_files(&[("docker-compose.yml", text), override_file]);
     opened.expect_note("docker-compose.override.yml was found too");
     opened.expect_final_containers(&[("web", 2), ("tool", 1)]);
-    read_all(&[("production.yml", text), override_file]).expect_final_containers(&[("web", 1)]);
+    import_files(&[("production.yml", text), override_file]).expect_final_containers(&[("web", 1)]);
 }
 
 #[test]
 fn later_documents_override_earlier_ones() {
-    let opened = read(
+    let opened = import_compose(
         "services: {web: {image: a, scale: 2}}\n---\nservices: {web: {image: b}, db: {image: db}}\n",
     );
     assert_eq!(opened.service("web").image.name.as_str(), "b");
     assert_eq!(opened.service("web").replicas, 2);
-    assert_eq!(opened.names(), ["web", "db"]);
+    assert_eq!(opened.service_names(), ["web", "db"]);
 }
 
 #[test]
 fn merge_keys_and_anchors_work_and_duplicate_keys_are_rejected() {
-    let opened = read(
+    let opened = import_compose(
         "x-base: &base {restart: always, labels: {a: 1}}
 x-more: &more {restart: 'no', mem_reservation: 1g}
 services:

@@ -1,12 +1,12 @@
 //! Settings of a service: image, health check, restart policy and dependencies.
 
-use super::{assert_rejected, read, read_all};
+use super::{assert_rejected, import_compose, import_files};
 use switchyard_base::clock::Duration;
 use switchyard_scenario::{Condition, RestartPolicy, ServiceKind, Unhealthy};
 
 #[test]
 fn during_the_start_period_checks_are_made_every_5_s() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   db:
     image: postgres
@@ -35,7 +35,7 @@ fn during_the_start_period_checks_are_made_every_5_s() {
 
 #[test]
 fn an_unhealthy_container_keeps_running() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   web: {image: nginx, restart: always, healthcheck: {test: curl, interval: 5s, timeout: 1s, retries: 2}}
 ",
@@ -50,7 +50,7 @@ fn an_unhealthy_container_keeps_running() {
 
 #[test]
 fn zero_health_check_settings_mean_the_defaults() {
-    let opened = read(
+    let opened = import_compose(
         "services: {web: {image: x, healthcheck: {test: x, interval: 0s, timeout: 0, retries: 0}}}",
     );
     let check = opened.service("web").health.clone().unwrap();
@@ -61,7 +61,7 @@ fn zero_health_check_settings_mean_the_defaults() {
 
 #[test]
 fn restart_policies_match_docker() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   a: {image: x}
   b: {image: x, restart: no}
@@ -102,7 +102,7 @@ fn restart_policies_match_docker() {
 
 #[test]
 fn a_failing_container_restarts_quickly() {
-    let opened = read("services: {web: {image: x, restart: always}}");
+    let opened = import_compose("services: {web: {image: x, restart: always}}");
     let view = opened
         .run_to_end(&[("services.0.fails", "{after: {fixed: 50ms}, times: 3}"), ("until", "6s")]);
     assert_eq!(view.services[0].ready, 1, "after 0.1, 0.2 and 0.4 s");
@@ -115,7 +115,7 @@ fn long_image_names_and_digests_are_accepted() {
     let image = format!(
         "registry.eu-central-1.example.org:5000/platform/team/some-service/with-a-long-name:2025.11.3@sha256:{digest}"
     );
-    let opened = read(&format!(
+    let opened = import_compose(&format!(
         "services:\n  app:\n    image: {image}\n  db: {{image: 'postgres@sha256:{digest}'}}\n"
     ));
     assert_eq!(opened.service("app").image.name, image);
@@ -124,7 +124,7 @@ fn long_image_names_and_digests_are_accepted() {
 
 #[test]
 fn a_service_with_a_provider_has_no_image() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   db: {provider: {type: awesomecloud, options: {type: mysql}}}
   model: {provider: {type: model, options: {model: ai/small}}}
@@ -138,7 +138,7 @@ fn a_service_with_a_provider_has_no_image() {
 
 #[test]
 fn a_service_name_may_have_the_extension_prefix() {
-    let opened = read(
+    let opened = import_compose(
         "x-common: &common {restart: always}
 services:
   x-ray: {<<: *common, image: xray, x-note: mine, depends_on: [x-built]}
@@ -146,14 +146,14 @@ services:
   x-part: {restart: always}
 ",
     );
-    assert_eq!(opened.names(), ["x-ray", "x-built"]);
+    assert_eq!(opened.service_names(), ["x-ray", "x-built"]);
     opened.expect_no_note("x-");
     opened.expect_final_containers(&[("x-ray", 1), ("x-built", 1)]);
 }
 
 #[test]
 fn services_of_profiles_start_when_their_profile_is_active_or_another_needs_them() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   web: {image: web, depends_on: {db: {condition: service_started}, trace: {condition: service_started, required: false}}}
   db: {image: db, profiles: [data], depends_on: [disk]}
@@ -177,8 +177,9 @@ fn services_of_profiles_start_when_their_profile_is_active_or_another_needs_them
 
 #[test]
 fn where_every_service_has_a_profile_the_first_one_starts() {
-    let opened =
-        read("services: {cpu: {image: x, profiles: [cpu]}, gpu: {image: x, profiles: [gpu]}}");
+    let opened = import_compose(
+        "services: {cpu: {image: x, profiles: [cpu]}, gpu: {image: x, profiles: [gpu]}}",
+    );
     opened.expect_note("every service belongs to a profile: those of \"cpu\" are started");
     opened.expect_final_containers(&[("cpu", 1), ("gpu", 0)]);
 }
@@ -186,14 +187,14 @@ fn where_every_service_has_a_profile_the_first_one_starts() {
 #[test]
 fn a_profile_without_a_name_is_active_where_no_other_is() {
     let text = "services: {small: {image: x, profiles: ['', small]}, large: {image: x, profiles: [large]}}";
-    read(text).expect_final_containers(&[("small", 1), ("large", 0)]);
-    read_all(&[("compose.yaml", text), (".env", "COMPOSE_PROFILES=large")])
+    import_compose(text).expect_final_containers(&[("small", 1), ("large", 0)]);
+    import_files(&[("compose.yaml", text), (".env", "COMPOSE_PROFILES=large")])
         .expect_final_containers(&[("small", 0), ("large", 1)]);
 }
 
 #[test]
 fn shared_volumes_and_networks_imply_dependencies() {
-    let opened = read(
+    let opened = import_compose(
         "version: '2.1'
 services:
   web: {image: web, links: ['db:database', cache], volumes_from: ['files:ro', 'container:old'], volumes: [data]}
@@ -221,7 +222,7 @@ services:
 
 #[test]
 fn files_of_the_first_version_have_their_services_at_the_top() {
-    let opened = read(
+    let opened = import_compose(
         "web:
   build: .
   ports: ['5000:5000']
@@ -236,7 +237,7 @@ redis:
 
 #[test]
 fn keys_unrelated_to_scheduling_are_accepted_with_a_note() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   web:
     image: web
@@ -267,7 +268,7 @@ volumes: {data: }
 
 #[test]
 fn a_service_awaited_to_complete_becomes_a_job() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   web: {image: web, depends_on: {migrate: {condition: service_completed_successfully}}}
   migrate: {image: web, command: migrate, restart: on-failure}

@@ -1,11 +1,11 @@
 //! Compose variables: interpolation, `.env` files, and notes on unset variables.
 
-use super::{assert_rejected, open, read, read_all};
+use super::{assert_rejected, import_compose, import_files, try_import_files};
 use switchyard_scenario::RestartPolicy;
 
 #[test]
 fn an_unset_variable_is_empty_and_reported() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   web:
     image: nginx
@@ -31,7 +31,7 @@ fn an_unset_variable_is_empty_and_reported() {
 
 #[test]
 fn numbers_and_booleans_may_come_from_variables() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   web:
     image: nginx
@@ -71,7 +71,7 @@ HOST=registry.example.org
 REGISTRY=\"${HOST}:5000/team\"
 COMPOSE_PROFILES=data,other
 ";
-    let opened = read_all(&[("compose.yaml", text), (".env", env)]);
+    let opened = import_files(&[("compose.yaml", text), (".env", env)]);
     assert_eq!(opened.service("web").image.name, "nginx:1.25");
     assert_eq!(opened.service("web").restart.policy, Some(RestartPolicy::Always));
     assert_eq!(opened.service("db").image.name, "registry.example.org:5000/team/db:1.25");
@@ -82,17 +82,18 @@ COMPOSE_PROFILES=data,other
 fn an_unset_required_variable_is_reported_with_its_message() {
     let text =
         "services: {db: {image: postgres, environment: {PASSWORD: '${PASSWORD:?choose one}'}}}";
-    let opened = read(text);
+    let opened = import_compose(text);
     opened.expect_note(
         "PASSWORD must have a value (\"choose one\"), and none is known here: it is empty",
     );
     opened.expect_final_containers(&[("db", 1)]);
-    read_all(&[("compose.yaml", text), (".env", "PASSWORD=x")]).expect_no_note("PASSWORD");
+    import_files(&[("compose.yaml", text), (".env", "PASSWORD=x")]).expect_no_note("PASSWORD");
 }
 
 #[test]
 fn an_image_that_is_a_variable_without_a_value_runs_under_the_name_of_its_service() {
-    let opened = read("services: {app: {image: '${IMAGE}'}, api: {image: '${IMAGE}', build: .}}");
+    let opened =
+        import_compose("services: {app: {image: '${IMAGE}'}, api: {image: '${IMAGE}', build: .}}");
     assert_eq!(
         [opened.service("app"), opened.service("api")].map(|service| service.image.name.as_str()),
         ["app", "api (built)"]
@@ -102,7 +103,8 @@ fn an_image_that_is_a_variable_without_a_value_runs_under_the_name_of_its_servic
 
 #[test]
 fn the_name_of_the_project_is_a_variable_too() {
-    let opened = read("name: shop\nservices: {web: {image: '${COMPOSE_PROJECT_NAME}/web'}}");
+    let opened =
+        import_compose("name: shop\nservices: {web: {image: '${COMPOSE_PROJECT_NAME}/web'}}");
     assert_eq!(opened.service("web").image.name, "shop/web");
 }
 
@@ -116,7 +118,7 @@ fn an_invalid_value_is_reported_where_the_variable_is_used() {
 
 #[test]
 fn an_invalid_env_line_is_reported() {
-    let opened = read_all(&[
+    let opened = import_files(&[
         ("compose.yaml", "services: {web: {image: x}}"),
         (".env", "A=1\nwhat is this?\n"),
     ]);
@@ -125,7 +127,7 @@ fn an_invalid_env_line_is_reported() {
 
 #[test]
 fn list_items_that_expand_to_nothing_are_removed() {
-    let opened = read(
+    let opened = import_compose(
         "services:
   web: {image: '${REPOSITORY}:${TAG}', depends_on: ['$EXTRA', db], labels: ['${LABEL}', a=1], profiles: ['$WHEN']}
   db: {image: db}
@@ -139,16 +141,17 @@ fn list_items_that_expand_to_nothing_are_removed() {
 #[test]
 fn labels_are_not_interpolated() {
     let text = "services: {web: {image: x, labels: ['auth=${SECRET}'], deploy: {labels: {token: $SECRET}}}}";
-    let opened = read_all(&[("compose.yaml", text), (".env", "SECRET=hunter2")]);
+    let opened = import_files(&[("compose.yaml", text), (".env", "SECRET=hunter2")]);
     assert_eq!(opened.service("web").labels["auth"], "${SECRET}");
     assert!(!opened.0.scenario.to_yaml().contains("hunter2"));
 }
 
 #[test]
 fn an_unrendered_template_is_reported() {
-    let error = open(&[("compose.yaml", "services:\n  web:\n    image: {{ image }}\n")])
-        .unwrap_err()
-        .to_string();
+    let error =
+        try_import_files(&[("compose.yaml", "services:\n  web:\n    image: {{ image }}\n")])
+            .unwrap_err()
+            .to_string();
     assert!(error.contains("line 3"), "{error}");
     assert!(error.contains("this is a template for a Compose file"), "{error}");
 }

@@ -11,16 +11,16 @@ const FIRST_TIME: usize = 1_000_000_000;
 /// The state of a replica in the specification, which has no pre-candidates and a durable commit
 /// index.
 #[derive(Clone, Copy, Default)]
-/*>>ReplicaState*/ pub(super) struct State {
+pub(super) struct ReplicaState {
     pub role: Role,
     pub term: Term,
     pub vote: Option<ReplicaId>,
     pub commit: Index,
-    /*>>last_index*/ pub last: Index,
+    pub last_index: Index,
 }
 
 #[derive(Clone, Copy, PartialEq)]
-/*>>MessageKind*/ pub(super) enum Kind {
+pub(super) enum MessageKind {
     Vote,
     VoteResponse,
     Append,
@@ -29,7 +29,7 @@ const FIRST_TIME: usize = 1_000_000_000;
 
 #[derive(Clone, Copy)]
 pub(super) struct Message {
-    pub kind: Kind,
+    pub kind: MessageKind,
     pub from: ReplicaId,
     pub to: ReplicaId,
     pub term: Term,
@@ -37,7 +37,7 @@ pub(super) struct Message {
     /// acknowledged.
     pub index: Index,
     pub log_term: Term,
-    /*>>entry_count*/ pub entries: usize,
+    pub entry_count: usize,
     pub commit: Index,
     pub reject: bool,
 }
@@ -50,14 +50,14 @@ pub(super) enum Action {
 }
 
 #[derive(Clone, Copy)]
-/*>>TraceLine*/ pub(super) struct Line {
+pub(super) struct TraceLine {
     pub id: ReplicaId,
-    pub state: State,
+    pub state: ReplicaState,
     pub action: Action,
 }
 
 impl Message {
-    pub fn new(kind: Kind, from: ReplicaId, to: ReplicaId, term: Term) -> Self {
+    pub fn new(kind: MessageKind, from: ReplicaId, to: ReplicaId, term: Term) -> Self {
         Self {
             kind,
             from,
@@ -65,35 +65,35 @@ impl Message {
             term,
             index: Index::ZERO,
             log_term: Term(0),
-            entries: 0,
+            entry_count: 0,
             commit: Index::ZERO,
             reject: false,
         }
     }
 
     /// Returns the index of the last entry of an append.
-    /*>>last_entry_index*/ pub fn end(&self) -> Index {
-        self.index.plus(self.entries)
+    pub fn last_entry_index(&self) -> Index {
+        self.index.plus(self.entry_count)
     }
 
     fn to_event(self, verb: &str) -> Value {
         let (kind, call) = match self.kind {
-            Kind::Vote => ("MsgVote", "RequestVoteRequest"),
-            Kind::VoteResponse => ("MsgVoteResp", "RequestVoteResponse"),
-            Kind::Append => ("MsgApp", "AppendEntriesRequest"),
-            Kind::AppendResponse => ("MsgAppResp", "AppendEntriesResponse"),
+            MessageKind::Vote => ("MsgVote", "RequestVoteRequest"),
+            MessageKind::VoteResponse => ("MsgVoteResp", "RequestVoteResponse"),
+            MessageKind::Append => ("MsgApp", "AppendEntriesRequest"),
+            MessageKind::AppendResponse => ("MsgAppResp", "AppendEntriesResponse"),
         };
         let message = json!({
             "type": kind, "from": etcd_node_id(self.from), "to": etcd_node_id(self.to), "term": self.term, "index": self.index,
-            "logTerm": self.log_term, "entries": self.entries, "commit": self.commit, "reject": self.reject,
+            "logTerm": self.log_term, "entries": self.entry_count, "commit": self.commit, "reject": self.reject,
         });
         json!({"name": format!("{verb}{call}"), "msg": message})
     }
 }
 
-impl Line {
+impl TraceLine {
     pub fn to_json(self, position: usize, voters: ReplicaSet) -> String {
-        let State { role, term, vote, commit, last } = self.state;
+        let ReplicaState { role, term, vote, commit, last_index: last } = self.state;
         let mut event = match self.action {
             Action::Local(name) => json!({"name": name}),
             Action::Send(message) => message.to_event("Send"),

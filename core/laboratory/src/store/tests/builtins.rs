@@ -1,7 +1,10 @@
 //! Tests that each built-in store experiment behaves as its summary describes.
 
-use super::{BUILTINS, answers, marks, run_builtin, summary_contains, verdict, verdict_under};
-use switchyard_diagram::{Judged, Language, Options};
+use super::{
+    BUILTINS, marks_containing, operation_results, run_builtin, summary_contains, verdict,
+    verdict_under,
+};
+use switchyard_diagram::{JudgedRecording, Language, Options};
 use switchyard_history::Holds::{No, Yes};
 
 #[test]
@@ -35,9 +38,9 @@ fn a_log_keeps_compare_and_set_and_transactions_linearizable() {
     assert!(
         ["true", "false"]
             .iter()
-            .all(|answer| answers(&plain, "cas").iter().any(|actual| actual == answer))
+            .all(|answer| operation_results(&plain, "cas").iter().any(|actual| actual == answer))
     );
-    assert_eq!(marks(&transactions, "leads").len(), 2);
+    assert_eq!(marks_containing(&transactions, "leads").len(), 2);
 }
 
 #[test]
@@ -55,10 +58,10 @@ fn quorums_are_linearizable_in_most_runs_but_not_in_the_busy_one() {
 fn a_fast_clock_loses_a_write_that_version_vectors_keep() {
     let clocks = run_builtin("last-writer-wins");
     let vectors = run_builtin("version-vectors");
-    assert_eq!(answers(&clocks, "read"), ["1", "1", "3"]);
+    assert_eq!(operation_results(&clocks, "read"), ["1", "1", "3"]);
     assert!(summary_contains(&clocks, "were lost: 1."));
-    assert!(marks(&clocks, "x = 2").is_empty());
-    assert_eq!(answers(&vectors, "read"), ["[2 1]", "[2 1]", "3"]);
+    assert!(marks_containing(&clocks, "x = 2").is_empty());
+    assert_eq!(operation_results(&vectors, "read"), ["[2 1]", "[2 1]", "3"]);
     assert!(summary_contains(&vectors, "were lost: 0."));
     assert!(summary_contains(&vectors, "replaced: 0."));
 }
@@ -66,9 +69,9 @@ fn a_fast_clock_loses_a_write_that_version_vectors_keep() {
 #[test]
 fn a_sloppy_quorum_reads_stale_until_the_hints_are_handed_over() {
     let run = run_builtin("sloppy-quorum");
-    assert_eq!(answers(&run, "read"), ["2", "1", "2"]);
+    assert_eq!(operation_results(&run, "read"), ["2", "1", "2"]);
     assert_eq!(verdict(&run), No);
-    assert_eq!(marks(&run, "keeps x = 2").len(), 2);
+    assert_eq!(marks_containing(&run, "keeps x = 2").len(), 2);
     assert!(summary_contains(&run, "all replicas are equal"));
 }
 
@@ -77,17 +80,17 @@ fn two_clients_write_under_a_lock_unless_the_resource_checks_tokens() {
     let unfenced = run_builtin("lock-without-fencing");
     let fenced = run_builtin("lock-with-fencing");
     assert_eq!(
-        marks(&unfenced, "takes"),
+        marks_containing(&unfenced, "takes"),
         ["resource takes token 3 of B", "resource takes the old token 2 of A"]
     );
     assert_eq!(verdict(&unfenced), No);
     assert_eq!(&unfenced.broken, &None);
     assert_eq!(
-        marks(&fenced, " of ")[1..],
+        marks_containing(&fenced, " of ")[1..],
         ["resource takes token 3 of B", "resource refuses token 2 of A"]
     );
     assert_eq!(verdict(&fenced), Yes);
-    assert_eq!(answers(&fenced, "write"), vec!["nil".to_owned(), "?".to_owned()]);
+    assert_eq!(operation_results(&fenced, "write"), vec!["nil".to_owned(), "?".to_owned()]);
 }
 
 #[test]
@@ -101,8 +104,11 @@ fn a_late_release_frees_the_lock_of_the_next_holder() {
 fn a_leader_that_is_cut_off_has_to_step_down_by_its_own_clock() {
     let with_step_down = run_builtin("election");
     let without_step_down = run_builtin("election-two-leaders");
-    assert_eq!(marks(&with_step_down, "lease"), ["A considers its lease lost", "n1 ends the lease of A"]);
-    assert_eq!(marks(&with_step_down, "elected").len(), 3);
+    assert_eq!(
+        marks_containing(&with_step_down, "lease"),
+        ["A considers its lease lost", "n1 ends the lease of A"]
+    );
+    assert_eq!(marks_containing(&with_step_down, "elected").len(), 3);
     assert_eq!(&with_step_down.broken, &None);
     assert_eq!(without_step_down.broken.unwrap().text.en, "A and B lead at the same time.");
 }
@@ -110,7 +116,7 @@ fn a_leader_that_is_cut_off_has_to_step_down_by_its_own_clock() {
 #[test]
 fn the_permit_of_a_crashed_client_passes_on() {
     let run = run_builtin("semaphore");
-    assert_eq!(marks(&run, "lease"), ["n1 ends the lease of A"]);
+    assert_eq!(marks_containing(&run, "lease"), ["n1 ends the lease of A"]);
     assert!(summary_contains(&run, "Permits granted: 4. Most holders at one moment: 2."));
     assert!(run.broken.is_none());
 }
@@ -118,15 +124,17 @@ fn the_permit_of_a_crashed_client_passes_on() {
 #[test]
 fn all_arrive_at_a_barrier_before_any_passes() {
     // Take the initial of "arrives" or "passes", which follows the client's name.
-    let initials: String =
-        marks(&run_builtin("barrier"), "barrier").iter().map(|mark| &mark[2..3]).collect();
+    let initials: String = marks_containing(&run_builtin("barrier"), "barrier")
+        .iter()
+        .map(|mark| &mark[2..3])
+        .collect();
     assert_eq!(initials, "aaapppaaappp");
 }
 
 #[test]
 fn a_queue_gives_each_item_once() {
     let run = run_builtin("queue");
-    let mut taken = answers(&run, "dequeue");
+    let mut taken = operation_results(&run, "dequeue");
     taken.sort();
     assert_eq!(verdict(&run), Yes);
     assert_eq!(taken.join(" "), "1 2 3 4 5 6".to_owned());
@@ -136,7 +144,7 @@ fn a_queue_gives_each_item_once() {
 fn a_paused_watcher_skips_versions_and_ends_with_the_last() {
     let run = run_builtin("configuration");
     let versions = |client| {
-        marks(&run, "version")
+        marks_containing(&run, "version")
             .iter()
             .filter(|mark| mark.starts_with(client))
             .map(|mark| &mark["B uses version ".len()..])
@@ -164,7 +172,7 @@ fn recordings_repeat_and_are_in_the_order_of_time() {
 #[test]
 fn each_builtin_is_drawn_with_the_expected_verdict() {
     let violating = BUILTINS.iter().map(|(name, ..)| *name).filter(|name| {
-        let judged = Judged::new(run_builtin(name), None).unwrap();
+        let judged = JudgedRecording::new(run_builtin(name), None).unwrap();
         assert!(
             judged.draw(&Options { view: judged.views()[0], ..Options::default() }).stops.len() > 3,
             "{name}"

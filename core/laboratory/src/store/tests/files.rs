@@ -1,6 +1,6 @@
 //! Tests of a store's serialisation, validation errors and run limits.
 
-use super::{BUILTINS, Store, builtin, from_text, store, summary_contains};
+use super::{BUILTINS, Store, builtin, from_text, parse_store, summary_contains};
 
 #[test]
 fn store_round_trips_and_omits_defaults() {
@@ -12,7 +12,7 @@ fn store_round_trips_and_omits_defaults() {
             "{name}"
         );
     }
-    let explicit_defaults = store(
+    let explicit_defaults = parse_store(
         "{until: 10s, consistency: linearizable, clients: {count: 3, timeout: 500ms}, script: []}",
     );
     assert_eq!(serde_json::to_string(&explicit_defaults).unwrap(), "{}");
@@ -64,7 +64,7 @@ fn invalid_value_is_reported_with_its_path() {
         let error = store.check().unwrap_err();
         assert!(error.starts_with(expected), "{text}: {error}");
         assert!(summary_contains(&store.run(1), expected), "{text}");
-        assert!(store.futures(1, "", 1).is_err(), "{text}");
+        assert!(store.estimate_probabilities(1, "", 1).is_err(), "{text}");
     }
     assert!(from_text::<Store>("clients: {cuont: 2}").is_err());
 }
@@ -72,9 +72,9 @@ fn invalid_value_is_reported_with_its_path() {
 #[test]
 fn a_run_that_would_not_end_is_cut_off() {
     let ticking = "{until: 600s, consistency: bounded_staleness, staleness: 1ms, script: [{at: 600s, heal: all}]}";
-    assert!(summary_contains(&store(ticking).run(1), "cut off"));
+    assert!(summary_contains(&parse_store(ticking).run(1), "cut off"));
     let waiting =
-        store("{until: 2s, recipe: {kind: barrier}, script: [{at: 0s, crash: C}]}").run(1);
+        parse_store("{until: 2s, recipe: {kind: barrier}, script: [{at: 0s, crash: C}]}").run(1);
     assert!(summary_contains(&waiting, "The time was over"));
     assert!(summary_contains(&waiting, "barrier: 0"));
 }

@@ -1,8 +1,10 @@
 //! Tests that the store's guarantees hold under faults on every protocol, and fail without their
 //! mechanisms.
 
-use super::{Store, answers, hunt, marks, store, summary_contains, verdict};
-use crate::store::Level;
+use super::{
+    Store, hunt, marks_containing, operation_results, parse_store, summary_contains, verdict,
+};
+use crate::store::ConsistencyLevel;
 use crate::store::condition::Condition;
 use std::ops::Range;
 use switchyard_history::Holds;
@@ -11,13 +13,13 @@ const PROTOCOLS: [&str; 7] =
     ["none", "raft", "paxos", "multi_paxos", "zab", "{vr: {disk: true}}", "primary_backup"];
 
 fn store_with_protocol(control: &str, rest: &str) -> Store {
-    store(&format!("{{control: {control}, {rest}}}"))
+    parse_store(&format!("{{control: {control}, {rest}}}"))
 }
 
 fn assert_guarantee_holds(store: &Store, seeds: Range<u64>) {
     for seed in seeds {
         let counterexample = store
-            .counterexample(seed, Condition::Guarantee)
+            .counterexample_for_seed(seed, Condition::GuaranteeViolated)
             .map(|store| serde_json::to_string(&store).unwrap());
         assert_eq!(counterexample, None, "seed {seed}");
     }
@@ -26,7 +28,7 @@ fn assert_guarantee_holds(store: &Store, seeds: Range<u64>) {
 #[test]
 fn each_level_holds_under_faults_on_every_protocol() {
     for (control, protocol_index) in PROTOCOLS.into_iter().zip(0..) {
-        for (consistency, level_index) in Level::ALL.into_iter().zip(0..) {
+        for (consistency, level_index) in ConsistencyLevel::ALL.into_iter().zip(0..) {
             let base = store_with_protocol(
                 control,
                 "clients: {operations: 20, keys: {count: 2, skew: 1}, timeout: 200ms}",
@@ -56,12 +58,15 @@ fn compare_and_set_and_transactions_survive_slow_disks_and_snapshots() {
 
 #[test]
 fn each_weaker_model_is_caught_breaking_linearizability() {
-    for consistency in Level::ALL.into_iter().skip(1) {
+    for consistency in ConsistencyLevel::ALL.into_iter().skip(1) {
         let store =
             Store { consistency, ..store_with_protocol("raft", "clients: {operations: 15}") };
         assert!(
             (0..20).any(|seed| store
-                .counterexample(seed, Condition::Not(Level::Linearizable))
+                .counterexample_for_seed(
+                    seed,
+                    Condition::LevelViolated(ConsistencyLevel::Linearizable)
+                )
                 .is_some()),
             "{consistency:?}"
         );
@@ -70,14 +75,19 @@ fn each_weaker_model_is_caught_breaking_linearizability() {
 
 #[test]
 fn weak_quorums_violate_every_level_but_monotonic_writes() {
-    let weak_store = store(
+    let weak_store = parse_store(
         "{quorum: {n: 3, r: 1, w: 1, ahead: {A: 50ms}}, clients: {operations: 30}, staleness: 20ms}",
     );
     // Only a read of several keys, or a store that reorders one client's writes, could break
     // monotonic writes.
-    for level in Level::ALL.into_iter().filter(|level| *level != Level::MonotonicWrites) {
+    for level in ConsistencyLevel::ALL
+        .into_iter()
+        .filter(|level| *level != ConsistencyLevel::MonotonicWrites)
+    {
         assert!(
-            (0..200).any(|seed| weak_store.counterexample(seed, Condition::Not(level)).is_some()),
+            (0..200).any(|seed| weak_store
+                .counterexample_for_seed(seed, Condition::LevelViolated(level))
+                .is_some()),
             "{level:?}"
         );
     }
@@ -95,7 +105,7 @@ fn each_read_can_choose_its_consistency() {
     let run =
         store_with_protocol("raft", &format!("network: {{latency: {{fixed: 1ms}}}}, {script}"))
             .run(1);
-    assert_eq!(answers(&run, "read"), ["0", "1", "0", "1"]);
+    assert_eq!(operation_results(&run, "read"), ["0", "1", "0", "1"]);
 }
 
 #[test]
@@ -103,22 +113,23 @@ fn read_repair_updates_a_replica_that_missed_a_write() {
     let run = |repairs: bool| {
         let script = "[{at: 0s, crash: n3}, {at: 0s, client: A, write: {x: 1}}, {at: 1s, restart: n3}, \
             {at: 2s, client: B, read: x}]";
-        store(&format!("{{quorum: {{n: 3, r: 2, w: 2, read_repair: {repairs}}}, promise: eventual, script: {script}}}"))
+        parse_store(&format!("{{quorum: {{n: 3, r: 2, w: 2, read_repair: {repairs}}}, promise: eventual, script: {script}}}"))
             .run(1)
     };
     assert_eq!(run(false).broken.map(|violation| violation.promise), Some("eventual"));
     assert!(run(true).broken.is_none());
-    assert!(marks(&run(true), "stores").contains(&"n3 stores x = 1".to_owned()));
+    assert!(marks_containing(&run(true), "stores").contains(&"n3 stores x = 1".to_owned()));
 }
 
 #[test]
 fn a_session_guarantee_is_judged_in_the_order_of_the_store() {
     let script = "[{at: 0s, client: A, write: {x: 1}}, {at: 20ms, client: B, read: x}, {at: 40ms, client: B, write: {x: 2}}]";
     let quorum = "{n: 1, r: 1, w: 1, ahead: {A: 1s}}";
-    let run =
-        store(&format!("{{quorum: {quorum}, promise: writes_follow_reads, script: {script}}}"))
-            .run(1);
-    assert_eq!(answers(&run, "read"), vec!["1".to_owned()]);
+    let run = parse_store(&format!(
+        "{{quorum: {quorum}, promise: writes_follow_reads, script: {script}}}"
+    ))
+    .run(1);
+    assert_eq!(operation_results(&run, "read"), vec!["1".to_owned()]);
     assert_eq!(verdict(&run), Holds::Yes);
     assert_eq!(
         run.broken.unwrap().text.en,
@@ -129,7 +140,7 @@ fn a_session_guarantee_is_judged_in_the_order_of_the_store() {
 #[test]
 fn version_vectors_lose_no_write_where_clocks_do() {
     let store_with = |versions| {
-        store(&format!(
+        parse_store(&format!(
             "{{quorum: {{n: 3, r: 2, w: 2, versions: {versions}, ahead: {{A: 50ms}}}}, clients: {{operations: 20}}}}"
         ))
     };
@@ -160,7 +171,7 @@ fn each_recipe_is_safe_under_faults_on_etcd_and_zookeeper() {
 fn watches_wake_clients_long_before_the_next_poll() {
     for kind in ["lock", "election", "semaphore", "barrier", "queue", "configuration"] {
         for style in ["etcd", "zookeeper"] {
-            let run = store(&format!(
+            let run = parse_store(&format!(
                 "{{clients: {{count: 4}}, recipe: {{kind: {kind}, style: {style}, rounds: 3, ttl: 60s}}}}"
             ))
             .run(1);
@@ -174,11 +185,12 @@ fn watches_wake_clients_long_before_the_next_poll() {
 #[test]
 fn a_late_write_passes_the_fence_until_the_new_holder_has_written() {
     let script = "script: [{at: 0s, pause: B}, {at: 100ms, resume: B}, {at: 200ms, pause: A}, {at: 700ms, resume: A}]";
-    let run =
-        store(&format!("{{clients: {{count: 2}}, recipe: {{ttl: 300ms, hold: 500ms}}, {script}}}"))
-            .run(1);
+    let run = parse_store(&format!(
+        "{{clients: {{count: 2}}, recipe: {{ttl: 300ms, hold: 500ms}}, {script}}}"
+    ))
+    .run(1);
     assert_eq!(
-        marks(&run, "token")[1..3],
+        marks_containing(&run, "token")[1..3],
         ["B gets the lock with token 3", "resource takes token 2 of A"]
     );
     assert_eq!(verdict(&run), Holds::Yes);

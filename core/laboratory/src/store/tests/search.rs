@@ -1,6 +1,6 @@
 //! Tests of the random search for counterexamples, of shrinking, and of probability estimates.
 
-use super::{Store, builtin, from_text, hunt, store, summary_contains, verdict};
+use super::{Store, builtin, from_text, hunt, parse_store, summary_contains, verdict};
 use switchyard_history::Holds;
 
 #[test]
@@ -37,7 +37,7 @@ fn hunt_finds_short_fault_scripts_for_recipe_conditions() {
         ("kind: election, step_down: false", "two leaders"),
         ("kind: semaphore, style: zookeeper, hold: 400ms, step_down: false", "too many holders"),
     ] {
-        let store = store(&format!("recipe: {{{recipe}, ttl: 200ms}}"));
+        let store = parse_store(&format!("recipe: {{{recipe}, ttl: 200ms}}"));
         let counterexample =
             hunt(&store, condition, 0..300).unwrap_or_else(|| panic!("{condition}"));
         assert!(counterexample.store.script.len() <= 2, "{condition}");
@@ -54,7 +54,7 @@ fn hunt_finds_short_fault_scripts_for_recipe_conditions() {
 fn releasing_anothers_lock_is_found_from_the_defaults_in_both_styles() {
     for style in ["etcd", "zookeeper"] {
         let store_with =
-            |mistake: &str| store(&format!("recipe: {{style: {style}, mistake: {mistake}}}"));
+            |mistake: &str| parse_store(&format!("recipe: {{style: {style}, mistake: {mistake}}}"));
         let found = hunt(&store_with("release_any"), "", 0..5_000).unwrap();
         assert!(found.storyboard.last().unwrap().en.ends_with("release_any."), "{found:?}");
         let mut shrunk: Store = from_text(&serde_json::to_string(&found.store).unwrap()).unwrap();
@@ -68,7 +68,7 @@ fn releasing_anothers_lock_is_found_from_the_defaults_in_both_styles() {
 
 #[test]
 fn a_protocol_with_a_mistake_loses_a_write() {
-    let store = store(
+    let store = parse_store(
         "{control: {primary_backup: {mistake: answer_first}}, clients: {operations: 12, start: 100ms, timeout: 200ms}}",
     );
     let counterexample = hunt(&store, "a write was lost", 0..200).unwrap();
@@ -78,7 +78,7 @@ fn a_protocol_with_a_mistake_loses_a_write() {
 
 #[test]
 fn a_hunt_can_be_cancelled_and_names_the_nearest_condition() {
-    let store = store("clients: {operations: 3}");
+    let store = parse_store("clients: {operations: 3}");
     let mut last = 0;
     let mut progress = |tried| {
         last = tried;
@@ -100,7 +100,7 @@ fn a_hunt_can_be_cancelled_and_names_the_nearest_condition() {
 fn violation_probability_rises_from_rare_to_certain() {
     let dynamo = builtin("dynamo").store;
     let seed = (0..500).find(|seed| verdict(&dynamo.run(*seed)) == Holds::No).unwrap();
-    let curve = dynamo.futures(seed, "", 10).unwrap();
+    let curve = dynamo.estimate_probabilities(seed, "", 10).unwrap();
     assert_eq!(curve.len(), 21);
     assert_eq!(curve[0].at, 0);
     assert_eq!(curve[20].hits, 10);

@@ -4,15 +4,15 @@ use super::super::attacker::AttackOutcome;
 use super::super::envelope::Refusal;
 use super::super::guarantee::Guarantee;
 use super::super::sim::Sim;
-use super::super::{Attacker, BUILTINS, Defence, Power, Role, Threat};
-use super::{builtin, parsed};
+use super::super::{Attacker, BUILTINS, Capability, Defence, Role, ThreatScenario};
+use super::{builtin, parse_threat};
 use switchyard_base::clock::Duration;
 
-fn violates(threat: &Threat, seed: u64, guarantee: Guarantee) -> bool {
+fn violates(threat: &ThreatScenario, seed: u64, guarantee: Guarantee) -> bool {
     Sim::run(threat, seed).checker.violations.contains_key(&guarantee)
 }
 
-fn attack_outcomes(threat: &Threat) -> Vec<AttackOutcome> {
+fn attack_outcomes(threat: &ThreatScenario) -> Vec<AttackOutcome> {
     threat.check().expect("it is valid");
     Sim::run(threat, 1)
         .attacker_state
@@ -64,12 +64,13 @@ fn a_replayed_submit_fails_on_numbered_records_or_signed_commands() {
 fn a_forged_heartbeat_fails_on_certificates() {
     assert_defence_works(
         "forged-heartbeat",
-        Guarantee::Detection,
+        Guarantee::FailureDetection,
         Defence::Certificates,
         refused(Refusal::NoCertificate),
     );
-    let workers =
-        |threat: Threat| threat.run(1).spans.iter().map(|span| span.lane).collect::<Vec<_>>();
+    let workers = |threat: ThreatScenario| {
+        threat.run(1).spans.iter().map(|span| span.lane).collect::<Vec<_>>()
+    };
     assert_eq!(workers(builtin("forged-heartbeat")), [2]);
     assert_eq!(workers(builtin("forged-heartbeat").with_toggled(Defence::Certificates)), [2, 3]);
 }
@@ -106,7 +107,7 @@ fn a_stolen_token_drains_nothing_beyond_its_role() {
         "stolen-token",
         Guarantee::Availability,
         Defence::Roles,
-        refused(Refusal::Role),
+        refused(Refusal::InsufficientRole),
     );
     let mut operator = builtin("stolen-token").with_toggled(Defence::Roles);
     operator.clients[0].role = Role::Operator;
@@ -119,13 +120,14 @@ fn a_flood_fails_on_quotas() {
         "stolen-token-flood",
         Guarantee::Availability,
         Defence::Quotas,
-        refused(Refusal::Quota),
+        refused(Refusal::QuotaExceeded),
     );
 }
 
 #[test]
 fn a_stolen_token_expires() {
-    let threat = Threat { token_lifetime: Duration::from_millis(150), ..builtin("stolen-token") };
+    let threat =
+        ThreatScenario { token_lifetime: Duration::from_millis(150), ..builtin("stolen-token") };
     assert_eq!(
         attack_outcomes(&threat),
         [AttackOutcome::Succeeded, AttackOutcome::Refused(Refusal::TokenExpired)]
@@ -201,10 +203,10 @@ fn a_captured_voter_makes_two_leaders_under_every_defence_and_an_outsider_does_n
     let mut outside = captured.clone();
     outside.attacker.captured.clear();
     outside.attacker.links =
-        parsed("attacker: {links: [{between: [all, all], can: [read, drop, forge]}]}")
+        parse_threat("attacker: {links: [{between: [all, all], can: [read, drop, forge]}]}")
             .attacker
             .links;
-    let unguarded = Threat { defences: [].into(), ..outside.clone() };
+    let unguarded = ThreatScenario { defences: [].into(), ..outside.clone() };
     for seed in 0..10 {
         assert_eq!(
             [&captured, &outside, &unguarded].map(|threat| violates(
@@ -219,7 +221,7 @@ fn a_captured_voter_makes_two_leaders_under_every_defence_and_an_outsider_does_n
 
 #[test]
 fn a_vote_for_a_stale_log_loses_a_committed_entry() {
-    let threat = parsed(
+    let threat = parse_threat(
         "{control_nodes: 3, clients: [{name: A}], script: [{at: 100ms, who: A, does: {policy: lifo}}], attacker: {
           captured: [n3], links: [{between: [n1, n2], can: [drop]}],
           script: [{at: 80ms, tries: {drop: {between: [n1, n2], lasting: 1s}}}, {at: 80ms, tries: {vote_twice: n3}}]}}",
@@ -237,9 +239,9 @@ fn a_captured_worker_gives_away_only_its_own_tasks() {
 #[test]
 fn an_attack_fails_without_the_required_capability() {
     for (name, power) in [
-        ("replayed-submit", Power::Replay),
-        ("eavesdropped-token", Power::Forge),
-        ("altered-command", Power::Drop),
+        ("replayed-submit", Capability::Replay),
+        ("eavesdropped-token", Capability::Forge),
+        ("altered-command", Capability::Drop),
     ] {
         let mut threat = builtin(name);
         threat.attacker.links[0].can.retain(|granted| *granted != power);
@@ -250,7 +252,7 @@ fn an_attack_fails_without_the_required_capability() {
 #[test]
 fn only_certificate_expiry_causes_a_violation_without_an_attacker() {
     for (name, ..) in BUILTINS {
-        let threat = Threat { attacker: Attacker::default(), ..builtin(name) };
+        let threat = ThreatScenario { attacker: Attacker::default(), ..builtin(name) };
         assert_eq!(threat.run(1).broken.is_some(), *name == "expired-certificate", "{name}");
     }
 }
@@ -258,7 +260,7 @@ fn only_certificate_expiry_causes_a_violation_without_an_attacker() {
 #[test]
 fn a_handshake_delays_a_message_by_one_round_trip() {
     let plain = builtin("altered-command");
-    let sent = |threat: &Threat, label| {
+    let sent = |threat: &ThreatScenario, label| {
         Sim::run(threat, 1)
             .recording
             .messages

@@ -6,8 +6,8 @@ use super::super::guarantee::Guarantee;
 use super::super::knowledge::Knowledge;
 use super::super::sim::Sim;
 use super::super::term::{Key, Nonce, Term};
-use super::super::{Defence, Threat};
-use super::{parsed, pick};
+use super::super::{Defence, ThreatScenario};
+use super::{parse_threat, pick};
 use std::collections::HashMap;
 use switchyard_base::rng::Rng;
 
@@ -95,7 +95,7 @@ fn random_term(rng: &mut Rng, depth: u32) -> Term {
 
 /// Generates a scenario with random defences, whose attacker has every capability on every link,
 /// random initial access and random attacks.
-fn random_threat(seed: u64) -> Threat {
+fn random_threat(seed: u64) -> ThreatScenario {
     let rng = &mut Rng::stream(seed, "threat");
     let commands = ["{submit: {work: 50ms}}", "{cancel: 1}", "{drain: w1}", "{policy: lifo}"];
     let mut attempts = Vec::new();
@@ -135,9 +135,9 @@ fn random_threat(seed: u64) -> Threat {
         pick(rng, &["n1", "w1", "w2"]),
         attempts.join(", ")
     );
-    Threat {
+    ThreatScenario {
         defences: Defence::ALL.into_iter().filter(|_| rng.below(3) > 0).collect(),
-        ..parsed(&text)
+        ..parse_threat(&text)
     }
 }
 
@@ -192,7 +192,7 @@ fn attacker_learns_and_sends_only_derivable_terms() {
 #[test]
 fn with_every_defence_an_attacker_without_keys_can_only_delay() {
     for seed in 0..100 {
-        let mut threat = Threat { defences: Defence::ALL.into(), ..random_threat(seed) };
+        let mut threat = ThreatScenario { defences: Defence::ALL.into(), ..random_threat(seed) };
         threat.attacker.captured.clear();
         threat.attacker.stolen_keys.clear();
         let violations = Sim::run(&threat, seed).checker.violations;

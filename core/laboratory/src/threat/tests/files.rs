@@ -1,8 +1,8 @@
 //! Tests of an attack scenario's serialisation, validation errors and run limits.
 
 use super::super::sim::Sim;
-use super::super::{BUILTINS, Defence, Threat};
-use super::{builtin, parsed};
+use super::super::{BUILTINS, Defence, ThreatScenario};
+use super::{builtin, parse_threat};
 use switchyard_scenario::from_text;
 
 #[test]
@@ -10,7 +10,7 @@ fn every_builtin_is_short_deterministic_and_round_trips() {
     for (name, ..) in BUILTINS {
         let threat = builtin(name);
         assert_eq!(threat.check(), Ok(()));
-        assert_eq!(parsed(&serde_json::to_string(&threat).expect("it is written")), threat);
+        assert_eq!(parse_threat(&serde_json::to_string(&threat).expect("it is written")), threat);
         let recording = threat.run(1);
         assert!(recording.broken.is_some(), "{name}");
         assert!(recording.messages.len() <= 30, "{name}");
@@ -20,13 +20,13 @@ fn every_builtin_is_short_deterministic_and_round_trips() {
 
 #[test]
 fn defaults_are_left_out_and_unknown_fields_refused() {
-    assert_eq!(serde_json::to_string(&Threat::default()).expect("it is written"), "{}");
+    assert_eq!(serde_json::to_string(&ThreatScenario::default()).expect("it is written"), "{}");
     for text in [
         "worker: 2",
         "attacker: {link: []}",
         "script: [{at: 0s, who: A, does: {submit: {work: 1s, x: 1}}}]",
     ] {
-        assert!(from_text::<Threat>(text).is_err(), "{text}");
+        assert!(from_text::<ThreatScenario>(text).is_err(), "{text}");
     }
 }
 
@@ -62,10 +62,10 @@ fn validation_error_includes_the_field_path() {
         ),
     ] {
         assert_eq!(
-            parsed(text).check().map_err(|problem| problem.to_string()),
+            parse_threat(text).check().map_err(|problem| problem.to_string()),
             Err(expected.to_owned())
         );
-        assert!(parsed(text).run(1).lanes.is_empty());
+        assert!(parse_threat(text).run(1).lanes.is_empty());
     }
 }
 
@@ -83,7 +83,7 @@ fn the_largest_scenario_runs_to_its_end_within_the_bound_on_events() {
           script: [{{at: 300ms, tries: {{forge: {{of: A, command: {{submit: {{work: 1ms}}}}}}}}, times: 32, every: 1ms}}]}}}}",
         (0..32).map(submit).collect::<Vec<_>>().join(", ")
     );
-    let threat = Threat { defences: Defence::ALL.into(), ..parsed(&text) };
+    let threat = ThreatScenario { defences: Defence::ALL.into(), ..parse_threat(&text) };
     assert_eq!(threat.check(), Ok(()));
     let sim = Sim::run(&threat, 1);
     assert!(!sim.is_cut_short);

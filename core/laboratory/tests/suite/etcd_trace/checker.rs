@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Returns the first event that the rules do not allow.
-/*>>first_invalid_event*/ pub fn first_refused(events: &[Value]) -> Option<&Value> {
+pub fn first_invalid_event(events: &[Value]) -> Option<&Value> {
     let voters = events[0]["conf"][0].as_array().unwrap().len();
     let mut servers = BTreeMap::<String, Server>::new();
     let mut network = Vec::new();

@@ -6,20 +6,22 @@ use switchyard_laboratory::LabInput;
 use switchyard_world::progress::Cause;
 
 /// A scenario with one worker and one task, which arrives at 5 s.
-/*>>ONE_TASK_SCENARIO*/ const TASK: &str =
+const ONE_TASK_SCENARIO: &str =
     "until: 1m\nnodes: [{count: 1}]\nworkload: [{class: work, tasks: [{arrival: 5s, work: 2s}]}]\n";
-/*>>CRASH_TWO_CONTROL_NODES*/ const TWO_DOWN: &str = "{at: 3s, crash: n1}, {at: 3s, crash: n2}";
+const CRASH_TWO_CONTROL_NODES: &str = "{at: 3s, crash: n1}, {at: 3s, crash: n2}";
 
 #[test]
 fn expected_stall_reports_its_cause_and_no_liveness_violation() {
     let restarts = "{at: 4s, restart: n1}, {at: 4s, restart: n2}";
     let web = "services: [{name: web, replicas: 1, requests: {cpu: 1}";
     let cases = [
-        (Cause::NoQuorum, 5, format!("control: raft\nscript: [{TWO_DOWN}]")),
+        (Cause::NoQuorum, 5, format!("control: raft\nscript: [{CRASH_TWO_CONTROL_NODES}]")),
         (
             Cause::LogLost,
             5,
-            format!("control: {{vr: {{disk: false}}}}\nscript: [{TWO_DOWN}, {restarts}]"),
+            format!(
+                "control: {{vr: {{disk: false}}}}\nscript: [{CRASH_TWO_CONTROL_NODES}, {restarts}]"
+            ),
         ),
         (Cause::NoPrimary, 5, "control: primary_backup\nscript: [{at: 3s, crash: n3}]".to_owned()),
         (
@@ -48,7 +50,7 @@ fn expected_stall_reports_its_cause_and_no_liveness_violation() {
         (Cause::NoRoom, 5, format!("{web}}}]")),
     ];
     for (cause, since, extra_yaml) in cases {
-        let unfinished = run(&format!("{TASK}{extra_yaml}"))
+        let unfinished = run(&format!("{ONE_TASK_SCENARIO}{extra_yaml}"))
             .progress()
             .unfinished
             .unwrap_or_else(|| panic!("{extra_yaml}"));
@@ -70,9 +72,9 @@ fn a_run_that_is_cut_off_is_not_stuck() {
 policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
     let isolated_worker = "policies: {detect: {heartbeat: 1s, timeout: 2s}}\nscript: [{at: 1s, isolate: w1}, {at: 5.1s, heal: all}]";
     let cases = [
-        (Cause::FalseAlarm, TASK.replace("1m", "5.5s") + isolated_worker),
-        (Cause::InProgress, TASK.replace("1m", "6s")),
-        (Cause::InProgress, TASK.replace("work: 2s", "work: 1h") + "control: raft"),
+        (Cause::FalseAlarm, ONE_TASK_SCENARIO.replace("1m", "5.5s") + isolated_worker),
+        (Cause::InProgress, ONE_TASK_SCENARIO.replace("1m", "6s")),
+        (Cause::InProgress, ONE_TASK_SCENARIO.replace("work: 2s", "work: 1h") + "control: raft"),
         (Cause::Overload, load(20, "")),
         (Cause::Abandoned, load(20, "policies: {client: {timeout: 200ms}}")),
         (Cause::Restarted, restarts.to_owned()),
@@ -87,7 +89,9 @@ policies: {detect: {heartbeat: 100ms, timeout: 250ms}}";
 
 #[test]
 fn summary_reports_the_unfinished_count_start_time_and_cause() {
-    let summary = summary_text(&format!("{TASK}control: raft\nscript: [{TWO_DOWN}]"));
+    let summary = summary_text(&format!(
+        "{ONE_TASK_SCENARIO}control: raft\nscript: [{CRASH_TWO_CONTROL_NODES}]"
+    ));
     assert!(
         summary.contains(
             "\n1 task is unfinished, stuck since 5s: no majority of the control nodes is up.\n"
@@ -95,7 +99,7 @@ fn summary_reports_the_unfinished_count_start_time_and_cause() {
         "{summary}"
     );
     assert!(!summary.contains("liveness violated"), "{summary}");
-    assert!(!summary_text(TASK).contains("unfinished"));
+    assert!(!summary_text(ONE_TASK_SCENARIO).contains("unfinished"));
 }
 
 #[test]
@@ -110,7 +114,7 @@ script: [{at: 5s, crash: follower}, {at: 6s, crash: follower}]");
 
 #[test]
 fn a_hunt_finds_no_stall_in_a_healthy_system() {
-    let text = format!("version: 1\n{TASK}control: raft");
+    let text = format!("version: 1\n{ONE_TASK_SCENARIO}control: raft");
     assert!(
         LabInput::open(&text).unwrap().hunt("no progress", 0..10, &mut |_| true).unwrap().is_none()
     );

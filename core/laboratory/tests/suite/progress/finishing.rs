@@ -1,13 +1,14 @@
 //! Runs that have to finish: a backlog at the gateway, tasks beside containers, a lease that
 //! lapses.
 
-use super::{run, run_into, summary_text};
+use super::{run, run_with_sink, summary_text};
 use switchyard_base::policy::Family as _;
 use switchyard_policies::place::Place;
-use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Sink};
+use switchyard_trace::trace::{DecisionCandidate, Event, EventKind, Fingerprint, Sink};
 
-/// Returns a scenario in which 2 control nodes are down from 1 s until `outage` seconds, while `tasks` tasks arrive at 5,000 per second from 1.1 s on.
-/*>>backlog_scenario*/ fn backlog(control: &str, [outage, until]: [u32; 2], tasks: u32) -> String {
+/// Returns a scenario in which 2 control nodes are down from 1 s until `outage` seconds, while
+/// `tasks` tasks arrive at 5,000 per second from 1.1 s on.
+fn backlog_scenario(control: &str, [outage, until]: [u32; 2], tasks: u32) -> String {
     format!(
         "until: {until}s
 control: {control}
@@ -20,7 +21,7 @@ script: [{{at: 1s, crash: n1}}, {{at: 1s, crash: n2}}, {{at: {outage}s, restart:
 #[test]
 fn a_backlog_beyond_the_window_is_recorded_after_an_outage() {
     for control in ["raft", "primary_backup"] {
-        let tally = run(&backlog(control, [2, 5], 9_000)).tally();
+        let tally = run(&backlog_scenario(control, [2, 5], 9_000)).tally();
         assert_eq!(tally.completed, 9_000, "{control}");
         assert_eq!(tally.fenced, 0, "{control}");
     }
@@ -28,7 +29,7 @@ fn a_backlog_beyond_the_window_is_recorded_after_an_outage() {
 
 #[test]
 fn the_gateway_repeats_no_more_than_its_window() {
-    let steps = |tasks| run(&backlog("raft", [4, 3], tasks)).steps();
+    let steps = |tasks| run(&backlog_scenario("raft", [4, 3], tasks)).steps();
     // Each of the further tasks arrives and reaches the gateway, and costs nothing else.
     assert_eq!(steps(9_000) - steps(6_000), 2 * 3_000);
 }
@@ -67,8 +68,9 @@ script: [{at: 1s, crash: follower}, {at: 1s, crash: follower}]")
     assert_eq!(view.control.iter().map(|node| node.replica.last_index.0).max(), Some(2_001));
 }
 
-/// Returns a scenario with one container, a task `first` that runs for 10 s, and a task `second` that arrives at 1 s. Callers add a second container through `extra_yaml`.
-/*>>container_and_tasks_scenario*/ fn crowded(nodes: &str, queue: &str, extra_yaml: &str) -> String {
+/// Returns a scenario with one container, a task `first` that runs for 10 s, and a task `second`
+/// that arrives at 1 s. Callers add a second container through `extra_yaml`.
+fn container_and_tasks_scenario(nodes: &str, queue: &str, extra_yaml: &str) -> String {
     format!(
         "until: 10m
 nodes: {nodes}
@@ -85,7 +87,7 @@ fn requests_do_not_wait_behind_a_task_that_does_not_fit() {
     let extra_yaml = "  - {class: web, arrivals: {deterministic: {every: 1s}}, service: {fixed: 900ms}, limit: 60}
 autoscale: {services: [{service: web, class: web, max: 2, target: 50, every: 5s, down: {window: 30s}}]}";
     for queue in ["fcfs", "sjf", "round_robin", "easy", "processor_sharing"] {
-        let view = run(&crowded("[{cpu: 2}]", queue, extra_yaml)).view();
+        let view = run(&container_and_tasks_scenario("[{cpu: 2}]", queue, extra_yaml)).view();
         let requests = &view.classes.iter().find(|class| class.name == "web").unwrap().metrics;
         assert_eq!(view.tally.completed, 62, "{queue}");
         assert!((requests.turnaround.max - 0.9).abs() < 1e-6, "{queue}: {:?}", requests.turnaround);
@@ -97,7 +99,7 @@ fn task_displaced_by_a_container_moves_to_another_node() {
     let extra_yaml =
         "script: [{at: 5s, scale: {service: web, replicas: 2}}, {at: 30s, add_node: {cpu: 1}}]";
     for queue in ["fcfs", "easy", "conservative", "processor_sharing"] {
-        let world = run(&crowded("[{cpu: 2}]", queue, extra_yaml));
+        let world = run(&container_and_tasks_scenario("[{cpu: 2}]", queue, extra_yaml));
         assert_eq!(world.tally().completed, 2, "{queue}");
         assert!(world.view().workers[1].finished > 0, "{queue}");
     }
@@ -208,12 +210,13 @@ fn losing_hedged_attempts_are_cancelled_and_not_rejected() {
 
 /// A sink that counts the task assignments in which a node was ruled out as down.
 #[derive(Default)]
-/*>>DownNodeCounter*/ struct RuledOut(u32);
+struct DownNodeCounter(u32);
 
-impl Sink for RuledOut {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        let is_out =
-            |candidate: &Candidate| candidate.verdict == switchyard_trace::trace::Verdict::Down;
+impl Sink for DownNodeCounter {
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
+        let is_out = |candidate: &DecisionCandidate| {
+            candidate.verdict == switchyard_trace::trace::CandidateVerdict::Down
+        };
         self.0 += u32::from(
             matches!(event.kind, EventKind::TaskAssigned { .. }) && candidates.iter().any(is_out),
         );
@@ -225,7 +228,7 @@ impl Sink for RuledOut {
 /// balancers whose state does not depend on the candidate set.
 #[test]
 fn large_cluster_placement_matches_a_full_scan() {
-    let mut down_node_counter = RuledOut::default();
+    let mut down_node_counter = DownNodeCounter::default();
     let mut fingerprints = Vec::new();
     for (policies, cpu) in [
         ("balance: least_connections", 1),
@@ -243,7 +246,7 @@ workload:
   - {{class: wide, cpu: {cpu}, arrivals: {{poisson: {{rate: 3}}}}, service: {{fixed: 1s}}}}
 script: [{{at: 2s, crash: w7}}, {{at: 3s, remove_node: w70}}, {{at: 4s, restart: w7}}]"
         );
-        run_into(&text, &mut (&mut fingerprint, &mut down_node_counter));
+        run_with_sink(&text, &mut (&mut fingerprint, &mut down_node_counter));
         fingerprints.push(fingerprint.to_string());
     }
     assert_eq!(

@@ -1,9 +1,9 @@
 //! Turns a pasted text into the rows of the table of jobs, whose numbers have no unit.
 
-use super::{Column, Row, micros, row};
+use super::{Column, Row, job_row, parse_micros};
 use crate::jobs::Job;
 use switchyard_import::table::{
-    ColumnMap, MappedTable, TableError, attach_units, read_mapped, split_unit, unit_symbol,
+    ColumnMap, MappedTable, TableError, attach_units, read_with_columns, split_unit, unit_symbol,
 };
 
 /// The smallest unit, in seconds, whose fractions survive the importer, which counts microseconds.
@@ -44,12 +44,14 @@ impl PastedTable {
     /// # Errors
     /// Returns an error if a column is missing or a cell cannot be read.
     pub fn with_header(text: &str, map: &ColumnMap, unit: TimeUnit) -> Result<Self, TableError> {
-        let MappedTable { mut table, additions, time_units, .. } = read_mapped(text, map)?;
+        let MappedTable { mut table, additions, time_units, .. } = read_with_columns(text, map)?;
         let seconds_per_unit = match time_units[..] {
             [only] if unit == TimeUnit::AsWritten && only >= UNIT_MIN => only,
             _ => 1.0,
         };
-        table.notes.extend(time_units.iter().any(|unit| *unit != 1.0).then(|| unit_note(seconds_per_unit)));
+        table.notes.extend(
+            time_units.iter().any(|unit| *unit != 1.0).then(|| unit_note(seconds_per_unit)),
+        );
         let mut rows = Vec::new();
         for (index, task) in table.tasks.iter().enumerate() {
             let mut job = Job::from_task(task);
@@ -60,7 +62,7 @@ impl PastedTable {
             for time in io_times.chain([&mut job.arrival.0, &mut job.burst.0]).chain(deadline) {
                 *time = (*time as f64 / seconds_per_unit + 0.5) as u64;
             }
-            rows.push(row(&job, &io));
+            rows.push(job_row(&job, &io));
         }
         Ok(Self { rows, notes: table.notes })
     }
@@ -78,8 +80,9 @@ impl PastedTable {
         let lines: Vec<_> =
             lines.iter().map(|line| cells(line)).filter(|cells| !cells.is_empty()).collect();
         // Without names the first number is an arrival.
-        let is_time =
-            |cell: &&str| micros(split_unit(cell).map_or(cell, |(number, _)| number)).is_some();
+        let is_time = |cell: &&str| {
+            parse_micros(split_unit(cell).map_or(cell, |(number, _)| number)).is_some()
+        };
         let is_nameless =
             lines.first().is_some_and(|first| first.len() < 3 && first.iter().all(is_time));
         let to_row = |cells: &Vec<&str>| {
@@ -104,7 +107,7 @@ impl PastedTable {
                 let cell = &mut row[column.index()];
                 for piece in attach_units(&std::mem::take(cell)).split_inclusive(DELIMITERS) {
                     let word = piece.trim_end_matches(DELIMITERS);
-                    match split_unit(word).filter(|(number, _)| micros(number).is_some()) {
+                    match split_unit(word).filter(|(number, _)| parse_micros(number).is_some()) {
                         Some((_, unit)) if *shared.get_or_insert(unit) != unit => return None,
                         Some((number, _)) => cell.extend([number, &piece[word.len()..]]),
                         None => cell.push_str(piece),
@@ -148,13 +151,13 @@ fn cells(line: &str) -> Vec<&str> {
         Some(separator) => {
             line.split(separator).map(|cell| cell.trim().trim_matches('"')).collect()
         }
-        None => with_bursts(line).unwrap_or_else(|| line.split_whitespace().collect()),
+        None => split_with_burst_list(line).unwrap_or_else(|| line.split_whitespace().collect()),
     }
 }
 
 /// Splits a line such as `P1 0 3 (2) 2 1` into cells. The burst list ends with the number after the
 /// last parenthesis.
-/*>>split_with_burst_list*/ fn with_bursts(line: &str) -> Option<Vec<&str>> {
+fn split_with_burst_list(line: &str) -> Option<Vec<&str>> {
     let (name, rest) = line.split_once(' ')?;
     let (arrival, rest) = rest.trim_start().split_once(' ')?;
     let after_io = rest.rsplit_once([')', '）'])?.1.trim_start();

@@ -26,7 +26,7 @@ pub(super) struct Plan {
     profiles: Vec<AvailabilityProfile>,
     /// The resources that are free when no task runs, for each profile.
     capacities: Vec<Amounts>,
-    /*>>running*/ held: Vec<RunningTask>,
+    running: Vec<RunningTask>,
     now: Time,
     /// The largest free amount of each resource in any interval released since this was last taken;
     /// `None` if nothing was released.
@@ -34,7 +34,7 @@ pub(super) struct Plan {
 }
 
 /// Amounts large enough for any task.
-/*>>UNLIMITED_AMOUNTS*/ const EVERYTHING: Amounts = [u32::MAX as i64 - 1; 3];
+const UNLIMITED_AMOUNTS: Amounts = [u32::MAX as i64 - 1; 3];
 
 /// A running task.
 #[derive(Clone, Copy, PartialEq)]
@@ -48,7 +48,7 @@ struct RunningTask {
 impl Plan {
     /// Updates the plan from `cluster`. Returns `false` if the machines have changed, in which case
     /// the plan is rebuilt without reservations.
-    /*>>sync_with_cluster*/ pub fn observe(&mut self, now: Time, cluster: &Cluster) -> bool {
+    pub fn sync_with_cluster(&mut self, now: Time, cluster: &Cluster) -> bool {
         let mut capacities = Vec::with_capacity(self.profiles.len());
         let mut same_machines = true;
         for machine in cluster.machines.iter().filter(|machine| machine.up) {
@@ -81,7 +81,7 @@ impl Plan {
         self.now = now;
         if !same_machines || capacities != self.capacities {
             self.capacities = capacities;
-            self.held = held;
+            self.running = held;
             self.reset();
             return false;
         }
@@ -95,19 +95,19 @@ impl Plan {
         for (profile, capacity) in self.profiles.iter_mut().zip(&self.capacities) {
             *profile = AvailabilityProfile::new(profile.node, profile.speed, self.now, *capacity);
         }
-        for held in self.held.clone() {
+        for held in self.running.clone() {
             self.reserve(held.node, self.now, held.end, &held.need);
         }
-        self.max_freed = Some(EVERYTHING);
+        self.max_freed = Some(UNLIMITED_AMOUNTS);
     }
 
     /// Updates the plan from the previous pass's running tasks to `held`. The tasks are mostly in
     /// the same order.
     fn sync_running(&mut self, held: Vec<RunningTask>) {
-        let previous = std::mem::replace(&mut self.held, held);
+        let previous = std::mem::replace(&mut self.running, held);
         let mut previous = previous.into_iter().peekable();
-        for index in 0..self.held.len() {
-            let running = self.held[index];
+        for index in 0..self.running.len() {
+            let running = self.running[index];
             let is_same_task = |other: &RunningTask| {
                 (other.task, other.node, other.need) == (running.task, running.node, running.need)
             };
@@ -145,8 +145,8 @@ impl Plan {
     }
 
     /// Returns whether some machine has more reserved at some time than will be free.
-    /*>>is_overcommitted*/ pub fn is_overdrawn(&self) -> bool {
-        self.profiles.iter().any(AvailabilityProfile::is_overdrawn)
+    pub fn is_overcommitted(&self) -> bool {
+        self.profiles.iter().any(AvailabilityProfile::is_overcommitted)
     }
 
     fn end(&self, slot: ReservedSlot, item: &Item) -> Option<Time> {
@@ -198,7 +198,7 @@ impl Plan {
     }
 
     /// Moves a reservation to an earlier slot. The overlap of the two slots is left unchanged.
-    /*>>move_reservation*/ pub fn shift(&mut self, from: ReservedSlot, to: ReservedSlot, item: &Item) {
+    pub fn move_reservation(&mut self, from: ReservedSlot, to: ReservedSlot, item: &Item) {
         let (Some(old_end), Some(new_end)) = (self.end(from, item), self.end(to, item)) else {
             return;
         };
@@ -211,9 +211,9 @@ impl Plan {
     }
 
     /// Records that a task starts running in its reserved slot.
-    /*>>record_start*/ pub fn start(&mut self, slot: ReservedSlot, item: &Item) {
+    pub fn record_start(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(end) = self.end(slot, item) {
-            self.held.push(RunningTask {
+            self.running.push(RunningTask {
                 task: item.task,
                 node: slot.node,
                 end,

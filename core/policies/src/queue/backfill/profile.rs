@@ -14,7 +14,7 @@ pub(super) type Amounts = [i64; 3];
 
 /// Maximum number of steps before a block is split. Neighbours with at most half as many together
 /// are merged.
-/*>>BLOCK_STEPS_MAX*/ const BLOCK_MAX: usize = 32;
+const BLOCK_STEPS_MAX: usize = 32;
 
 #[inline]
 pub(super) fn fits(free: &Amounts, need: &Amounts) -> bool {
@@ -30,10 +30,11 @@ pub(super) struct AvailabilityProfile {
     pub node: NodeId,
     /// The machine's speed, in thousandths.
     pub speed: u32,
-    /// The blocks of steps. Invariant: neither this list nor any block is empty. Steps ascend in time; the first begins now, and the last never ends.
+    /// The blocks of steps. Invariant: neither this list nor any block is empty. Steps ascend in
+    /// time; the first begins now, and the last never ends.
     blocks: Vec<Block>,
     /// Start time of each block's first step.
-    /*>>block_starts*/ begins: Vec<Time>,
+    block_starts: Vec<Time>,
     bounds: WindowBounds,
 }
 
@@ -87,7 +88,7 @@ impl Block {
 impl AvailabilityProfile {
     pub fn new(node: NodeId, speed: u32, now: Time, free: Amounts) -> Self {
         let blocks = vec![Block::new(vec![Step { at: now, free }])];
-        Self { node, speed, blocks, begins: vec![now], bounds: WindowBounds::default() }
+        Self { node, speed, blocks, block_starts: vec![now], bounds: WindowBounds::default() }
     }
 
     /// Returns the time that this machine needs for `work`, and at least one microsecond.
@@ -101,14 +102,14 @@ impl AvailabilityProfile {
     }
 
     /// Returns whether more is reserved at some time than will be free.
-    /*>>is_overcommitted*/ pub fn is_overdrawn(&self) -> bool {
+    pub fn is_overcommitted(&self) -> bool {
         self.blocks.iter().any(|block| !fits(&block.range().min, &[0; 3]))
     }
 
     /// Returns the index of the step that covers `at`, which must not be in the past.
     #[inline]
     fn index_at(&self, at: Time) -> StepIndex {
-        let block = self.begins.partition_point(|begin| *begin <= at) - 1;
+        let block = self.block_starts.partition_point(|begin| *begin <= at) - 1;
         StepIndex {
             block,
             step: self.blocks[block].steps.partition_point(|step| step.at <= at) - 1,
@@ -122,7 +123,7 @@ impl AvailabilityProfile {
 
     /// Discards the part of the profile before `now`.
     pub fn advance(&mut self, now: Time) {
-        if now <= self.begins[0] {
+        if now <= self.block_starts[0] {
             return;
         }
         let current = self.index_at(now);
@@ -133,13 +134,13 @@ impl AvailabilityProfile {
             block.range.take();
         }
         block.steps[0].at = now;
-        self.begins[0] = now;
+        self.block_starts[0] = now;
     }
 
     fn remove_blocks(&mut self, blocks: std::ops::Range<usize>) {
         if !blocks.is_empty() {
             self.blocks.drain(blocks.clone());
-            self.begins.drain(blocks.clone());
+            self.block_starts.drain(blocks.clone());
             self.bounds.remove(blocks);
         }
     }
@@ -151,7 +152,7 @@ impl AvailabilityProfile {
         if from >= to {
             return max_free;
         }
-        let first = self.cut(self.index_at(from), from);
+        let first = self.split_step(self.index_at(from), from);
         let is_release = change.iter().any(|change| *change > 0);
         let mut next = first;
         let last = loop {
@@ -171,22 +172,22 @@ impl AvailabilityProfile {
             if is_release {
                 self.bounds.invalidate(next.block, &raised_range);
             }
-            if self.begins.get(next.block + 1).is_none_or(|begin| *begin >= to) {
+            if self.block_starts.get(next.block + 1).is_none_or(|begin| *begin >= to) {
                 break StepIndex { step: next.step - 1, ..next };
             }
             next = StepIndex { block: next.block + 1, step: 0 };
         };
         self.end_change(last, to, change);
-        self.join(first);
-        self.balance(last.block);
+        self.merge_with_previous(first);
+        self.rebalance_block(last.block);
         if first.block < last.block {
-            self.balance(first.block);
+            self.rebalance_block(first.block);
         }
         max_free
     }
 
     /// Splits the step at `index` so that a step begins at `at`, and returns that step's index.
-    /*>>split_step*/ fn cut(&mut self, index: StepIndex, at: Time) -> StepIndex {
+    fn split_step(&mut self, index: StepIndex, at: Time) -> StepIndex {
         let step = *self.step(index);
         if step.at == at {
             return index;
@@ -200,17 +201,19 @@ impl AvailabilityProfile {
     fn end_change(&mut self, last: StepIndex, to: Time, change: &Amounts) {
         let steps = &mut self.blocks[last.block].steps;
         let after = StepIndex { step: last.step + 1, ..last };
-        let end =
-            steps.get(after.step).map(|step| step.at).or(self.begins.get(last.block + 1).copied());
+        let end = steps
+            .get(after.step)
+            .map(|step| step.at)
+            .or(self.block_starts.get(last.block + 1).copied());
         if end.unwrap_or(Time::NEVER) == to {
-            return self.join(after);
+            return self.merge_with_previous(after);
         }
         let free = zip_with(&steps[last.step].free, change, |free, change| free - change);
         steps.insert(after.step, Step { at: to, free });
     }
 
     /// Removes the step at `index` if it equals its predecessor in the same block.
-    /*>>merge_with_previous*/ fn join(&mut self, index: StepIndex) {
+    fn merge_with_previous(&mut self, index: StepIndex) {
         let steps = &mut self.blocks[index.block].steps;
         if (1..steps.len()).contains(&index.step)
             && steps[index.step].free == steps[index.step - 1].free
@@ -220,21 +223,21 @@ impl AvailabilityProfile {
     }
 
     /// Splits a block that has grown, or merges one that has shrunk with the next.
-    /*>>rebalance_block*/ fn balance(&mut self, block: usize) {
+    fn rebalance_block(&mut self, block: usize) {
         let count = self.blocks[block].steps.len();
-        if count > BLOCK_MAX {
-            let rest = self.blocks[block].steps.split_off(BLOCK_MAX / 2);
-            self.begins.insert(block + 1, rest[0].at);
+        if count > BLOCK_STEPS_MAX {
+            let rest = self.blocks[block].steps.split_off(BLOCK_STEPS_MAX / 2);
+            self.block_starts.insert(block + 1, rest[0].at);
             self.blocks.insert(block + 1, Block::new(rest));
             self.bounds.split(block);
         } else if self
             .blocks
             .get(block + 1)
-            .is_some_and(|next| count + next.steps.len() <= BLOCK_MAX / 2)
+            .is_some_and(|next| count + next.steps.len() <= BLOCK_STEPS_MAX / 2)
         {
             let next = std::mem::take(&mut self.blocks[block + 1].steps);
             self.blocks[block].steps.extend(next);
-            self.join(StepIndex { block, step: count });
+            self.merge_with_previous(StepIndex { block, step: count });
             self.bounds.merge(block);
             self.remove_blocks(block + 1..block + 2);
         }

@@ -1,7 +1,7 @@
 //! A simple reference implementation of backfilling, for tests. Every pass rebuilds the whole plan,
 //! and every task searches for a slot. [`Backfill`] must make the same decisions, including ties.
 
-use crate::queue::{Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline};
+use crate::queue::{Cluster, EnqueueReason, Item, Machine, PlacedTask, QueueDiscipline};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, Resources, TaskId};
 use switchyard_base::order::sort_by_key;
@@ -74,7 +74,7 @@ impl Plan {
     pub fn insert(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(profile) = self.profile_mut(slot.node) {
             profile.change(slot.start, profile.time_for(item.remaining), |free| {
-                free.take(&item.demand)
+                free.reserve(&item.demand)
             });
         }
     }
@@ -83,7 +83,7 @@ impl Plan {
     pub fn remove(&mut self, slot: ReservedSlot, item: &Item) {
         if let Some(profile) = self.profile_mut(slot.node) {
             profile.change(slot.start, profile.time_for(item.remaining), |free| {
-                free.give(&item.demand)
+                free.release(&item.demand)
             });
         }
     }
@@ -101,7 +101,7 @@ impl AvailabilityProfile {
     fn step_at(&mut self, at: Time) -> usize {
         let after = self.steps.partition_point(|(start, _)| *start <= at);
         let (start, free) = self.steps[after - 1];
-if start == at {
+        if start == at {
             return after - 1;
         }
         self.steps.insert(after, (at, free));
@@ -110,7 +110,7 @@ if start == at {
 
     fn free_from(&mut self, at: Time, demand: &Resources) {
         let first = self.step_at(at);
-        self.steps[first..].iter_mut().for_each(|(_, free)| free.give(demand));
+        self.steps[first..].iter_mut().for_each(|(_, free)| free.release(demand));
     }
 
     fn change(&mut self, start: Time, length: Duration, change: impl Fn(&mut Resources)) {
@@ -263,7 +263,7 @@ struct DifferentialHarness {
     queues: [Box<dyn QueueDiscipline>; 2],
     machines: Vec<Machine>,
     /// The running tasks, each with its true end time.
-    running: Vec<(Held, u64)>,
+    running: Vec<(PlacedTask, u64)>,
     now: Time,
 }
 
@@ -284,8 +284,12 @@ impl DifferentialHarness {
 
     fn arrive(&mut self, id: u32) {
         let rng = &mut self.rng;
-        let mut item =
-            crate::queue::one_worker::item(id, self.now.0, 1 + rng.below(60) * rng.below(20), 0);
+        let mut item = crate::queue::worker_harness::queue_item(
+            id,
+            self.now.0,
+            1 + rng.below(60) * rng.below(20),
+            0,
+        );
         item.demand.cpu = 1 + (rng.below(4) * rng.below(5)) as u32;
         item.demand.memory = (rng.below(3) * rng.below(8)) as u32;
         // Predictions are right, too long, or too short.
@@ -311,8 +315,9 @@ impl DifferentialHarness {
             let (ended, _) = if now.is_multiple_of(3) {
                 self.running.swap_remove(index)
             } else {
-                self.running.remove(index) };
-            machines[ended.node.index()].free.give(&ended.item.demand);
+                self.running.remove(index)
+            };
+            machines[ended.node.index()].free.release(&ended.item.demand);
         }
     }
 
@@ -362,9 +367,9 @@ impl DifferentialHarness {
             let [item, _] = self.queues.each_mut().map(|queue| queue.dequeue(self.now));
             let item = item.expect("what is shown is given");
             let machine = &mut self.machines[node.index()];
-            machine.free.take(&item.demand);
+            machine.free.reserve(&item.demand);
             let end = self.now.0 + item.left.get().0 * 1_000 / u64::from(machine.speed);
-            self.running.push((Held { item, node, since: self.now }, end));
+            self.running.push((PlacedTask { item, node, since: self.now }, end));
         }
     }
 }

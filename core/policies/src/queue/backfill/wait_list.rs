@@ -11,7 +11,7 @@ use switchyard_base::ids::{Resources, TaskId};
 
 /// A waiting task with its reservation, if any.
 #[derive(Clone)]
-/*>>WaitingTask*/ pub(super) struct Waiting {
+pub(super) struct WaitingTask {
     pub item: Item,
     pub slot: Option<ReservedSlot>,
 }
@@ -51,7 +51,7 @@ impl MinRequest {
 
 #[derive(Clone, Default)]
 pub(super) struct WaitList {
-    entries: Vec<Option<Box<Waiting>>>,
+    entries: Vec<Option<Box<WaitingTask>>>,
     /// Invariant: every entry before this index is empty.
     first: usize,
     count: usize,
@@ -65,15 +65,15 @@ impl WaitList {
         self.count
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = &Waiting> {
+    pub fn iter(&self) -> impl Iterator<Item = &WaitingTask> {
         self.entries[self.first..].iter().flatten().map(|waiting| &**waiting)
     }
 
-    pub fn get(&self, index: usize) -> Option<&Waiting> {
+    pub fn get(&self, index: usize) -> Option<&WaitingTask> {
         self.entries.get(index)?.as_deref()
     }
 
-    pub fn get_mut(&mut self, index: usize) -> Option<&mut Waiting> {
+    pub fn get_mut(&mut self, index: usize) -> Option<&mut WaitingTask> {
         self.entries.get_mut(index)?.as_deref_mut()
     }
 
@@ -95,7 +95,7 @@ impl WaitList {
 
     /// Returns whether another task can be pushed. If not, call [`WaitList::compact`] first.
     pub fn has_space(&self) -> bool {
-        self.entries.len() < self.width()
+        self.entries.len() < self.leaf_count()
     }
 
     /// Moves all tasks to the front, and resizes the tree to fit at least half as many again.
@@ -112,13 +112,13 @@ impl WaitList {
         }
     }
 
-    pub fn push(&mut self, waiting: Waiting) {
+    pub fn push(&mut self, waiting: WaitingTask) {
         self.entries.push(Some(Box::new(waiting)));
         self.count += 1;
         self.update_tree(self.entries.len() - 1);
     }
 
-    pub fn take(&mut self, index: usize) -> Option<Waiting> {
+    pub fn take(&mut self, index: usize) -> Option<WaitingTask> {
         let waiting = self.entries.get_mut(index)?.take()?;
         self.count -= 1;
         self.update_tree(index);
@@ -128,7 +128,7 @@ impl WaitList {
         Some(*waiting)
     }
 
-    /*>>leaf_count*/ fn width(&self) -> usize {
+    fn leaf_count(&self) -> usize {
         self.tree.len().div_ceil(2)
     }
 
@@ -137,7 +137,7 @@ impl WaitList {
     }
 
     fn update_tree(&mut self, index: usize) {
-        let mut node = self.width() - 1 + index;
+        let mut node = self.leaf_count() - 1 + index;
         self.tree[node] = self.leaf(index);
         while node > 0 {
             node = (node - 1) / 2;
@@ -152,7 +152,7 @@ impl WaitList {
     /// Returns the first index at or after `from` whose task satisfies `predicate`. If a task
     /// satisfies it, so must the minimum request of any set that contains the task.
     pub fn find(&self, from: usize, predicate: impl Fn(&MinRequest) -> bool) -> Option<usize> {
-        let first_leaf = self.width().checked_sub(1)?;
+        let first_leaf = self.leaf_count().checked_sub(1)?;
         let mut node = first_leaf + from;
         if from >= self.entries.len() {
             return None;

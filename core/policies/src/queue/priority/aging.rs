@@ -86,11 +86,11 @@ impl AgingQueue {
     }
 
     fn entry(&self, index: usize) -> &HeapEntry {
-let (entry, _) = &self.heap[index];
-entry
-}
+        let (entry, _) = &self.heap[index];
+        entry
+    }
 
-fn index_of_first(&self, now: Time) -> Option<usize> {
+    fn index_of_first(&self, now: Time) -> Option<usize> {
         let passed = self.tree.min_up_to(key(now.0 % self.interval.0, u64::MAX));
         let ((number, tie, task), key) = self.tree.min_point()?;
         let behind = ((number + i128::from(self.step), tie, task), key);
@@ -125,9 +125,9 @@ fn index_of_first(&self, now: Time) -> Option<usize> {
     fn swap(&mut self, a: usize, b: usize) {
         self.heap.swap(a, b);
         self.positions.extend([a, b].map(|index| {
-let (_, key) = &self.heap[index];
-(*key, index)
-}));
+            let (_, key) = &self.heap[index];
+            (*key, index)
+        }));
     }
 }
 
@@ -138,8 +138,8 @@ fn parent(index: usize) -> Option<usize> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::queue::one_worker::item;
     use crate::queue::task_heap::TaskHeap;
+    use crate::queue::worker_harness::queue_item;
     use switchyard_base::rng::Rng;
 
     #[test]
@@ -154,7 +154,7 @@ mod tests {
                 match rng.below(if id < 1_500 { 5 } else { 8 }) {
                     0..=2 => {
                         let new_item =
-                            Item { queued: now, ..item(id, now.0, 1, rng.below(20) as i32) };
+                            Item { queued: now, ..queue_item(id, now.0, 1, rng.below(20) as i32) };
                         let tie = rng.below(50) as i64;
                         queue.push(new_item.priority.into(), tie, new_item);
                         reference.push(new_item.priority.into(), tie, new_item);

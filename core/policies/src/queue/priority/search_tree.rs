@@ -36,7 +36,7 @@ impl<R: Copy + Ord> SearchTree<R> {
                 std::mem::swap(&mut point, &mut node.point);
             }
             let (_, key) = point;
-link = &mut node.children[side(key, bit)];
+            link = &mut node.children[child_index(key, bit)];
             bit >>= 1;
         }
         *link = Some(Box::new(Node { point, children: [None, None] }));
@@ -62,14 +62,14 @@ link = &mut node.children[side(key, bit)];
                 .flatten()
                 .filter(|(_, key)| *key <= bound);
             min = within.chain(min).min();
-            link = &node.children[side(bound, bit)];
+            link = &node.children[child_index(bound, bit)];
             bit >>= 1;
         }
         min
     }
 }
 
-/*>>child_index*/ fn side(key: u128, bit: u128) -> usize {
+fn child_index(key: u128, bit: u128) -> usize {
     usize::from(key & bit != 0)
 }
 
@@ -82,14 +82,14 @@ fn point<R: Copy>(link: &Link<R>) -> Option<Point<R>> {
 fn remove<R: Copy + Ord>(link: &mut Link<R>, mut key: u128, bit: u128) {
     let Some(node) = link else { return };
     let (_, node_key) = node.point;
-if node_key == key {
+    if node_key == key {
         let Some(child) = node.children.iter().filter_map(point).min() else {
             *link = None;
             return;
         };
         node.point = child;
         let (_, child_key) = child;
-key = child_key;
+        key = child_key;
     }
-    remove(&mut node.children[side(key, bit)], key, bit >> 1);
+    remove(&mut node.children[child_index(key, bit)], key, bit >> 1);
 }

@@ -8,17 +8,17 @@
 //! reverse order, spares every unnecessary victim. The machine with the fewest victims is chosen,
 //! and ties go to the one whose first victim has the largest share.
 
-use super::{Amounts, Share, TenantQueues, add};
-use crate::queue::{Cluster, Held, Item, Machine};
+use super::{Amounts, Share, TenantQueues, add_amounts};
+use crate::queue::{Cluster, Item, Machine, PlacedTask};
 
 impl TenantQueues {
     /// Returns the indices in `cluster.held` of the tasks to preempt for `head`, or `None` if it
     /// cannot reclaim enough.
     pub(super) fn victims(&self, head: &Item, cluster: &Cluster) -> Option<Vec<usize>> {
         let tenant = head.tenant.index();
-        let final_share =
-            self.share_with(tenant, &add(&self.tenants[tenant].held, &head.demand.amounts()));
-        let share = |held: &Held| self.share(&held.item);
+        let final_share = self
+            .share_with(tenant, &add_amounts(&self.tenants[tenant].held, &head.demand.amounts()));
+        let share = |held: &PlacedTask| self.share(&held.item);
         let mut by_node =
             vec![
                 Vec::new();
@@ -61,7 +61,7 @@ impl TenantQueues {
         machine: &Machine,
         mut candidates: Vec<usize>,
         (head, final_share): (&Item, Share),
-        held: &[Held],
+        held: &[PlacedTask],
     ) -> Option<Vec<usize>> {
         let mut free = machine.free;
         let mut victims = Vec::new();
@@ -90,13 +90,13 @@ impl TenantQueues {
                 }
             }
             let (position, _) = next?;
-let index = candidates.remove(position);
-            free.give(&held[index].item.demand);
+            let index = candidates.remove(position);
+            free.release(&held[index].item.demand);
             victims.push(index);
         }
         for position in (0..victims.len()).rev() {
             let mut free_if_spared = free;
-            free_if_spared.take(&held[victims[position]].item.demand);
+            free_if_spared.reserve(&held[victims[position]].item.demand);
             if free_if_spared.fits(&head.demand) {
                 free = free_if_spared;
                 victims.remove(position);

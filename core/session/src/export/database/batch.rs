@@ -65,13 +65,18 @@ impl Table {
     /// Returns the table's name in the schema.
     pub fn name(self) -> &'static str {
         let (_, name, _) = LAYOUT[self as usize];
-name
+        name
     }
 
     /// Returns the number of columns after `run`.
-    /*>>column_count*/ pub fn width(self) -> usize {
+    pub fn column_count(self) -> usize {
         let (.., column_count) = LAYOUT[self as usize];
-column_count
+        column_count
+    }
+
+    /// The older name of [`Self::column_count`].
+    pub fn width(self) -> usize {
+        self.column_count()
     }
 }
 
@@ -110,8 +115,13 @@ impl Batch {
     }
 
     /// Returns the memory used by the rows, in bytes.
-    /*>>size_bytes*/ pub fn bytes(&self) -> usize {
+    pub fn size_bytes(&self) -> usize {
         self.slots.iter().map(|slots| size_of_val(&slots[..])).sum::<usize>() + self.texts.len()
+    }
+
+    /// The older name of [`Self::size_bytes`].
+    pub fn bytes(&self) -> usize {
+        self.size_bytes()
     }
 
     /// Removes all rows and keeps the allocated memory.

@@ -16,7 +16,7 @@ const METRICS_MAX: usize = 1_000;
 /// The part of a sweep's plan that is needed to analyse its trials. The fields are part of the
 /// stored format.
 #[derive(Clone, Serialize, Deserialize)]
-/*>>SweepDesign*/ pub struct Design {
+pub struct SweepDesign {
     /// The title of the plan, or else of its scenario.
     pub title: String,
     /// The version of the program that ran the sweep.
@@ -30,19 +30,25 @@ const METRICS_MAX: usize = 1_000;
     /// The maximum number of seeds that each setting runs with.
     pub seeds: u32,
     /// The rule for stopping before all seeds have run.
-    pub stop: Option<Stop>,
+    pub stop: Option<EarlyStopRule>,
 }
+
+/// The older name of [`SweepDesign`].
+pub use self::SweepDesign as Design;
 
 /// A rule for stopping a sweep early, once its estimates are precise enough.
 #[derive(Clone, Copy, Serialize, Deserialize)]
 #[serde(deny_unknown_fields)]
-/*>>EarlyStopRule*/ pub struct Stop {
+pub struct EarlyStopRule {
     /// The maximum half-width of the first metric's confidence interval, as a fraction of its mean.
     /// Every setting must reach it.
     pub within: f64,
 }
 
-impl Design {
+/// The older name of [`EarlyStopRule`].
+pub use self::EarlyStopRule as Stop;
+
+impl SweepDesign {
     /// Checks that the design is within the limits.
     ///
     /// # Errors
@@ -68,8 +74,13 @@ impl Design {
     }
 
     /// Returns the maximum number of trials.
-    /*>>max_trials*/ pub fn trials(&self) -> usize {
+    pub fn max_trials(&self) -> usize {
         self.seeds as usize * self.settings.len()
+    }
+
+    /// The older name of [`Self::max_trials`].
+    pub fn trials(&self) -> usize {
+        self.max_trials()
     }
 
     /// Returns the seed of a replication. Replications are numbered from 0.
@@ -88,7 +99,7 @@ impl Design {
     /// scenario's title and summary are excluded, so that seeds can be added and the texts
     /// corrected.
     #[doc(hidden)]
-    /*>>results_hash*/ pub fn identity(&self, scenario: &str) -> String {
+    pub fn results_hash(&self, scenario: &str) -> String {
         // `Scenario::to_yaml` writes each string on a single line.
         let is_prose = |line: &str| line.starts_with("title:") || line.starts_with("summary:");
         self.key(&scenario.split_inclusive('\n').filter(|line| !is_prose(line)).collect::<String>())

@@ -4,14 +4,19 @@
 use crate::race::Estimate;
 
 /// Returns the mean and the lower and upper bounds of its confidence interval.
-/*>>mean_and_bounds*/ pub fn numbers(estimate: Option<Estimate>) -> [Option<f64>; 3] {
+pub fn mean_and_bounds(estimate: Option<Estimate>) -> [Option<f64>; 3] {
     let end = |end: usize| Some(estimate?.interval?[end]);
     [estimate.map(|estimate| estimate.mean), end(0), end(1)]
 }
 
-/// Formats an estimate as `mean ± half-width`, rounded to the half-width's second significant digit, with 0 to 6 decimals. Without an interval the result is the mean alone, and without an estimate it is `-`.
-/*>>format_estimate*/ pub fn spread(estimate: Option<Estimate>) -> String {
-    match numbers(estimate) {
+/// The older name of [`mean_and_bounds`].
+pub use self::mean_and_bounds as numbers;
+
+/// Formats an estimate as `mean ± half-width`, rounded to the half-width's second significant
+/// digit, with 0 to 6 decimals. Without an interval the result is the mean alone, and without an
+/// estimate it is `-`.
+pub fn format_estimate(estimate: Option<Estimate>) -> String {
+    match mean_and_bounds(estimate) {
         [Some(f64::INFINITY), ..] => "∞".to_owned(),
         [Some(mean), _, Some(high)] => {
             let half_width = high - mean;
@@ -27,6 +32,9 @@ use crate::race::Estimate;
     }
 }
 
+/// The older name of [`format_estimate`].
+pub use self::format_estimate as spread;
+
 /// A chart axis with ticks at round numbers that cover a set of estimates.
 pub struct Axis {
     /// The tick values and their labels, ascending. Invariant: there are at least two.
@@ -37,12 +45,13 @@ impl Axis {
     /// Creates an axis that covers `estimates`. Returns `None` if none is finite.
     pub fn from_estimates(estimates: impl Iterator<Item = Option<Estimate>>) -> Option<Self> {
         let ends = estimates
-            .flat_map(numbers)
+            .flat_map(mean_and_bounds)
             .flatten()
             .filter(|end| end.is_finite())
             .map(|end| (end, end));
         let (low, high) = ends.reduce(|(low, high), (end, _)| (low.min(end), high.max(end)))?;
-        // Aim for 5 steps. If the range is practically empty, use the magnitude of the values instead.
+        // Aim for 5 steps. If the range is practically empty, use the magnitude of the values
+        // instead.
         let min_step =
             if high - low > 1e-9 * high.abs().max(1e-9) { high - low } else { high.abs().max(1.0) }
                 / 5.0;
@@ -68,9 +77,14 @@ impl Axis {
     }
 
     /// Returns the position of `value` on the axis, from 0 at the first tick to 1 at the last.
-    /*>>relative_position*/ pub fn share(&self, value: f64) -> f64 {
+    pub fn relative_position(&self, value: f64) -> f64 {
         let (first, _) = self.ticks[0];
         let (last, _) = self.ticks[self.ticks.len() - 1];
         (value - first) / (last - first)
+    }
+
+    /// The older name of [`Self::relative_position`].
+    pub fn share(&self, value: f64) -> f64 {
+        self.relative_position(value)
     }
 }

@@ -28,7 +28,7 @@ impl Outages {
     /// Creates the state for a replicated control plane, which starts in a `no_leader` outage.
     pub fn without_leader() -> Self {
         let mut outages = Self::default();
-        outages.set(None, Some("no_leader"), Time(0));
+        outages.set_outage_cause(None, Some("no_leader"), Time(0));
         outages
     }
 
@@ -58,7 +58,7 @@ impl Outages {
             }
             _ => return,
         };
-        self.set(Some(site), cause, event.at);
+        self.set_outage_cause(Some(site), cause, event.at);
         if matches!(site, Site::Control(_)) {
             self.check_leader(event.at);
         }
@@ -69,10 +69,10 @@ impl Outages {
             .leaders
             .iter()
             .any(|replica| !self.ongoing.contains_key(&Some(Site::Control(*replica))));
-        self.set(None, (!has_leader).then_some("no_leader"), at);
+        self.set_outage_cause(None, (!has_leader).then_some("no_leader"), at);
     }
 
-    /*>>set_outage_cause*/ fn set(&mut self, site: Option<Site>, cause: Option<&'static str>, at: Time) {
+    fn set_outage_cause(&mut self, site: Option<Site>, cause: Option<&'static str>, at: Time) {
         if self.ongoing.get(&site).map(|outage| outage.cause) == cause {
             return;
         }

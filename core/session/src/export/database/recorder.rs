@@ -2,19 +2,21 @@
 
 use super::batch::{Batch, Cell, Table, row};
 use super::outages::Outages;
-use crate::export::lives::{Attempt, Life, Lives};
+use crate::export::lives::{Attempt, LifecycleTracker, TaskLifecycle};
 use crate::export::ndjson::Line;
 use crate::export::{Report, metrics};
 use std::collections::BTreeSet;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq};
-use switchyard_consensus::{Milestone, Role};
+use switchyard_consensus::{DecisionKind, Role};
 use switchyard_scenario::{Additions, Scenario, to_yaml};
-use switchyard_trace::trace::{Candidate, Event, EventKind, Fingerprint, Incident, Sink, Site};
+use switchyard_trace::trace::{
+    DecisionCandidate, Event, EventKind, Fingerprint, ResilienceEvent, Sink, Site,
+};
 use switchyard_world::world::World;
 
 /// The inputs and options of a recorded run.
-/*>>RunInputs*/ pub struct Origin<'a> {
+pub struct RunInputs<'a> {
     /// The scenario's file name, built-in key or link, as the user gave it.
     pub source: &'a str,
     /// The overridden scenario paths and their values.
@@ -25,8 +27,11 @@ use switchyard_world::world::World;
     pub all_events: bool,
 }
 
+/// The older name of [`RunInputs`].
+pub use self::RunInputs as Origin;
+
 /// The progress of a run, stored in the last columns of the `runs` table.
-/*>>RunStatus*/ pub struct Reached {
+pub struct RunStatus {
     state: &'static str,
     now: Time,
     events: u64,
@@ -34,8 +39,11 @@ use switchyard_world::world::World;
     claims_met: Option<bool>,
 }
 
+/// The older name of [`RunStatus`].
+pub use self::RunStatus as Reached;
+
 /// The final results of a run.
-/*>>RunResults*/ pub struct End<'a> {
+pub struct RunResults<'a> {
     /// The run's report.
     pub report: &'a Report<'a>,
     /// The report as a text summary.
@@ -46,12 +54,15 @@ use switchyard_world::world::World;
     pub is_early: bool,
 }
 
+/// The older name of [`RunResults`].
+pub use self::RunResults as End;
+
 /// An event sink that produces database rows.
 pub struct Recorder {
     /// The rows produced since the caller last took the batch.
     pub batch: Batch,
     all_events: bool,
-    lifecycles: Lives,
+    lifecycles: LifecycleTracker,
     outages: Outages,
     /// The task classes whose names have been written.
     classes: BTreeSet<ClassId>,
@@ -59,18 +70,18 @@ pub struct Recorder {
     nodes: BTreeSet<NodeId>,
     /// Role changes that are not yet written, because the names of control nodes must be looked up
     /// in the `World`.
-    /*>>pending_role_changes*/ roles: Vec<(Seq, Time, ReplicaId, &'static str, u64)>,
-    /*>>replica_names*/ replicas: Vec<String>,
+    pending_role_changes: Vec<(Seq, Time, ReplicaId, &'static str, u64)>,
+    replica_names: Vec<String>,
 }
 
-impl Origin<'_> {
+impl RunInputs<'_> {
     /// Returns a batch with the run's row in `runs` and its scenario document.
-    pub fn batch(&self, progress: &Reached) -> Batch {
+    pub fn batch(&self, progress: &RunStatus) -> Batch {
         self.batch_with(&Additions::default(), progress)
     }
 
     /// Returns a batch like [`Self::batch`], including the scenario keys added after 0.1.0.
-    pub fn batch_with(&self, additions: &Additions, progress: &Reached) -> Batch {
+    pub fn batch_with(&self, additions: &Additions, progress: &RunStatus) -> Batch {
         let Self { source, overrides, scenario, all_events } = *self;
         let [overrides, policies] =
             [serde_json::to_string(overrides), serde_json::to_string(&scenario.policies)]
@@ -88,7 +99,7 @@ impl Origin<'_> {
     }
 }
 
-impl Reached {
+impl RunStatus {
     /// Returns the progress before the first step.
     pub fn start() -> Self {
         let fingerprint = Fingerprint::default().to_string();
@@ -119,11 +130,11 @@ impl Reached {
 
 impl Recorder {
     /// Creates a recorder for a run that has not started.
-    pub fn new(origin: &Origin) -> Self {
+    pub fn new(origin: &RunInputs) -> Self {
         Self {
             batch: Batch::default(),
             all_events: origin.all_events,
-            lifecycles: Lives::default(),
+            lifecycles: LifecycleTracker::default(),
             outages: if origin.scenario.is_replicated() {
                 Outages::without_leader()
             } else {
@@ -131,14 +142,19 @@ impl Recorder {
             },
             classes: BTreeSet::new(),
             nodes: BTreeSet::new(),
-            roles: Vec::new(),
-            replicas: Vec::new(),
+            pending_role_changes: Vec::new(),
+            replica_names: Vec::new(),
         }
     }
 
     /// Adds the final rows: unfinished tasks, metrics, reports and evaluated expectations.
-    pub fn finish(&mut self, world: &World, fingerprint: Fingerprint, end: &End) -> Reached {
-        self.gather(world);
+    pub fn finish(
+        &mut self,
+        world: &World,
+        fingerprint: Fingerprint,
+        end: &RunResults,
+    ) -> RunStatus {
+        self.add_pending_rows(world);
         for lifecycle in self.lifecycles.take_open() {
             self.add_task(world, &lifecycle);
         }
@@ -147,27 +163,27 @@ impl Recorder {
         self.batch.add(Table::Documents, &row!["json", &end.json]);
         // Expectations apply only to the end of a run.
         if end.is_early {
-            return Reached { state: "stopped", ..Reached::from_world(world, fingerprint) };
+            return RunStatus { state: "stopped", ..RunStatus::from_world(world, fingerprint) };
         }
         for claim in &end.report.claims {
             let cells =
                 row![&claim.name, claim.bounds.min, claim.bounds.max, claim.value, claim.is_met()];
             self.batch.add(Table::Claims, &cells);
         }
-        Reached {
+        RunStatus {
             state: "finished",
-            claims_met: Some(end.report.is_met()),
-            ..Reached::from_world(world, fingerprint)
+            claims_met: Some(end.report.meets_expectations()),
+            ..RunStatus::from_world(world, fingerprint)
         }
     }
 
     /// Adds the pending rows that need names from `world`. Call this between steps, at least once
     /// every thousand steps.
-    /*>>add_pending_rows*/ pub fn gather(&mut self, world: &World) {
+    pub fn add_pending_rows(&mut self, world: &World) {
         let mut lifecycles = std::mem::take(&mut self.lifecycles);
         lifecycles.take_ended(world).for_each(|lifecycle| self.add_task(world, &lifecycle));
         self.lifecycles = lifecycles;
-        for (seq, at, replica, role, term) in std::mem::take(&mut self.roles) {
+        for (seq, at, replica, role, term) in std::mem::take(&mut self.pending_role_changes) {
             let node = self.replica_name(world, replica);
             self.batch.add(Table::RoleChanges, &row![seq.0, at, &node, role, term]);
         }
@@ -186,16 +202,31 @@ impl Recorder {
         }
     }
 
-    fn replica_name(&mut self, world: &World, replica: ReplicaId) -> String {
-        if replica.index() >= self.replicas.len() {
-            self.replicas = world.view().control.into_iter().map(|node| node.name).collect();
-        }
-        self.replicas.get(replica.index()).cloned().unwrap_or_else(|| replica.to_string())
+    /// The older name of [`Self::add_pending_rows`].
+    pub fn gather(&mut self, world: &World) {
+        self.add_pending_rows(world)
     }
 
-    fn add_task(&mut self, world: &World, lifecycle: &Life) {
-        let Life {
-            task, class, priority, arrival, work, first_run, ran, end, outcome, late, ..
+    fn replica_name(&mut self, world: &World, replica: ReplicaId) -> String {
+        if replica.index() >= self.replica_names.len() {
+            self.replica_names = world.view().control.into_iter().map(|node| node.name).collect();
+        }
+        self.replica_names.get(replica.index()).cloned().unwrap_or_else(|| replica.to_string())
+    }
+
+    fn add_task(&mut self, world: &World, lifecycle: &TaskLifecycle) {
+        let TaskLifecycle {
+            task,
+            class,
+            priority,
+            arrival,
+            work,
+            first_run,
+            ran,
+            end,
+            outcome,
+            late,
+            ..
         } = *lifecycle;
         if self.classes.insert(class) {
             self.batch.add(Table::Names, &row!["class", class.0, &world.class_name(class)]);
@@ -246,13 +277,13 @@ impl Recorder {
 }
 
 impl Sink for Recorder {
-    fn emit(&mut self, event: Event, candidates: &[Candidate]) {
-        self.lifecycles.follow(&event, candidates);
+    fn emit(&mut self, event: Event, candidates: &[DecisionCandidate]) {
+        self.lifecycles.on_event(&event, candidates);
         if !self.all_events && is_routine(&event.kind) {
             return;
         }
         self.outages.on_event(&event);
-        if let (Some(Milestone::Became(role, term)), Site::Control(replica)) =
+        if let (Some(DecisionKind::Became(role, term)), Site::Control(replica)) =
             (event.kind.milestone(), event.site)
         {
             let role = match role {
@@ -261,7 +292,7 @@ impl Sink for Recorder {
                 Role::Candidate => "candidate",
                 Role::Leader => "leader",
             };
-            self.roles.push((event.seq, event.at, replica, role, term.0));
+            self.pending_role_changes.push((event.seq, event.at, replica, role, term.0));
         }
         let json = Line { event: &event, candidates }.json();
         self.batch.add(
@@ -292,11 +323,11 @@ fn is_routine(kind: &EventKind) -> bool {
         | EventKind::MessageDelivered { .. }
         | EventKind::MessageDropped { .. } => true,
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => {
-            matches!(kind.milestone(), Some(Milestone::Committed | Milestone::Other))
+            matches!(kind.milestone(), Some(DecisionKind::Committed | DecisionKind::Other))
         }
         _ => matches!(
-            kind.incident(),
-            Some(Incident::RequestStarted { .. } | Incident::RequestAnswered { .. })
+            kind.resilience_event(),
+            Some(ResilienceEvent::RequestStarted { .. } | ResilienceEvent::RequestAnswered { .. })
         ),
     }
 }
@@ -307,7 +338,7 @@ fn attempt_cells(attempt: &Attempt) -> [Cell<'static>; 9] {
         attempt.number,
         attempt.node.0,
         attempt.assigned,
-        attempt.rule(),
+        attempt.rule_key(),
         attempt.why.among,
         attempt.score,
         attempt.started,

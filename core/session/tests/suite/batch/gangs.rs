@@ -2,9 +2,9 @@
 //! other.
 
 use super::{Run, built_in, parse};
-use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::rng::Rng;
-use switchyard_policies::batch::gang::{Admission, Gang, starts};
+use switchyard_policies::batch::gang::{Admission, Gang, start_times};
 use switchyard_scenario::{Batch, Distribution, GangAdmission, Scenario};
 use switchyard_trace::trace::JobEvent;
 use switchyard_world::world::World;
@@ -28,7 +28,7 @@ fn two_gangs(base: &Scenario, seed: u64, gangs: GangAdmission) -> Scenario {
         stage.gang = 1 + rng.below(nodes * (cpu / size)) as u32;
         stage.tasks = stage.gang + rng.below(2) as u32;
         stage.cpu = size as f64;
-        job.arrival = Time(rng.below(2) * SECOND);
+        job.arrival = Time(rng.below(2) * MICROS_PER_SECOND);
     }
     Scenario { batch: Some(batch.into()), ..scenario }
 }
@@ -68,7 +68,7 @@ fn gang_start_times_match_the_standalone_algorithm() {
         let mut gangs = [(); 5].map(|()| Gang {
             members: 1 + rng.below(6) as u32,
             runs: Duration::from_secs(1 + rng.below(9)),
-            arrives: Time(rng.below(9) * SECOND),
+            arrives: Time(rng.below(9) * MICROS_PER_SECOND),
         });
         gangs.sort_by_key(|gang| gang.arrives);
         let job = |(index, Gang { members, runs, arrives }): (usize, &Gang)| {
@@ -81,7 +81,7 @@ fn gang_start_times_match_the_standalone_algorithm() {
             let run = Run::to_end(&parse(&format!(
                 "nodes: [{{count: 3, cpu: 2}}]\nbatch: {{gangs: {key}, jobs: [{jobs}]}}"
             )));
-            let waits = starts(6, &gangs, admission)
+            let waits = start_times(6, &gangs, admission)
                 .into_iter()
                 .zip(gangs)
                 .map(|(at, gang)| at.unwrap().since(gang.arrives).as_secs_f64());
@@ -118,7 +118,7 @@ fn members_beyond_the_minimum_start_as_capacity_frees_up() {
     let scenario = parse(
         "nodes: [{cpu: 5}]\nbatch: {jobs: [{name: a, stages: [{tasks: 8, gang: 4, service: {fixed: 10s}}]}]}",
     );
-    assert_eq!(Run::until(&scenario, Time(SECOND)).batch().jobs[0].stages[0].running, 5);
+    assert_eq!(Run::until(&scenario, Time(MICROS_PER_SECOND)).batch().jobs[0].stages[0].running, 5);
     assert_eq!(Run::to_end(&scenario).metric("jobs.a.turnaround"), 20.0);
 }
 

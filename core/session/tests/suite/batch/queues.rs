@@ -2,7 +2,7 @@
 //! is counted.
 
 use super::{Run, built_in, parse};
-use switchyard_base::clock::{SECOND, Time};
+use switchyard_base::clock::{MICROS_PER_SECOND, Time};
 
 fn shares(run: &Run) -> Vec<f64> {
     run.batch().queues.iter().map(|queue| queue.share).collect()
@@ -10,8 +10,9 @@ fn shares(run: &Run) -> Vec<f64> {
 
 #[test]
 fn shares_are_reclaimed_at_each_level_of_the_hierarchy() {
-    let shares_at =
-        |seconds| shares(&Run::until(&built_in("team-queues", &[]), Time(seconds * SECOND)));
+    let shares_at = |seconds| {
+        shares(&Run::until(&built_in("team-queues", &[]), Time(seconds * MICROS_PER_SECOND)))
+    };
     // The queues are production, research, and the two children of research.
     assert_eq!(shares_at(39), [0.0, 1.0, 1.0, 0.0]);
     assert_eq!(shares_at(41), [0.5, 0.5, 0.5, 0.0]);
@@ -87,7 +88,7 @@ batch:
   queues: [{{name: a}}, {{name: b, max: 0.7}}]
   jobs: [{jobs}, {{name: b, queue: b, arrival: 10s, stages: [{{{demand}, service: {{fixed: 1h}}}}]}}]"
     );
-    Run::until(&parse(&text), Time(20 * SECOND))
+    Run::until(&parse(&text), Time(20 * MICROS_PER_SECOND))
 }
 
 fn job(name: &str, arrival: u32, stage: &str) -> String {

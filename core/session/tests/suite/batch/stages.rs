@@ -1,7 +1,7 @@
 //! Tests of map, shuffle and reduce stages: locality, skew, stragglers and speculative copies.
 
 use super::{Run, built_in, parse};
-use switchyard_session::race::{Race, setting};
+use switchyard_session::race::{Race, parse_setting};
 use switchyard_trace::trace::JobEvent;
 
 #[test]
@@ -87,7 +87,7 @@ fn speculative_copies_cut_the_makespan() {
 }
 
 /// Runs eight one-minute tasks on ten nodes, with speculative execution.
-/*>>run_with_speculation*/ fn speculating(stage: &str, script: &str) -> Run {
+fn run_with_speculation(stage: &str, script: &str) -> Run {
     Run::to_end(&parse(&format!(
         "until: 1h
 nodes: [{{count: 10}}]
@@ -98,13 +98,13 @@ batch: {{speculate: true, late: {{min_age: 30s}}, jobs: [{{name: j, stages: [{{t
 
 #[test]
 fn speculation_helps_with_faulty_nodes_but_not_with_skewed_data() {
-    assert_eq!(speculating("", "").batch().copies, 0);
+    assert_eq!(run_with_speculation("", "").batch().copies, 0);
     for fault in ["slow: {node: w1, factor: 0.1}", "pause: w1", "crash: w1"] {
-        let run = speculating("", &format!("{{at: 1s, {fault}}}"));
+        let run = run_with_speculation("", &format!("{{at: 1s, {fault}}}"));
         assert_eq!(run.metric("jobs.j.turnaround"), 90.0, "{fault}");
         assert_eq!(run.batch().copies_won, 1, "{fault}");
     }
-    let skewed = speculating(", skew: 1.5", "");
+    let skewed = run_with_speculation(", skew: 1.5", "");
     assert!(skewed.batch().copies > 0);
     assert!(skewed.batch().copies_won == 0);
     assert!(skewed.batch().wasted > 60.0);
@@ -114,7 +114,7 @@ fn speculation_helps_with_faulty_nodes_but_not_with_skewed_data() {
 fn lanes_of_a_race_may_differ_in_rules_but_not_in_jobs() {
     let scenario = built_in("mapreduce", &[]);
     let race =
-        |other| Race::new(&scenario, &["as-is", other].map(|lane| setting(lane).unwrap()), 1);
+        |other| Race::new(&scenario, &["as-is", other].map(|lane| parse_setting(lane).unwrap()), 1);
     let mut copies = race("batch.speculate=false").unwrap();
     while !copies.advance(10_000).unwrap() {}
     assert_eq!(race("batch.jobs.0.stages.0.tasks=3").err().unwrap().problem.path, "batch.jobs");

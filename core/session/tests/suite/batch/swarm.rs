@@ -118,8 +118,8 @@ fn cloned_world_gives_the_same_metrics_without_an_event_sink() {
         let mut world = World::new(&parse(&random_scenario_yaml(seed))).unwrap();
         world.run("5s".parse().unwrap(), &mut Fingerprint::default());
         let mut clone = world.clone();
-        world.run(world.until(), &mut Fingerprint::default());
-        clone.run(clone.until(), &mut ());
+        world.run(world.end_time(), &mut Fingerprint::default());
+        clone.run(clone.end_time(), &mut ());
         assert_eq!(world.metrics(), clone.metrics(), "seed {seed}");
     }
 }

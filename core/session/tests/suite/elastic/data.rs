@@ -3,8 +3,8 @@
 use super::{Run, built_in, parse};
 use switchyard_base::ids::NodeId;
 use switchyard_base::rng::Rng;
-use switchyard_policies::partition::{Layout, Partitioner, shard_of};
-use switchyard_trace::trace::{Adjustment, EventKind};
+use switchyard_policies::partition::{Partitioner, ShardLayout, shard_of};
+use switchyard_trace::trace::{EventKind, ScalingEvent};
 use switchyard_world::world::World;
 
 #[test]
@@ -25,7 +25,7 @@ data: {{shards: 40000, size: 1, rate: 10000, partitioner: {partitioner}}}
 script: [{{at: 1s, add_node: {{}}}}]"
         )))
         .unwrap();
-        world.run(world.until(), &mut ());
+        world.run(world.end_time(), &mut ());
         let data = world.metrics().elastic.unwrap().data.unwrap();
         println!("{partitioner}: {:.4} moved, imbalance {:.3}", data.moved_share, data.imbalance);
         assert!((data.moved_share / expected - 1.0).abs() <= tolerance, "{partitioner}: {data:?}");
@@ -38,10 +38,13 @@ fn consistent_partitioners_move_only_the_shards_of_the_changed_node() {
     for partitioner in
         [Partitioner::Ring, Partitioner::Rendezvous, Partitioner::Jump, Partitioner::Ranges]
     {
-        let (mut layout, mut rng) =
-            (Layout::new(partitioner, [200, 16], 1, vec![NodeId(0)]), Rng::stream(1, "layout"));
-        let primaries =
-            |layout: &Layout| (0..200).map(|shard| layout.holders(shard, 1)[0]).collect::<Vec<_>>();
+        let (mut layout, mut rng) = (
+            ShardLayout::new(partitioner, [200, 16], 1, vec![NodeId(0)]),
+            Rng::stream(1, "layout"),
+        );
+        let primaries = |layout: &ShardLayout| {
+            (0..200).map(|shard| layout.holders(shard, 1)[0]).collect::<Vec<_>>()
+        };
         for new in (1..40).map(NodeId) {
             let before = primaries(&layout);
             let members = layout.members().to_vec();
@@ -174,7 +177,7 @@ fn the_shard_map_outlives_its_leader() {
         assert_data_intact(&run, seed);
         let recorded = run
             .adjustments()
-            .filter(|(_, adjustment)| matches!(adjustment, Adjustment::ShardMoved { .. }))
+            .filter(|(_, adjustment)| matches!(adjustment, ScalingEvent::ShardMoved { .. }))
             .count();
         assert!(recorded >= 16, "{control}: {recorded}");
         assert!(run.metric("control.offices") >= 2.0, "{control}: {recorded}");

@@ -3,13 +3,13 @@
 use super::{Run, built_in, parse};
 use serde_json::Value;
 use switchyard_scenario::Scenario;
-use switchyard_trace::trace::{Adjustment, EventKind, ScaleBasis, ScaleLimit};
+use switchyard_trace::trace::{EventKind, ScaleBasis, ScaleLimit, ScalingEvent};
 
 /// Returns each scaling decision of a run: its time in seconds, the new replica count, its basis,
 /// and any limit that restricted it.
 fn decisions(run: &Run) -> Vec<(u64, u16, ScaleBasis, Option<ScaleLimit>)> {
     let decision = |(second, adjustment)| match adjustment {
-        Adjustment::ReplicasDecided { to, basis, limit, .. } => Some((second, to, basis, limit)),
+        ScalingEvent::ReplicasDecided { to, basis, limit, .. } => Some((second, to, basis, limit)),
         _ => None,
     };
     run.adjustments().filter_map(decision).collect()
@@ -73,7 +73,7 @@ fn simulated_autoscaler_reproduces_the_published_hpa_cases() {
 
 /// Runs a service that starts with one container and receives `requests` requests that outlast the
 /// run.
-/*>>run_with_backlog*/ fn flooded(requests: usize, scaler: &str) -> Run {
+fn run_with_backlog(requests: usize, scaler: &str) -> Run {
     Run::to_end(&parse(&format!(
         "until: 80s
 nodes: [{{cpu: 100}}]
@@ -88,7 +88,7 @@ autoscale: {{services: [{{service: web, class: requests, metric: backlog, target
 fn policies_and_bounds_limit_scale_up() {
     use ScaleLimit::{Bounds, Policy};
     let steps = |scaler| {
-        decisions(&flooded(50, scaler))
+        decisions(&run_with_backlog(50, scaler))
             .into_iter()
             .map(|(_, replicas, _, limit)| (replicas, limit))
             .collect::<Vec<_>>()
@@ -125,7 +125,7 @@ fn only_scale_up_policies_may_exceed_100_percent() {
 #[test]
 fn schedule_raises_replicas_and_the_stabilization_window_holds_them() {
     use ScaleBasis::{Metric, Schedule};
-    let run = flooded(
+    let run = run_with_backlog(
         1,
         "max: 9, down: {window: 30s}, schedule: [{at: 10s, for: 10s, every: 1m, min: 4}]",
     );

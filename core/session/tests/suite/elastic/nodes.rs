@@ -2,13 +2,13 @@
 
 use super::{Run, built_in, parse};
 use switchyard_session::race::{self, Race};
-use switchyard_trace::trace::{Adjustment, EventKind, Retirement};
+use switchyard_trace::trace::{EventKind, RetirementReason, ScalingEvent};
 use switchyard_world::view::Health;
 use switchyard_world::world::World;
 
 /// Runs `replicas` containers that request one CPU each, so that none fits on the scenario's fixed
 /// node.
-/*>>run_with_pools*/ fn cluster(replicas: u16, service: &str, nodes: &str, script: &str) -> Run {
+fn run_with_pools(replicas: u16, service: &str, nodes: &str, script: &str) -> Run {
     Run::to_end(&parse(&format!(
         "until: 15m
 nodes: [{{cpu: 0.5, price: 0}}]
@@ -22,17 +22,17 @@ autoscale:
     )))
 }
 
-/*>>node_orders*/ fn orders(run: &Run) -> Vec<(u8, u16)> {
+fn node_orders(run: &Run) -> Vec<(u8, u16)> {
     let order = |(_, adjustment)| match adjustment {
-        Adjustment::NodesOrdered { pool, nodes, .. } => Some((pool, nodes)),
+        ScalingEvent::NodesOrdered { pool, nodes, .. } => Some((pool, nodes)),
         _ => None,
     };
     run.adjustments().filter_map(order).collect()
 }
 
-fn retirements(run: &Run) -> Vec<(u64, Retirement)> {
+fn retirements(run: &Run) -> Vec<(u64, RetirementReason)> {
     let retirement = |(second, adjustment)| match adjustment {
-        Adjustment::NodeRetiring { reason, .. } => Some((second, reason)),
+        ScalingEvent::NodeRetiring { reason, .. } => Some((second, reason)),
         _ => None,
     };
     run.adjustments().filter_map(retirement).collect()
@@ -48,8 +48,8 @@ fn the_expander_chooses_and_starting_nodes_are_not_ordered_again() {
         ("price", 6, (1, 1)),
         ("most_pods", 24, (1, 3)),
     ] {
-        let run = cluster(replicas, "", &format!("expander: {expander}"), "");
-        assert_eq!(orders(&run), [order], "{expander}");
+        let run = run_with_pools(replicas, "", &format!("expander: {expander}"), "");
+        assert_eq!(node_orders(&run), [order], "{expander}");
         assert_eq!(
             [run.metric("services.web.ready"), run.metric("services.web.time_to_ready")],
             [replicas.into(), 70.0]
@@ -59,13 +59,16 @@ fn the_expander_chooses_and_starting_nodes_are_not_ordered_again() {
 
 #[test]
 fn no_node_is_ordered_for_a_container_that_it_would_not_take() {
-    assert_eq!(orders(&cluster(2, "node_selector: {disk: ssd}", "", "")), []);
+    assert_eq!(node_orders(&run_with_pools(2, "node_selector: {disk: ssd}", "", "")), []);
 }
 
 #[test]
 fn unneeded_nodes_are_removed_one_at_a_time_after_the_delay() {
-    let run = cluster(6, "", "", "{at: 295s, scale: {service: web, replicas: 0}}");
-    assert_eq!(retirements(&run), [360, 370, 380].map(|second| (second, Retirement::Unneeded)));
+    let run = run_with_pools(6, "", "", "{at: 295s, scale: {service: web, replicas: 0}}");
+    assert_eq!(
+        retirements(&run),
+        [360, 370, 380].map(|second| (second, RetirementReason::Unneeded))
+    );
     assert_eq!(run.metric("pools.nodes"), 0.0);
 }
 
@@ -73,7 +76,7 @@ fn unneeded_nodes_are_removed_one_at_a_time_after_the_delay() {
 fn disruption_budget_or_anti_affinity_prevents_node_removal() {
     let nodes = |service| {
         let script = "{at: 2m, scale: {service: web, replicas: 2}}";
-        cluster(16, service, "expander: priority", script).metric("pools.nodes")
+        run_with_pools(16, service, "expander: priority", script).metric("pools.nodes")
     };
     assert_eq!(nodes(""), 1.0);
     assert_eq!(nodes("budget: {max_unavailable: 0}"), 2.0);
@@ -83,13 +86,13 @@ fn disruption_budget_or_anti_affinity_prevents_node_removal() {
 
 #[test]
 fn consolidation_replaces_several_nodes_by_one_that_costs_less() {
-    let run = cluster(6, "", "consolidate: true, at_once: 1", "");
+    let run = run_with_pools(6, "", "consolidate: true, at_once: 1", "");
     assert_eq!(
         ["pools.replaced", "pools.nodes", "services.web.ready"].map(|name| run.metric(name)),
         [3.0, 1.0, 6.0]
     );
     assert_eq!(
-        cluster(4, "", "consolidate: true, at_once: 1", "").metric("pools.replaced"),
+        run_with_pools(4, "", "consolidate: true, at_once: 1", "").metric("pools.replaced"),
         0.0,
         "6 is less than 7"
     );
@@ -137,7 +140,7 @@ autoscale:
 #[test]
 fn a_script_may_name_a_node_of_a_pool() {
     let script = "{at: 1s, crash: small-1}, {at: 2m, add_node: {cpu: 0.1}}, {at: 3m, remove_node: w3}, {at: 4m, remove_node: small-1}";
-    let run = cluster(2, "", "", script);
+    let run = run_with_pools(2, "", "", script);
     let in_service = run.view.workers.iter().filter(|worker| worker.health != Health::Removed);
     assert_eq!(
         in_service.map(|worker| worker.name.as_str()).collect::<Vec<_>>(),
@@ -214,7 +217,7 @@ fn race_reports_the_pareto_frontier_of_cost_and_p99() {
         "autoscale.nodes.unneeded=10m",
     ];
     let mut race =
-        Race::new(&scenario, &lanes.map(|lane| race::setting(lane).unwrap()), 1).unwrap();
+        Race::new(&scenario, &lanes.map(|lane| race::parse_setting(lane).unwrap()), 1).unwrap();
     while !race.advance(10_000).unwrap() {}
     let json = switchyard_session::export::race::json(&scenario, &race.table());
     assert_eq!(json["frontier"], serde_json::json!(["as-is", "target=85", "target=55"]));

@@ -18,7 +18,7 @@ pub fn labels() -> impl Strategy<Value = BTreeMap<String, String>> {
     btree_map(text(), text(), 0..3)
 }
 
-/*>>extended_resources*/ pub fn extended() -> impl Strategy<Value = BTreeMap<String, u64>> {
+pub fn extended_resources() -> impl Strategy<Value = BTreeMap<String, u64>> {
     btree_map(text(), any::<u64>(), 0..3)
 }
 
@@ -40,7 +40,7 @@ fn toleration() -> impl Strategy<Value = Toleration> {
     })
 }
 
-/*>>label_selector*/ fn matching() -> impl Strategy<Value = Match> {
+fn label_selector() -> impl Strategy<Value = Match> {
     let all = [
         Operator::In,
         Operator::NotIn,
@@ -55,7 +55,7 @@ fn toleration() -> impl Strategy<Value = Toleration> {
 
 fn term() -> BoxedStrategy<PodTerm> {
     let keys = || vec(text(), 0..2);
-    let term = (matching(), text(), keys(), keys());
+    let term = (label_selector(), text(), keys(), keys());
     let term = term.prop_map(|(labels, topology, match_label_keys, mismatch_label_keys)| PodTerm {
         labels,
         topology,
@@ -75,9 +75,9 @@ fn pod_affinity() -> impl Strategy<Value = PodAffinity> {
 }
 
 fn affinity() -> BoxedStrategy<Affinity> {
-    let preference =
-        (any::<u8>(), matching()).prop_map(|(weight, labels)| NodePreference { weight, labels });
-    let node = (vec(matching(), 0..2), vec(preference, 0..2));
+    let preference = (any::<u8>(), label_selector())
+        .prop_map(|(weight, labels)| NodePreference { weight, labels });
+    let node = (vec(label_selector(), 0..2), vec(preference, 0..2));
     let node = node.prop_map(|(required, preferred)| NodeAffinity { required, preferred });
     (node, pod_affinity(), pod_affinity())
         .prop_map(|(node, pod, anti)| Affinity { node, pod, anti })
@@ -89,7 +89,7 @@ fn spread() -> BoxedStrategy<Spread> {
     let affinity = select(vec![NodeAffinityPolicy::Honor, NodeAffinityPolicy::Ignore]);
     let taints = select(vec![NodeTaintsPolicy::Honor, NodeTaintsPolicy::Ignore]);
     let nodes = (vec(text(), 0..2), affinity, taints, any::<bool>());
-    (any::<u16>(), text(), of(matching()), unsatisfied, of(any::<u16>()), nodes)
+    (any::<u16>(), text(), of(label_selector()), unsatisfied, of(any::<u16>()), nodes)
         .prop_map(|(max_skew, topology, labels, unsatisfied, min_domains, nodes)| {
             let (match_label_keys, node_affinity_policy, node_taints_policy, optional) = nodes;
             Spread {
@@ -115,13 +115,13 @@ fn image() -> impl Strategy<Value = Image> {
     (text(), real()).prop_map(|(name, size)| Image { name, size })
 }
 
-/*>>failure_spec*/ fn fails() -> impl Strategy<Value = Fails> {
+fn failure_spec() -> impl Strategy<Value = Fails> {
     (distribution(), select(vec![Failure::Exit, Failure::Hang]), of(any::<u32>()))
         .prop_map(|(after, failure, times)| Fails { after, how: failure, times })
 }
 
 fn amounts() -> impl Strategy<Value = Amounts> {
-    ([of(real()), of(real()), of(real())], extended())
+    ([of(real()), of(real()), of(real())], extended_resources())
         .prop_map(|([cpu, memory, disk], extended)| Amounts { cpu, memory, disk, extended })
 }
 
@@ -175,7 +175,7 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
     let checks = [of(health()), of(health()), of(health()), of(health())];
     let delay = prop_oneof![Just(EvictionDelay::Never), duration().prop_map(EvictionDelay::After)];
     let loss = (delay, any::<bool>(), vec(text(), 0..2), of(any::<u32>()));
-    let lifecycle = (checks, of(fails()), restart(), update, of(budget), any::<i32>(), loss);
+    let lifecycle = (checks, of(failure_spec()), restart(), update, of(budget), any::<i32>(), loss);
     let placement =
         (amounts(), amounts(), labels(), affinity(), vec(toleration(), 0..2), vec(spread(), 0..2))
             .boxed();
@@ -231,11 +231,8 @@ pub fn service() -> impl Strategy<Value = ServiceSpec> {
 
 pub fn input() -> impl Strategy<Value = Input> {
     prop_oneof![
-        (text(), image(), of(fails())).prop_map(|(service, image, fails)| Input::Update(Rollout {
-            service,
-            image,
-            fails
-        })),
+        (text(), image(), of(failure_spec()))
+            .prop_map(|(service, image, fails)| Input::Update(Rollout { service, image, fails })),
         (text(), any::<u16>()).prop_map(|(service, replicas)| Input::Scale { service, replicas }),
         text().prop_map(Input::Drain),
         text().prop_map(Input::Uncordon),

@@ -51,9 +51,9 @@ impl Drop for ProcessGroup {
 
 /// Arranges for all remaining child processes to be killed on exit or on a signal. Must be called
 /// before a child is spawned.
-/*>>kill_children_on_exit*/ pub fn supervise() {
+pub fn kill_children_on_exit() {
     extern "C" fn on_exit() {
-        kill_groups();
+        kill_all_children();
     }
     ADOPTION.get_or_init(|| {
         super::handle_signals();
@@ -72,7 +72,7 @@ impl Drop for ProcessGroup {
 }
 
 /// Kills all groups, and then the orphans. Async-signal-safe.
-/*>>kill_all_children*/ pub fn kill_groups() {
+pub fn kill_all_children() {
     GROUPS.iter().map(|slot| slot.load(SeqCst)).filter(|id| *id > 0).for_each(|id| kill(-id));
     let Some((children_file, inherited_pids)) = ADOPTION.get() else { return };
     for _ in 0..ROUNDS_MAX {

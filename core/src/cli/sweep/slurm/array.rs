@@ -16,16 +16,17 @@ const OVERRIDES: [&str; 5] =
 /// A record of a sweep's latest job array, stored in the folder of its parts until the array has
 /// ended.
 #[derive(Serialize, Deserialize)]
-/*>>SubmittedJob*/ pub struct Submitted {
+pub struct SubmittedJob {
     /// The job ID as `sbatch --parsable` prints it: `ID` or `ID;CLUSTER`.
     pub job: String,
     /// The plan's number of seeds and the number of parts that they were split into.
-    /*>>partitioning*/ pub cut: (u32, u32),
+    #[serde(rename = "cut")]
+    pub partitioning: (u32, u32),
     /// The number of trials that were complete before the array was submitted.
     pub trials: usize,
 }
 
-impl Submitted {
+impl SubmittedJob {
     pub fn read(folder: &Path) -> Option<Self> {
         serde_json::from_slice(&fs::read(folder.join(FILE)).ok()?).ok()
     }
@@ -35,14 +36,14 @@ impl Submitted {
     }
 
     /// Deletes the record in `folder`, because Slurm eventually reuses job IDs.
-    /*>>delete_record*/ pub fn forget(folder: &Path) {
+    pub fn delete_record(folder: &Path) {
         let _ = fs::remove_file(folder.join(FILE));
     }
 }
 
 /// Returns the number of parts that are pending or running. The array is matched by ID, because a
 /// cluster may rename jobs, or by name, because a user may have submitted the script manually.
-pub fn count_queued_parts(name: &str, submitted: Option<&Submitted>) -> Result<usize> {
+pub fn count_queued_parts(name: &str, submitted: Option<&SubmittedJob>) -> Result<usize> {
     let job = submitted.map_or("", |submitted| &submitted.job);
     let (id, cluster) =
         job.split_once(';').map_or((job, None), |(id, cluster)| (id, Some(cluster)));
@@ -60,7 +61,7 @@ pub fn count_queued_parts(name: &str, submitted: Option<&Submitted>) -> Result<u
             .split_once(' ')
             .is_some_and(|(job_id, job_name)| job_id == id || job_name == name)
     };
-    Ok(call(&mut squeue)?.lines().filter(is_ours).count())
+    Ok(run_for_stdout(&mut squeue)?.lines().filter(is_ours).count())
 }
 
 /// Submits `script` and returns the job ID in the format of [`SubmittedJob::job`].
@@ -70,7 +71,7 @@ pub fn submit(script: &Path, folder: &Path) -> Result<String> {
     for variable in OVERRIDES {
         sbatch.env_remove(variable);
     }
-    let stdout = call(&mut sbatch).map_err(|error| {
+    let stdout = run_for_stdout(&mut sbatch).map_err(|error| {
         if error.to_string().contains("Invalid job array") {
             anyhow!("{error}: expected --parts below MaxArraySize of `scontrol show config`, by default 1001")
         } else {
@@ -81,7 +82,7 @@ pub fn submit(script: &Path, folder: &Path) -> Result<String> {
     Ok(stdout.lines().next_back().unwrap_or_default().to_owned())
 }
 
-/*>>run_for_stdout*/ fn call(command: &mut Command) -> Result<String> {
+fn run_for_stdout(command: &mut Command) -> Result<String> {
     let program = command.get_program().display().to_string();
     let output = command
         .output()

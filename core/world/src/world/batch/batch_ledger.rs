@@ -5,7 +5,7 @@
 //! tasks and incomplete gangs by itself.
 
 use super::Batch;
-use crate::view::{QueueView, SHOWN};
+use crate::view::{MAX_ITEMS_SHOWN, QueueView};
 use crate::world::World;
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
@@ -24,7 +24,7 @@ pub(super) struct BatchLedger {
     pub jobs: Vec<JobLedger>,
     /// The speculative copies that wait for a node.
     pub copies: Vec<TaskId>,
-    pub claim: Option<Claim>,
+    pub claim: Option<PreemptionClaim>,
 }
 
 #[derive(Clone, Default)]
@@ -55,13 +55,13 @@ pub(super) struct Assignment {
 #[derive(Clone, Copy)]
 pub(super) struct Recall {
     cause: Option<Seq>,
-    /*>>send_count*/ sent: u8,
+    send_count: u8,
     due: Time,
 }
 
 /// Capacity that is being freed for a job by preemption. Meanwhile other jobs get none of `nodes`.
 #[derive(Clone)]
-/*>>PreemptionClaim*/ pub(super) struct Claim {
+pub(super) struct PreemptionClaim {
     pub job: usize,
     pub nodes: Vec<NodeId>,
     /// The preempted tasks that their workers have not returned yet.
@@ -70,7 +70,7 @@ pub(super) struct Recall {
 
 impl Assignment {
     pub fn request_recall(&mut self, cause: Option<Seq>) {
-        self.recall.get_or_insert(Recall { cause, sent: 0, due: Time::ZERO });
+        self.recall.get_or_insert(Recall { cause, send_count: 0, due: Time::ZERO });
     }
 }
 
@@ -97,7 +97,7 @@ impl Batch {
 impl World {
     /// Resets the batch ledger of a control node that becomes the leader.
     #[inline(never)]
-    /*>>reset_batch_ledger*/ pub(in crate::world) fn open_batch_ledger(&mut self, control: ReplicaId) {
+    pub(in crate::world) fn reset_batch_ledger(&mut self, control: ReplicaId) {
         *self.batch_mut().batch_ledger_mut(control) = BatchLedger::default();
     }
 
@@ -208,7 +208,8 @@ impl World {
             let stage = progress.stage;
             let gang_size = batch.plan.stages[job][progress.stage].gang_size;
             if gang_size == 1
-                || job_ledger.placed_originals(stage).count() + progress.done >= gang_size
+                || job_ledger.placed_originals(stage).count() + progress.completed_tasks
+                    >= gang_size
             {
                 continue;
             }
@@ -241,33 +242,35 @@ impl World {
             .flat_map(|job| &mut job.assignments)
         {
             let Some(recall) =
-                assignment.recall.as_mut().filter(|recall| recall.sent < MAX_RECALL_SENDS)
+                assignment.recall.as_mut().filter(|recall| recall.send_count < MAX_RECALL_SENDS)
             else {
                 continue;
             };
             if recall.due <= now {
-                let Some(attempt) = node.recallable(assignment.task, assignment.node) else {
+                let Some(attempt) = node.recallable_attempt(assignment.task, assignment.node)
+                else {
                     continue;
                 };
-                recall.sent += 1;
+                recall.send_count += 1;
                 recall.due = now + RECALL_RETRY_DELAY;
                 due.push((assignment.node, assignment.task, attempt, recall.cause));
             }
             next = next.min(recall.due);
         }
         for (node, task, attempt, cause) in due {
-            self.recall(control, node, task, attempt, cause, sink);
+            self.send_recall(control, node, task, attempt, cause, sink);
         }
         next
     }
 
     /// Appends the batch tasks that wait at the leader to the `view` of the central queue.
     #[inline(never)]
-    /*>>add_batch_tasks_to_view*/ pub(in crate::world) fn show_batch_tasks(&self, view: &mut QueueView) {
+    pub(in crate::world) fn add_batch_tasks_to_view(&self, view: &mut QueueView) {
         let Some(batch_ledger) = self.serving_batch_ledger() else { return };
         let originals = batch_ledger.jobs.iter().flat_map(|job| &job.waiting).map(|(task, _)| task);
-        let shown =
-            originals.chain(&batch_ledger.copies).take(SHOWN.saturating_sub(view.tasks.len()));
+        let shown = originals
+            .chain(&batch_ledger.copies)
+            .take(MAX_ITEMS_SHOWN.saturating_sub(view.tasks.len()));
         view.tasks.extend(shown.filter_map(|task| Some(self.task_detail(*task)?.task)));
         view.length += batch_ledger.jobs.iter().map(|job| job.waiting.len()).sum::<usize>()
             + batch_ledger.copies.len();

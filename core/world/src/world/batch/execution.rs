@@ -50,7 +50,7 @@ impl World {
             .stage
             .checked_sub(1)
             .map_or(0.0, |previous_stage| specs[previous_stage].output);
-        let shuffled = output * progress.remote_share(node) * weight / stage.tasks.len() as f64;
+        let shuffled = output * progress.remote_output(node) * weight / stage.tasks.len() as f64;
         let time = self
             .setup
             .transfer_time(((block_size + shuffled) * 1_000.0).min(MAX_FETCH_SIZE) as u64)
@@ -126,7 +126,7 @@ impl World {
         };
         Item {
             queued: item.queued,
-            ..task.item(
+            ..task.to_queue_item(
                 item.task,
                 task.work.saturating_sub(batch_task.checkpointed_work),
                 item.attempt,
@@ -136,7 +136,7 @@ impl World {
 
     /// Rolls back every batch task that is running on `node`, when the worker loses them.
     #[inline(never)]
-    /*>>roll_back_batch_tasks*/ pub(in crate::world) fn roll_back_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn roll_back_batch_tasks(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let worker = &self.workers[node.index()];
         let running: Vec<_> = worker
             .host_server

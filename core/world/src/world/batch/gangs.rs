@@ -1,13 +1,14 @@
 //! The view of batch jobs that wait for capacity.
 
 use super::scheduler::{BatchScheduler, TaskRequest};
-use crate::view::{GangView, SHOWN};
+use crate::view::{GangView, MAX_ITEMS_SHOWN};
 use crate::world::World;
-use crate::world::faults::input::amounts;
+use crate::world::faults::input::to_scenario_units;
 use switchyard_scenario::GangAdmission;
 
 impl World {
-    /// Returns the capacity requests of the first [`SHOWN`] waiting jobs, in scheduling order.
+    /// Returns the capacity requests of the first [`MAX_ITEMS_SHOWN`] waiting jobs, in scheduling
+    /// order.
     pub fn waiting_gangs(&self) -> Vec<GangView> {
         let (Some(batch), Some((control, dispatcher))) =
             (self.batch.as_deref(), self.acting_dispatcher())
@@ -22,8 +23,8 @@ impl World {
         let scheduler = BatchScheduler::new(batch, batch_ledger, dispatcher, self.now);
         let mut may_reserve = batch.plan.spec.gangs == GangAdmission::Backfill;
         let view = |request: TaskRequest| {
-            let is_blocked =
-                may_reserve && scheduler.free_capacity.count(&request.need) < request.count as u64;
+            let is_blocked = may_reserve
+                && scheduler.free_capacity.total_fit_count(&request.need) < request.count as u64;
             let reservation = is_blocked
                 .then(|| scheduler.reserve(&[request]))
                 .flatten()
@@ -33,11 +34,11 @@ impl World {
             GangView {
                 job: request.job,
                 members: request.count,
-                demand: amounts(&request.need),
+                demand: to_scenario_units(&request.need),
                 holds: held_nodes,
                 reservation,
             }
         };
-        scheduler.requests().into_iter().take(SHOWN).map(view).collect()
+        scheduler.requests().into_iter().take(MAX_ITEMS_SHOWN).map(view).collect()
     }
 }

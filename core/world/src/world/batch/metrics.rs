@@ -32,7 +32,7 @@ impl BatchCounts {
 impl World {
     /// Records, after a scheduling pass, which queues are starved: they have waiting tasks that fit
     /// within their guaranteed share.
-    /*>>record_starved_queues*/ pub(super) fn note_starved(&mut self, control: ReplicaId) {
+    pub(super) fn record_starved_queues(&mut self, control: ReplicaId) {
         let mut is_starved = vec![false; self.batch().counts.starved.len()];
         if is_starved.is_empty() {
             return;
@@ -41,8 +41,9 @@ impl World {
         let plan = &self.batch().plan;
         let now = self.now;
         for request in scheduler.requests() {
-            for queue in plan.queues.path(plan.queue_of[request.job]) {
-                is_starved[queue] |= scheduler.usage.is_owed(queue, request.total());
+            for queue in plan.queues.path_to_root(plan.queue_of[request.job]) {
+                is_starved[queue] |=
+                    scheduler.usage.is_within_guarantee(queue, request.total_demand());
             }
         }
         for ((since, longest), is_starved) in
@@ -62,8 +63,8 @@ impl World {
         let queue =
             |(index, (since, longest)): (usize, &(Option<Time>, Duration))| BatchQueueView {
                 name: plan.spec.queues[index].name.clone(),
-                depth: plan.queues.path(index).count() as u32 - 1,
-                guaranteed: plan.queues.guaranteed(index),
+                depth: plan.queues.path_to_root(index).count() as u32 - 1,
+                guaranteed: plan.queues.guaranteed_share(index),
                 share: usage.share(index),
                 starved: (*longest).max(self.now.since(since.unwrap_or(self.now))).as_secs_f64(),
             };
@@ -98,7 +99,7 @@ impl World {
             let done = if index < progress.stage {
                 tasks
             } else {
-                progress.done as u32 * u32::from(index == progress.stage)
+                progress.completed_tasks as u32 * u32::from(index == progress.stage)
             };
             BatchStageView { class: stage.class, tasks, done, running: 0, fetching: 0, copies: 0 }
         };
@@ -136,7 +137,7 @@ impl World {
             .filter(|worker| worker.is_reachable())
             .map(|worker| worker.host_server.capacity.amounts::<i64>());
         let mut usage =
-            batch.plan.queues.usage(capacities.fold([0; 3], |sum: Amounts, capacity| {
+            batch.plan.queues.empty_usage(capacities.fold([0; 3], |sum: Amounts, capacity| {
                 std::array::from_fn(|resource| sum[resource] + capacity[resource])
             }));
         for running in self.workers.iter().flat_map(|worker| &worker.host_server.running) {

@@ -5,7 +5,7 @@
 //! runs compared under different policies have identical jobs.
 
 use crate::world::setup::{Setup, TaskAttributes};
-use switchyard_base::clock::{Duration, LONGEST};
+use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::dist::Sampler;
 use switchyard_base::ids::{ClassId, NodeId};
 use switchyard_base::order::Sort as _;
@@ -29,7 +29,7 @@ pub(super) struct StagePlan {
     pub class: ClassId,
     pub attributes: TaskAttributes,
     pub gang_size: usize,
-    pub tasks: Vec<Split>,
+    pub tasks: Vec<TaskPlan>,
     /// The work from one checkpoint's end to the next one's.
     checkpoint_period: Option<Duration>,
     /// The nodes that hold the input blocks, with `replicas` consecutive entries per task.
@@ -38,7 +38,7 @@ pub(super) struct StagePlan {
 }
 
 /// One task's part of a stage.
-/*>>TaskPlan*/ pub(super) struct Split {
+pub(super) struct TaskPlan {
     /// The size of the task relative to the mean of its stage.
     pub weight: f64,
     /// The work that the scheduler expects, which is the actual work unless the task straggles.
@@ -49,7 +49,7 @@ pub(super) struct StagePlan {
     copy_work: Duration,
 }
 
-impl Split {
+impl TaskPlan {
     /// Returns the actual work of the original task or of its speculative copy.
     pub fn work(&self, is_copy: bool) -> Duration {
         if is_copy { self.copy_work } else { self.original_work }
@@ -67,7 +67,7 @@ impl BatchPlan {
         let mut queues = Vec::new();
         for queue in &spec.queues {
             queues.push(Queue {
-                parent: spec.queue(queue.parent.as_deref()),
+                parent: spec.queue_index(queue.parent.as_deref()),
                 weight: queue.weight,
                 max: queue.max,
             });
@@ -75,8 +75,11 @@ impl BatchPlan {
         if queues.is_empty() {
             queues.push(Queue { parent: None, weight: 1, max: 1.0 });
         }
-        let queue_of: Vec<_> =
-            spec.jobs.iter().map(|job| spec.queue(job.queue.as_deref()).unwrap_or(0)).collect();
+        let queue_of: Vec<_> = spec
+            .jobs
+            .iter()
+            .map(|job| spec.queue_index(job.queue.as_deref()).unwrap_or(0))
+            .collect();
         let mut order: Vec<_> = (0..spec.jobs.len()).collect();
         order.order_by_key(|job| (spec.jobs[*job].priority, spec.jobs[*job].arrival));
         let mut jobs_by_queue = vec![Vec::new(); queues.len()];
@@ -112,17 +115,17 @@ impl StagePlan {
             let base_work = sampler.sample(&mut service_rng).0 as f64 * weight;
             let work = |slowdown: f64| {
                 with_checkpoints(
-                    ((base_work * slowdown + 0.5) as u64).min(LONGEST),
+                    ((base_work * slowdown + 0.5) as u64).min(LONGEST_MICROS),
                     spec.checkpoint,
                 )
             };
             let mut draw_slowdown = || {
                 batch
                     .stragglers
-                    .filter(|stragglers| straggler_rng.unit() < stragglers.share)
+                    .filter(|stragglers| straggler_rng.next_f64() < stragglers.share)
                     .map_or(1.0, |stragglers| stragglers.slowdown)
             };
-            tasks.push(Split {
+            tasks.push(TaskPlan {
                 weight,
                 expected_work: work(1.0),
                 original_work: work(draw_slowdown()),
@@ -140,7 +143,7 @@ impl StagePlan {
         let class = setup.classes.iter().position(|class| class == job.class_of(spec));
         Ok(Self {
             class: ClassId(class.expect("the setup has the classes of jobs") as u16),
-            attributes: setup.task_attributes(job.attributes_of(spec), TaskAttributes::NONE),
+            attributes: setup.task_attributes(job.attributes_of(spec), TaskAttributes::DEFAULT),
             gang_size: spec.gang as usize,
             checkpoint_period: spec.checkpoint.map(|checkpoint| checkpoint.every + checkpoint.cost),
             tasks,
@@ -166,5 +169,5 @@ impl StagePlan {
 fn with_checkpoints(work: u64, checkpoints: Option<Checkpoints>) -> Duration {
     let cost = checkpoints
         .map_or(0, |checkpoint| work.saturating_sub(1) / checkpoint.every.0 * checkpoint.cost.0);
-    Duration((work + cost).min(LONGEST))
+    Duration((work + cost).min(LONGEST_MICROS))
 }

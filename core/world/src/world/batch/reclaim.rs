@@ -5,7 +5,7 @@
 //! their last checkpoint. The minimum members of a gang are preempted as a unit. A second pass in
 //! reverse order spares every victim that turns out not to be needed.
 
-use super::batch_ledger::{Assignment, Claim};
+use super::batch_ledger::{Assignment, PreemptionClaim};
 use super::scheduler::{BatchScheduler, TaskRequest};
 use crate::world::World;
 use switchyard_base::clock::Duration;
@@ -20,7 +20,7 @@ type Victims = (u128, Vec<Assignment>);
 impl BatchScheduler<'_> {
     /// Returns the tasks of other queues to preempt for `request` and the nodes that this frees, or
     /// `None` if preemption cannot free enough.
-    /*>>plan_preemption*/ pub fn claim(&mut self, request: TaskRequest) -> Option<Claim> {
+    pub fn plan_preemption(&mut self, request: TaskRequest) -> Option<PreemptionClaim> {
         let requesting_queue = self.batch.plan.queue_of[request.job];
         let count = request.count as u64;
         let mut capacity = self.free_capacity.clone();
@@ -28,19 +28,18 @@ impl BatchScheduler<'_> {
         let mut taken = Vec::new();
         let mut candidates: Vec<Option<Vec<Victims>>> =
             vec![None; self.batch.plan.jobs_by_queue.len()];
-        let mut fitting_tasks = capacity.count(&request.need);
+        let mut fitting_tasks = capacity.total_fit_count(&request.need);
         while fitting_tasks < count {
-            let mut donor_queues = usage
-                .order()
-                .into_iter()
-                .rev()
-                .filter(|queue| usage.may_take(requesting_queue, request.total(), *queue));
+            let mut donor_queues = usage.service_order().into_iter().rev().filter(|queue| {
+                usage.may_preempt(requesting_queue, request.total_demand(), *queue)
+            });
             let (queue, victims) = donor_queues.find_map(|queue| {
-                let (_, group) = candidates[queue].get_or_insert_with(|| self.candidates(queue)).pop()?;
-Some((queue, group))
+                let (_, group) =
+                    candidates[queue].get_or_insert_with(|| self.candidates(queue)).pop()?;
+                Some((queue, group))
             })?;
             for assignment in &victims {
-                fitting_tasks += capacity.give(assignment.node, &assignment.need, &request.need);
+                fitting_tasks += capacity.release(assignment.node, &assignment.need, &request.need);
                 usage.add(queue, assignment.need.amounts(), -1);
             }
             taken.push(victims);
@@ -49,22 +48,25 @@ Some((queue, group))
         // Try to spare each group, and keep it as a victim only if the request no longer fits.
         for group in taken.into_iter().rev() {
             for assignment in &group {
-                fitting_tasks -= capacity.on(assignment.node, &request.need);
-                capacity.take(assignment.node, &assignment.need);
-                fitting_tasks += capacity.on(assignment.node, &request.need);
+                fitting_tasks -= capacity.fit_count_on(assignment.node, &request.need);
+                capacity.try_allocate(assignment.node, &assignment.need);
+                fitting_tasks += capacity.fit_count_on(assignment.node, &request.need);
             }
             if fitting_tasks < count {
                 fitting_tasks += group
                     .iter()
                     .map(|assignment| {
-                        capacity.give(assignment.node, &assignment.need, &request.need)
+                        capacity.release(assignment.node, &assignment.need, &request.need)
                     })
                     .sum::<u64>();
                 victims.extend(group.iter().map(|assignment| assignment.task));
             }
         }
-        let nodes = capacity.nodes().filter(|node| capacity.on(*node, &request.need) > 0).collect();
-        Some(Claim { job: request.job, nodes, victims })
+        let nodes = capacity
+            .nodes()
+            .filter(|node| capacity.fit_count_on(*node, &request.need) > 0)
+            .collect();
+        Some(PreemptionClaim { job: request.job, nodes, victims })
     }
 
     /// Returns the groups of tasks that can be preempted in `queue`, with the cheapest last.
@@ -94,7 +96,7 @@ Some((queue, group))
             running.order_by_key(loss);
             // Adding 1 ranks the whole gang after any single task of the same job.
             let gang_loss = running.iter().map(loss).sum::<u128>() + 1;
-            let minimum = stage.gang_size.saturating_sub(progress.done);
+            let minimum = stage.gang_size.saturating_sub(progress.completed_tasks);
             let gang_members = if minimum > 1 {
                 running.split_off(running.len().saturating_sub(minimum))
             } else {
@@ -117,7 +119,7 @@ impl World {
     pub(super) fn mark_victims(
         &mut self,
         control: ReplicaId,
-        mut claim: Claim,
+        mut claim: PreemptionClaim,
         sink: &mut AnySink<'_>,
     ) {
         let reclaimed =

@@ -9,16 +9,16 @@
 //! [`BatchScheduler`] decides only one step from the current state, and the world executes that
 //! step before the next is decided.
 
-use super::batch_ledger::{BatchLedger, Claim};
+use super::batch_ledger::{BatchLedger, PreemptionClaim};
 use super::plan::StagePlan;
 use super::{Batch, BatchTask};
 use crate::progress::Cause;
 use crate::world::scheduler::dispatch::Dispatcher;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, TaskId};
 use switchyard_base::order::Sort as _;
-use switchyard_base::pending::TimerId;
 use switchyard_policies::batch::hierarchy::{Amounts, Usage};
 use switchyard_policies::batch::room::{FreeCapacity, Reservation};
 use switchyard_scenario::GangAdmission;
@@ -53,7 +53,7 @@ pub(super) struct TaskRequest {
 }
 
 impl TaskRequest {
-    /*>>total_demand*/ pub fn total(&self) -> Amounts {
+    pub fn total_demand(&self) -> Amounts {
         self.need.amounts::<i64>().map(|amount| amount * self.count as i64)
     }
 }
@@ -63,7 +63,7 @@ pub(super) enum Step {
     Place(usize, Vec<(TaskId, NodeId)>),
     /// Holds capacity on a node for one more member of a gang.
     Hold(TaskRequest, NodeId),
-    Reclaim(Claim),
+    Reclaim(PreemptionClaim),
 }
 
 impl Batch {
@@ -104,7 +104,7 @@ impl<'a> BatchScheduler<'a> {
             std::array::from_fn(|resource| sum[resource] + node[resource])
         });
         let free_capacity = dispatcher.free_capacity();
-        let usage = batch.plan.queues.usage(total);
+        let usage = batch.plan.queues.empty_usage(total);
         let mut scheduler = Self {
             batch,
             ledger,
@@ -119,9 +119,9 @@ impl<'a> BatchScheduler<'a> {
             job_ledger.assignments.len() + job_ledger.held_nodes.len() > 0
         }) {
             scheduler.usage.add(batch.plan.queue_of[job], ledger.used, 1);
-            let need = scheduler.need(job);
+            let need = scheduler.task_demand(job);
             for node in &ledger.held_nodes {
-                scheduler.free_capacity.take(*node, &need);
+                scheduler.free_capacity.try_allocate(*node, &need);
             }
         }
         scheduler
@@ -131,7 +131,7 @@ impl<'a> BatchScheduler<'a> {
         &self.batch.plan.stages[job][self.batch.jobs[job].stage]
     }
 
-    /*>>task_demand*/ pub fn need(&self, job: usize) -> Resources {
+    pub fn task_demand(&self, job: usize) -> Resources {
         self.dispatcher.resources_to_reserve(&self.stage(job).attributes.demand)
     }
 
@@ -140,7 +140,7 @@ impl<'a> BatchScheduler<'a> {
         let job_ledger = &self.ledger.jobs[job];
         let progress = &self.batch.jobs[job];
         job_ledger.waiting.front()?;
-        let missing = self.stage(job).gang_size.saturating_sub(progress.done);
+        let missing = self.stage(job).gang_size.saturating_sub(progress.completed_tasks);
         let count = match if missing > 1 {
             job_ledger.placed_originals(progress.stage).count()
         } else {
@@ -153,7 +153,7 @@ impl<'a> BatchScheduler<'a> {
         (job_ledger.waiting.len() >= count).then(|| TaskRequest {
             job,
             count,
-            need: self.need(job),
+            need: self.task_demand(job),
         })
     }
 
@@ -163,12 +163,12 @@ impl<'a> BatchScheduler<'a> {
     pub fn requests(&self) -> Vec<TaskRequest> {
         let plan = &self.batch.plan;
         let mut requests = Vec::new();
-        for queue in self.usage.order() {
+        for queue in self.usage.service_order() {
             for request in plan.jobs_by_queue[queue].iter().filter_map(|job| self.request(*job)) {
-                if self.usage.admits(queue, request.total()) {
+                if self.usage.admits(queue, request.total_demand()) {
                     requests.push(request);
                 } else if plan.spec.gangs != GangAdmission::Skip
-                    && self.usage.could_admit(queue, request.total())
+                    && self.usage.could_admit(queue, request.total_demand())
                 {
                     break;
                 }
@@ -180,13 +180,13 @@ impl<'a> BatchScheduler<'a> {
         requests
     }
 
-    /*>>next_step*/ fn next(&mut self) -> Option<Step> {
+    fn next_step(&mut self) -> Option<Step> {
         let spec = &self.batch.plan.spec;
         let requests = self.requests();
         if let Some(claim) = &self.ledger.claim {
             let claimant = requests.iter().find(|request| request.job == claim.job);
             if let Some(placements) =
-                claimant.and_then(|request| self.choose(*request, None, false))
+                claimant.and_then(|request| self.choose_nodes(*request, None, false))
             {
                 return Some(Step::Place(claim.job, placements));
             }
@@ -209,13 +209,14 @@ impl<'a> BatchScheduler<'a> {
                     None => continue,
                 }
             }
-            let fitting_tasks = cached_count
-                .filter(|(need, _)| *need == request.need)
-                .map_or_else(|| self.free_capacity.count(&request.need), |(_, count)| count);
+            let fitting_tasks = cached_count.filter(|(need, _)| *need == request.need).map_or_else(
+                || self.free_capacity.total_fit_count(&request.need),
+                |(_, count)| count,
+            );
             cached_count = Some((request.need, fitting_tasks));
             if fitting_tasks >= request.count as u64 {
                 reservation = reservation.or_else(|| self.reserve(&std::mem::take(&mut blocked)));
-                match self.choose(request, reservation.clone(), true) {
+                match self.choose_nodes(request, reservation.clone(), true) {
                     Some(placements) => return Some(Step::Place(request.job, placements)),
                     None => continue,
                 }
@@ -223,9 +224,9 @@ impl<'a> BatchScheduler<'a> {
             let queue = self.batch.plan.queue_of[request.job];
             // Computing a claim visits all running tasks, so try it only once per queue and request
             // size.
-            if may_claim && !claimed.contains(&(queue, request.total())) {
-                claimed.push((queue, request.total()));
-                if let Some(claim) = self.claim(request) {
+            if may_claim && !claimed.contains(&(queue, request.total_demand())) {
+                claimed.push((queue, request.total_demand()));
+                if let Some(claim) = self.plan_preemption(request) {
                     return Some(Step::Reclaim(claim));
                 }
             }
@@ -276,15 +277,15 @@ impl<'a> BatchScheduler<'a> {
     ) -> Option<NodeId> {
         let is_allowed = |node: &NodeId| {
             reservation.is_none_or(|reserved| {
-                capacity.on(*node, need) > 0
+                capacity.fit_count_on(*node, need) > 0
                     && reserved.allows(*node, need, self.expected_end_on(task, *node))
             })
         };
-        capacity.widest(&mut candidates.filter(is_allowed), need)
+        capacity.node_with_most_free_cpu(&mut candidates.filter(is_allowed), need)
     }
 
     /// Chooses a node for every task of `request`. Returns `None` unless all of them can be placed.
-    /*>>choose_nodes*/ fn choose(
+    fn choose_nodes(
         &mut self,
         request: TaskRequest,
         mut reservation: Option<Reservation>,
@@ -328,9 +329,9 @@ impl<'a> BatchScheduler<'a> {
             };
             let node =
                 local_node((task, index), &capacity, reservation.as_ref()).or_else(anywhere)?;
-            capacity.take(node, need);
+            capacity.try_allocate(node, need);
             if let Some(reservation) = &mut reservation {
-                reservation.pass(node, need, self.expected_end_on(task, node));
+                reservation.record_backfill(node, need, self.expected_end_on(task, node));
             }
             placements.push((task, node));
         }
@@ -344,7 +345,8 @@ impl<'a> BatchScheduler<'a> {
         if job_ledger.held_nodes.len() < request.count {
             return Some(Step::Hold(
                 request,
-                self.free_capacity.widest(&mut self.free_capacity.nodes(), &request.need)?,
+                self.free_capacity
+                    .node_with_most_free_cpu(&mut self.free_capacity.nodes(), &request.need)?,
             ));
         }
         Some(Step::Place(
@@ -361,7 +363,7 @@ impl<'a> BatchScheduler<'a> {
     /// Places a speculative copy on a node that is not slow and is not running the original.
     fn place_copy(&self, reservation: Option<&Reservation>) -> Option<Step> {
         self.ledger.copies.iter().filter_map(|copy| self.batch.batch_task(*copy)).find_map(|copy| {
-            let need = self.need(copy.job);
+            let need = self.task_demand(copy.job);
             let is_original = |task| {
                 self.batch
                     .batch_task(task)
@@ -415,7 +417,7 @@ impl World {
         let scheduler = BatchScheduler::new(self.batch(), batch_ledger, dispatcher, self.now);
         let has_requests = (0..batch_ledger.jobs.len()).any(|job| scheduler.request(job).is_some());
         let lacks_capacity = |request: &TaskRequest| {
-            scheduler.free_capacity.count(&request.need)
+            scheduler.free_capacity.total_fit_count(&request.need)
                 < request.count.saturating_sub(batch_ledger.jobs[request.job].held_nodes.len())
                     as u64
         };
@@ -442,7 +444,7 @@ impl World {
         // that queue.
         while self.control_nodes[control.index()].dispatcher.recalled.is_empty() {
             let mut scheduler = self.batch_scheduler(control);
-            let step = scheduler.next();
+            let step = scheduler.next_step();
             let BatchScheduler { skipping, wake_at: retry_at, .. } = scheduler;
             let now = self.now;
             let batch_ledger = self.batch_mut().batch_ledger_mut(control);
@@ -477,7 +479,7 @@ impl World {
                 }
             }
         }
-        self.note_starved(control);
+        self.record_starved_queues(control);
         let previous_timer = std::mem::replace(&mut self.batch_mut().wake_timer, TimerId::NONE);
         self.event_queue.cancel(previous_timer);
         self.batch_mut().wake_timer = self.set_timer_at(next_wake, Timer::Reschedule);
@@ -499,9 +501,9 @@ impl World {
             job_ledger.held_nodes.truncate(
                 request.filter(|request| request.count > 1).map_or(0, |request| request.count),
             );
-            job_ledger
-                .held_nodes
-                .retain(|node| request.is_some_and(|request| capacity.take(*node, &request.need)));
+            job_ledger.held_nodes.retain(|node| {
+                request.is_some_and(|request| capacity.try_allocate(*node, &request.need))
+            });
         }
     }
 
@@ -537,7 +539,7 @@ impl World {
             else {
                 continue;
             };
-            if sink.on {
+            if sink.is_enabled {
                 self.control_nodes[control.index()].dispatcher.mark_eligible(&item.demand);
             }
             let need =

@@ -12,7 +12,7 @@ use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 use switchyard_base::ids::NodeId;
 use switchyard_base::order::Sort as _;
-use switchyard_policies::batch::speculate::{Late, Running};
+use switchyard_policies::batch::speculate::{LateScheduler, TaskProgress};
 use switchyard_trace::trace::{AnySink, JobEvent, Site};
 
 /// Returns the value below which the fraction `share` of `values` lies. No value may be negative.
@@ -76,7 +76,7 @@ impl World {
         max_copies: usize,
     ) -> Vec<(BatchTask, f64)> {
         let batch = scheduler.batch;
-        let need = scheduler.need(job);
+        let need = scheduler.task_demand(job);
         let job_ledger = &scheduler.ledger.jobs[job];
         let progress = &batch.jobs[job];
         let config = batch.plan.spec.late;
@@ -84,7 +84,10 @@ impl World {
             && job_ledger.waiting.is_empty()
             && !job_ledger.assignments.is_empty()
             && scheduler.stage(job).gang_size == 1;
-        if !is_due || progress.slots.is_empty() || scheduler.free_capacity.count(&need) == 0 {
+        if !is_due
+            || progress.slots.is_empty()
+            || scheduler.free_capacity.total_fit_count(&need) == 0
+        {
             return Vec::new();
         }
         let mut originals = Vec::new();
@@ -112,7 +115,7 @@ impl World {
                 / task.work.saturating_sub(batch_task.checkpointed_work).0.max(1) as f64;
             let copied = progress.slots[batch_task.index].is_copied
                 || batch.cancellation(assignment.task).is_some();
-            running.push(Running {
+            running.push(TaskProgress {
                 age: self.now.since(assignment.since).as_secs_f64(),
                 progress: share,
                 copied,
@@ -125,23 +128,25 @@ impl World {
             .chain(progress.rates.iter().copied())
             .collect();
         let median_duration = 1.0 / quantile(rates.clone(), 0.5);
-        running.iter_mut().for_each(|task| task.copied |= task.left() <= median_duration);
-        let rule = Late {
+        running
+            .iter_mut()
+            .for_each(|task| task.copied |= task.estimated_seconds_left() <= median_duration);
+        let rule = LateScheduler {
             slow_rate: quantile(rates, config.slow),
             minimum_age: config.min_age.as_secs_f64(),
             copies_max: max_copies as u32,
         };
         let mut chosen = Vec::new();
-        while let Some(index) = rule.copy(&running, chosen.len() as u32) {
+        while let Some(index) = rule.task_to_copy(&running, chosen.len() as u32) {
             running[index].copied = true;
             let (batch_task, original_node) = originals[index];
             let is_eligible =
                 |node: &NodeId| *node != original_node && !batch.slow_nodes[node.index()];
-            if let Some(node) = scheduler
-                .free_capacity
-                .widest(&mut scheduler.free_capacity.nodes().filter(is_eligible), &need)
-            {
-                scheduler.free_capacity.take(node, &need);
+            if let Some(node) = scheduler.free_capacity.node_with_most_free_cpu(
+                &mut scheduler.free_capacity.nodes().filter(is_eligible),
+                &need,
+            ) {
+                scheduler.free_capacity.try_allocate(node, &need);
                 chosen.push((batch_task, running[index].progress));
             }
         }

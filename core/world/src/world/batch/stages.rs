@@ -17,7 +17,7 @@ pub(super) struct JobProgress {
     /// One slot per task of the current stage. Empty before the stage begins and after the job has
     /// ended.
     pub slots: Vec<Slot>,
-    /*>>completed_tasks*/ pub done: usize,
+    pub completed_tasks: usize,
     /// The progress rate of each completed task of the stage: the reciprocal of its duration in
     /// seconds.
     pub rates: Vec<f64>,
@@ -129,7 +129,7 @@ impl World {
             return;
         };
         let loser = std::mem::take(&mut slot.live).into_iter().flatten().next();
-        progress.done += 1;
+        progress.completed_tasks += 1;
         progress.rates.push(1.0 / duration.as_secs_f64());
         if progress.outputs.len() <= node.index() {
             progress.outputs.resize(node.index() + 1, 0.0);
@@ -137,7 +137,7 @@ impl World {
         progress.outputs[node.index()] +=
             batch.plan.stages[batch_task.job][batch_task.stage].tasks[batch_task.index].weight;
         batch.counts.copies_won += u32::from(batch_task.is_copy);
-        let is_last = progress.done == progress.slots.len();
+        let is_last = progress.completed_tasks == progress.slots.len();
         if let Some(loser) = loser {
             self.cancel_batch_task(site, loser, Some(task), cause, sink);
         }
@@ -191,10 +191,10 @@ impl World {
         let batch = self.batch_mut();
         let progress = &mut batch.jobs[job];
         let slots = std::mem::take(&mut progress.slots);
-        let JobProgress { stage, done, started, .. } = *progress;
+        let JobProgress { stage, completed_tasks: done, started, .. } = *progress;
         *progress = JobProgress {
             stage,
-            done,
+            completed_tasks: done,
             started,
             ended: Some(now),
             failed,
@@ -233,7 +233,7 @@ impl World {
 
 impl JobProgress {
     /// Returns the amount of the previous stage's output that is not on `node`.
-    /*>>remote_output*/ pub fn remote_share(&self, node: NodeId) -> f64 {
+    pub fn remote_output(&self, node: NodeId) -> f64 {
         (self.previous_outputs.iter().sum::<f64>()
             - self.previous_outputs.get(node.index()).unwrap_or(&0.0))
         .max(0.0)

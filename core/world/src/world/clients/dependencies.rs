@@ -41,7 +41,7 @@ impl World {
     /// Records that a task was completed on `done_on`, or rejected if that is `None`. Called once
     /// per task, even across leader changes.
     #[inline]
-    /*>>record_vertex_end*/ pub(in crate::world) fn note_vertex_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
+    pub(in crate::world) fn record_vertex_end(&mut self, task: TaskId, done_on: Option<NodeId>) {
         if !self.dependencies.is_empty()
             && let Some(vertex) = self.vertex(task)
         {
@@ -59,7 +59,7 @@ impl World {
     pub(in crate::world) fn unmet_dependencies_in(&self, ledger: &Ledger, task: TaskId) -> u32 {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else { return 0 };
         let is_unmet = |other: &&u32| !self.dependencies[**other as usize].is_done(ledger);
-        graph.before(vertex).iter().filter(is_unmet).count() as u32
+        graph.predecessors(vertex).iter().filter(is_unmet).count() as u32
     }
 
     /// Rejects `task` if one of its dependencies was rejected, and returns whether it did.
@@ -73,8 +73,10 @@ impl World {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else {
             return false;
         };
-        let has_rejected_dependency =
-            graph.before(vertex).iter().any(|other| self.dependencies[*other as usize].rejected);
+        let has_rejected_dependency = graph
+            .predecessors(vertex)
+            .iter()
+            .any(|other| self.dependencies[*other as usize].rejected);
         if has_rejected_dependency {
             self.reject(control, task, RejectReason::DependencyRejected, cause, sink);
         }
@@ -146,8 +148,10 @@ impl World {
                 record.status == Some(TaskStatus::Waiting) && record.attempt == 0
             })
         };
-        let arrived =
-            graph.after(vertex).iter().filter_map(|other| self.dependencies[*other as usize].task);
+        let arrived = graph
+            .successors(vertex)
+            .iter()
+            .filter_map(|other| self.dependencies[*other as usize].task);
         arrived.filter(is_held_back).collect()
     }
 
@@ -157,7 +161,7 @@ impl World {
         let (Some(graph), Some(vertex)) = (&self.setup.graph, self.vertex(task)) else {
             return Duration::ZERO;
         };
-        let remote = graph.before(vertex).iter().filter(|other| {
+        let remote = graph.predecessors(vertex).iter().filter(|other| {
             let done_on = self.dependencies[**other as usize].done_on;
             done_on.is_some_and(|producer| producer != node)
         });
@@ -165,9 +169,9 @@ impl World {
     }
 
     /// Returns the vertices of the task dependency graph, or nothing if no task has dependencies.
-    /*>>dependency_graph*/ pub fn graph(&self) -> Vec<VertexView> {
+    pub fn dependency_graph(&self) -> Vec<VertexView> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
-        let levels = graph.levels();
+        let levels = graph.depths();
         let work: Vec<u64> =
             (0..graph.len()).map(|index| self.setup.listed_task(index).1.work.0).collect();
         let mut critical = vec![false; graph.len()];
@@ -178,7 +182,7 @@ impl World {
                 name: listed.name.clone().unwrap_or_default(),
                 class,
                 work: listed.work,
-                after: graph.before(index).to_vec(),
+                after: graph.predecessors(index).to_vec(),
                 level: levels[index],
                 critical: critical[index],
             }
@@ -186,12 +190,17 @@ impl World {
         (0..graph.len()).map(view).collect()
     }
 
+    /// The older name of [`Self::dependency_graph`].
+    pub fn graph(&self) -> Vec<VertexView> {
+        self.dependency_graph()
+    }
+
     /// Returns whether any task depends on another.
     pub fn has_graph(&self) -> bool {
         self.setup.graph.is_some()
     }
 
-    /// Returns the progress of the tasks of [`World::graph`], in the same order.
+    /// Returns the progress of the tasks of [`World::dependency_graph`], in the same order.
     pub fn graph_progress(&self) -> Vec<VertexProgress> {
         let Some(graph) = &self.setup.graph else { return Vec::new() };
         let progress = |index: usize| {
@@ -210,7 +219,7 @@ impl World {
                     .and_then(|task| self.tasks.get(task))
                     .is_some_and(|task| task.running_count > 0),
                 free: graph
-                    .before(index)
+                    .predecessors(index)
                     .iter()
                     .all(|other| self.dependencies[*other as usize].done_on.is_some()),
                 node: done_on.or_else(|| record.and_then(|record| record.node)),

@@ -12,9 +12,9 @@
 //! closes one, and the gateway then opens another and resends. Renewals take turns, because
 //! otherwise each new session could evict the previous one before its first command.
 //!
-//! Tasks pass through a sliding window, as segments do in TCP: beyond [`WINDOW`] they wait unsent
-//! in an ordered backlog. So a session never needs more replies than the ledger keeps, and the cost
-//! per second of an outage does not grow.
+//! Tasks pass through a sliding window, as segments do in TCP: beyond [`REQUEST_WINDOW`] they wait
+//! unsent in an ordered backlog. So a session never needs more replies than the ledger keeps, and
+//! the cost per second of an outage does not grow.
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::world::control::host::ReplicatedPlane;
@@ -23,10 +23,10 @@ use crate::world::network::message::MessageBody;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ClassId, ReplicaId, Seq, TaskId};
 use switchyard_base::order::{AscendingMap, sort_by_key};
-use switchyard_base::pending::{Rank, TimerId};
-use switchyard_consensus::{REPLICAS_MAX, REPLIES, ReplicaSet, SessionId, Stamp};
+use switchyard_consensus::{REPLICAS_MAX, ReplicaSet, SESSION_REPLIES_MAX, SessionId, Stamp};
 use switchyard_trace::trace::{AnySink, Site};
 
 /// The time that the gateway waits for an answer before it retries.
@@ -34,7 +34,7 @@ const TIMEOUT: Duration = Duration::from_millis(400);
 
 /// The maximum number of pending commands, and the maximum range of serial numbers from a session's
 /// oldest pending command to its newest.
-/*>>REQUEST_WINDOW*/ pub(in crate::world) const WINDOW: usize = REPLIES;
+pub(in crate::world) const REQUEST_WINDOW: usize = SESSION_REPLIES_MAX;
 
 /// The maximum number of redirects that a request follows before it waits for its timeout.
 const MAX_REDIRECTS: u8 = 3;
@@ -131,7 +131,7 @@ impl ClientSession {
     }
 
     /// Allocates the stamp (session ID and serial number) for the session's next command.
-    /*>>next_stamp*/ fn next(&mut self) -> Stamp {
+    fn next_stamp(&mut self) -> Stamp {
         self.serial += 1;
         self.unanswered.insert(self.serial, ());
         Stamp { session: self.id, serial: self.serial, unanswered: 0 }
@@ -161,7 +161,7 @@ impl Gateway {
 
     /// Returns the time since which nothing has been recorded, if `task` is pending or there is a
     /// backlog.
-    /*>>stalled_since*/ pub fn waits_since(&self, task: TaskId) -> Option<Time> {
+    pub fn stalled_since(&self, task: TaskId) -> Option<Time> {
         (!self.backlog.is_empty() || self.requests.get((SUBMIT, task.0)).is_some())
             .then_some(self.answered_at)
     }
@@ -170,8 +170,9 @@ impl Gateway {
     fn has_capacity(&self, class: ClassId) -> bool {
         let span =
             |session: &ClientSession| Some(session.serial + 1 - session.unanswered.first_key()?);
-        self.requests.len() < WINDOW
-            && (self.sessions.get(class.index()).and_then(span).unwrap_or(0) as usize) < WINDOW
+        self.requests.len() < REQUEST_WINDOW
+            && (self.sessions.get(class.index()).and_then(span).unwrap_or(0) as usize)
+                < REQUEST_WINDOW
     }
 
     fn on_message_from(&mut self, from: ReplicaId, now: Time) {
@@ -210,8 +211,9 @@ impl Gateway {
         self.search.on_timeout(next, node_count)
     }
 
-    /// Returns the IDs of the current sessions. At the start of a run, these are the sessions that the ledger opens in advance.
-    /*>>session_ids*/ pub fn first_sessions(&self) -> impl Iterator<Item = SessionId> {
+    /// Returns the IDs of the current sessions. At the start of a run, these are the sessions that
+    /// the ledger opens in advance.
+    pub fn session_ids(&self) -> impl Iterator<Item = SessionId> {
         self.sessions.iter().map(|session| session.id)
     }
 
@@ -248,7 +250,7 @@ impl Gateway {
         let id = self.last_session + 1;
         let session = self.session(closed).filter(|session| !session.opening)?;
         *session = ClientSession { opening: true, ..ClientSession::new(id) };
-        let stamps: Vec<_> = keys.iter().map(|_| session.next()).collect();
+        let stamps: Vec<_> = keys.iter().map(|_| session.next_stamp()).collect();
         self.last_session = id;
         for (key, stamp) in keys.into_iter().zip(stamps) {
             if let Some(request) = self.requests.get_mut(key) {
@@ -320,7 +322,7 @@ impl World {
         }
         if requests.get(key).is_none() {
             let session = class.and_then(|class| sessions.get_mut(class.index()));
-            let stamp = session.map_or_else(Stamp::default, ClientSession::next);
+            let stamp = session.map_or_else(Stamp::default, ClientSession::next_stamp);
             requests.insert(
                 key,
                 PendingRequest {
@@ -349,9 +351,9 @@ impl World {
             }
             stamp.unanswered = session.unanswered.first_key().unwrap_or(stamp.serial);
         }
-        request.timer = self.event_queue.set(
+        request.timer = self.event_queue.set_timer(
             self.now + TIMEOUT,
-            Rank::Timer,
+            EventRank::Timer,
             Timer::GatewayTimeout(key.0, key.1),
         );
         request.target = leader;
@@ -422,7 +424,7 @@ impl World {
                 }
             }
             MessageBody::Reply { task } => {
-                let forwarded = self.resilience.is_some() && self.pass_reply(task, cause, sink);
+                let forwarded = self.resilience.is_some() && self.forward_reply(task, cause, sink);
                 if let Some(class) = self.class_of(task).filter(|_| !forwarded) {
                     self.send(
                         Site::Gateway,
@@ -442,7 +444,7 @@ impl World {
                     self.resend_request(key, cause, sink);
                 }
                 if self.resilience.is_some() {
-                    self.pass_lost_replies(cause, sink);
+                    self.forward_lost_replies(cause, sink);
                 }
             }
             MessageBody::Redirect { leader, about: Some(command) } => {

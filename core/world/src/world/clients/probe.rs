@@ -3,13 +3,13 @@
 
 use crate::ledger::Command;
 use crate::stats::{ClassStats, Mean};
-use crate::view::{Failover, ProbeFigures};
+use crate::view::{Failover, ProbeMetrics};
 use crate::world::network::message::MessageBody;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::ReplicaId;
-use switchyard_base::pending::Rank;
 use switchyard_consensus::{Index, Protocol as _, Role, Stamp, Status, Term};
 use switchyard_scenario::Compare;
 use switchyard_trace::trace::{AnySink, Site};
@@ -38,9 +38,10 @@ pub(in crate::world) struct Probe {
     next_expected_send: Time,
     /// The mean commit latency of writes that were answered in time, excluding the client's own
     /// network delay.
-    /*>>timely_latency*/ timely: Mean,
-    /// The mean commit latency of writes that ended an outage, excluding the client's own network delay.
-    /*>>late_latency*/ late: Mean,
+    timely_latency: Mean,
+    /// The mean commit latency of writes that ended an outage, excluding the client's own network
+    /// delay.
+    late_latency: Mean,
     /// The latencies of answered writes that were sent after the warm-up, including the client's
     /// network delay.
     pub latencies: ClassStats,
@@ -64,7 +65,7 @@ struct Outages {
 impl Outages {
     /// Returns these outages with one added between `from` and `to`. Overlapping outages are
     /// merged.
-    /*>>with_outage*/ fn with(self, from: Time, to: Time) -> Self {
+    fn with_outage(self, from: Time, to: Time) -> Self {
         let begin = if from <= self.last_end { self.last_start } else { from };
         let total = self.total + to.since(from.max(self.last_end));
         Self { last_start: begin, last_end: to, longest: self.longest.max(to.since(begin)), total }
@@ -90,10 +91,10 @@ impl Probe {
         } else if sent < self.next_expected_send {
             return;
         } else if sent > self.next_expected_send || now.since(sent) > self.timeout {
-            self.outages = self.outages.with(self.next_expected_send, now);
-            self.late.record(commit_latency);
+            self.outages = self.outages.with_outage(self.next_expected_send, now);
+            self.late_latency.record(commit_latency);
         } else {
-            self.timely.record(commit_latency);
+            self.timely_latency.record(commit_latency);
         }
         self.next_expected_send = sent + self.interval;
         if let Some((_, failover)) =
@@ -120,20 +121,21 @@ impl Probe {
     }
 
     #[inline(never)]
-    pub fn metrics(&self, now: Time, until: Time, has_violation: bool) -> ProbeFigures {
+    pub fn metrics(&self, now: Time, until: Time, has_violation: bool) -> ProbeMetrics {
         // The first election is not an outage, unless the run ends before it does.
         let has_begun = self.answered > 0 || now >= until && !self.interval.is_zero();
         let unavailable = has_begun && now > self.next_expected_send + self.timeout;
         let outages = if unavailable {
-            self.outages.with(self.next_expected_send, now)
+            self.outages.with_outage(self.next_expected_send, now)
         } else {
             self.outages
         };
         let ratio = |sum: u64, count: u64| if count == 0 { 0.0 } else { sum as f64 / count as f64 };
         let Costs { commands, disk_writes, messages, transit } = self.costs;
-        let commit_latency = if self.timely.is_empty() { self.late } else { self.timely };
+        let commit_latency =
+            if self.timely_latency.is_empty() { self.late_latency } else { self.timely_latency };
         let round_trip = 2.0 * ratio(transit.0, messages) / 1e6;
-        ProbeFigures {
+        ProbeMetrics {
             answered: self.answered,
             longest_outage: outages.longest.as_secs_f64(),
             total_outage: outages.total.as_secs_f64(),
@@ -159,7 +161,7 @@ impl World {
         if let Some(interval) =
             self.probe().map(|probe| probe.interval).filter(|interval| !interval.is_zero())
         {
-            self.event_queue.push(self.now + interval, Rank::Timer, Timer::Probe);
+            self.event_queue.push(self.now + interval, EventRank::Timer, Timer::Probe);
         }
     }
 
@@ -187,7 +189,7 @@ impl World {
 
     /// Starts a failover timeline if the fault just injected has left `leader` unhealthy or cut
     /// off.
-    /*>>record_leader_fault*/ pub(in crate::world) fn note_leader_fault(&mut self, leader: ReplicaId) {
+    pub(in crate::world) fn record_leader_fault(&mut self, leader: ReplicaId) {
         let fault = self.now;
         let site = Site::Control(leader);
         let leader_term = Term(self.current_term(leader));
@@ -208,7 +210,7 @@ impl World {
 
     /// Records that a serving leader acknowledges the write at this log `position`.
     #[inline(never)]
-    /*>>record_write_answered*/ pub(in crate::world) fn note_write_answered(&mut self, position: (Index, Term)) {
+    pub(in crate::world) fn record_write_answered(&mut self, position: (Index, Term)) {
         let Some(probe) = self.probe() else { return };
         if probe.acknowledged.len() == AUDITED_WRITES {
             probe.acknowledged.pop_front();

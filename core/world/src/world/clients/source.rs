@@ -4,7 +4,7 @@
 //! each task to the gateway on arrival, without waiting for an answer (open loop). Clients that
 //! wait for answers are in `resilience`.
 
-use crate::ledger::RETAINED;
+use crate::ledger::RETAINED_TASK_RECORDS;
 use crate::world::clients::keys::TaskKey;
 use crate::world::network::message::MessageBody;
 use crate::world::setup::{Setup, TaskAttributes};
@@ -12,8 +12,8 @@ use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::ArrivalSampler;
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ClassId, ContainerId, Resources, Seq, TaskId};
-use switchyard_base::pending::Rank;
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::{Item, RemainingWork};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
@@ -73,7 +73,7 @@ pub(in crate::world) struct Task {
 impl Task {
     /// Builds the queue `Item` for this task, with `left` of its work remaining.
     #[inline]
-    /*>>to_queue_item*/ pub fn item(&self, task: TaskId, left: Duration, attempt: u32) -> Item {
+    pub fn to_queue_item(&self, task: TaskId, left: Duration, attempt: u32) -> Item {
         let work = self.predicted_work.unwrap_or(self.work);
         let done = self.work.saturating_sub(left);
         Item {
@@ -124,7 +124,7 @@ impl Tasks {
 
     /// Clears the per-task state of the queue discipline, which is meaningless after a change of
     /// discipline.
-    /*>>clear_queue_state*/ pub fn forget_marks(&mut self) {
+    pub fn clear_queue_state(&mut self) {
         for task in &mut self.retained {
             task.queue_mark = 0;
             task.unspent_slice = Duration::ZERO;
@@ -142,7 +142,7 @@ impl Tasks {
     }
 
     /// Returns the tasks that have not ended.
-    /*>>unfinished*/ pub fn open(&self) -> impl Iterator<Item = (TaskId, &Task)> {
+    pub fn unfinished(&self) -> impl Iterator<Item = (TaskId, &Task)> {
         (self.forgotten..)
             .map(TaskId)
             .zip(&self.retained)
@@ -159,7 +159,7 @@ impl Tasks {
         while self.retained.get(self.ended_prefix_len).is_some_and(|task| task.ended_at.is_some()) {
             self.ended_prefix_len += 1;
         }
-        while self.retained.len() > RETAINED && self.ended_prefix_len > 0 {
+        while self.retained.len() > RETAINED_TASK_RECORDS && self.ended_prefix_len > 0 {
             self.retained.pop_front();
             self.forgotten += 1;
             self.ended_prefix_len -= 1;
@@ -182,7 +182,7 @@ pub(in crate::world) struct SourceState {
 }
 
 impl SourceState {
-    /*>>for_all_sources*/ pub fn all(setup: &Setup, seed: u64) -> Result<Vec<Self>, String> {
+    pub fn for_all_sources(setup: &Setup, seed: u64) -> Result<Vec<Self>, String> {
         let source = |(index, source): (usize, &crate::world::setup::SourceSetup)| {
             let stream = |stream_name| {
                 Rng::stream(
@@ -203,7 +203,7 @@ impl SourceState {
         Ok(setup.sources.iter().enumerate().map(source).collect())
     }
 
-    /*>>rngs_mut*/ pub fn streams(&mut self) -> [&mut Rng; 3] {
+    pub fn rngs_mut(&mut self) -> [&mut Rng; 3] {
         [&mut self.arrival_rng, &mut self.service_rng, &mut self.key_rng]
     }
 }
@@ -232,7 +232,7 @@ impl World {
             .as_ref()
             .map_or(Time::NEVER, |generator| generator.end);
         if let Some(at) = at.filter(|at| *at <= end && *at < Time::NEVER) {
-            self.event_queue.push(at, Rank::Arrival, Timer::Arrival(source));
+            self.event_queue.push(at, EventRank::Arrival, Timer::Arrival(source));
         }
     }
 
@@ -256,7 +256,7 @@ impl World {
                 attributes.key = TaskKey::Numbered(keys.sample(&mut state.key_rng));
             }
             self.schedule_arrival(source, next);
-            self.arrive(source, (class, work, attributes), None, sink);
+            self.handle_arrival(source, (class, work, attributes), None, sink);
         } else {
             let cursor = state.cursor;
             let listed = &setup.listed_tasks[cursor as usize];
@@ -266,14 +266,14 @@ impl World {
             state.cursor += 1;
             let next = setup.listed_tasks.get(cursor as usize + 1).map(|task| task.arrival);
             self.schedule_arrival(source, next);
-            self.arrive(source, (class, work, attributes), Some((source, cursor)), sink);
+            self.handle_arrival(source, (class, work, attributes), Some((source, cursor)), sink);
         }
     }
 
     /// Handles an arrival at `source`: submits a task, or starts a request if clients wait for
     /// answers.
     #[inline]
-    /*>>handle_arrival*/ pub(in crate::world) fn arrive(
+    pub(in crate::world) fn handle_arrival(
         &mut self,
         source: u16,
         task @ (class, work, attributes): (ClassId, Duration, TaskAttributes),
@@ -281,7 +281,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if self.has_clients() {
-            self.start_open_request(source, task, listed, sink)
+            self.start_open_loop_request(source, task, listed, sink)
         } else {
             self.submit(class, work, attributes, listed, None, sink)
         }
@@ -329,7 +329,7 @@ impl World {
         self.first_arrival.get_or_insert(arrival);
         self.flow.wait(arrival);
         let kind = EventKind::TaskArrived { task, class, work, priority: attributes.priority };
-        let cause = self.emit_routine(sink, Site::Client(class), cause, kind);
+        let cause = self.emit_frequent(sink, Site::Client(class), cause, kind);
         self.send(Site::Client(class), Site::Gateway, MessageBody::Submit { task }, cause, sink);
     }
 

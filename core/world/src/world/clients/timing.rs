@@ -1,15 +1,15 @@
 //! The parts of a task's turnaround time. At any time, a task is running, doing I/O or waiting.
 //!
-//! The task's own totals and the counts in [`Flow`] are updated together here, so that Little's law
-//! holds between them.
+//! The task's own totals and the counts in [`TaskFlow`] are updated together here, so that Little's
+//! law holds between them.
 
-use crate::stats::Flow;
+use crate::stats::TaskFlow;
 use crate::world::clients::source::Task;
 use switchyard_base::clock::{Duration, Time};
 
 impl Task {
     #[inline]
-    pub fn begin_run(&mut self, flow: &mut Flow, now: Time) {
+    pub fn begin_run(&mut self, flow: &mut TaskFlow, now: Time) {
         self.first_run.get_or_insert(now);
         self.end_io(flow, now);
         if self.running_count == 0 && self.ended_at.is_none() {
@@ -20,7 +20,7 @@ impl Task {
     }
 
     #[inline]
-    pub fn end_run(&mut self, flow: &mut Flow, now: Time) {
+    pub fn end_run(&mut self, flow: &mut TaskFlow, now: Time) {
         self.running_count -= 1;
         if self.running_count == 0 && self.ended_at.is_none() {
             self.busy_time += now.since(self.busy_since);
@@ -28,7 +28,7 @@ impl Task {
         }
     }
 
-    pub fn begin_io(&mut self, flow: &mut Flow, now: Time, until: Time) {
+    pub fn begin_io(&mut self, flow: &mut TaskFlow, now: Time, until: Time) {
         if self.running_count == 0 && self.ended_at.is_none() && !self.in_io {
             self.in_io = true;
             self.busy_since = now;
@@ -38,7 +38,7 @@ impl Task {
     }
 
     #[inline]
-    pub fn end_io(&mut self, flow: &mut Flow, now: Time) {
+    pub fn end_io(&mut self, flow: &mut TaskFlow, now: Time) {
         if self.in_io {
             self.in_io = false;
             self.busy_time += now.since(self.busy_since);
@@ -49,7 +49,7 @@ impl Task {
     /// Marks the task as ended (completed or rejected), even if a node that was declared dead is
     /// still running it.
     #[inline]
-    pub fn end(&mut self, flow: &mut Flow, now: Time) {
+    pub fn end(&mut self, flow: &mut TaskFlow, now: Time) {
         self.end_io(flow, now);
         if self.running_count > 0 {
             self.busy_time += now.since(self.busy_since);
@@ -58,7 +58,7 @@ impl Task {
         self.ended_at = Some(now);
     }
 
-    /*>>wait_time*/ pub fn waited(&self, now: Time) -> Duration {
+    pub fn wait_time(&self, now: Time) -> Duration {
         let busy = (self.running_count > 0 || self.in_io).then_some(self.busy_since);
         self.ended_at.or(busy).unwrap_or(now).since(self.arrival).saturating_sub(self.busy_time)
     }

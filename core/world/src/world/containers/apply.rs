@@ -12,13 +12,13 @@ use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Seq, ServiceId};
-use switchyard_trace::trace::{AnySink, Displaced, EventKind, Site, StopReason};
+use switchyard_trace::trace::{AnySink, DisplacementReason, EventKind, Site, StopReason};
 
 impl World {
     /// Updates the metrics and emits the event for a container command that is applied for the
     /// first time. Returns the event to use as the cause of later ones.
     #[inline(never)]
-    /*>>report_container_command*/ pub(in crate::world) fn note_container_command(
+    pub(in crate::world) fn report_container_command(
         &mut self,
         control: ReplicaId,
         change: &ContainerCommand,
@@ -74,7 +74,7 @@ impl World {
                 EventKind::ServiceFailed { service, failures }
             }
             ContainerCommand::MoveShard { shard, from, to, .. } => {
-                return self.note_shard_moved(shard, from, to, cause, sink);
+                return self.report_shard_moved(shard, from, to, cause, sink);
             }
         };
         let event = self.emit(sink, site, cause, kind).or(cause);
@@ -138,14 +138,16 @@ impl World {
             info.status = record.status;
             info.since = now;
         }
-        if self.services.metrics[service.index()].ready_at.is_none() && self.is_ready(service) {
+        if self.services.metrics[service.index()].ready_at.is_none()
+            && self.is_service_ready(service)
+        {
             self.services.metrics[service.index()].ready_at = Some(now);
         }
     }
 
     /// Returns whether the desired number of a service's containers are ready or, for a job,
     /// completed.
-    /*>>is_service_ready*/ pub(in crate::world) fn is_ready(&self, service: ServiceId) -> bool {
+    pub(in crate::world) fn is_service_ready(&self, service: ServiceId) -> bool {
         let containers = self.ledger().containers();
         let is_job = self.setup.services[service.index()].is_job();
         let done = containers.iter().filter(|(_, record)| record.service == service).filter(
@@ -159,7 +161,7 @@ impl World {
 
     /// Performs the serving leader's side effects for a container command that it has applied.
     #[inline(never)]
-    /*>>act_on_container_command*/ pub(in crate::world) fn follow_container_command(
+    pub(in crate::world) fn act_on_container_command(
         &mut self,
         control: ReplicaId,
         change: &ContainerCommand,
@@ -168,7 +170,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let orchestrator = &mut self.control_nodes[control.index()].dispatcher.orchestrator;
-        orchestrator.note_recorded(change);
+        orchestrator.on_command_recorded(change);
         if let Some(container) = change.container() {
             self.sync_reservation(control, container);
         }
@@ -177,14 +179,14 @@ impl World {
         match *change {
             ContainerCommand::Place { container, .. }
             | ContainerCommand::Stop { container, .. } => {
-                self.order_container(control, container, cause, sink);
+                self.send_container_order(control, container, cause, sink);
             }
             ContainerCommand::Displace {
                 container,
                 node,
                 attempt,
-                reason: Displaced::NodeRestarted,
-            } if self.is_ordered(node, container, attempt) => {
+                reason: DisplacementReason::NodeRestarted,
+            } if self.hosts_or_will_host(node, container, attempt) => {
                 let body = MessageBody::StopContainer {
                     term: self.serving_term(control),
                     container,
@@ -197,7 +199,7 @@ impl World {
             }
             ContainerCommand::Cordon { node, .. } => {
                 let node_control = &mut self.control_nodes[control.index()];
-                let accepts = node_control.ledger.node(node).accepts();
+                let accepts = node_control.ledger.node(node).accepts_work();
                 if let Some(state) = node_control.dispatcher.nodes.get_mut(node.index()) {
                     state.up = accepts;
                 }
@@ -210,7 +212,7 @@ impl World {
     /// Returns whether `node` hosts this attempt of `container`, or the order to run it is in
     /// flight. A restarted worker may have been sent the container again before its restart was
     /// recorded. In every other case a stop order would have no effect, so none is sent.
-    /*>>hosts_or_will_host*/ fn is_ordered(&self, node: NodeId, container: ContainerId, attempt: u32) -> bool {
+    fn hosts_or_will_host(&self, node: NodeId, container: ContainerId, attempt: u32) -> bool {
         let worker = &self.workers[node.index()];
         let mut incoming =
             self.network.in_flight().map(|flight| &flight.envelope).chain(&worker.inbox);
@@ -221,7 +223,7 @@ impl World {
     }
 
     /// Orders the node of `container` to run or to stop it, according to the ledger.
-    /*>>send_container_order*/ pub(in crate::world) fn order_container(
+    pub(in crate::world) fn send_container_order(
         &mut self,
         control: ReplicaId,
         container: ContainerId,
@@ -232,7 +234,7 @@ impl World {
         else {
             return;
         };
-        let Some(node) = record.holds() else { return };
+        let Some(node) = record.occupied_node() else { return };
         let term = self.serving_term(control);
         let attempt = record.attempt;
         let body = match record.stop {
@@ -273,7 +275,7 @@ impl World {
             return self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
         if freshness == ReportOrder::Stale
-            && !state.status.is_over()
+            && !state.status.is_terminal()
             && state.status != ContainerStatus::Pending
         {
             let term = self.serving_term(control);
@@ -288,34 +290,34 @@ impl World {
     /// Takes every container away from `node`, except those whose service keeps them bound to it.
     /// Those are evicted later if the node is lost, and started on it again if the node has
     /// restarted.
-    /*>>displace_containers*/ pub(in crate::world) fn displace_all(
+    pub(in crate::world) fn displace_containers(
         &mut self,
         control: ReplicaId,
         node: NodeId,
-        reason: Displaced,
+        reason: DisplacementReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let containers = self.control_nodes[control.index()].ledger.containers();
-        let on_node = containers.iter().filter(|(_, record)| record.holds() == Some(node));
+        let on_node = containers.iter().filter(|(_, record)| record.occupied_node() == Some(node));
         let stays_bound = |record: &ContainerRecord| match reason {
-            Displaced::NodeLost => containers.services()[record.service.index()].stays,
-            Displaced::NodeRestarted => {
+            DisplacementReason::NodeLost => containers.services()[record.service.index()].stays,
+            DisplacementReason::NodeRestarted => {
                 record.stop.is_none() && containers.services()[record.service.index()].stays
             }
-            Displaced::NodeRemoved => false,
+            DisplacementReason::NodeRemoved => false,
         };
         let on_node: Vec<_> = on_node
             .map(|(container, record)| (container, record.attempt, stays_bound(record)))
             .collect();
         for (container, attempt, stays_bound) in on_node {
             if stays_bound {
-                if reason == Displaced::NodeRestarted {
-                    self.order_container(control, container, cause, sink);
+                if reason == DisplacementReason::NodeRestarted {
+                    self.send_container_order(control, container, cause, sink);
                 }
                 continue;
             }
-            if reason == Displaced::NodeLost {
+            if reason == DisplacementReason::NodeLost {
                 let lost = &mut self.control_nodes[control.index()].dispatcher.liveness
                     [node.index()]
                 .lost_containers;
@@ -325,7 +327,7 @@ impl World {
                 Command::Container(ContainerCommand::Displace { container, node, attempt, reason });
             self.propose(control, command, ProposalContext::caused_by(cause), sink);
         }
-        if reason == Displaced::NodeLost {
+        if reason == DisplacementReason::NodeLost {
             self.schedule_evictions(control, node, Time::ZERO);
         }
         self.request_orchestration(control, cause);

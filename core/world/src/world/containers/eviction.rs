@@ -8,14 +8,14 @@ use crate::ledger::{Command, ContainerCommand};
 use crate::world::control::propose::ProposalContext;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Time;
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{NodeId, ReplicaId, ServiceId};
-use switchyard_base::pending::Rank;
 use switchyard_scenario::{EvictionDelay, ServiceKind, ServiceSpec};
-use switchyard_trace::trace::{AnySink, Displaced};
+use switchyard_trace::trace::{AnySink, DisplacementReason};
 
 /// Returns how long the containers of a service stay bound to a dead node. Those of a daemon belong
 /// to their node and are never evicted.
-/*>>eviction_delay*/ pub(in crate::world) fn delay(spec: &ServiceSpec) -> EvictionDelay {
+pub(in crate::world) fn eviction_delay(spec: &ServiceSpec) -> EvictionDelay {
     if spec.kind == ServiceKind::Daemon { EvictionDelay::Never } else { spec.eviction_delay }
 }
 
@@ -30,20 +30,24 @@ impl World {
         let now = self.now;
         let since = *self.services.declared_dead_at.entry(node).or_insert(now);
         let on_node = self.control_nodes[control.index()].ledger.containers().iter();
-        let on_node = on_node.filter(|(_, record)| record.holds() == Some(node));
+        let on_node = on_node.filter(|(_, record)| record.occupied_node() == Some(node));
         let due = on_node
             .filter_map(|(_, record)| self.eviction_time(record.service, since))
             .filter(|due| *due >= from)
             .min();
         if let Some(due) = due {
-            self.event_queue.set(due.max(now), Rank::Timer, Timer::Evict { control, node });
+            self.event_queue.set_timer(
+                due.max(now),
+                EventRank::Timer,
+                Timer::Evict { control, node },
+            );
         }
     }
 
     /// Returns the time at which containers of `service` are evicted from a node that was declared
     /// dead at `since`, or `None` for never.
     fn eviction_time(&self, service: ServiceId, since: Time) -> Option<Time> {
-        match delay(&self.setup.services[service.index()].spec) {
+        match eviction_delay(&self.setup.services[service.index()].spec) {
             EvictionDelay::After(delay) => Some(since + delay),
             EvictionDelay::Never => None,
         }
@@ -71,7 +75,7 @@ impl World {
             return;
         }
         let on_node = self.control_nodes[control.index()].ledger.containers().iter();
-        let on_node = on_node.filter(|(_, record)| record.holds() == Some(node));
+        let on_node = on_node.filter(|(_, record)| record.occupied_node() == Some(node));
         let expired = on_node.filter(|(_, record)| {
             self.eviction_time(record.service, since).is_some_and(|due| due <= self.now)
         });
@@ -85,7 +89,7 @@ impl World {
                 container,
                 node,
                 attempt,
-                reason: Displaced::NodeLost,
+                reason: DisplacementReason::NodeLost,
             };
             self.propose(control, Command::Container(change), ProposalContext::default(), sink);
         }

@@ -16,7 +16,7 @@ mod rollout;
 mod placement;
 
 use crate::ledger::{Command, ContainerCommand};
-use crate::view::ProtectedView;
+use crate::view::DrainBlockerView;
 use crate::world::World;
 use crate::world::control::propose::ProposalContext;
 use crate::world::scheduler::explain::PlacementDecision;
@@ -27,7 +27,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq};
 use switchyard_trace::trace::{
-    AnySink, CANDIDATES, DecisionReason, EventKind, Rule, Site, Verdict,
+    AnySink, CandidateVerdict, DecisionReason, EventKind, RECORDED_CANDIDATES_MAX, Rule, Site,
 };
 
 /// The maximum number of reconciliation rounds in one call. It exceeds what the startup waves,
@@ -46,15 +46,15 @@ pub(in crate::world) struct Orchestrator {
     reservations: BTreeMap<ContainerId, (NodeId, Resources)>,
     /// Containers that no node can be chosen for, with how many nodes were ruled out for each
     /// reason.
-    pub unplaced: BTreeMap<ContainerId, Vec<(Verdict, u32)>>,
+    pub unplaced: BTreeMap<ContainerId, Vec<(CandidateVerdict, u32)>>,
     /// Containers that keep nodes from being drained.
-    pub drain_blockers: Vec<ProtectedView>,
+    pub drain_blockers: Vec<DrainBlockerView>,
 }
 
 impl Orchestrator {
     /// Decrements `in_flight` if the recorded `change` is of a kind that the orchestrator proposes.
-    /*>>on_command_recorded*/ pub fn note_recorded(&mut self, change: &ContainerCommand) {
-        self.in_flight -= u32::from(change.is_decided() && self.in_flight > 0);
+    pub fn on_command_recorded(&mut self, change: &ContainerCommand) {
+        self.in_flight -= u32::from(change.is_orchestrator_decision() && self.in_flight > 0);
     }
 }
 
@@ -101,7 +101,7 @@ impl World {
                 let mut context = ProposalContext::caused_by(cause);
                 if let ContainerCommand::Place { container, node } = change {
                     self.reserve_capacity(control, container, node);
-                    if sink.on
+                    if sink.is_enabled
                         && let Some((round, attempt)) = round.as_ref().zip(attempt)
                     {
                         context.decision_reason = Some(DecisionReason {
@@ -137,7 +137,7 @@ impl World {
             return;
         }
         if dispatcher.orchestrator.reservations.insert(container, (node, demand)).is_none() {
-            state.free.take(&demand);
+            state.free.reserve(&demand);
         }
     }
 
@@ -148,7 +148,7 @@ impl World {
         container: ContainerId,
     ) {
         let record = self.control_nodes[control.index()].ledger.containers().get(container);
-        let recorded_node = record.and_then(|record| record.holds());
+        let recorded_node = record.and_then(|record| record.occupied_node());
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let reservation = dispatcher.orchestrator.reservations.get(&container).copied();
         if reservation.map(|(node, _)| node) == recorded_node {
@@ -156,7 +156,7 @@ impl World {
         }
         if let Some((node, demand)) = reservation {
             dispatcher.orchestrator.reservations.remove(&container);
-            dispatcher.nodes[node.index()].free.give(&demand);
+            dispatcher.nodes[node.index()].free.release(&demand);
             dispatcher.mark_capacity_may_have_grown();
         }
         if let Some(node) = recorded_node {
@@ -188,7 +188,7 @@ impl World {
             let orchestrator = &mut self.control_nodes[control.index()].dispatcher.orchestrator;
             let previous = std::mem::replace(&mut orchestrator.drain_blockers, blocked.clone());
             for view in blocked.iter().filter(|view| !previous.contains(view)) {
-                let ProtectedView { container, node, ready, must_stay } = *view;
+                let DrainBlockerView { container, node, ready, must_stay } = *view;
                 self.emit(
                     sink,
                     site,
@@ -204,8 +204,8 @@ impl World {
         for (container, group) in unplaced {
             let Some((attempt, compared)) = plan.ruled_out.get(&group) else { continue };
             let counts = placement::ruled_out_counts(compared);
-            if sink.on && previous.get(&container) != Some(&counts) {
-                self.candidates = compared.iter().copied().take(CANDIDATES).collect();
+            if sink.is_enabled && previous.get(&container) != Some(&counts) {
+                self.candidates = compared.iter().copied().take(RECORDED_CANDIDATES_MAX).collect();
                 self.decision = plan.round.as_ref().map(|round| {
                     let round = Arc::clone(round);
                     PlacementDecision::Container { round, attempt: *attempt }

@@ -8,7 +8,7 @@ use crate::view::ContainerStatus;
 use crate::world::World;
 use crate::world::containers::eviction;
 use crate::world::containers::orchestrate::pod;
-use crate::world::setup::milli;
+use crate::world::setup::to_thousandths;
 use crate::world::workers::worker::Worker;
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -16,15 +16,15 @@ use switchyard_algorithms::kube::{self, PodTemplate};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::dist::Sampler;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_scenario::{
-    CONTAINERS, Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout,
-    STEPS, Scenario, ServiceKind, ServiceSpec,
+    Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout,
+    SCENARIO_CONTAINERS_MAX, SCENARIO_STEPS_MAX, Scenario, ServiceKind, ServiceSpec,
 };
 use switchyard_trace::trace::AnySink;
 
 /// The maximum total number of versions across all services.
-/*>>MAX_VERSIONS*/ const VERSIONS: usize = 10_000;
+const MAX_VERSIONS: usize = 10_000;
 
 /// The immutable configuration of a service.
 pub(in crate::world) struct ServiceSetup {
@@ -51,13 +51,14 @@ impl ServiceSetup {
     }
 
     /// Builds the setup of every service of a validated scenario.
-    /*>>from_scenario*/ pub fn all(scenario: &Scenario) -> Result<Vec<Self>, String> {
-        let waves = scenario.waves().map_err(|(_, message)| message)?;
+    pub fn from_scenario(scenario: &Scenario) -> Result<Vec<Self>, String> {
+        let waves = scenario.start_waves().map_err(|(_, message)| message)?;
         let index_of =
             |name: &String| scenario.services.iter().position(|service| service.name == *name);
         let setup = |(spec, wave): (&ServiceSpec, u16)| {
-            let amount =
-                |request: Option<f64>, limit: Option<f64>| milli(request.or(limit).unwrap_or(0.0));
+            let amount = |request: Option<f64>, limit: Option<f64>| {
+                to_thousandths(request.or(limit).unwrap_or(0.0))
+            };
             let requests = &spec.requests;
             let limits = &spec.limits;
             let depends_on = spec.depends_on.iter();
@@ -145,7 +146,7 @@ pub(in crate::world) struct Services {
     pub daemon_nodes: BTreeMap<ServiceId, Vec<NodeId>>,
     matched_count: usize,
     /// The sequence number of the latest request from an operator or an autoscaler.
-    /*>>last_request_number*/ orders: u16,
+    last_request_number: u16,
     /// The amount of data that a node fetches per second; `None` if fetching takes no time.
     bandwidth: Option<f64>,
     seed: u64,
@@ -156,7 +157,7 @@ impl Services {
         let mut services =
             Self { bandwidth: scenario.network.bandwidth, seed: scenario.seed, ..Self::default() };
         for spec in &scenario.services {
-            let version = services.version(&spec.image, spec.fails.as_ref())?;
+            let version = services.build_version(&spec.image, spec.fails.as_ref())?;
             services.versions.push(vec![version]);
             services.metrics.push(ServiceMetrics::default());
         }
@@ -169,14 +170,14 @@ impl Services {
 
     /// Returns whether autoscalers may still use request sequence numbers. The last ones are
     /// reserved for scripts and operators.
-    /*>>has_request_numbers_left*/ pub fn has_orders_left(&self) -> bool {
-        usize::from(self.orders) + 2 * STEPS < usize::from(u16::MAX)
+    pub fn has_request_numbers_left(&self) -> bool {
+        usize::from(self.last_request_number) + 2 * SCENARIO_STEPS_MAX < usize::from(u16::MAX)
     }
 
     /// Allocates the sequence number for a new request.
-    /*>>next_request_number*/ pub fn next_order(&mut self) -> u16 {
-        self.orders += 1;
-        self.orders
+    pub fn next_request_number(&mut self) -> u16 {
+        self.last_request_number += 1;
+        self.last_request_number
     }
 
     /// Returns the index of the image called `name`, adding it if it is new.
@@ -189,7 +190,7 @@ impl Services {
         index as u16
     }
 
-    /*>>build_version*/ fn version(&mut self, image: &Image, fails: Option<&Fails>) -> Result<Version, String> {
+    fn build_version(&mut self, image: &Image, fails: Option<&Fails>) -> Result<Version, String> {
         let seconds = self.bandwidth.map_or(0.0, |rate| image.size / rate);
         let to_model = |fails: &Fails| {
             let times = fails.times.unwrap_or(u32::MAX);
@@ -258,8 +259,8 @@ impl World {
                     } else if ledger.containers().services()[service.index()].replicas == *replicas
                     {
                         Err(format!("it has {replicas} containers already"))
-                    } else if others + usize::from(*replicas) > CONTAINERS {
-                        Err(format!("more than {CONTAINERS} containers in all"))
+                    } else if others + usize::from(*replicas) > SCENARIO_CONTAINERS_MAX {
+                        Err(format!("more than {SCENARIO_CONTAINERS_MAX} containers in all"))
                     } else {
                         Ok(())
                     }
@@ -310,7 +311,7 @@ impl World {
                     ..kube::Node::default()
                 });
                 let nodes = self.services.daemon_nodes.entry(service).or_default();
-                if kube_node.suits(&setup.pod) {
+                if kube_node.is_eligible_for(&setup.pod) {
                     nodes.push(NodeId(index as u16));
                 }
             }
@@ -330,27 +331,27 @@ impl World {
                 Some(nodes) => nodes.len() as u16,
                 None => setup.spec.replicas,
             },
-            stays: eviction::delay(&setup.spec) != EvictionDelay::default(),
+            stays: eviction::eviction_delay(&setup.spec) != EvictionDelay::default(),
             everywhere: setup.is_daemon(),
             ..ServiceRecord::default()
         };
         let records = (0..).zip(&self.setup.services).map(record).collect();
         self.control_nodes[0].ledger.init_services(records);
         if self.setup.services.iter().any(|setup| !setup.spec.placed_on.is_empty()) {
-            self.adopt_all();
+            self.place_initial_containers();
         }
         self.request_orchestration(ReplicaId(0), None);
     }
 
     /// Puts the initial containers on the nodes that the scenario specifies. A container that does
     /// not fit becomes pending.
-    /*>>place_initial_containers*/ fn adopt_all(&mut self) {
+    fn place_initial_containers(&mut self) {
         let setup = Arc::clone(&self.setup);
         let names: BTreeMap<Arc<str>, NodeId> = (0..)
             .map(NodeId)
             .zip(&self.workers)
             .map(|(node, worker)| (worker.name.clone(), node))
-            .gather();
+            .collect_ordered();
         for (service, service_setup) in (0..).map(ServiceId).zip(&setup.services) {
             for (index, name) in (0..).zip(&service_setup.spec.placed_on) {
                 let node = names.get(name.as_str()).copied();
@@ -360,7 +361,8 @@ impl World {
                     (false, _) => index + 1,
                 };
                 let node = node.filter(|node| self.has_capacity(*node, service_setup));
-                let container = self.control_nodes[0].ledger.adopt(service, replica, node);
+                let container =
+                    self.control_nodes[0].ledger.adopt_container(service, replica, node);
                 let status =
                     if node.is_some() { ContainerStatus::Ready } else { ContainerStatus::Pending };
                 self.services.container_info.push(ContainerInfo {
@@ -371,11 +373,11 @@ impl World {
                     restarts: 0,
                 });
                 if let Some(node) = node {
-                    self.host_initial(node, container, (service, replica));
+                    self.host_initial_container(node, container, (service, replica));
                     self.sync_reservation(ReplicaId(0), container);
                 }
             }
-            if !service_setup.spec.placed_on.is_empty() && self.is_ready(service) {
+            if !service_setup.spec.placed_on.is_empty() && self.is_service_ready(service) {
                 self.services.metrics[service.index()].ready_at = Some(self.now);
             }
         }
@@ -388,7 +390,7 @@ impl World {
         let used = |name: &String| -> u64 {
             let services =
                 agent.hosted.iter().map(|hosted| &self.setup.services[hosted.service.index()].spec);
-            services.filter_map(|spec| spec.extended().get(name)).sum()
+            services.filter_map(|spec| spec.extended_resources().get(name)).sum()
         };
         let capacity =
             |name: &String| attributes.extended_resources.get(name).copied().unwrap_or(0);
@@ -396,7 +398,7 @@ impl World {
             && attributes.containers_max.is_none_or(|max| agent.hosted.len() < max as usize)
             && service_setup
                 .spec
-                .extended()
+                .extended_resources()
                 .iter()
                 .all(|(name, amount)| used(name) + amount <= capacity(name))
     }
@@ -405,8 +407,8 @@ impl World {
         let setup = &self.setup.services[service.index()];
         if setup.is_job() {
             Err(format!("{} is a job: its containers run once", setup.spec.name))
-        } else if self.services.versions.iter().map(Vec::len).sum::<usize>() >= VERSIONS {
-            Err(format!("more than {VERSIONS} versions"))
+        } else if self.services.versions.iter().map(Vec::len).sum::<usize>() >= MAX_VERSIONS {
+            Err(format!("more than {MAX_VERSIONS} versions"))
         } else {
             Ok(())
         }
@@ -418,11 +420,13 @@ impl World {
         input: &Input,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let order = self.services.orders + 1;
+        let order = self.services.last_request_number + 1;
         let change = match input {
             Input::Update(Rollout { service, image, fails }) => {
                 let Ok(service) = self.service_by_name(service) else { return true };
-                let Ok(version) = self.services.version(image, fails.as_ref()) else { return true };
+                let Ok(version) = self.services.build_version(image, fails.as_ref()) else {
+                    return true;
+                };
                 let versions = &mut self.services.versions[service.index()];
                 versions.push(version);
                 ContainerCommand::Update { service, version: (versions.len() - 1) as u16, order }
@@ -440,7 +444,7 @@ impl World {
             }
             _ => return false,
         };
-        self.services.orders = order;
+        self.services.last_request_number = order;
         self.propose_for_input(Command::Container(change), None, sink);
         true
     }

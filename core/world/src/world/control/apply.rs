@@ -12,12 +12,12 @@ use crate::world::faults::inject::FIRST_READ_ID;
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq};
-use switchyard_base::pending::Rank;
 use switchyard_consensus::{
     Entries, Index, Payload, Proposal, Request, RequestId, Response, Stamp, Term,
 };
-use switchyard_trace::trace::{AnySink, Candidate, DecisionReason, EventKind, Rule, Site};
+use switchyard_trace::trace::{AnySink, DecisionCandidate, DecisionReason, EventKind, Rule, Site};
 
 /// The delay before drafts (commands queued for proposal) that the protocol refused are proposed
 /// again.
@@ -69,7 +69,7 @@ impl World {
                     let outcome = if is_report && node.ledger.is_recorded(command) {
                         Outcome::Ignored
                     } else {
-                        node.ledger.record(stamp, index, command)
+                        node.ledger.apply_client_command(stamp, index, command)
                     };
                     if node.serving || self.is_first_apply(index) {
                         self.on_applied(
@@ -148,30 +148,30 @@ impl World {
                     outcome = Outcome::Ignored;
                 }
                 if !plane.ledger.is_duplicate_report(command) {
-                    plane.ledger.record(stamp, index, command);
+                    plane.ledger.apply_client_command(stamp, index, command);
                 }
             }
             cause = reason.context.cause.or(cause);
             context = ProposalContext { cause, stamp, ..reason.context };
-            if sink.on {
+            if sink.is_enabled {
                 context.decision_reason = context
                     .decision_reason
                     .or(Some(DecisionReason { rule: Rule::Inherited, among: 0 }));
                 self.restore_candidates(reason.candidates);
                 self.decision = reason.decision;
             }
-            cause = self.note_command(control, command, outcome, context, sink).or(cause);
+            cause = self.report_command(control, command, outcome, context, sink).or(cause);
         }
         if serving {
             if let Command::Write { .. } = command {
-                self.note_write_answered((index, term));
+                self.record_write_answered((index, term));
             }
-            self.follow_command(control, command, outcome, context, cause, sink);
+            self.act_on_command(control, command, outcome, context, cause, sink);
             if let (Command::Assign { task, node }, Outcome::Ignored) = (*command, outcome) {
                 self.undo_assignment(control, task, node, cause, sink);
             }
             match outcome {
-                Outcome::Expired => self.send_expired(control, stamp.session, cause, sink),
+                Outcome::Expired => self.send_session_expired(control, stamp.session, cause, sink),
                 Outcome::Busy => {}
                 _ => self.acknowledge(control, command, cause, sink),
             }
@@ -201,27 +201,28 @@ impl World {
 
     /// Takes the candidates of the last decision, to keep them until its command is recorded.
     #[inline]
-    fn take_candidates(&mut self) -> Vec<Candidate> {
+    fn take_candidates(&mut self) -> Vec<DecisionCandidate> {
         match &mut self.replicated_plane {
-            Some(plane) if !self.candidates.is_empty() => {
-                std::mem::replace(&mut self.candidates, plane.spare_lists.pop().unwrap_or_default())
-            }
+            Some(plane) if !self.candidates.is_empty() => std::mem::replace(
+                &mut self.candidates,
+                plane.candidate_list_pool.pop().unwrap_or_default(),
+            ),
             _ => Vec::new(),
         }
     }
 
     /// Sets the candidates that the next event reports.
     #[inline]
-    fn restore_candidates(&mut self, candidates: Vec<Candidate>) {
+    fn restore_candidates(&mut self, candidates: Vec<DecisionCandidate>) {
         self.candidates.clear();
         if let Some(plane) = self.replicated_plane.as_mut().filter(|_| !candidates.is_empty()) {
-            plane.spare_lists.push(std::mem::replace(&mut self.candidates, candidates));
+            plane.candidate_list_pool.push(std::mem::replace(&mut self.candidates, candidates));
         }
     }
 
     /// Puts the drafts of a serving node into its log, as one batch.
     #[inline(never)]
-    /*>>propose_drafts*/ pub(in crate::world) fn flush_drafts(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn propose_drafts(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let Some(replica) = &self.control_nodes[control.index()].replica else { return };
         if !replica.is_ready() || replica.next_unproposed == replica.next_draft {
             return;
@@ -235,8 +236,8 @@ impl World {
         if replica.next_unproposed < replica.next_draft {
             self.event_queue.push(
                 self.now + REFUSED_RETRY,
-                Rank::Timer,
-                Timer::RetryDrafts(control),
+                EventRank::Timer,
+                Timer::RetryProposals(control),
             );
         }
     }

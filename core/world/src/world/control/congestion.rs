@@ -10,7 +10,7 @@ use crate::ledger::Command;
 use crate::world::World;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::{Protocol as _, Settings as _};
+use switchyard_consensus::{Protocol as _, ProtocolParams as _};
 
 /// The number of proposed but unapplied entries at which a leader counts as congested.
 const CONGESTION_ENTRIES: u64 = 1_024;
@@ -31,7 +31,7 @@ impl World {
         let is_overloaded = self.replicated_plane.as_ref().is_some_and(|plane| {
             let time_for_writes = |count: u64| plane.sync_time.0.saturating_mul(count);
             let [min_election_timeout, _] = plane.params.patience();
-backlog.0 > time_for_writes(OVERLOAD_WRITES - 1).max(min_election_timeout.0 / 3)
+            backlog.0 > time_for_writes(OVERLOAD_WRITES - 1).max(min_election_timeout.0 / 3)
                 && backlog.0 <= time_for_writes(held_batches as u64)
         });
         let is_slowed =
@@ -50,7 +50,7 @@ backlog.0 > time_for_writes(OVERLOAD_WRITES - 1).max(min_election_timeout.0 / 3)
     /// Records that a leader received `command`. Returns whether to drop it, because the leader is
     /// congested and has already proposed it in this term.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>should_drop_duplicate*/ pub(super) fn is_repetition(&mut self, control: ReplicaId, command: &Command) -> bool {
+    pub(super) fn should_drop_duplicate(&mut self, control: ReplicaId, command: &Command) -> bool {
         let (task, attempt) = match *command {
             Command::Submit { task, .. } => (task, 0),
             Command::Finish { task, attempt, .. } | Command::Return { task, attempt, .. } => {

@@ -8,18 +8,18 @@
 //! Raft's storage is corrupted, and only the entries after its snapshot.
 
 use crate::ledger::{Command, Ledger};
-use crate::view::DiskFigures;
+use crate::view::DiskMetrics;
 use crate::world::World;
 use crate::world::control::disk::Disk;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_consensus::{AnyStorage, Entry, Index, Payload, Stamp, Term, raft};
-use switchyard_scenario::{Checksums, Disks};
+use switchyard_scenario::{ChecksumPolicy, Disks};
 use switchyard_trace::trace::{AnySink, DiskEvent, EventKind, Site};
 
 /// The maximum number of corrupted entries on one disk.
-/*>>MAX_CORRUPTED_ENTRIES*/ const DAMAGED_MAX: usize = 64;
+const MAX_CORRUPTED_ENTRIES: usize = 64;
 
 pub(super) type RaftStorage = raft::Storage<Command, Arc<Ledger>>;
 
@@ -32,31 +32,32 @@ pub(super) fn snapshot_index(storage: &RaftStorage) -> Index {
 }
 
 /// Replaces the log entry at `index`, keeping the later entries.
-/*>>overwrite_entry*/ pub(super) fn overwrite(storage: &mut RaftStorage, index: Index, entry: &Entry<Command>) {
+pub(super) fn overwrite_entry(storage: &mut RaftStorage, index: Index, entry: &Entry<Command>) {
     let later = (index.0 + 1..).map_while(|later| storage.log.get(Index(later)));
     let entries = std::iter::once(entry).chain(later).cloned().collect();
     storage.log.append(index.previous(), entries);
 }
 
 impl Disk {
-    /*>>raft_storage*/ pub(super) fn raft(&self) -> Option<&RaftStorage> {
+    pub(super) fn raft_storage(&self) -> Option<&RaftStorage> {
         if let AnyStorage::Raft(storage) = &self.storage { Some(storage) } else { None }
     }
 
     /// Returns the entry that is `from_end` positions before the last, but no earlier than the
     /// first after the snapshot. Returns `None` if it cannot be corrupted.
     pub fn corruptible_entry(&self, from_end: u32) -> Option<EntryId> {
-        let storage = self.raft()?;
+        let storage = self.raft_storage()?;
         let index = Index(storage.log.last_index().0.saturating_sub(from_end.into()))
             .max(snapshot_index(storage).next());
         let id = (index, storage.log.get(index)?.term);
-        (self.corrupted_entries.len() < DAMAGED_MAX && !self.corrupted_entries.contains(&id))
-            .then_some(id)
+        (self.corrupted_entries.len() < MAX_CORRUPTED_ENTRIES
+            && !self.corrupted_entries.contains(&id))
+        .then_some(id)
     }
 
     /// Forgets the damage of entries that were overwritten, cut off, or replaced by a snapshot.
     #[inline(never)]
-    /*>>prune_corrupted_entries*/ pub(super) fn forget_replaced(&mut self) {
+    pub(super) fn prune_corrupted_entries(&mut self) {
         let AnyStorage::Raft(storage) = &self.storage else {
             return self.corrupted_entries.clear();
         };
@@ -72,21 +73,21 @@ impl Disk {
         for (index, term) in self.corrupted_entries.clone() {
             let entry =
                 Entry { term, payload: Payload::Command { stamp: Stamp::default(), command } };
-            self.rewrite(&|storage| overwrite(storage, index, &entry));
+            self.rewrite(&|storage| overwrite_entry(storage, index, &entry));
         }
     }
 }
 
 impl World {
     /// Returns the scenario's `disks` settings, or the defaults.
-    /*>>disk_settings*/ pub(in crate::world) fn disks(&self) -> Disks {
+    pub(in crate::world) fn disk_settings(&self) -> Disks {
         self.replicated_plane.as_ref().and_then(|plane| plane.disks).unwrap_or_default()
     }
 
     /// Counts and emits an event about corrupted data, and returns it for use as the cause of later
     /// events.
     #[inline(never)]
-    /*>>report_disk_event*/ pub(in crate::world) fn note_disk_event(
+    pub(in crate::world) fn report_disk_event(
         &mut self,
         site: Site,
         event: DiskEvent,
@@ -106,11 +107,11 @@ impl World {
     }
 
     /// Returns the disk corruption metrics, or `None` in a scenario without `disks`.
-    pub(in crate::world) fn disk_metrics(&self) -> Option<DiskFigures> {
+    pub(in crate::world) fn disk_metrics(&self) -> Option<DiskMetrics> {
         let plane = self.replicated_plane.as_ref().filter(|plane| plane.disks.is_some())?;
         let replicas = self.control_nodes.iter().filter_map(|node| node.replica.as_ref());
         let down = replicas.filter(|replica| replica.halted).count() as u64;
-        Some(DiskFigures { down, broken: self.counts.violations, ..plane.disk_counts })
+        Some(DiskMetrics { down, broken: self.counts.violations, ..plane.disk_counts })
     }
 
     #[inline(never)]
@@ -125,7 +126,7 @@ impl World {
         let Some(id @ (index, _)) = disk.corruptible_entry(from_end) else { return };
         disk.corrupted_entries
             .insert(disk.corrupted_entries.partition_point(|other| *other < id), id);
-        self.note_disk_event(
+        self.report_disk_event(
             Site::Control(control),
             DiskEvent::EntryCorrupted { index: index.0 },
             None,
@@ -142,17 +143,17 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let site = Site::Control(control);
-        let reaction = self.disks().checksums;
+        let reaction = self.disk_settings().checksums;
         self.stop_repair(control);
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let Some(&(first, _)) = replica.disk.corrupted_entries.first() else { return };
         replica.disk.garble(self.now);
-        if reaction == Checksums::None {
+        if reaction == ChecksumPolicy::None {
             let damaged = std::mem::take(&mut replica.disk.corrupted_entries);
             replica.disk.misread += damaged.len() as u32;
             let mut cause = None;
             for (index, _) in damaged {
-                cause = self.note_disk_event(
+                cause = self.report_disk_event(
                     site,
                     DiskEvent::EntryMisread { index: index.0 },
                     cause,
@@ -162,22 +163,22 @@ impl World {
             return self.start_replica(control, cause, sink);
         }
         replica.halted = true;
-        let cause = self.note_disk_event(
+        let cause = self.report_disk_event(
             site,
             DiskEvent::ChecksumFailed { index: first.0, reaction },
             None,
             sink,
         );
         match reaction {
-            Checksums::None | Checksums::Crash => {}
-            Checksums::Truncate => {
+            ChecksumPolicy::None | ChecksumPolicy::Crash => {}
+            ChecksumPolicy::Truncate => {
                 self.update_replica(control, |replica| {
                     replica.disk.truncated += replica.last_index().since(first.previous())
                 });
                 let cause = self.truncate_log(control, first, cause, sink);
                 self.start_replica(control, cause, sink);
             }
-            Checksums::Repair => self.repair_next(control, cause, sink),
+            ChecksumPolicy::Repair => self.repair_next(control, cause, sink),
         }
     }
 
@@ -192,7 +193,7 @@ impl World {
         let replica = self.control_nodes[control.index()].replica.as_mut()?;
         let entries = replica.last_index().since(index.previous());
         replica.disk.rewrite(&|storage| _ = storage.log.truncate(index.previous()));
-        self.note_disk_event(
+        self.report_disk_event(
             Site::Control(control),
             DiskEvent::LogTruncated { index: index.0, entries },
             cause,

@@ -67,7 +67,7 @@ impl Disk {
         }
         Process::write(&mut self.storage, write);
         if !self.corrupted_entries.is_empty() {
-            self.forget_replaced();
+            self.prune_corrupted_entries();
         }
     }
 
@@ -80,7 +80,7 @@ impl Disk {
                 change(storage);
             }
         }
-        self.forget_replaced();
+        self.prune_corrupted_entries();
     }
 
     /// Makes the disk keep its last `writes` writes unsynced although it acknowledges them. A value
@@ -123,7 +123,7 @@ impl Disk {
         if let Some(unsynced) = self.unsynced.as_mut().filter(|_| lost > 0) {
             unsynced.cached.clear();
             self.storage = unsynced.durable.clone();
-            self.forget_replaced();
+            self.prune_corrupted_entries();
         }
         self.lost_writes += lost;
         lost

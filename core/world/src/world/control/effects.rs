@@ -18,12 +18,12 @@ use crate::world::network::datagram::PacketContent;
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ReplicaId, Seq};
-use switchyard_base::pending::{Rank, TimerId};
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{
-    Alarm, AnyTimer, Effect, Host, Hosted, IntoAny, Member, Named as _, Outbox, Protocol,
-    Reason as _, Refusal, Request, Response, Settings as _,
+    AnyTimer, Effect, Host, Hosted, IntoAny, Member, Outbox, Protocol, ProtocolParams as _,
+    ProtocolTimer as _, Reason as _, Refusal, Request, Response, TimerPurpose,
 };
 use switchyard_trace::trace::{AnySink, Site};
 
@@ -54,7 +54,7 @@ impl Host<Process> for Step<'_, '_> {
             return;
         };
         let mut out = out.take().unwrap_or_default();
-        out.keep_notes(sink.on);
+        out.keep_notes(sink.is_enabled);
         handler(replica, &mut out);
         world.finish_step(control, out, cause, sink);
     }
@@ -113,7 +113,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        self.perform(control, &mut out, cause, sink);
+        self.process_outbox(control, &mut out, cause, sink);
         let Some((plane, hosted)) =
             self.replicated_plane.as_mut().zip(self.control_nodes[control.index()].hosted())
         else {
@@ -137,7 +137,7 @@ impl World {
     /// The others wait until all earlier writes are durable, except for messages and refusals that
     /// need not wait for the disk.
     #[inline]
-    /*>>process_outbox*/ pub(super) fn perform<P: LedgerProtocol>(
+    pub(super) fn process_outbox<P: LedgerProtocol>(
         &mut self,
         control: ReplicaId,
         out: &mut Outbox<P>,
@@ -193,7 +193,7 @@ impl World {
             return self.hold_for_disk(control, held);
         }
         if has_responses {
-            self.respond(control, out, cause, sink);
+            self.handle_responses(control, out, cause, sink);
         }
         self.execute_effects(control, out, cause, sink);
     }
@@ -215,7 +215,7 @@ impl World {
         };
         // A node whose disk has stalled falls silent, so that the others replace it.
         let [min_election_timeout, _] = plane.params.patience();
-if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
+        if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
             return;
         }
         for (to, message) in
@@ -231,7 +231,7 @@ if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
     fn hold_for_disk(&mut self, control: ReplicaId, mut held: HeldEffects) {
         let Some(replica) = &self.control_nodes[control.index()].replica else { return };
         held.due = replica.held_effects.back().map_or(held.due, |last| last.due);
-        if held.writes() > 0 {
+        if held.write_count() > 0 {
             held.due =
                 self.durable_at(held.due, replica.held_effects.len(), replica.disk.sync_time);
         }
@@ -241,7 +241,7 @@ if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
         if is_first_blocked {
             self.update_availability();
         }
-        self.event_queue.push(due, Rank::Timer, Timer::Synced(control));
+        self.event_queue.push(due, EventRank::Timer, Timer::Synced(control));
     }
 
     /// Performs the held effects whose writes have become durable.
@@ -261,7 +261,7 @@ if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
             else {
                 break;
             };
-            self.respond(control, &held.effects, held.cause, sink);
+            self.handle_responses(control, &held.effects, held.cause, sink);
             self.execute_effects(control, &mut held.effects, held.cause, sink);
         }
         if !was_ready && is_ready(self) {
@@ -271,7 +271,7 @@ if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
 
     /// Handles the responses in `out`. Must run before [`World::execute_effects`], so that a
     /// proposal's log position is known before its entry is applied.
-    /*>>handle_responses*/ fn respond<P: Protocol>(
+    fn handle_responses<P: Protocol>(
         &mut self,
         control: ReplicaId,
         out: &Outbox<P>,
@@ -354,7 +354,7 @@ if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
         };
         let span = max.0.saturating_sub(min.0) + 1;
         let jitter = match self.network.common_seed {
-            Some(seed) if timer.alarm() == Alarm::Election => {
+            Some(seed) if timer.alarm() == TimerPurpose::Election => {
                 // Compared protocols must share the same random timeout, but they restart their
                 // timers at different rates. So the value changes only when the timer has expired
                 // or a leader was elected. Without the latter, the losers of an election would keep
@@ -364,7 +364,7 @@ if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
                     .as_ref()
                     .is_some_and(|plane| plane.is_first_leader_nominated);
                 let elections = self.counts.leaderships.saturating_sub(is_nominated.into());
-                Rng::at(
+                Rng::from_key(
                     seed,
                     [u64::MAX - u64::from(control.0), elections << 32 | replica.election_timeouts],
                 )
@@ -387,11 +387,11 @@ if replica.disk.full || replica.disk.sync_time >= min_election_timeout {
             armed.set_at = self.now;
             armed.due = due;
             armed.overdue = false;
-            armed.id = self.event_queue.reset(armed.id, due, Rank::Timer, item);
+            armed.id = self.event_queue.reset_timer(armed.id, due, EventRank::Timer, item);
             return;
         }
         self.event_queue.cancel(take_timer(&mut timers[slot..], timer));
-        let id = self.event_queue.set(due, Rank::Timer, item);
+        let id = self.event_queue.set_timer(due, EventRank::Timer, item);
         timers[slot] = Some(ArmedTimer { timer, id, set_at: self.now, due, overdue: false });
     }
 

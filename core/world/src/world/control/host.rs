@@ -5,7 +5,7 @@
 //! module provides them.
 
 use crate::ledger::{Command, Ledger};
-use crate::view::{DiskFigures, ProtocolView};
+use crate::view::{DiskMetrics, ProtocolView};
 use crate::world::World;
 use crate::world::clients::probe::Probe;
 use crate::world::control::node::{ControlNode, ProposalReason};
@@ -16,12 +16,13 @@ use switchyard_base::ids::{RegionId, ReplicaId, Seq};
 use switchyard_base::order::AscendingMap;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{
-    AnyMessage, AnyParams, AnyReplica, AnyStorage, AnyWrite, Boot, ControlPolicy, Entry, Index,
-    Membership, Outbox, Payload, Plan, Protocol, ReplicaSet, Role, Settings as _, Term,
+    AnyMessage, AnyParams, AnyReplica, AnyStorage, AnyWrite, ControlPlaneConfig, ControlPolicy,
+    Entry, Index, Membership, Outbox, Payload, Protocol, ProtocolParams as _, ReplicaSet, Role,
+    StartupConfig, Term,
 };
-use switchyard_scenario::{ChangeWay, Disks, Input, Scenario, Step};
+use switchyard_scenario::{Disks, Input, MembershipMethod, Scenario, Step};
 use switchyard_trace::check::LogChecker;
-use switchyard_trace::trace::{AnySink, Candidate, EventKind, Site, Violation};
+use switchyard_trace::trace::{AnySink, DecisionCandidate, EventKind, Site, Violation};
 
 /// A running replica of the protocol.
 pub(in crate::world) type Process = AnyReplica<Command, Arc<Ledger>>;
@@ -41,7 +42,7 @@ pub(in crate::world) struct ReplicatedPlane {
     pub sync_time: Duration,
     pub disks: Option<Disks>,
     /// The disk corruption counters, except `down` and `broken`, which are computed on demand.
-    pub disk_counts: DiskFigures,
+    pub disk_counts: DiskMetrics,
     pub seed: u64,
     /// Whether the script starts the first campaign, so that the drawn timeouts do not choose the
     /// first leader.
@@ -57,7 +58,7 @@ pub(in crate::world) struct ReplicatedPlane {
     /// The reasons for proposed entries, by index and term, kept until some node applies the entry.
     pub proposal_reasons: AscendingMap<(Index, Term), ProposalReason>,
     /// A pool of candidate vectors for reuse, so that a decision does not allocate.
-    /*>>candidate_list_pool*/ pub spare_lists: Vec<Vec<Candidate>>,
+    pub candidate_list_pool: Vec<Vec<DecisionCandidate>>,
     /// The checker of safety invariants, which runs after every step of every replica.
     pub checker: LogChecker,
     pub packets: crate::world::network::datagram::Packets,
@@ -65,7 +66,7 @@ pub(in crate::world) struct ReplicatedPlane {
     /// The replicas that were recovering when availability was last counted.
     pub recovering: ReplicaSet,
     /// The target voters of the membership change in progress, and the method of the change.
-    pub target_voters: Option<(ReplicaSet, ChangeWay)>,
+    pub target_voters: Option<(ReplicaSet, MembershipMethod)>,
     /// The last recorded log index at the time that each read was requested, indexed by read.
     pub read_indices: Vec<Index>,
     pub failovers: Box<crate::world::failover::Failovers>,
@@ -80,29 +81,31 @@ impl World {
         control: &ControlPolicy,
         scenario: &Scenario,
     ) {
-        let Plan::Replicas { nodes, sync: sync_time, sessions, params } = *control.build() else {
+        let ControlPlaneConfig::Replicas { nodes, sync: sync_time, sessions, params } =
+            *control.build()
+        else {
             return;
         };
         let seed = scenario.seed;
         let regions = &scenario.network.control;
-        let voters = ReplicaSet::first(nodes as usize);
+        let voters = ReplicaSet::first_n(nodes as usize);
         let gateway = crate::world::clients::gateway::Gateway::new(
             self.setup.classes.len(),
             sessions as usize,
         );
         let mut initial_ledger = self.control_nodes[0].ledger.clone();
-        initial_ledger.keep_sessions(sessions as usize, gateway.first_sessions());
+        initial_ledger.reset_sessions(sessions as usize, gateway.session_ids());
         let initial_ledger = Arc::new(initial_ledger);
         let [min_election_timeout, _] = params.patience();
-let nominates = |step: &Step| {
+        let nominates = |step: &Step| {
             matches!(step.input, Input::Timeout(_)) && step.at.0 < min_election_timeout.0
         };
         let plane = ReplicatedPlane {
             params,
             protocol: ProtocolView {
                 key: control.key(),
-                numbering: control.numbering(),
-                mistake: control.mistake(),
+                numbering: control.term_numbering(),
+                mistake: control.injected_bug(),
             },
             probe: scenario
                 .compare
@@ -110,7 +113,7 @@ let nominates = |step: &Step| {
                 .map(|compare| Box::new(Probe::new(compare, self.setup.warm_up_end))),
             sync_time,
             disks: scenario.disks,
-            disk_counts: DiskFigures::default(),
+            disk_counts: DiskMetrics::default(),
             seed,
             is_first_leader_nominated: scenario.script.iter().any(nominates),
             initial_membership: Membership { voters, ..Membership::default() },
@@ -118,7 +121,7 @@ let nominates = |step: &Step| {
             initial_ledger,
             last_applied: Index::ZERO,
             proposal_reasons: AscendingMap::default(),
-            spare_lists: Vec::new(),
+            candidate_list_pool: Vec::new(),
             checker: LogChecker::default(),
             packets: crate::world::network::datagram::Packets::new(
                 seed,
@@ -137,13 +140,13 @@ let nominates = |step: &Step| {
         self.replicated_plane = Some(Box::new(plane));
         self.network.common_seed = scenario.compare.as_ref().map(|_| seed);
         self.schedule_probe();
-        self.unwatch_all(ReplicaId(0));
+        self.cancel_liveness_timers(ReplicaId(0));
         self.control_nodes.clear();
         for index in 0..nodes {
             let region = regions
                 .get(index as usize)
                 .map_or(self.setup.control_region, |name| self.setup.region(Some(name)));
-            self.add_control(region);
+            self.add_control_node(region);
         }
         self.write_logs(&scenario.logs);
         for control in voters.iter() {
@@ -184,7 +187,7 @@ let nominates = |step: &Step| {
     }
 
     /// Adds a control node that is down and not yet a member.
-    /*>>add_control_node*/ pub(in crate::world) fn add_control(&mut self, region: RegionId) {
+    pub(in crate::world) fn add_control_node(&mut self, region: RegionId) {
         let Some(plane) = &self.replicated_plane else { return };
         let name: Arc<str> = format!("n{}", self.control_nodes.len() + 1).into();
         let rng = Rng::stream(plane.seed, &format!("control/{name}"));
@@ -206,9 +209,9 @@ let nominates = |step: &Step| {
         sink: &mut AnySink<'_>,
     ) {
         let mut out = Outbox::default();
-        out.keep_notes(sink.on);
+        out.keep_notes(sink.is_enabled);
         self.load_replica(control, &mut out);
-        self.perform(control, &mut out, cause, sink);
+        self.process_outbox(control, &mut out, cause, sink);
     }
 
     /// Creates the protocol instance of a node from the contents of its disk.
@@ -226,7 +229,12 @@ let nominates = |step: &Step| {
         node.ledger = (*initial).clone();
         replica.applied = Index::ZERO;
         replica.commit_at_snapshot = Index::ZERO;
-        let boot = Boot { id: control, params, membership, storage: replica.disk.storage.clone() };
+        let boot = StartupConfig {
+            id: control,
+            params,
+            membership,
+            storage: replica.disk.storage.clone(),
+        };
         let process = replica.process.insert(Process::start(boot, out));
         if let Some(mistake) = plane.protocol.mistake {
             process.break_rule(mistake);

@@ -10,13 +10,13 @@
 
 use crate::world::control::host::Message;
 use crate::world::control::node::Replica;
-use crate::world::control::repair::Repair;
+use crate::world::control::repair::RepairPacket;
 use crate::world::network::link::Envelope;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ReplicaId, Seq};
-use switchyard_base::pending::{Rank, TimerId};
-use switchyard_consensus::{Alarm, Named as _};
+use switchyard_consensus::{ProtocolTimer as _, TimerPurpose};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The maximum number of messages in one node's inbox.
@@ -36,7 +36,7 @@ pub(in crate::world) enum DeferredInput {
     },
     Repair {
         from: ReplicaId,
-        repair: Box<Repair>,
+        repair: Box<RepairPacket>,
         cause: Option<Seq>,
     },
     /// The expiry of the timer in slot `index`. It is ignored unless the slot still holds timer
@@ -72,7 +72,7 @@ impl Replica {
     }
 
     /// Returns whether the replica handles a new input immediately instead of queueing it.
-    /*>>handles_input_at_once*/ fn reads_at_once(&self) -> bool {
+    fn handles_input_at_once(&self) -> bool {
         self.is_ready() && self.delay.is_zero() && self.inbox.is_empty()
     }
 }
@@ -99,19 +99,19 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
-        if replica.reads_at_once() {
+        if replica.handles_input_at_once() {
             return self.handle_deferred_input(control, input, sink);
         }
         replica.inbox.push_back(input);
-        self.process_inbox(control);
+        self.start_processing_delay(control);
     }
 
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>handles_input_at_once*/ fn reads_at_once(&self, control: ReplicaId) -> bool {
+    fn handles_input_at_once(&self, control: ReplicaId) -> bool {
         self.control_nodes[control.index()]
             .replica
             .as_ref()
-            .is_some_and(|replica| replica.reads_at_once())
+            .is_some_and(|replica| replica.handles_input_at_once())
     }
 
     /// Receives a message from a worker or the gateway, like [`World::receive`]. Messages are
@@ -123,7 +123,7 @@ impl World {
         envelope: &Envelope,
         sink: &mut AnySink<'_>,
     ) {
-        if self.reads_at_once(control) {
+        if self.handles_input_at_once(control) {
             self.on_control_input(control, envelope.from, &envelope.body, envelope.cause, sink)
         } else {
             self.receive(control, DeferredInput::Envelope(*envelope), sink)
@@ -141,7 +141,7 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.reads_at_once(control) {
+        if self.handles_input_at_once(control) {
             self.step_on_message(from, control, message, cause, sink)
         } else {
             self.receive(control, DeferredInput::Packet { from, message, cause }, sink)
@@ -167,7 +167,7 @@ impl World {
             DeferredInput::Timer { index, id } => {
                 let replica = self.control_nodes[control.index()].replica.as_ref();
                 if replica.is_some_and(|replica| replica.is_set(index, id)) {
-                    self.fire(control, index, sink);
+                    self.fire_timer(control, index, sink);
                 }
             }
         }
@@ -181,18 +181,18 @@ impl World {
             let Some(input) = replica.inbox.pop_front_if(|_| ready) else { break };
             self.handle_deferred_input(control, input, sink);
         }
-        self.process_inbox(control);
+        self.start_processing_delay(control);
     }
 
     /// Starts the processing delay for a slow node's next inbox entry, unless the node is busy.
-    /*>>start_processing_delay*/ fn process_inbox(&mut self, control: ReplicaId) {
+    fn start_processing_delay(&mut self, control: ReplicaId) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         replica.skip_stale_timers();
         let idle = replica.busy_timer == TimerId::NONE && !replica.inbox.is_empty();
         if idle && replica.is_ready() && !replica.delay.is_zero() {
-            replica.busy_timer = self.event_queue.set(
+            replica.busy_timer = self.event_queue.set_timer(
                 self.now + replica.delay,
-                Rank::Timer,
+                EventRank::Timer,
                 Timer::InboxDone(control),
             );
         }
@@ -210,11 +210,11 @@ impl World {
         if let Some(input) = replica.inbox.pop_front() {
             self.handle_deferred_input(control, input, sink);
         }
-        self.process_inbox(control);
+        self.start_processing_delay(control);
     }
 
     /// Sets the processing delay of a control node for each message and timer.
-    /*>>set_processing_delay*/ pub(in crate::world) fn slow_control(
+    pub(in crate::world) fn set_processing_delay(
         &mut self,
         control: ReplicaId,
         delay: Duration,
@@ -227,7 +227,8 @@ impl World {
         self.drain_inbox(control, sink);
     }
 
-    /// Fires a replica's timer that is due, or defers it if the node is slow or not ready. A timer of the kind `Alarm::Expiry` is never deferred.
+    /// Fires a replica's timer that is due, or defers it if the node is slow or not ready. A timer
+    /// of the kind `TimerPurpose::Expiry` is never deferred.
     #[inline(never)]
     pub(in crate::world) fn on_replica_timer(
         &mut self,
@@ -238,33 +239,37 @@ impl World {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let ready = replica.is_ready();
         let Some(Some(armed)) = replica.timers.get_mut(index as usize) else { return };
-        if armed.timer.alarm() == Alarm::Expiry {
-            return self.fire(control, index, sink);
+        if armed.timer.alarm() == TimerPurpose::Expiry {
+            return self.fire_timer(control, index, sink);
         }
         if !replica.delay.is_zero() {
             replica.inbox.push_back(DeferredInput::Timer { index, id: armed.id });
-            return self.process_inbox(control);
+            return self.start_processing_delay(control);
         }
         if !ready {
             armed.overdue = true;
             return;
         }
-        self.fire(control, index, sink);
+        self.fire_timer(control, index, sink);
     }
 
-    /*>>fire_timer*/ fn fire(&mut self, control: ReplicaId, slot: u16, sink: &mut AnySink<'_>) {
+    fn fire_timer(&mut self, control: ReplicaId, slot: u16, sink: &mut AnySink<'_>) {
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
         let Some(armed) = replica.timers.get_mut(slot as usize).and_then(Option::take) else {
             return;
         };
         replica.election_timeouts +=
-            u64::from(armed.timer.alarm() == Alarm::Election && armed.due > armed.set_at);
+            u64::from(armed.timer.alarm() == TimerPurpose::Election && armed.due > armed.set_at);
         self.step_on_timer(control, armed.timer, sink);
     }
 
     /// Resumes a paused node: handles its waiting inputs, and then fires the timers that expired in
     /// the meantime and have not been reset.
-    /*>>catch_up_after_pause*/ pub(in crate::world) fn catch_up(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn catch_up_after_pause(
+        &mut self,
+        control: ReplicaId,
+        sink: &mut AnySink<'_>,
+    ) {
         self.drain_inbox(control, sink);
         self.on_synced(control, sink);
         self.fire_overdue(control, sink);

@@ -12,7 +12,7 @@
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::TaskStatus;
 use crate::world::World;
-use crate::world::control::not_serving::NotServing;
+use crate::world::control::lapsed_primary::LapsedPrimary;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
 use crate::world::scheduler::dispatch::Dispatcher;
@@ -22,7 +22,9 @@ use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
 use switchyard_base::order::sort_by_key;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{Admission, Protocol as _, Role, SessionId, Stamp, Status, Term};
-use switchyard_trace::trace::{AnySink, Displaced, EventKind, PolicyFamily, RequeueReason, Site};
+use switchyard_trace::trace::{
+    AnySink, DisplacementReason, EventKind, PolicyFamily, RequeueReason, Site,
+};
 
 impl World {
     /// Creates an empty dispatcher with the policies that are active in the ledger of `control`.
@@ -109,19 +111,19 @@ impl World {
             return;
         }
         self.update_availability();
-        self.unwatch_all(control);
+        self.cancel_liveness_timers(control);
         self.event_queue.cancel(self.control_nodes[control.index()].dispatcher.boost_timer);
         let idle = self.placeholder_dispatcher();
-        let has_leases = self.holds_leases();
+        let has_leases = self.protocol_has_leases();
         let node = &mut self.control_nodes[control.index()];
         let dispatcher = std::mem::replace(&mut node.dispatcher, idle);
         let Some(replica) = &mut node.replica else { return };
         let has_lease_lapsed = has_leases && replica.is_primary(control);
-        let choices = NotServing::choices(&node.ledger);
+        let choices = LapsedPrimary::policy_choices(&node.ledger);
         let term = replica.serving_term;
         let last_index = replica.last_index();
         replica.not_serving = has_lease_lapsed.then(|| {
-            Box::new(NotServing { dispatcher, choices, term, since: self.now, last_index })
+            Box::new(LapsedPrimary { dispatcher, choices, term, since: self.now, last_index })
         });
         replica.drafts.remove_while(|_| true);
         replica.next_unproposed = replica.next_draft;
@@ -159,7 +161,7 @@ impl World {
         self.update_availability();
         self.count_lost_writes();
         let node = &self.control_nodes[control.index()];
-        let open = node.ledger.open().count() as u32;
+        let open = node.ledger.open_tasks().count() as u32;
         let kind = EventKind::TookOffice { term: term.0, open };
         let cause = self.emit(sink, Site::Control(control), cause, kind);
         self.rebuild_dispatcher(control, cause, sink);
@@ -170,9 +172,9 @@ impl World {
                 self.send(Site::Control(control), Site::Worker(node), announcement, cause, sink);
             }
         }
-        self.repeat_orders(control, cause, sink);
+        self.resend_orders(control, cause, sink);
         for node in (0..self.workers.len() as u16).map(NodeId) {
-            if self.control_nodes[control.index()].ledger.node(node).serves() {
+            if self.control_nodes[control.index()].ledger.node(node).is_in_service() {
                 self.recall_orphans(control, node, cause, sink);
             }
         }
@@ -187,7 +189,7 @@ impl World {
     ) {
         self.control_nodes[control.index()].dispatcher = self.new_dispatcher(control);
         if self.batch.is_some() {
-            self.open_batch_ledger(control);
+            self.reset_batch_ledger(control);
         }
         for node in (0..self.workers.len() as u16).map(NodeId) {
             let record = self.control_nodes[control.index()].ledger.node(node);
@@ -200,12 +202,12 @@ impl World {
         }
         self.control_nodes[control.index()].resume_serving(self.now);
         for node in (0..self.workers.len() as u16).map(NodeId) {
-            self.watch_node(control, node);
+            self.arm_liveness_timer(control, node);
         }
         // Restore the containers' reservations first, because early binding immediately assigns
         // waiting tasks to the remaining capacity.
         self.restore_reservations(control);
-        let open = self.control_nodes[control.index()].ledger.open();
+        let open = self.control_nodes[control.index()].ledger.open_tasks();
         let mut open: Vec<_> = open.map(|(task, record)| (task, *record)).collect();
         let arrival = |task: TaskId| self.tasks.get(task).map_or(0, |task| task.arrival.0);
         sort_by_key(&mut open, |(task, _)| (arrival(*task), task.0));
@@ -221,17 +223,17 @@ impl World {
 
     /// Resends the orders for all assigned tasks and placed containers, and takes them away from
     /// nodes that are down or removed.
-    /*>>resend_orders*/ fn repeat_orders(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn resend_orders(&mut self, control: ReplicaId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let ledger = &self.control_nodes[control.index()].ledger;
         let assigned =
-            ledger.open().filter(|(_, record)| record.status == Some(TaskStatus::Assigned));
+            ledger.open_tasks().filter(|(_, record)| record.status == Some(TaskStatus::Assigned));
         let assigned: Vec<_> = assigned
             .filter_map(|(task, record)| Some((task, record.attempt, record.node?)))
             .collect();
         for (task, attempt, node) in assigned {
             let record = self.control_nodes[control.index()].ledger.node(node);
-            if record.serves() {
-                self.follow_assignment(control, task, attempt, node, cause, sink);
+            if record.is_in_service() {
+                self.on_assignment_committed(control, task, attempt, node, cause, sink);
                 continue;
             }
             let reason =
@@ -245,18 +247,21 @@ impl World {
         }
         let containers = self.control_nodes[control.index()].ledger.containers().iter();
         let placed: Vec<_> = containers
-            .filter_map(|(container, record)| Some((container, record.holds()?)))
+            .filter_map(|(container, record)| Some((container, record.occupied_node()?)))
             .collect();
         let mut vacated_nodes = Vec::new();
         for (container, node) in placed {
             let record = self.control_nodes[control.index()].ledger.node(node);
-            if record.serves() {
-                self.order_container(control, container, cause, sink);
+            if record.is_in_service() {
+                self.send_container_order(control, container, cause, sink);
             } else if !vacated_nodes.contains(&node) {
                 vacated_nodes.push(node);
-                let reason =
-                    if record.removed { Displaced::NodeRemoved } else { Displaced::NodeLost };
-                self.displace_all(control, node, reason, cause, sink);
+                let reason = if record.removed {
+                    DisplacementReason::NodeRemoved
+                } else {
+                    DisplacementReason::NodeLost
+                };
+                self.displace_containers(control, node, reason, cause, sink);
             }
         }
     }
@@ -384,7 +389,7 @@ impl World {
             }
             (
                 Site::Worker(node),
-                MessageBody::Returned { task, attempt, remaining, stopped: return_reason },
+                MessageBody::Returned { task, attempt, remaining, return_reason },
             ) => {
                 let command = Command::Return { task, node, attempt, remaining };
                 self.record_or_ack(
@@ -414,7 +419,7 @@ impl World {
                 self.acknowledge(control, &command, cause, sink);
             }
             Admission::Fresh => {
-                if !self.is_repetition(control, &command) {
+                if !self.should_drop_duplicate(control, &command) {
                     self.propose(
                         control,
                         command,
@@ -424,17 +429,17 @@ impl World {
                 }
             }
             Admission::Duplicate(_) => {
-                let cause = self.note_repeated(control, &command, stamp, cause, sink);
+                let cause = self.report_duplicate_submit(control, &command, stamp, cause, sink);
                 self.acknowledge(control, &command, cause, sink);
             }
-            Admission::Unknown => self.send_expired(control, stamp.session, cause, sink),
+            Admission::Unknown => self.send_session_expired(control, stamp.session, cause, sink),
             // The client already has its answer, or will retry once it has received earlier ones.
             Admission::Stale | Admission::Full => {}
         }
     }
 
     /// Notifies the gateway that `session` is closed.
-    /*>>send_session_expired*/ pub(in crate::world) fn send_expired(
+    pub(in crate::world) fn send_session_expired(
         &mut self,
         control: ReplicaId,
         session: SessionId,
@@ -464,11 +469,11 @@ impl World {
         if ledger.is_recorded(&command) {
             return self.acknowledge(control, &command, context.cause, sink);
         }
-        if let Some(current) = ledger.fences(&command) {
-            let cause = self.note_fenced(control, &command, current, context.cause, sink);
+        if let Some(current) = ledger.fencing_attempt(&command) {
+            let cause = self.report_fenced(control, &command, current, context.cause, sink);
             return self.acknowledge(control, &command, cause, sink);
         }
-        if !self.is_repetition(control, &command) {
+        if !self.should_drop_duplicate(control, &command) {
             self.propose(control, command, context, sink);
         }
     }

@@ -5,12 +5,12 @@
 use crate::world::control::node::Replica;
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::ReplicaId;
-use switchyard_base::pending::Rank;
 use switchyard_consensus::{
-    CONTROL_NODES, Change, Membership, Protocol as _, ReplicaSet, Request, RequestId,
+    CONTROL_NODES_MAX, Change, Membership, Protocol as _, ReplicaSet, Request, RequestId,
 };
-use switchyard_scenario::{ChangeWay, Input};
+use switchyard_scenario::{Input, MembershipMethod};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The interval at which the operator checks the progress of a membership change and requests the
@@ -24,8 +24,8 @@ impl World {
         input: &Input,
     ) -> Option<Result<(), String>> {
         let require = |name: &str, condition: fn(&Membership, ReplicaId) -> bool, error: &str| {
-            let id = self.member(name)?;
-            let members = self.members().ok_or("there is no leader")?;
+            let id = self.member_id_by_name(name)?;
+            let members = self.leader_membership().ok_or("there is no leader")?;
             if condition(&members, id) { Ok(()) } else { Err(format!("{name} {error}")) }
         };
         let require_exists = |name: &str| match self.control_by_name(name) {
@@ -49,14 +49,14 @@ impl World {
             }
             Input::AddLearner(name) => require(
                 name,
-                |members, id| !members.everybody().contains(id),
+                |members, id| !members.all_members().contains(id),
                 "is a member already",
             ),
             Input::Promote(name) => require_exists(name).and_then(|()| {
                 require(name, |members, id| !members.voters.contains(id), "votes already")
             }),
             Input::RemoveMember(name) => require_exists(name).and_then(|()| {
-                require(name, |members, id| members.everybody().contains(id), "is no member")
+                require(name, |members, id| members.all_members().contains(id), "is no member")
             }),
             _ => return None,
         })
@@ -68,7 +68,8 @@ impl World {
         input: &Input,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        let change = |change: fn(ReplicaId) -> Change, name: &str| self.member(name).map(change);
+        let change =
+            |change: fn(ReplicaId) -> Change, name: &str| self.member_id_by_name(name).map(change);
         let change = match input {
             Input::SetReplicas { voters, way: method } => {
                 return self.set_replicas(voters, *method, sink);
@@ -80,7 +81,7 @@ impl World {
         };
         let (Ok(change), Some(leader)) = (change, self.leader()) else { return true };
         if let Change::AddLearner(new) = change {
-            self.make_controls(new.index() + 1, sink);
+            self.ensure_control_nodes(new.index() + 1, sink);
         }
         if let Some(plane) = &mut self.replicated_plane {
             // A manual step cancels the operator's change, which would undo it.
@@ -92,21 +93,21 @@ impl World {
     }
 
     /// Returns the ID of the control node called `name`, whether or not the node exists yet.
-    /*>>member_id_by_name*/ fn member(&self, name: &str) -> Result<ReplicaId, String> {
+    fn member_id_by_name(&self, name: &str) -> Result<ReplicaId, String> {
         self.control_by_name(name).map_or_else(|| control_index(name).map(ReplicaId), Ok)
     }
 
     /// Returns the membership according to the leader.
-    /*>>leader_membership*/ pub(in crate::world) fn members(&self) -> Option<Membership> {
+    pub(in crate::world) fn leader_membership(&self) -> Option<Membership> {
         let replica = self.control_nodes[self.leader()?.index()].replica.as_ref()?;
         replica.process.as_ref().map(|process| process.view().membership)
     }
 
     /// Creates and starts control nodes until there are `count` of them.
-    /*>>ensure_control_nodes*/ fn make_controls(&mut self, count: usize, sink: &mut AnySink<'_>) {
+    fn ensure_control_nodes(&mut self, count: usize, sink: &mut AnySink<'_>) {
         for index in self.control_nodes.len()..count {
             let control = ReplicaId(index as u8);
-            self.add_control(self.setup.control_region);
+            self.add_control_node(self.setup.control_region);
             let cause = self.emit(sink, Site::Control(control), None, EventKind::ReplicaAdded);
             self.boot_replica(control, cause, sink);
         }
@@ -117,16 +118,16 @@ impl World {
     fn set_replicas(
         &mut self,
         voters: &[String],
-        method: ChangeWay,
+        method: MembershipMethod,
         sink: &mut AnySink<'_>,
     ) -> bool {
         let goal: ReplicaSet =
             voters.iter().filter_map(|name| control_index(name).ok()).map(ReplicaId).collect();
-        self.make_controls(goal.iter().last().map_or(0, |last| last.index() + 1), sink);
+        self.ensure_control_nodes(goal.iter().last().map_or(0, |last| last.index() + 1), sink);
         if let Some(plane) = &mut self.replicated_plane {
             let idle = plane.target_voters.replace((goal, method)).is_none();
             if idle {
-                self.event_queue.push(self.now, Rank::Timer, Timer::MembershipOperator);
+                self.event_queue.push(self.now, EventRank::Timer, Timer::MembershipOperator);
             }
         }
         true
@@ -134,7 +135,7 @@ impl World {
 
     /// Runs the operator, which asks the leader for the next step towards the target membership.
     #[inline(never)]
-    /*>>run_membership_operator*/ pub(in crate::world) fn on_operator(&mut self, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn run_membership_operator(&mut self, sink: &mut AnySink<'_>) {
         let Some((goal, method)) =
             self.replicated_plane.as_ref().and_then(|plane| plane.target_voters)
         else {
@@ -160,22 +161,26 @@ impl World {
                 self.step_on_request(leader, request, None, sink);
             }
         }
-        self.event_queue.push(self.now + OPERATOR_INTERVAL, Rank::Timer, Timer::MembershipOperator);
+        self.event_queue.push(
+            self.now + OPERATOR_INTERVAL,
+            EventRank::Timer,
+            Timer::MembershipOperator,
+        );
     }
 }
 
 /// Parses a control node name such as `n1` into its index, whether or not the node exists.
 fn control_index(name: &str) -> Result<u8, String> {
     let number = name.strip_prefix('n').and_then(|number| number.parse::<u8>().ok());
-    let number = number.filter(|number| (1..=CONTROL_NODES as u8).contains(number));
+    let number = number.filter(|number| (1..=CONTROL_NODES_MAX as u8).contains(number));
     number
         .map(|number| number - 1)
-        .ok_or_else(|| format!("{name:?} is no control node: expected n1 to n{CONTROL_NODES}"))
+        .ok_or_else(|| format!("{name:?} is no control node: expected n1 to n{CONTROL_NODES_MAX}"))
 }
 
 /// Returns the next membership change towards `goal`. New voters join as learners first and are
 /// then promoted, all at once or one at a time. The other members are removed last.
-fn next_step(goal: ReplicaSet, method: ChangeWay, members: &Membership) -> Option<Change> {
+fn next_step(goal: ReplicaSet, method: MembershipMethod, members: &Membership) -> Option<Change> {
     if members.is_joint() {
         return None; // the leader leaves the joint configuration by itself
     }
@@ -184,10 +189,12 @@ fn next_step(goal: ReplicaSet, method: ChangeWay, members: &Membership) -> Optio
         return Some(Change::AddLearner(new));
     }
     match method {
-        ChangeWay::Joint => Some(Change::Joint { voters: goal, learners: ReplicaSet::EMPTY }),
-        ChangeWay::Single => match missing.iter().next() {
+        MembershipMethod::Joint => {
+            Some(Change::Joint { voters: goal, learners: ReplicaSet::EMPTY })
+        }
+        MembershipMethod::Single => match missing.iter().next() {
             Some(new) => Some(Change::AddVoter(new)),
-            None => members.everybody().difference(goal).iter().next().map(Change::Remove),
+            None => members.all_members().difference(goal).iter().next().map(Change::Remove),
         },
     }
 }

@@ -9,20 +9,20 @@ use crate::ledger::{Command, Ledger};
 use crate::world::control::disk::Disk;
 use crate::world::control::host::{Effect, Process};
 use crate::world::control::inbox::DeferredInput;
-use crate::world::control::not_serving::NotServing;
+use crate::world::control::lapsed_primary::LapsedPrimary;
 use crate::world::control::repair::RepairState;
 use crate::world::scheduler::dispatch::Dispatcher;
 use std::collections::VecDeque;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{RegionId, Seq};
 use switchyard_base::order::AscendingMap;
-use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
 use switchyard_consensus::{
     AnyTimer, Index, Outbox, Protocol as _, Request, RequestId, Role, Term,
 };
-use switchyard_trace::trace::Candidate;
+use switchyard_trace::trace::DecisionCandidate;
 
 #[derive(Clone)]
 pub(in crate::world) struct ControlNode {
@@ -66,7 +66,7 @@ pub(in crate::world) struct Replica {
     /// The term in which the node serves as leader, or last did.
     pub serving_term: Term,
     /// The saved state of a primary that has temporarily stopped serving.
-    pub not_serving: Option<Box<NotServing>>,
+    pub not_serving: Option<Box<LapsedPrimary>>,
     /// The commands from the dispatcher and from clients that the log has not accepted yet, in
     /// order.
     pub drafts: AscendingMap<RequestId, Draft>,
@@ -90,7 +90,7 @@ pub(in crate::world) struct HeldEffects {
 }
 
 impl HeldEffects {
-    /*>>write_count*/ pub fn writes(&self) -> usize {
+    pub fn write_count(&self) -> usize {
         self.effects.effects().iter().filter(|effect| matches!(effect, Effect::Persist(_))).count()
     }
 }
@@ -118,7 +118,7 @@ pub(in crate::world) struct Draft {
 pub(in crate::world) struct ProposalReason {
     pub context: crate::world::control::propose::ProposalContext,
     /// The candidates that the decision compared.
-    pub candidates: Vec<Candidate>,
+    pub candidates: Vec<DecisionCandidate>,
     /// The data needed to explain a placement decision in full.
     pub decision: Option<crate::world::scheduler::explain::PlacementDecision>,
 }
@@ -185,7 +185,7 @@ impl ControlNode {
         Some(Request::Snapshot {
             index,
             state: Arc::new(self.ledger.clone()),
-            bytes: self.ledger.bytes(),
+            bytes: self.ledger.snapshot_bytes(),
         })
     }
 
@@ -241,7 +241,7 @@ impl Replica {
     }
 
     /// Returns the number of writes that the disk has not acknowledged yet.
-    /*>>pending_write_count*/ pub fn unsynced(&self) -> u32 {
-        self.held_effects.iter().map(HeldEffects::writes).sum::<usize>() as u32
+    pub fn pending_write_count(&self) -> u32 {
+        self.held_effects.iter().map(HeldEffects::write_count).sum::<usize>() as u32
     }
 }

@@ -1,10 +1,14 @@
 //! Proposals: the control plane turns messages into commands, and acts on them once they are
 //! recorded.
 //!
-//! When the control plane is `none`, there is one copy of the ledger and a proposed command is applied at once. The consequences of a command are split in two, so that a replicated log can come between proposing and applying it. `report_command` updates the metrics and emits the event, once however many replicas there are. `act_on_command` performs the serving leader's side effects: updating its dispatcher, and sending orders and replies.
+//! When the control plane is `none`, there is one copy of the ledger and a proposed command is
+//! applied at once. The consequences of a command are split in two, so that a replicated log can
+//! come between proposing and applying it. `report_command` updates the metrics and emits the
+//! event, once however many replicas there are. `act_on_command` performs the serving leader's side
+//! effects: updating its dispatcher, and sending orders and replies.
 
 use crate::ledger::{Command, Ledger, Outcome};
-use crate::stats::Sample;
+use crate::stats::TaskSample;
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
 use crate::world::control::node::ControlNode;
@@ -71,14 +75,14 @@ impl World {
             return self.queue_proposal(control, command, context);
         }
         let outcome = self.control_nodes[control.index()].ledger.apply(&command);
-        let cause = self.note_command(control, &command, outcome, context, sink);
-        self.follow_command(control, &command, outcome, context, cause, sink);
+        let cause = self.report_command(control, &command, outcome, context, sink);
+        self.act_on_command(control, &command, outcome, context, cause, sink);
     }
 
     /// Updates the metrics and emits the event for a command that is applied for the first time.
     /// Returns the event to use as the cause of later ones.
     #[inline(always)]
-    /*>>report_command*/ pub(in crate::world) fn note_command(
+    pub(in crate::world) fn report_command(
         &mut self,
         control: ReplicaId,
         command: &Command,
@@ -91,10 +95,10 @@ impl World {
         let attempt = match outcome {
             Outcome::Applied { attempt } => attempt,
             Outcome::Fenced { current } => {
-                return self.note_fenced(control, command, current, cause, sink);
+                return self.report_fenced(control, command, current, cause, sink);
             }
             Outcome::Repeated => {
-                return self.note_repeated(control, command, context.stamp, cause, sink);
+                return self.report_duplicate_submit(control, command, context.stamp, cause, sink);
             }
             Outcome::Ignored | Outcome::Busy | Outcome::Expired => {
                 self.candidates.clear();
@@ -109,9 +113,9 @@ impl World {
                 {
                     task.dispatched_at = self.now;
                 }
-                self.emit_routine(sink, site, cause, EventKind::TaskSubmitted { task })
+                self.emit_frequent(sink, site, cause, EventKind::TaskSubmitted { task })
             }
-            Command::Reject { task } => self.note_rejected(control, task, context, sink),
+            Command::Reject { task } => self.report_task_rejected(control, task, context, sink),
             Command::Assign { task, node } => {
                 if let Some(task_state) = self.tasks.get_mut(task) {
                     task_state.attempt = attempt;
@@ -120,7 +124,7 @@ impl World {
                     }
                 }
                 match context.decision_reason {
-                    Some(reason) => self.emit_routine(
+                    Some(reason) => self.emit_frequent(
                         sink,
                         site,
                         cause,
@@ -130,9 +134,9 @@ impl World {
                 }
             }
             Command::Finish { task, node, .. } => {
-                let event = self.note_finished(control, task, node, attempt, cause, sink);
+                let event = self.report_task_completed(control, task, node, attempt, cause, sink);
                 if context.corrupted {
-                    self.note_disk_event(
+                    self.report_disk_event(
                         site,
                         DiskEvent::WrongResultAccepted { task, node },
                         event,
@@ -162,10 +166,10 @@ impl World {
                 self.emit(sink, site, cause, EventKind::NodeUp { node })
             }
             Command::SetPolicy { family, choice } => {
-                self.note_policy(control, family, choice, cause, sink)
+                self.apply_policy_change(control, family, choice, cause, sink)
             }
             Command::Container(ref change) => {
-                self.note_container_command(control, change, attempt, context, sink)
+                self.report_container_command(control, change, attempt, context, sink)
             }
             Command::Register { session } => {
                 self.emit(sink, site, cause, EventKind::SessionOpened { session: session.0 })
@@ -173,7 +177,7 @@ impl World {
             Command::Join { .. } | Command::RemoveNode { .. } | Command::Write { .. } => cause,
         };
         if self.resilience.is_some() {
-            self.on_recorded(*command, event, sink);
+            self.update_resilience_state(*command, event, sink);
         }
         if self.batch.is_some() {
             self.update_job_progress(control, *command, event, sink);
@@ -183,7 +187,7 @@ impl World {
 
     /// Performs the serving leader's side effects for a command that it has applied.
     #[inline(always)]
-    /*>>act_on_command*/ pub(in crate::world) fn follow_command(
+    pub(in crate::world) fn act_on_command(
         &mut self,
         control: ReplicaId,
         command: &Command,
@@ -193,7 +197,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if let Command::Container(change) = command {
-            return self.follow_container_command(control, change, outcome, cause, sink);
+            return self.act_on_container_command(control, change, outcome, cause, sink);
         }
         let Outcome::Applied { attempt } = outcome else { return };
         match *command {
@@ -207,12 +211,12 @@ impl World {
             }
             Command::Register { .. } | Command::Write { .. } => {}
             Command::Assign { task, node } => {
-                self.follow_assignment(control, task, attempt, node, cause, sink)
+                self.on_assignment_committed(control, task, attempt, node, cause, sink)
             }
             Command::Finish { task, node, .. } => {
                 let response = self.response_time(task);
                 self.release_assignment(control, node, task, response);
-                self.cancel_central_boost(control);
+                self.cancel_central_boost_if_idle(control);
                 self.train_predictor(control, task);
                 self.reply(task, cause, sink);
                 if !self.dependencies.is_empty() {
@@ -224,13 +228,19 @@ impl World {
                 self.dispatch_returned(control, task, requeue_reason(context), cause, sink);
             }
             Command::Requeue { task, reason, .. } => {
-                self.follow_requeue(control, task, reason, cause, sink)
+                self.on_requeue_committed(control, task, reason, cause, sink)
             }
-            Command::Join { node, boot } => self.follow_join(control, node, boot, cause, sink),
-            Command::NodeDown { node, .. } => self.follow_node_down(control, node, cause, sink),
-            Command::NodeUp { node } => self.follow_node_up(control, node, cause, sink),
+            Command::Join { node, boot } => {
+                self.on_join_committed(control, node, boot, cause, sink)
+            }
+            Command::NodeDown { node, .. } => {
+                self.on_node_down_committed(control, node, cause, sink)
+            }
+            Command::NodeUp { node } => self.on_node_up_committed(control, node, cause, sink),
             Command::RemoveNode { node } => self.remove_node(control, node, cause, sink),
-            Command::SetPolicy { family, choice } => self.follow_policy(control, family, choice),
+            Command::SetPolicy { family, choice } => {
+                self.apply_policy_to_dispatcher(control, family, choice)
+            }
         }
     }
 
@@ -282,7 +292,7 @@ impl World {
             MessageBody::Report { task, attempt, .. } => {
                 self.propose(control, Command::Finish { task, node, attempt }, context, sink);
             }
-            MessageBody::Returned { task, attempt, remaining, stopped: return_reason } => {
+            MessageBody::Returned { task, attempt, remaining, return_reason } => {
                 let command = Command::Return { task, node, attempt, remaining };
                 self.propose(control, command, ProposalContext { return_reason, ..context }, sink);
             }
@@ -301,7 +311,7 @@ impl World {
     }
 
     #[inline]
-    /*>>report_task_completed*/ fn note_finished(
+    fn report_task_completed(
         &mut self,
         control: ReplicaId,
         id: TaskId,
@@ -328,13 +338,17 @@ impl World {
         task.end(&mut self.flow, now);
         let turnaround = now.since(task.arrival);
         let response = task.first_run.unwrap_or(now).since(task.arrival);
-        self.note_vertex_end(id, Some(node));
+        self.record_vertex_end(id, Some(node));
         let Some(task) = self.tasks.get(id) else { return cause };
         let lateness =
             task.attributes.deadline.map(|deadline| turnaround.0 as i64 - deadline.0 as i64);
         let late = lateness > Some(0);
-        let sample =
-            Sample::new(task.work, response, turnaround.saturating_sub(task.busy_time), turnaround);
+        let sample = TaskSample::new(
+            task.work,
+            response,
+            turnaround.saturating_sub(task.busy_time),
+            turnaround,
+        );
         if task.arrival >= self.setup.warm_up_end {
             self.class_stats[task.class.index()].record(sample, task.attributes.weight, lateness);
             let (completed, slowdown_sum) =
@@ -350,7 +364,7 @@ impl World {
         self.flow.complete(now);
         self.latency_percentiles.record(now, turnaround);
         let kind = EventKind::TaskCompleted { task: id, node, attempt, turnaround, late };
-        self.emit_routine(sink, Site::Control(control), cause, kind)
+        self.emit_frequent(sink, Site::Control(control), cause, kind)
     }
 
     /// Notifies the client that `task` is completed. A replicated control plane does this in
@@ -358,7 +372,7 @@ impl World {
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn reply(&mut self, task: TaskId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         if self.replicated_plane.is_none()
-            && !(self.resilience.is_some() && self.pass_reply(task, cause, sink))
+            && !(self.resilience.is_some() && self.forward_reply(task, cause, sink))
             && self.network.has_latency()
             && let Some(class) = self.class_of(task)
         {
@@ -388,7 +402,7 @@ impl World {
     }
 
     /// Releases a requeued task from its recorded node, and dispatches it again.
-    /*>>on_requeue_committed*/ fn follow_requeue(
+    fn on_requeue_committed(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -419,7 +433,7 @@ impl World {
         self.propose(control, Command::Reject { task }, context, sink);
     }
 
-    /*>>report_task_rejected*/ fn note_rejected(
+    fn report_task_rejected(
         &mut self,
         control: ReplicaId,
         id: TaskId,
@@ -434,7 +448,7 @@ impl World {
         self.counts.deadlines_missed += u64::from(task.attributes.deadline.is_some());
         self.counts.rejected += 1;
         self.flow.leave(self.now);
-        self.note_vertex_end(id, None);
+        self.record_vertex_end(id, None);
         self.counts.cancelled += u64::from(self.is_cancelled(id) || self.batch_task_cancelled(id));
         let reason = context.reject_reason.unwrap_or(RejectReason::QueueFull);
         self.emit(
@@ -446,7 +460,7 @@ impl World {
     }
 
     /// Emits the event for a client's duplicate of a submission that is already recorded.
-    /*>>report_duplicate_submit*/ pub(in crate::world) fn note_repeated(
+    pub(in crate::world) fn report_duplicate_submit(
         &mut self,
         control: ReplicaId,
         command: &Command,
@@ -465,7 +479,7 @@ impl World {
         self.emit(sink, Site::Control(control), cause, kind).or(cause)
     }
 
-    /*>>report_fenced*/ pub(in crate::world) fn note_fenced(
+    pub(in crate::world) fn report_fenced(
         &mut self,
         control: ReplicaId,
         command: &Command,

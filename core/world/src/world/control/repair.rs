@@ -14,14 +14,14 @@
 //! damaged somewhere else.
 
 use crate::ledger::{Command, Ledger};
-use crate::world::control::corruption::{EntryId, RaftStorage, overwrite, snapshot_index};
+use crate::world::control::corruption::{EntryId, RaftStorage, overwrite_entry, snapshot_index};
 use crate::world::control::node::Replica;
 use crate::world::network::datagram::PacketContent;
 use crate::world::{Timer, World};
 use std::sync::Arc;
+use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ReplicaId, Seq};
-use switchyard_base::pending::{Rank, TimerId};
-use switchyard_consensus::{Entry, Protocol as _, Role, Settings as _, Term, raft};
+use switchyard_consensus::{Entry, Protocol as _, ProtocolParams as _, Role, Term, raft};
 use switchyard_trace::trace::{AnySink, DiskEvent, RepairMessage, Site};
 
 /// The state of a repair in progress.
@@ -35,7 +35,7 @@ pub(in crate::world) struct RepairState {
 
 /// A repair request or reply for one log entry.
 #[derive(Clone)]
-/*>>RepairPacket*/ pub(in crate::world) struct Repair {
+pub(in crate::world) struct RepairPacket {
     entry_id: EntryId,
     /// The content of a reply; `None` in a request.
     answer: Option<Answer>,
@@ -49,7 +49,7 @@ enum Answer {
     Absent(Term),
 }
 
-impl Repair {
+impl RepairPacket {
     pub fn kind(&self) -> RepairMessage {
         if self.answer.is_some() {
             RepairMessage::RepairReply
@@ -63,7 +63,7 @@ impl Replica {
     /// Returns the replica's answer to a repair request, if it has one. A running node answers from
     /// its log in memory, which the disk cannot corrupt.
     fn answer(&self, (index, term): EntryId) -> Option<Answer> {
-        let storage = self.disk.raft()?;
+        let storage = self.disk.raft_storage()?;
         let entry = match &self.process {
             Some(process) => process.entry(index),
             None => storage
@@ -82,7 +82,7 @@ impl Replica {
     }
 }
 
-/*>>install_snapshot*/ fn install(storage: &mut RaftStorage, snapshot: &raft::Snapshot<Arc<Ledger>>) {
+fn install_snapshot(storage: &mut RaftStorage, snapshot: &raft::Snapshot<Arc<Ledger>>) {
     // A replica must never hold data from a term later than its current term.
     if storage.current_term < snapshot.last_included_term {
         storage.write(raft::Write::Vote {
@@ -116,8 +116,9 @@ impl World {
             return self.start_replica(control, cause, sink);
         };
         let [min_election_timeout, _] = plane.params.patience();
-let timer = self.event_queue.set(self.now + min_election_timeout,
-            Rank::Timer,
+        let timer = self.event_queue.set_timer(
+            self.now + min_election_timeout,
+            EventRank::Timer,
             Timer::Repair(control),
         );
         replica.repairing = Some(RepairState { timer, cause });
@@ -127,7 +128,7 @@ let timer = self.event_queue.set(self.now + min_election_timeout,
             self.send_packet(
                 control,
                 peer,
-                PacketContent::Repair(Box::new(Repair { entry_id, answer: None })),
+                PacketContent::Repair(Box::new(RepairPacket { entry_id, answer: None })),
                 cause,
                 sink,
             );
@@ -155,7 +156,7 @@ let timer = self.event_queue.set(self.now + min_election_timeout,
         &mut self,
         control: ReplicaId,
         from: ReplicaId,
-        Repair { entry_id, answer }: Repair,
+        RepairPacket { entry_id, answer }: RepairPacket,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
@@ -165,7 +166,7 @@ let timer = self.event_queue.set(self.now + min_election_timeout,
                 self.send_packet(
                     control,
                     from,
-                    PacketContent::Repair(Box::new(Repair { entry_id, answer })),
+                    PacketContent::Repair(Box::new(RepairPacket { entry_id, answer })),
                     cause,
                     sink,
                 );
@@ -181,19 +182,19 @@ let timer = self.event_queue.set(self.now + min_election_timeout,
         let corrupted_before = disk.corrupted_entries.len();
         let event = match answer {
             Answer::Copy(entry) => {
-                disk.rewrite(&|storage| overwrite(storage, index, &entry));
+                disk.rewrite(&|storage| overwrite_entry(storage, index, &entry));
                 disk.corrupted_entries.retain(|id| *id != entry_id);
                 DiskEvent::EntryRepaired { index: index.0, from }
             }
             Answer::Snapshot(snapshot) => {
-                disk.rewrite(&|storage| install(storage, &snapshot));
+                disk.rewrite(&|storage| install_snapshot(storage, &snapshot));
                 DiskEvent::SnapshotFetched { index: snapshot.last_included_index.0, from }
             }
             Answer::Absent(term)
-                if disk.raft().is_some_and(|storage| storage.current_term <= term) =>
+                if disk.raft_storage().is_some_and(|storage| storage.current_term <= term) =>
             {
                 let event = DiskEvent::EntryUncommitted { index: index.0, leader: from };
-                let cause = self.note_disk_event(site, event, cause, sink);
+                let cause = self.report_disk_event(site, event, cause, sink);
                 let cause = self.truncate_log(control, index, cause, sink);
                 return self.repair_next(control, cause, sink);
             }
@@ -202,7 +203,7 @@ let timer = self.event_queue.set(self.now + min_election_timeout,
         if let Some(plane) = &mut self.replicated_plane {
             plane.disk_counts.repaired += (corrupted_before - disk.corrupted_entries.len()) as u64;
         }
-        let cause = self.note_disk_event(site, event, cause, sink);
+        let cause = self.report_disk_event(site, event, cause, sink);
         self.repair_next(control, cause, sink);
     }
 }

@@ -7,14 +7,14 @@
 use super::{Elastic, state};
 use crate::stats::Gauge;
 use crate::world::World;
-use crate::world::scheduler::nodes::combine;
+use crate::world::scheduler::nodes::combine_resources;
 use crate::world::scheduler::route::Host;
-use crate::world::setup::{Setup, milli};
+use crate::world::setup::{Setup, to_thousandths};
 use std::collections::BTreeSet;
 use std::sync::Arc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, Resources, ServiceId, TaskId};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_policies::balance::NodeState;
 
 #[derive(Clone)]
@@ -62,17 +62,17 @@ impl Endpoints {
             .filter(|(task_class, _)| *task_class == class)
             .map(|(_, attributes)| attributes.demand);
         let request_max = demands.fold(Resources::default(), |request_max, demand| {
-            combine(&request_max, &demand, u32::max)
+            combine_resources(&request_max, &demand, u32::max)
         });
         let limits = &setup.services[service.index()].spec.limits;
         let requests = setup.services[service.index()].demand;
         // A container that specifies no memory or disk is limited only by its node.
         let effective_limit = |limit: Option<f64>, request| {
-            limit.map_or(if request > 0 { request } else { u32::MAX }, milli)
+            limit.map_or(if request > 0 { request } else { u32::MAX }, to_thousandths)
         };
         let memory = effective_limit(limits.memory, requests.memory);
         let disk = effective_limit(limits.disk, requests.disk);
-        let size = Resources { cpu: limits.cpu.map_or(requests.cpu, milli), memory, disk };
+        let size = Resources { cpu: limits.cpu.map_or(requests.cpu, to_thousandths), memory, disk };
         Self {
             service,
             class,
@@ -87,7 +87,11 @@ impl Endpoints {
     /// Returns the capacity for requests of a replica on a node with the resources `node`. Any
     /// single request fits in it.
     pub fn capacity_on(&self, node: &Resources) -> Resources {
-        combine(&combine(&self.size, node, u32::min), &self.request_max, u32::max)
+        combine_resources(
+            &combine_resources(&self.size, node, u32::min),
+            &self.request_max,
+            u32::max,
+        )
     }
 
     pub(super) fn ready(&self) -> impl Iterator<Item = &Endpoint> {
@@ -102,13 +106,13 @@ impl Endpoints {
         self.node_count = world.workers.len();
         for Endpoint { node, container, .. } in &mut self.entries {
             container.take_if(|id| {
-                containers
-                    .get(*id)
-                    .is_none_or(|record| record.holds() != Some(*node) || record.stop.is_some())
+                containers.get(*id).is_none_or(|record| {
+                    record.occupied_node() != Some(*node) || record.stop.is_some()
+                })
             });
         }
         let registered: BTreeSet<_> =
-            self.entries.iter().filter_map(|entry| entry.container).gather();
+            self.entries.iter().filter_map(|entry| entry.container).collect_ordered();
         for (id, record) in
             containers.iter().filter(|(id, record)| record.is_ready() && !registered.contains(id))
         {
@@ -186,27 +190,27 @@ impl World {
         elastic.fixed_endpoints = fixed;
     }
 
-    /*>>class_endpoints*/ pub(in crate::world) fn endpoints_of(&self, class: ClassId) -> Option<&Endpoints> {
+    pub(in crate::world) fn class_endpoints(&self, class: ClassId) -> Option<&Endpoints> {
         self.all_endpoints().find(|endpoints| endpoints.class == class)
     }
 
-    /*>>task_endpoints*/ pub(in crate::world) fn endpoints_for(&self, task: TaskId) -> Option<&Endpoints> {
-        self.endpoints_of(self.class_of(task)?)
+    pub(in crate::world) fn task_endpoints(&self, task: TaskId) -> Option<&Endpoints> {
+        self.class_endpoints(self.class_of(task)?)
     }
 
     /// Returns whether `task` is a request, that is, a task that a container serves.
     pub(in crate::world) fn is_request(&self, task: TaskId) -> bool {
-        self.endpoints_for(task).is_some()
+        self.task_endpoints(task).is_some()
     }
 
     /// Returns whether `task` is a request whose service has no ready container.
     pub(in crate::world) fn lacks_replicas(&self, task: TaskId) -> bool {
-        self.endpoints_for(task).is_some_and(|endpoints| endpoints.ready().next().is_none())
+        self.task_endpoints(task).is_some_and(|endpoints| endpoints.ready().next().is_none())
     }
 
     /// Returns the name of the service that serves `task`, and the nodes of its ready containers.
     pub(in crate::world) fn serving_nodes(&self, task: TaskId) -> Option<(&str, Vec<NodeId>)> {
-        let endpoints = self.endpoints_for(task)?;
+        let endpoints = self.task_endpoints(task)?;
         Some((
             &self.setup.services[endpoints.service.index()].spec.name,
             endpoints.ready().map(|entry| entry.node).collect(),
@@ -234,7 +238,7 @@ impl World {
 
     /// Adds `change` to the backlog of the service of `task`: 1 when the task is recorded, and -1
     /// when it ends.
-    /*>>adjust_backlog*/ pub(super) fn count_backlog(&mut self, task: TaskId, change: i32) {
+    pub(super) fn adjust_backlog(&mut self, task: TaskId, change: i32) {
         let Some(task) = self.tasks.get_mut(task) else { return };
         let Some(endpoints) = state!(self).endpoints_mut(task.class) else { return };
         endpoints.backlog.set(self.now, endpoints.backlog.count.saturating_add_signed(change));
@@ -246,7 +250,7 @@ impl World {
                 .iter()
                 .map(|worker| endpoints.capacity_on(&worker.host_server.capacity));
             task.attributes.demand = capacities.fold(task.attributes.demand, |demand, capacity| {
-                combine(&demand, &capacity, u32::min)
+                combine_resources(&demand, &capacity, u32::min)
             });
         }
     }
@@ -270,7 +274,7 @@ impl World {
             };
             let removed = node.removed || entry.container.is_none();
             let is_down = dispatcher.liveness[node.id.index()].suspected;
-            let up = entry.is_ready && !removed && !is_down && !self.is_barred(node.id);
+            let up = entry.is_ready && !removed && !is_down && !self.is_ejected_or_spare(node.id);
             let (active, backlog) = dispatcher.routed.load(host);
             let capacity = endpoints.capacity_on(&node.capacity);
             (

@@ -8,24 +8,26 @@
 use super::endpoints::Endpoints;
 use super::state;
 use crate::ledger::{Command, ContainerCommand};
-use crate::view::{AutoscalerView, ScalingTurn};
-use crate::world::setup::milli;
+use crate::view::{AutoscalerIteration, AutoscalerView};
+use crate::world::setup::to_thousandths;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 use switchyard_algorithms::kube::hpa::{
-    self, Autoscaler, Behavior, Measured, Policy, PolicyKind, Select, Step, Tolerance, Usage,
+    self, Autoscaler, Behavior, PodMeasurement, Policy, PolicyKind, SelectPolicy, Step, Tolerance,
+    Usage,
 };
 use switchyard_base::clock::{Duration, Time};
-use switchyard_base::interpreter::Datum;
+use switchyard_base::interpreter::ScriptValue;
 use switchyard_base::rng::Rng;
 use switchyard_policies::scale::forecast::Forecast;
-use switchyard_policies::scale::vertical::History;
+use switchyard_policies::scale::vertical::UsageHistogram;
 use switchyard_policies::script::Role;
 use switchyard_policies::script::autoscaler::{AutoscalerMetrics, ScriptedAutoscaler};
 use switchyard_scenario::{
-    Horizontal, Pace, PacePolicy, PaceSelect, Portion, ScaleMetric, Scheduled,
+    HorizontalScaling, PacePolicy, PaceSelect, Portion, ScaleMetric, ScalingBehaviour,
+    ScheduledMinimum,
 };
-use switchyard_trace::trace::{Adjustment, AnySink, ScaleBasis, ScaleLimit};
+use switchyard_trace::trace::{AnySink, ScaleBasis, ScaleLimit, ScalingEvent};
 
 /// The maximum number of load samples kept. At this limit, every second sample is dropped.
 const LOADS_MAX: usize = 128;
@@ -36,11 +38,11 @@ pub(super) struct Scaler {
     pub endpoints: Endpoints,
     /// The number of requests that a container serves at once.
     pub slots: u32,
-    pub history: History,
+    pub history: UsageHistogram,
     pub view: AutoscalerView,
     /// The latest iteration. This field and `loads` are only for display, and no decision depends
     /// on them.
-    /*>>last_iteration*/ pub last_turn: Option<ScalingTurn>,
+    pub last_iteration: Option<AutoscalerIteration>,
     pub loads: Vec<(Time, f64)>,
     /// The sum of the desired replica counts over all `iterations` so far.
     pub desired_sum: u64,
@@ -60,39 +62,40 @@ pub(super) struct Scaler {
 }
 
 impl World {
-    /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, its percentage if that is above 255 and so does not fit in `spec`.
-    /*>>new_scaler*/ pub(super) fn scaler(
+    /// Creates the autoscaler of `spec`. `up_percents` has, for each scale-up policy, its
+    /// percentage if that is above 255 and so does not fit in `spec`.
+    pub(super) fn new_scaler(
         &self,
-        spec: &Horizontal,
+        spec: &HorizontalScaling,
         up_percents: impl Iterator<Item = Option<u32>>,
     ) -> Option<Scaler> {
         let endpoints = self.new_endpoints(&spec.service, &spec.class)?;
         let setup = &self.setup.services[endpoints.service.index()];
         let task_cpu = self.setup.class_attributes(endpoints.class).demand.cpu;
         let request = setup.demand.cpu;
-        let cpu_limit = setup.spec.limits.cpu.map_or(request, milli);
-        let mut up = behavior(&spec.up, Behavior::up());
+        let cpu_limit = setup.spec.limits.cpu.map_or(request, to_thousandths);
+        let mut up = behavior(&spec.up, Behavior::default_scale_up());
         for (policy, percent) in up.policies.iter_mut().zip(up_percents) {
             policy.value = percent.unwrap_or(policy.value);
         }
-        let behaviors = [up, behavior(&spec.down, Behavior::down())];
+        let behaviors = [up, behavior(&spec.down, Behavior::default_scale_down())];
         let iterations_in = |length: Duration| length.0.div_ceil(spec.every.0) as usize;
         Some(Scaler {
             endpoints,
             slots: (cpu_limit / task_cpu.max(1)).max(1),
-            history: History::default(),
+            history: UsageHistogram::default(),
             view: AutoscalerView {
                 name: spec.service.clone(),
                 peak: setup.spec.replicas,
                 ..AutoscalerView::default()
             },
-            last_turn: None,
+            last_iteration: None,
             loads: Vec::new(),
             desired_sum: 0,
             iterations: 0,
             cpu_request: request,
             cpu_limit,
-            rule: Autoscaler::starting(
+            rule: Autoscaler::with_initial_replicas(
                 setup.spec.replicas.into(),
                 [spec.min.into(), spec.max.into()],
                 behaviors,
@@ -112,7 +115,7 @@ impl World {
     }
 
     /// Returns the metrics that the first autoscaler's script last received.
-    pub(in crate::world) fn script_metrics(&self) -> Option<Datum> {
+    pub(in crate::world) fn script_metrics(&self) -> Option<ScriptValue> {
         let scaler = self.resilience.as_ref()?.elastic.as_ref()?.scalers.first()?;
         scaler.script.as_ref()?.last_metrics.as_ref().map(AutoscalerMetrics::to_record)
     }
@@ -130,7 +133,7 @@ impl World {
             .filter(|(_, record)| record.service == service && record.stop.is_none());
         let unready = target_replicas.filter(|(_, record)| !record.is_ready()).count();
         let may_act = self.serving_control().is_some()
-            && self.services.has_orders_left()
+            && self.services.has_request_numbers_left()
             && record.replicas > 0;
         let scaler = &mut state!(self).scalers[usize::from(index)];
         let from = record.replicas;
@@ -138,10 +141,10 @@ impl World {
         scaler.iterations += 1;
         let (by_metric, demand, measured) =
             scaler.measure(&mut self.workers, spec, now, from.into(), unready);
-        let (recommended, basis) = scaler.raise(spec, now, by_metric, demand);
+        let (recommended, basis) = scaler.highest_recommendation(spec, now, by_metric, demand);
         let recommendation = (recommended, basis);
         let replicas = (from, from);
-        let iteration = ScalingTurn {
+        let iteration = AutoscalerIteration {
             at: now,
             measured,
             by_metric,
@@ -149,14 +152,15 @@ impl World {
             replicas,
             limit: None,
         };
-        scaler.last_turn = Some(iteration);
+        scaler.last_iteration = Some(iteration);
         if !may_act || scaler.last_change.is_some_and(|(order, _)| order > record.scale_order) {
             return; // a second request would be based on a replica count that is about to change
         }
         let step = scaler.rule.step(now, from.into(), recommended);
         let to = step.desired as u16;
         let limit = limit_of(step, spec);
-        scaler.last_turn = Some(ScalingTurn { replicas: (from, to), limit, ..iteration });
+        scaler.last_iteration =
+            Some(AutoscalerIteration { replicas: (from, to), limit, ..iteration });
         let has_new_limit = std::mem::replace(&mut scaler.limit, limit) != limit && limit.is_some();
         if to == from && !has_new_limit {
             return;
@@ -168,10 +172,10 @@ impl World {
         };
         let load = (demand / replica_count as f64 * 100.0).round() as u32;
         let decision =
-            Adjustment::ReplicasDecided { service, from, to, recommended, load, basis, limit };
+            ScalingEvent::ReplicasDecided { service, from, to, recommended, load, basis, limit };
         let cause = self.emit_control_adjustment(sink, None, decision);
         if to != from {
-            let order = self.services.next_order();
+            let order = self.services.next_request_number();
             state!(self).scalers[usize::from(index)].count_change(order, from, to);
             self.propose_for_input(
                 Command::Container(ContainerCommand::Scale { service, replicas: to, order }),
@@ -189,14 +193,15 @@ impl Scaler {
     fn measure(
         &mut self,
         workers: &mut [Worker],
-        spec: &Horizontal,
+        spec: &HorizontalScaling,
         now: Time,
         current: u32,
         unready: usize,
     ) -> (u32, f64, (u32, f64)) {
         let request = self.cpu_request;
         let period = spec.every.0 as f64;
-        let mut pods = vec![Measured { request: request.into(), usage: Usage::Unready }; unready];
+        let mut pods =
+            vec![PodMeasurement { request: request.into(), usage: Usage::Unready }; unready];
         let mut busy_sum = 0.0;
         let mut cpu_sum = 0.0;
         for replica in self.endpoints.ready() {
@@ -207,10 +212,10 @@ impl Scaler {
             let is_initialized = !is_younger(spec.initialization);
             let mut hosted = workers[replica.node.index()].replicas.iter_mut();
             let meters = hosted.find(|candidate| {
-                candidate.is_open() && Some(candidate.container) == replica.container
+                candidate.accepts_requests() && Some(candidate.container) == replica.container
             });
             let [busy, cpu] = meters.map_or([0.0; 2], |gauges| {
-                [gauges.busy.take_area(now) / period, gauges.cpu.take_area(now) / period]
+                [gauges.busy.take_integral(now) / period, gauges.cpu.take_integral(now) / period]
             });
             let used = cpu.max(if is_warming { self.cpu_limit.into() } else { 0.0 }).round();
             if is_initialized && !is_new {
@@ -226,27 +231,32 @@ impl Scaler {
             // container distorts.
             busy_sum += busy;
             cpu_sum += cpu;
-            pods.push(Measured { request: request.into(), usage });
+            pods.push(PodMeasurement { request: request.into(), usage });
         }
-        let backlog = self.endpoints.backlog.take_area(now) / period;
+        let backlog = self.endpoints.backlog.take_integral(now) / period;
         let ready = self.endpoints.ready().count() as u32;
         let [value, target] = [backlog, spec.target].map(|amount| (amount * 1e3).round() as u64);
         let tolerance = Tolerance { up: spec.tolerance, down: spec.tolerance };
         let (recommended, amount) = match spec.metric {
             ScaleMetric::Cpu => {
-                let found =
-                    hpa::by_utilization(current, spec.target.round() as u32, &pods, tolerance);
+                let found = hpa::replicas_for_utilization(
+                    current,
+                    spec.target.round() as u32,
+                    &pods,
+                    tolerance,
+                );
                 (found.ok(), cpu_sum * 100.0 / f64::from(request))
             }
             ScaleMetric::Concurrency => {
                 let values: Vec<_> = pods.iter().map(|pod| pod.usage).collect();
-                (hpa::by_pod_value(current, target, &values, tolerance).ok(), busy_sum)
+                (hpa::replicas_for_pod_metric(current, target, &values, tolerance).ok(), busy_sum)
             }
             ScaleMetric::Backlog => {
-                (Some(hpa::by_value_per_pod(current, value, target, tolerance)), backlog)
+                (Some(hpa::replicas_for_average_value(current, value, target, tolerance)), backlog)
             }
             ScaleMetric::TotalBacklog => (
-                (ready > 0).then(|| hpa::by_value(current, ready, value, target, tolerance)),
+                (ready > 0)
+                    .then(|| hpa::replicas_for_value(current, ready, value, target, tolerance)),
                 backlog * f64::from(ready),
             ),
         };
@@ -275,11 +285,11 @@ impl Scaler {
                 service,
             })
         });
-        self.note_load(now, busy_sum / f64::from(self.slots));
+        self.record_load(now, busy_sum / f64::from(self.slots));
         (recommended.unwrap_or(current), amount / spec.target, measured)
     }
 
-    /*>>record_load*/ fn note_load(&mut self, now: Time, load: f64) {
+    fn record_load(&mut self, now: Time, load: f64) {
         if self.loads.len() == LOADS_MAX {
             self.loads = self.loads.iter().copied().step_by(2).collect();
         }
@@ -288,16 +298,18 @@ impl Scaler {
 
     /// Returns the largest of the replica counts from the metric, the forecast and the schedule,
     /// together with its source.
-    /*>>highest_recommendation*/ fn raise(
+    fn highest_recommendation(
         &mut self,
-        spec: &Horizontal,
+        spec: &HorizontalScaling,
         now: Time,
         by_metric: u32,
         demand: f64,
     ) -> (u32, ScaleBasis) {
-        let by_forecast =
-            self.forecast.as_mut().map_or(0, |forecast| forecast.next(demand).ceil() as u32);
-        let is_active = |entry: &&Scheduled| {
+        let by_forecast = self
+            .forecast
+            .as_mut()
+            .map_or(0, |forecast| forecast.record_and_forecast(demand).ceil() as u32);
+        let is_active = |entry: &&ScheduledMinimum| {
             now >= entry.at
                 && now.since(entry.at).0 % entry.every.map_or(u64::MAX, |every| every.0)
                     < entry.length.0
@@ -322,7 +334,7 @@ impl Scaler {
 
 /// Returns the number of containers that have metrics, and their mean usage passed through
 /// `convert`.
-fn mean_usage(pods: &[Measured], convert: impl Fn(f64) -> f64) -> (u32, f64) {
+fn mean_usage(pods: &[PodMeasurement], convert: impl Fn(f64) -> f64) -> (u32, f64) {
     let (count, sum) = pods.iter().fold((0, 0.0), |(count, sum), pod| match pod.usage {
         Usage::Ready(Some(value)) => (count + 1, sum + value as f64),
         _ => (count, sum),
@@ -332,7 +344,7 @@ fn mean_usage(pods: &[Measured], convert: impl Fn(f64) -> f64) -> (u32, f64) {
 
 fn limit_of(
     Step { recommended, stabilized, desired }: Step,
-    spec: &Horizontal,
+    spec: &HorizontalScaling,
 ) -> Option<ScaleLimit> {
     let bounded = |replicas: u32| replicas.clamp(spec.min.into(), spec.max.into());
     if desired == recommended {
@@ -346,7 +358,7 @@ fn limit_of(
     }
 }
 
-fn behavior(pace: &Pace, defaults: Behavior) -> Behavior {
+fn behavior(pace: &ScalingBehaviour, defaults: Behavior) -> Behavior {
     let policy = |policy: &PacePolicy| match policy.by {
         Portion::Count(pods) => {
             Policy { kind: PolicyKind::Pods, value: pods.into(), period: policy.per }
@@ -358,9 +370,9 @@ fn behavior(pace: &Pace, defaults: Behavior) -> Behavior {
     Behavior {
         stabilization: pace.window.unwrap_or(defaults.stabilization),
         select: match pace.select {
-            PaceSelect::Max => Select::Max,
-            PaceSelect::Min => Select::Min,
-            PaceSelect::Disabled => Select::Disabled,
+            PaceSelect::Max => SelectPolicy::Max,
+            PaceSelect::Min => SelectPolicy::Min,
+            PaceSelect::Disabled => SelectPolicy::Disabled,
         },
         policies: if pace.policies.is_empty() {
             defaults.policies

@@ -1,10 +1,11 @@
 //! The bill, the time series and the view of autoscalers, node pools and shards.
 
 use super::horizontal::Scaler;
+use super::shard_store::ShardStore;
 use super::state;
-use super::store::ShardStore;
 use crate::view::{
-    AutoscalerView, Bill, BillLine, DataFigures, ElasticView, PoolFigures, RequestAdvice, Trend,
+    AutoscalerView, Bill, BillLine, CpuRecommendation, ElasticView, PoolMetrics, ShardMetrics,
+    Trend,
 };
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
@@ -19,7 +20,7 @@ const INTERVAL_MAX: Duration = Duration::from_secs(5);
 /// The number of time series that `sample_trend` records.
 const SERIES_COUNT: usize = 6;
 
-/*>>empty_trend*/ pub(super) fn trend(until: Time) -> Trend {
+pub(super) fn empty_trend(until: Time) -> Trend {
     Trend {
         width: Duration((until.0 / SAMPLES).clamp(1, INTERVAL_MAX.0)),
         lines: vec![Vec::new(); SERIES_COUNT],
@@ -85,7 +86,7 @@ impl World {
         let state = self.is_elastic().then(|| self.elastic())?;
         let autoscaler = |scaler: &Scaler| AutoscalerView {
             replicas: self.replicas_of(scaler),
-            cpu: scaler.history.recommendation().map(|advice| RequestAdvice {
+            cpu: scaler.history.recommendation().map(|advice| CpuRecommendation {
                 target: advice.target / 1e3,
                 lower: advice.lower / 1e3,
                 upper: advice.upper / 1e3,
@@ -93,7 +94,7 @@ impl World {
             ..scaler.view.clone()
         };
         let pools =
-            || PoolFigures { nodes: self.pool_members().count() as u32, ..state.pools.metrics };
+            || PoolMetrics { nodes: self.pool_members().count() as u32, ..state.pools.metrics };
         Some(Shared::from(ElasticView {
             autoscalers: state.scalers.iter().map(autoscaler).collect(),
             pools: (!state.spec.pools.is_empty()).then(pools),
@@ -105,10 +106,10 @@ impl World {
 }
 
 impl ShardStore {
-    fn view(&self) -> DataFigures {
+    fn view(&self) -> ShardMetrics {
         let total_replicas = f64::from(self.spec.shards) * f64::from(self.spec.replicas);
         let fullest = self.shards_by_node.iter().map(|shards| shards.count()).max().unwrap_or(0);
-        DataFigures {
+        ShardMetrics {
             moved_share: self.metrics.moved / (total_replicas * self.spec.size),
             pending: self.transfers.iter().map(|transfers| transfers.pending()).sum(),
             under_replicated: self

@@ -7,17 +7,17 @@
 //! hands its shards over, and those of a node believed to be down are copied from their other
 //! holders. Writes during a copy are not modelled.
 
+use super::shard_store::ShardStore;
 use super::state;
-use super::store::ShardStore;
 use crate::ledger::{Command, ContainerCommand, ShardMap};
 use crate::world::control::propose::ProposalContext;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, Speed};
-use switchyard_base::pending::TimerId;
-use switchyard_scenario::DATA_NODES;
-use switchyard_trace::trace::{Adjustment, AnySink, Site};
+use switchyard_scenario::DATA_NODES_MAX;
+use switchyard_trace::trace::{AnySink, ScalingEvent, Site};
 
 /// The time between two rounds of the controller.
 const REBALANCE_INTERVAL: Duration = Duration::from_secs(1);
@@ -83,7 +83,7 @@ impl World {
         if self.update_members() | std::mem::take(&mut store!(self).must_plan) {
             self.plan_moves(sink);
         }
-        self.settle_unmapped(control, sink);
+        self.resolve_unmapped_copies(control, sink);
         self.start_transfers(sink);
     }
 
@@ -99,7 +99,7 @@ impl World {
                     previous.get_or_insert_with(|| layout.clone());
                     layout.leave(node);
                 }
-            } else if record.accepts() && layout.members().len() < DATA_NODES {
+            } else if record.accepts_work() && layout.members().len() < DATA_NODES_MAX {
                 previous.get_or_insert_with(|| layout.clone());
                 layout.join(node);
             }
@@ -122,7 +122,7 @@ impl World {
                 let is_coming = store.transfers[node.index()]
                     .incoming
                     .is_some_and(|transfer| transfer.shard == shard);
-                if !is_coming && !store.has(node, shard) {
+                if !is_coming && !store.has_copy(node, shard) {
                     store.transfers[node.index()].todo.push_back(shard);
                     copies += 1;
                 }
@@ -132,30 +132,30 @@ impl World {
         store!(self).plan_event = self.emit_control_adjustment(
             sink,
             None,
-            Adjustment::RebalancePlanned { nodes, copies },
+            ScalingEvent::RebalancePlanned { nodes, copies },
         );
     }
 
     /// Resolves each copy that the shard map does not list: proposes it as a holder if the layout
     /// wants it, and otherwise drops it when that is safe. This also repeats proposals that were
     /// lost with their leader.
-    /*>>resolve_unmapped_copies*/ fn settle_unmapped(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    fn resolve_unmapped_copies(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let unmapped = std::mem::take(&mut store!(self).unmapped);
         if unmapped.is_empty() {
             return;
         }
         let open = self
             .ledger()
-            .open()
+            .open_tasks()
             .filter_map(|(task, record)| Some((self.shard_read_by(task)?, record.node?)));
         let reads: Vec<_> = open.collect();
         for (shard, node) in unmapped {
             let store = self.store();
             let holders = self.ledger().shards().holders(shard);
-            if !store.has(node, shard) || holders.contains(&node) {
+            if !store.has_copy(node, shard) || holders.contains(&node) {
                 continue;
             }
-            let can_drop = holders.iter().all(|holder| store.has(*holder, shard))
+            let can_drop = holders.iter().all(|holder| store.has_copy(*holder, shard))
                 && !reads.contains(&(shard, node))
                 && !store.transfers.iter().any(|transfers| {
                     transfers
@@ -189,8 +189,9 @@ impl World {
             .iter()
             .copied()
             .filter(|holder| !target_replicas.contains(holder));
-        let from = unwanted
-            .min_by_key(|holder| (*holder != ShardMap::VACANT, ledger.node(*holder).serves()));
+        let from = unwanted.min_by_key(|holder| {
+            (*holder != ShardMap::VACANT, ledger.node(*holder).is_in_service())
+        });
         if let Some(from) = from.filter(|_| target_replicas.contains(&to)) {
             let change = ContainerCommand::MoveShard {
                 shard,
@@ -209,7 +210,7 @@ impl World {
 
     /// Emits the event for a recorded move, and marks the old holder's copy as unmapped.
     #[inline(never)]
-    /*>>report_shard_moved*/ pub(in crate::world) fn note_shard_moved(
+    pub(in crate::world) fn report_shard_moved(
         &mut self,
         shard: u32,
         from: NodeId,
@@ -219,7 +220,7 @@ impl World {
     ) -> Option<Seq> {
         let from = Some(from).filter(|from| *from != ShardMap::VACANT);
         store!(self).unmapped.extend(from.map(|from| (shard, from)));
-        self.emit_control_adjustment(sink, cause, Adjustment::ShardMoved { shard, from, to })
+        self.emit_control_adjustment(sink, cause, ScalingEvent::ShardMoved { shard, from, to })
     }
 
     fn is_connected(&self, from: NodeId, to: NodeId) -> bool {
@@ -249,7 +250,7 @@ impl World {
     /// free.
     fn start_transfer(&mut self, shard: u32, to: NodeId, sink: &mut AnySink<'_>) -> bool {
         let store = self.store();
-        if store.has(to, shard) || !store.target_replicas(shard).contains(&to) {
+        if store.has_copy(to, shard) || !store.target_replicas(shard).contains(&to) {
             return true;
         }
         if store.lost.contains(shard) {
@@ -257,7 +258,7 @@ impl World {
             return true;
         }
         let is_source = |from: &NodeId| {
-            store.has(*from, shard)
+            store.has_copy(*from, shard)
                 && !store.transfers[from.index()].is_sending
                 && self.is_connected(*from, to)
         };
@@ -269,7 +270,7 @@ impl World {
             sink,
             to,
             store.plan_event,
-            Adjustment::ShardCopying { shard, from, to },
+            ScalingEvent::ShardCopying { shard, from, to },
         );
         let timer = self.set_timer_at(self.now + duration, Timer::ShardCopied(to));
         let transfers = &mut store!(self).transfers;
@@ -319,7 +320,7 @@ impl World {
                 sink,
                 to,
                 cause.or(start_event),
-                Adjustment::ShardCopyAborted { shard, from, to },
+                ScalingEvent::ShardCopyAborted { shard, from, to },
             );
         }
     }
@@ -342,7 +343,7 @@ impl World {
         let speed = Speed(((f64::from(base.0) * speed_share).round() as u32).max(1));
         transfers.speeds = (speed != base).then_some(Speeds { base, reduced: speed });
         if speed != worker.speed {
-            self.hold_worker(node);
+            self.suspend_worker(node);
             self.workers[node.index()].speed = speed;
             self.resume_worker(node);
         }

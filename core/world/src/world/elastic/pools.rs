@@ -8,10 +8,10 @@
 //! inter-pod rules are handled in a later iteration.
 
 use super::state;
-use crate::view::PoolFigures;
+use crate::view::PoolMetrics;
 use crate::world::containers::orchestrate::pod;
 use crate::world::containers::services::ServiceSetup;
-use crate::world::scheduler::dispatch::capacity;
+use crate::world::scheduler::dispatch::node_capacity;
 use crate::world::workers::worker::NodeAttributes;
 use crate::world::{Timer, World};
 use switchyard_algorithms::kube;
@@ -19,10 +19,10 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Resources, Seq, ServiceId, TaskId};
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::Item;
-use switchyard_policies::scale::expander::{Offer, Packing, Size};
-use switchyard_policies::scale::unneeded::Unneeded;
-use switchyard_scenario::{Input, NODES, NodeSpec, Pool};
-use switchyard_trace::trace::{Adjustment, AnySink, Retirement};
+use switchyard_policies::scale::expander::{Packing, ScaleUpOption, Size};
+use switchyard_policies::scale::unneeded::UnneededSince;
+use switchyard_scenario::{Input, NodeSpec, Pool, SCENARIO_NODES_MAX};
+use switchyard_trace::trace::{AnySink, RetirementReason, ScalingEvent};
 
 #[derive(Clone)]
 pub(super) struct Pools {
@@ -30,7 +30,7 @@ pub(super) struct Pools {
     pub members: Vec<PoolNode>,
     pub orders: Vec<NodeOrder>,
     pub last_add: Option<Time>,
-    pub metrics: PoolFigures,
+    pub metrics: PoolMetrics,
     rng: Rng,
 }
 
@@ -38,7 +38,7 @@ pub(super) struct Pools {
 pub(super) struct PoolNode {
     pub node: NodeId,
     pub pool: usize,
-    pub unneeded: Unneeded,
+    pub unneeded: UnneededSince,
     /// The drain in progress, if the node is to be removed.
     pub retiring: Option<Retiring>,
 }
@@ -47,7 +47,7 @@ pub(super) struct PoolNode {
 #[derive(Clone, Copy)]
 pub(super) struct Retiring {
     pub since: Time,
-    pub reason: Retirement,
+    pub reason: RetirementReason,
     /// The event that announced the drain.
     pub cause: Option<Seq>,
 }
@@ -73,7 +73,7 @@ pub(super) struct PendingDemand {
 
 impl Pools {
     pub fn new(seed: u64) -> Self {
-        let metrics = PoolFigures::default();
+        let metrics = PoolMetrics::default();
         let rng = Rng::stream(seed, "pools");
         Self { members: Vec::new(), orders: Vec::new(), last_add: None, metrics, rng }
     }
@@ -83,7 +83,8 @@ impl World {
     pub(super) fn scale_nodes(&mut self, sink: &mut AnySink<'_>) {
         let spec = self.elastic().spec.clone();
         self.set_timer_after(spec.nodes.every, Timer::ScaleNodes);
-        let Some(control) = self.serving_control().filter(|_| self.services.has_orders_left())
+        let Some(control) =
+            self.serving_control().filter(|_| self.services.has_request_numbers_left())
         else {
             return;
         };
@@ -92,7 +93,7 @@ impl World {
             let missing = usize::from(pool.min).saturating_sub(self.pool_size(index));
             self.order_nodes(index, missing, 0, sink);
         }
-        self.grow(control, sink);
+        self.grow_pools(control, sink);
         self.shrink_pools(control, sink);
     }
 
@@ -125,9 +126,9 @@ impl World {
         usize::from(self.elastic().spec.pools[pool].max).saturating_sub(existing)
     }
 
-    /*>>grow_pools*/ fn grow(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    fn grow_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let spec = self.elastic().spec.clone();
-        let mut pending = self.pending_at(control);
+        let mut pending = self.pending_demand(control);
         if pending.is_empty() {
             return;
         }
@@ -138,27 +139,27 @@ impl World {
                 member.pool == index
                     && is_open
                     && !self.has_containers(member.node)
-                    && !self.has_dispatched(control, member.node)
+                    && !self.has_assigned_tasks(control, member.node)
             };
-            self.pack(
+            self.pack_into_pool(
                 pool,
                 self.starting_count(index) + self.pool_members().filter(is_spare).count(),
                 &mut pending,
             );
         }
-        let offer = |(index, pool): (usize, &Pool)| Offer {
-            packing: self.pack(pool, self.pool_headroom(index), &mut pending.clone()),
+        let offer = |(index, pool): (usize, &Pool)| ScaleUpOption {
+            packing: self.pack_into_pool(pool, self.pool_headroom(index), &mut pending.clone()),
             priority: pool.priority,
-            price: price(pool),
+            price: node_price(pool),
         };
         let offers: Vec<_> = spec.pools.iter().enumerate().map(offer).collect();
         if let Some(index) = spec.nodes.expander.pick(&offers, &mut state!(self).pools.rng) {
             let packing = &offers[index].packing;
-            self.order_nodes(index, packing.nodes(), packing.pods() as u32, sink);
+            self.order_nodes(index, packing.node_count(), packing.pod_count() as u32, sink);
         }
     }
 
-    /*>>pending_demand*/ fn pending_at(&self, control: ReplicaId) -> Vec<PendingDemand> {
+    fn pending_demand(&self, control: ReplicaId) -> Vec<PendingDemand> {
         let node = &self.control_nodes[control.index()];
         let mut pending: Vec<PendingDemand> = Vec::new();
         let mut add = |service, demand| match pending.last_mut() {
@@ -184,7 +185,7 @@ impl World {
 
     /// Packs `pending` into at most `max_nodes` empty nodes of `pool`, after subtracting their
     /// daemons. Leaves whatever does not fit in `pending`.
-    /*>>pack_into_pool*/ pub(super) fn pack(
+    pub(super) fn pack_into_pool(
         &self,
         pool: &Pool,
         max_nodes: usize,
@@ -196,9 +197,10 @@ impl World {
         let node = kube::Node { name: pool.name.clone(), labels, taints, ..kube::Node::default() };
         let suits = |setup: &ServiceSetup| {
             let has_enough = |(name, amount)| extended_resources.get(name).unwrap_or(&0) >= amount;
-            node.suits(&setup.pod) && setup.spec.extended().iter().all(has_enough)
+            node.is_eligible_for(&setup.pod)
+                && setup.spec.extended_resources().iter().all(has_enough)
         };
-        let mut free = size(capacity(&pool.node));
+        let mut free = size(node_capacity(&pool.node));
         for daemon in self.setup.services.iter().filter(|setup| setup.is_daemon() && suits(setup)) {
             (0..free.len()).for_each(|resource| {
                 free[resource] = free[resource].saturating_sub(size(daemon.demand)[resource])
@@ -214,15 +216,16 @@ impl World {
     }
 
     /// Provisions up to `nodes` nodes for `pool`. Node IDs are never reused, so pools stop growing
-    /// once a run has had [`NODES`] nodes.
+    /// once a run has had [`SCENARIO_NODES_MAX`] nodes.
     fn order_nodes(&mut self, pool: usize, nodes: usize, pending: u32, sink: &mut AnySink<'_>) {
-        let ids_left = NODES.saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
+        let ids_left = SCENARIO_NODES_MAX
+            .saturating_sub(self.workers.len() + self.elastic().pools.orders.len());
         let nodes = nodes.min(self.pool_headroom(pool)).min(ids_left) as u16;
         if nodes > 0 {
             let cause = self.emit_control_adjustment(
                 sink,
                 None,
-                Adjustment::NodesOrdered { pool: pool as u8, nodes, pending },
+                ScalingEvent::NodesOrdered { pool: pool as u8, nodes, pending },
             );
             (0..nodes).for_each(|_| self.provision(pool, Vec::new(), cause));
         }
@@ -244,7 +247,7 @@ impl World {
         };
         let NodeOrder { pool, replaces, cause, .. } = pools.orders.remove(index);
         let earlier_count = pools.members.iter().filter(|member| member.pool == pool).count();
-        let mut names = (earlier_count + 1..=earlier_count + 1 + NODES)
+        let mut names = (earlier_count + 1..=earlier_count + 1 + SCENARIO_NODES_MAX)
             .map(|number| format!("{}-{number}", spec.pools[pool].name));
         let name = names.find(|name| self.node_by_name(name).is_err());
         self.on_input(
@@ -257,27 +260,34 @@ impl World {
         }
         let in_service = self.pool_members().count() as u32 + 1;
         let pools = &mut state!(self).pools;
-        pools.members.push(PoolNode { node, pool, unneeded: Unneeded::default(), retiring: None });
+        pools.members.push(PoolNode {
+            node,
+            pool,
+            unneeded: UnneededSince::default(),
+            retiring: None,
+        });
         pools.last_add = Some(self.now);
         pools.metrics.added += 1;
         pools.metrics.peak = pools.metrics.peak.max(in_service);
         if let Some(spot) = spec.pools[pool].spot {
-            let lifetime = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.unit());
+            let lifetime = spot.lifetime.0 as f64 * -libm::log(1.0 - pools.rng.next_f64());
             self.set_timer_after(Duration(lifetime as u64), Timer::SpotNotice(node));
         }
-        replaces.into_iter().for_each(|old| self.retire(old, Retirement::Replaced, cause, sink));
+        replaces
+            .into_iter()
+            .for_each(|old| self.retire_pool_node(old, RetirementReason::Replaced, cause, sink));
     }
 
     pub(super) fn on_spot_notice(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let pool = self.pool_members().find(|member| member.node == node).map(|member| member.pool);
         let Some(spot) = pool.and_then(|pool| self.elastic().spec.pools[pool].spot) else { return };
-        self.retire(node, Retirement::SpotNotice, None, sink);
+        self.retire_pool_node(node, RetirementReason::SpotNotice, None, sink);
         self.set_timer_after(spot.notice, Timer::SpotEnd(node));
     }
 }
 
 /// Returns the hourly price of one node of `pool`.
-/*>>node_price*/ pub(super) fn price(pool: &Pool) -> f64 {
+pub(super) fn node_price(pool: &Pool) -> f64 {
     pool.node.price.unwrap_or(pool.node.cpu)
 }
 

@@ -7,21 +7,21 @@
 //! Otherwise one or several nodes are replaced by a single cheaper node, which joins before they
 //! are drained.
 
-use super::pools::{PendingDemand, PoolNode, Retiring, price};
+use super::pools::{PendingDemand, PoolNode, Retiring, node_price};
 use super::state;
 use crate::ledger::{Command, ContainerCommand, ContainerRecord};
 use crate::world::World;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, ServiceId};
 use switchyard_base::order::sort_by_key;
-use switchyard_policies::scale::unneeded::{self, Rule};
+use switchyard_policies::scale::unneeded::{self, ScaleDownRule};
 use switchyard_scenario::{Input, NodeScaling};
-use switchyard_trace::trace::{Adjustment, AnySink, Retirement};
+use switchyard_trace::trace::{AnySink, RetirementReason, ScalingEvent};
 
 /// The time after which a drain is abandoned if containers or shards remain.
 const DRAIN_TIMEOUT: Duration = Duration::from_secs(600);
 /// The maximum number of nodes for which one iteration does a trial run of the scheduler.
-/*>>MAX_TRIAL_RUNS*/ const TRIALS: usize = 30;
+const MAX_TRIAL_RUNS: usize = 30;
 
 impl World {
     pub(super) fn shrink_pools(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
@@ -33,7 +33,7 @@ impl World {
             at_once: max_leaving_share,
             ..
         } = self.elastic().spec.nodes;
-        let rule = Rule { threshold, unneeded, delay_after_add };
+        let rule = ScaleDownRule { threshold, unneeded, delay_after_add };
         let last_add = self.elastic().pools.last_add;
         let mut leaving: Vec<_> = self
             .pool_members()
@@ -49,25 +49,29 @@ impl World {
             if member.retiring.is_some() || self.workers[member.node.index()].removed {
                 continue;
             }
-            let is_consolidated = consolidate && !self.holds_tasks(member.node);
+            let is_consolidated = consolidate && !self.has_tasks_outside_containers(member.node);
             let utilisation =
                 if is_consolidated { f64::MIN } else { self.requested_share(member.node) };
             let may_leave = self.may_leave(&[member], leaving.len());
             let mut fits_elsewhere = || {
                 trials += 1;
-                trials <= TRIALS
+                trials <= MAX_TRIAL_RUNS
                     && self
                         .unplaced_services(control, &[&leaving[..], &[member.node]].concat())
                         .is_empty()
             };
             let is_movable =
                 || may_leave && (!self.has_containers(member.node) || fits_elsewhere());
-            let should_retire =
-                rule.observe(&mut member.unneeded, (self.now, last_add), utilisation, is_movable);
+            let should_retire = rule.check_removable(
+                &mut member.unneeded,
+                (self.now, last_add),
+                utilisation,
+                is_movable,
+            );
             state!(self).pools.members[index] = member;
             if should_retire && is_settled && leaving.len() < max_leaving {
                 leaving.push(member.node);
-                self.retire(member.node, Retirement::Unneeded, None, sink);
+                self.retire_pool_node(member.node, RetirementReason::Unneeded, None, sink);
             } else if is_consolidated && may_leave {
                 replaceable.push(member);
             }
@@ -80,12 +84,12 @@ impl World {
             sort_by_key(&mut replaceable, |member| {
                 ((self.requested_share(member.node) * 1e6) as u64, 0)
             });
-            let multi_node_sets = (2..=replaceable.len().min(max_leaving).min(TRIALS))
+            let multi_node_sets = (2..=replaceable.len().min(max_leaving).min(MAX_TRIAL_RUNS))
                 .rev()
                 .map(|count| &replaceable[..count]);
-            let mut sets = multi_node_sets.chain(replaceable.chunks(1).take(TRIALS));
+            let mut sets = multi_node_sets.chain(replaceable.chunks(1).take(MAX_TRIAL_RUNS));
             if let Some((pool, replaces)) = sets.find_map(|set| self.replacement(control, set)) {
-                let order = Adjustment::ReplacementOrdered {
+                let order = ScalingEvent::ReplacementOrdered {
                     pool: pool as u8,
                     replaces: replaces.len() as u16,
                 };
@@ -102,8 +106,8 @@ impl World {
         let pools = &self.elastic().spec.pools;
         let nodes = set.iter().map(|member| member.node).collect::<Vec<_>>();
         let mut best_pool = None;
-        let mut best_price = set.iter().map(|member| price(&pools[member.pool])).sum::<f64>();
-        if !self.may_leave(set, 0) || pools.iter().all(|pool| price(pool) >= best_price) {
+        let mut best_price = set.iter().map(|member| node_price(&pools[member.pool])).sum::<f64>();
+        if !self.may_leave(set, 0) || pools.iter().all(|pool| node_price(pool) >= best_price) {
             return None;
         }
         let pending = |service: ServiceId| PendingDemand {
@@ -114,14 +118,17 @@ impl World {
         let unplaced_services: Vec<_> =
             self.unplaced_services(control, &nodes).into_iter().map(pending).collect();
         for (index, pool) in pools.iter().enumerate() {
-            let packing =
-                self.pack(pool, self.pool_headroom(index).min(1), &mut unplaced_services.clone());
-            if packing.nodes() == 1
-                && packing.pods() == unplaced_services.len() as u64
-                && price(pool) < best_price
+            let packing = self.pack_into_pool(
+                pool,
+                self.pool_headroom(index).min(1),
+                &mut unplaced_services.clone(),
+            );
+            if packing.node_count() == 1
+                && packing.pod_count() == unplaced_services.len() as u64
+                && node_price(pool) < best_price
             {
                 best_pool = Some(index);
-                best_price = price(pool);
+                best_price = node_price(pool);
             }
         }
         Some((best_pool?, nodes))
@@ -138,7 +145,7 @@ impl World {
                     .filter(|(_, other)| other.service == record.service && other.is_ready());
                 ready.count()
                     <= budget
-                        .must_stay(containers.services()[record.service.index()].replicas)
+                        .min_ready(containers.services()[record.service.index()].replicas)
                         .into()
             })
         };
@@ -160,7 +167,8 @@ impl World {
     fn movable_on(&self, node: NodeId) -> impl Iterator<Item = &ContainerRecord> {
         let records = self.ledger().containers().iter().map(|(_, record)| record);
         records.filter(move |record| {
-            record.holds() == Some(node) && !self.setup.services[record.service.index()].is_daemon()
+            record.occupied_node() == Some(node)
+                && !self.setup.services[record.service.index()].is_daemon()
         })
     }
 
@@ -168,7 +176,7 @@ impl World {
         self.movable_on(node).next().is_some()
     }
 
-    /*>>has_assigned_tasks*/ pub(super) fn has_dispatched(&self, control: ReplicaId, node: NodeId) -> bool {
+    pub(super) fn has_assigned_tasks(&self, control: ReplicaId, node: NodeId) -> bool {
         self.control_nodes[control.index()]
             .dispatcher
             .nodes
@@ -177,7 +185,7 @@ impl World {
     }
 
     /// Returns whether `node` has tasks that run outside containers.
-    /*>>has_tasks_outside_containers*/ fn holds_tasks(&self, node: NodeId) -> bool {
+    fn has_tasks_outside_containers(&self, node: NodeId) -> bool {
         self.workers[node.index()].host_server.has_tasks()
     }
 
@@ -196,21 +204,22 @@ impl World {
 
     /// Starts draining a pool node for removal. Only a spot termination notice overrides an earlier
     /// reason.
-    /*>>retire_pool_node*/ pub(super) fn retire(
+    pub(super) fn retire_pool_node(
         &mut self,
         node: NodeId,
-        reason: Retirement,
+        reason: RetirementReason,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let is_new = |member: &PoolNode| {
-            member.node == node && (member.retiring.is_none() || reason == Retirement::SpotNotice)
+            member.node == node
+                && (member.retiring.is_none() || reason == RetirementReason::SpotNotice)
         };
         if self.pool_members().any(is_new) {
             let cause = self.emit_control_adjustment(
                 sink,
                 cause,
-                Adjustment::NodeRetiring { node, reason },
+                ScalingEvent::NodeRetiring { node, reason },
             );
             self.pool_member(node).retiring = Some(Retiring { since: self.now, reason, cause });
             self.cordon(node, true, cause, sink);
@@ -227,8 +236,8 @@ impl World {
     }
 
     fn cordon(&mut self, node: NodeId, drain: bool, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        if self.services.has_orders_left() {
-            let order = self.services.next_order();
+        if self.services.has_request_numbers_left() {
+            let order = self.services.next_request_number();
             self.propose_for_input(
                 Command::Container(ContainerCommand::Cordon { node, drain, order }),
                 cause,
@@ -252,32 +261,32 @@ impl World {
             let is_cleared = self.ledger().node(node).cordoned
                 && !self.has_containers(node)
                 && !self.has_shards(node);
-            if is_cleared && !self.has_dispatched(control, node) {
-                self.remove_member(node, sink);
+            if is_cleared && !self.has_assigned_tasks(control, node) {
+                self.remove_pool_node(node, sink);
             } else if !is_cleared
-                && reason != Retirement::SpotNotice
+                && reason != RetirementReason::SpotNotice
                 && self.now.since(since) >= DRAIN_TIMEOUT
             {
                 let member = self.pool_member(node);
                 member.retiring = None;
                 member.unneeded = Default::default();
                 let cause =
-                    self.emit_control_adjustment(sink, cause, Adjustment::NodeKept { node });
+                    self.emit_control_adjustment(sink, cause, ScalingEvent::NodeKept { node });
                 self.cordon(node, false, cause, sink);
             }
         }
     }
 
-    /*>>remove_pool_node*/ pub(super) fn remove_member(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
+    pub(super) fn remove_pool_node(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         let member = self.pool_members().find(|member| member.node == node);
         let Some(Retiring { reason, cause, .. }) = member.and_then(|member| member.retiring) else {
             return;
         };
         let metrics = &mut state!(self).pools.metrics;
         *match reason {
-            Retirement::Unneeded => &mut metrics.removed,
-            Retirement::Replaced => &mut metrics.replaced,
-            Retirement::SpotNotice => &mut metrics.reclaimed,
+            RetirementReason::Unneeded => &mut metrics.removed,
+            RetirementReason::Replaced => &mut metrics.replaced,
+            RetirementReason::SpotNotice => &mut metrics.reclaimed,
         } += 1;
         self.on_input(&Input::RemoveNode(self.node_name(node)), cause, sink);
     }

@@ -1,10 +1,10 @@
 //! The current state of individual shards, for visualisation. A `View` has only their aggregate
 //! metrics, because there may be very many shards.
 
-use super::store::ShardStore;
+use super::shard_store::ShardStore;
 use crate::world::World;
 use switchyard_base::ids::{NodeId, Seq};
-use switchyard_policies::partition::Layout;
+use switchyard_policies::partition::ShardLayout;
 
 /// A read-only view of the shards: their target nodes, their actual copies, and the transfers in
 /// progress.
@@ -21,18 +21,28 @@ impl World {
 
 impl<'a> Sharding<'a> {
     /// Returns the target assignment of shards to nodes.
-    pub fn layout(self) -> &'a Layout {
+    pub fn layout(self) -> &'a ShardLayout {
         &self.0.layout
     }
 
     /// Returns the layout before the last change of members, or `None` if they have not changed.
-    /*>>previous_layout*/ pub fn previous(self) -> Option<&'a Layout> {
+    pub fn previous_layout(self) -> Option<&'a ShardLayout> {
         self.0.previous_layout.as_ref()
     }
 
+    /// The older name of [`Self::previous_layout`].
+    pub fn previous(self) -> Option<&'a ShardLayout> {
+        self.previous_layout()
+    }
+
     /// Returns whether `node` has a complete copy of `shard`.
-    /*>>has_copy*/ pub fn has(self, node: NodeId, shard: u32) -> bool {
-        self.0.has(node, shard)
+    pub fn has_copy(self, node: NodeId, shard: u32) -> bool {
+        self.0.has_copy(node, shard)
+    }
+
+    /// The older name of [`Self::has_copy`].
+    pub fn has(self, node: NodeId, shard: u32) -> bool {
+        self.has_copy(node, shard)
     }
 
     /// Returns whether the content of `shard` has been lost.
@@ -41,7 +51,12 @@ impl<'a> Sharding<'a> {
     }
 
     /// Returns the shard that `node` is receiving, its sender, and the event that began the copy.
-    /*>>incoming_transfer*/ pub fn incoming(self, node: NodeId) -> Option<(u32, NodeId, Option<Seq>)> {
+    pub fn incoming_transfer(self, node: NodeId) -> Option<(u32, NodeId, Option<Seq>)> {
         self.0.transfers.get(node.index())?.incoming()
+    }
+
+    /// The older name of [`Self::incoming_transfer`].
+    pub fn incoming(self, node: NodeId) -> Option<(u32, NodeId, Option<Seq>)> {
+        self.incoming_transfer(node)
     }
 }

@@ -3,10 +3,10 @@
 use crate::world::World;
 use crate::world::control::node::Replica;
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{ReplicaId, Seq};
-use switchyard_base::pending::TimerId;
 use switchyard_consensus::{Request, RequestId};
-use switchyard_scenario::{DirectedLink, FOLLOWER, Input, LEADER, OTHERS, Slow};
+use switchyard_scenario::{DirectedLink, FOLLOWER, Input, LEADER, OTHER_CONTROL_NODES, Slow};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
@@ -53,7 +53,7 @@ impl World {
                 groups
                     .iter()
                     .flatten()
-                    .filter(|name| !self.is_role(name, OTHERS))
+                    .filter(|name| !self.is_role(name, OTHER_CONTROL_NODES))
                     .try_for_each(|name| self.site_by_name(name).map(drop)),
             ),
             Input::Cut(DirectedLink { from, to }) => {
@@ -89,10 +89,10 @@ impl World {
             Input::Resume(name) => self.with_control(name, |world, node| {
                 world.update_replica(node, |replica| replica.paused = false);
                 world.emit(sink, Site::Control(node), None, EventKind::ReplicaResumed);
-                world.catch_up(node, sink);
+                world.catch_up_after_pause(node, sink);
             }),
             Input::Slow(Slow { node, delay, .. }) => self.with_control(node, |world, node| {
-                world.slow_control(node, delay.unwrap_or_default(), sink);
+                world.set_processing_delay(node, delay.unwrap_or_default(), sink);
             }),
             Input::Timeout(name) => self.with_control(name, |world, node| {
                 world.step_on_request(node, Request::Campaign, None, sink);
@@ -141,8 +141,9 @@ impl World {
             .iter()
             .map(|group| group.iter().filter_map(|name| self.site_by_name(name).ok()).collect());
         let mut sites: Vec<Vec<Site>> = sites.collect();
-        if let Some(index) =
-            groups.iter().position(|group| group.iter().any(|name| self.is_role(name, OTHERS)))
+        if let Some(index) = groups
+            .iter()
+            .position(|group| group.iter().any(|name| self.is_role(name, OTHER_CONTROL_NODES)))
         {
             let named = sites.concat();
             let controls = (0..self.control_nodes.len() as u8).map(ReplicaId).map(Site::Control);
@@ -168,15 +169,15 @@ impl World {
     fn crash_replica(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         self.stop_repair(control);
         let Some(replica) = &mut self.control_nodes[control.index()].replica else { return };
-        let lost = replica.unsynced();
+        let lost = replica.pending_write_count();
         let timers = std::mem::take(&mut replica.timers);
         replica.process = None;
         replica.not_serving = None;
         let lost_acknowledged = replica.disk.crash();
         if let Some(plane) = &mut self.replicated_plane {
-            plane.checker.crashed(control);
+            plane.checker.record_crash(control);
             if lost > 0 {
-                plane.checker.withdraw(plane.last_applied);
+                plane.checker.retract_commits(plane.last_applied);
             }
         }
         replica.held_effects.clear();

@@ -7,10 +7,12 @@ use crate::world::network::link::LinkImpairment;
 use crate::world::{Timer, World};
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ReplicaId, Seq};
-use switchyard_base::pending::Rank;
-use switchyard_consensus::{Alarm, Named as _, Reads, Request, RequestId, Settings as _};
-use switchyard_scenario::{Impair, Input, ReadWay};
+use switchyard_consensus::{
+    ProtocolParams as _, ProtocolTimer as _, Reads, Request, RequestId, TimerPurpose,
+};
+use switchyard_scenario::{ControlReadMode, Impair, Input};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The request ID of the first read. Proposals have smaller IDs.
@@ -57,12 +59,12 @@ impl World {
             Input::CorruptDisk { node, back: from_end } => {
                 Some(self.check_corruption(node, *from_end))
             }
-            Input::CorruptResults(name) => Some(self.check_results(name)),
+            Input::CorruptResults(name) => Some(self.check_has_intact_result(name)),
             Input::Drift { node, .. } | Input::SlowDisk { node, .. } => Some(require_exists(node)),
             Input::FillDisk(name) => Some(require_disk(name, false, "is full already")),
             Input::FreeDisk(name) => Some(require_disk(name, true, "is not full")),
             Input::Snapshot(name) | Input::Read(name) => Some(require_healthy(name)),
-            Input::ReadAs { node, way: ReadWay::Lease } if !self.holds_leases() => {
+            Input::ReadAs { node, way: ControlReadMode::Lease } if !self.protocol_has_leases() => {
                 Some(require_healthy(node).and(Err(
                     "there are no leases: set reads: lease on the control plane".to_owned(),
                 )))
@@ -144,7 +146,7 @@ impl World {
                     return;
                 };
                 let state = Arc::new(control.ledger.clone());
-                let bytes = control.ledger.bytes();
+                let bytes = control.ledger.snapshot_bytes();
                 let request = Request::Snapshot { index, state, bytes };
                 world.step_on_request(node, request, None, sink);
             }),
@@ -153,9 +155,9 @@ impl World {
             }
             Input::ReadAs { node, way: method } => self.with_control(node, |world, node| {
                 let reads = match method {
-                    ReadWay::Stale => Reads::Local,
-                    ReadWay::ReadIndex => Reads::ReadIndex,
-                    ReadWay::Lease => Reads::Lease,
+                    ControlReadMode::Stale => Reads::Local,
+                    ControlReadMode::ReadIndex => Reads::ReadIndex,
+                    ControlReadMode::Lease => Reads::Lease,
                 };
                 world.read_at(node, |id| Request::ReadAs(id, reads), sink);
             }),
@@ -189,7 +191,7 @@ impl World {
         }
     }
 
-    /*>>protocol_has_leases*/ pub(in crate::world) fn holds_leases(&self) -> bool {
+    pub(in crate::world) fn protocol_has_leases(&self) -> bool {
         self.replicated_plane.as_ref().is_some_and(|plane| plane.params.abilities().leases)
     }
 
@@ -247,7 +249,9 @@ impl World {
     fn election_timers(&self) -> Vec<(ReplicaId, Time)> {
         let due = |replica: &Replica| {
             let mut timers = replica.timers.iter().flatten();
-            timers.find(|armed| armed.timer.alarm() == Alarm::Election).map(|armed| armed.due)
+            timers
+                .find(|armed| armed.timer.alarm() == TimerPurpose::Election)
+                .map(|armed| armed.due)
         };
         let nodes = self.control_nodes.iter().zip(0..);
         nodes
@@ -263,15 +267,15 @@ impl World {
             let Some(replica) = &mut self.control_nodes[control.index()].replica else { continue };
             for (slot, armed) in replica.timers.iter_mut().enumerate() {
                 let Some(armed) =
-                    armed.as_mut().filter(|armed| armed.timer.alarm() == Alarm::Election)
+                    armed.as_mut().filter(|armed| armed.timer.alarm() == TimerPurpose::Election)
                 else {
                     continue;
                 };
                 self.event_queue.cancel(armed.id);
                 armed.due = due;
-                armed.id = self.event_queue.set(
+                armed.id = self.event_queue.set_timer(
                     due,
-                    Rank::Timer,
+                    EventRank::Timer,
                     Timer::Replica { control, index: slot as u16 },
                 );
             }

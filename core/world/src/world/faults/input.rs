@@ -10,7 +10,7 @@ use crate::world::workers::worker::Worker;
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Resources, Seq, Speed};
-use switchyard_consensus::Settings as _;
+use switchyard_consensus::ProtocolParams as _;
 use switchyard_scenario::{Input, NodeSpec, Slow, Submit};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
@@ -73,7 +73,7 @@ impl World {
         let leader = self.leader().filter(|_| may_affect_leader);
         if self.on_outage_input(input, sink) || self.on_injection(input, sink) {
             if let Some(leader) = leader {
-                self.note_leader_fault(leader);
+                self.record_leader_fault(leader);
             }
             self.update_availability();
             return;
@@ -116,7 +116,7 @@ impl World {
                     }
                 }
             }
-            Input::Submit(submit) => self.submit_by_hand(submit, sink),
+            Input::Submit(submit) => self.submit_from_input(submit, sink),
             Input::SetQueue(policy) => {
                 self.propose_policy(PolicyChoice::Queue(policy.clone()), sink)
             }
@@ -138,10 +138,10 @@ impl World {
             return self.check_selected(input);
         }
         if let Some(plane) = &self.replicated_plane {
-            input.is_supported(plane.params.abilities())?;
+            input.check_supported(plane.params.abilities())?;
         }
         if input.resilience_key().is_some() {
-            return self.check_resilience(input);
+            return self.check_resilience_input(input);
         }
         let verdict = self.check_outage_input(input).or_else(|| self.check_injection(input));
         let verdict = verdict
@@ -219,8 +219,9 @@ impl World {
         if submit.count == 0 || submit.count > SUBMIT_MAX {
             return Err(format!("{} tasks: expected 1 to {SUBMIT_MAX}", submit.count));
         }
-        let attributes =
-            self.setup.task_attributes(submit.declared_attributes(), self.setup.class_attributes(class));
+        let attributes = self
+            .setup
+            .task_attributes(submit.declared_attributes(), self.setup.class_attributes(class));
         let fits = |worker: &Worker| {
             !worker.removed && worker.host_server.capacity.fits(&attributes.demand)
         };
@@ -272,7 +273,7 @@ impl World {
         self.workers_by_name.insert(index, node);
         let region = self.setup.region(spec.region.as_deref());
         let queue_stream = self.policy_choices.len();
-        let queue = self.local_queue(ServerId::of_worker(node), 1, queue_stream);
+        let queue = self.build_local_queue(ServerId::of_worker(node), 1, queue_stream);
         let mut worker =
             Worker { queue_stream, ..Worker::new(name, spec, region, queue, self.now) };
         worker.host_server.set_sharing(self.active_policies.discipline.shares(), self.now);
@@ -294,7 +295,7 @@ impl World {
     }
 
     fn crash(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        let lost = self.lose_all(node, sink);
+        let lost = self.discard_tasks_and_containers(node, sink);
         let worker = &mut self.workers[node.index()];
         worker.up = false;
         worker.paused = false;
@@ -312,15 +313,15 @@ impl World {
         self.resume_worker(node);
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodeRestarted { node });
         self.on_health_changed(node, cause, sink);
-        if !self.results_of(node).is_empty() {
-            self.read_results(node, cause, sink);
+        if !self.stored_results(node).is_empty() {
+            self.report_stored_results(node, cause, sink);
         }
         self.send_report(node, MessageBody::Hello { boot }, cause, sink);
         self.start_heartbeats(node);
     }
 
     fn pause(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.hold_worker(node);
+        self.suspend_worker(node);
         self.workers[node.index()].paused = true;
         let cause = self.emit(sink, Site::Worker(node), cause, EventKind::NodePaused { node });
         self.on_health_changed(node, cause, sink);
@@ -362,7 +363,7 @@ impl World {
     }
 
     fn slow(&mut self, node: NodeId, factor: f64, sink: &mut AnySink<'_>) {
-        self.hold_worker(node);
+        self.suspend_worker(node);
         let worker = &mut self.workers[node.index()];
         let speed = Speed(((f64::from(worker.nominal_speed.0) * factor + 0.5) as u32).max(1));
         worker.speed = speed;
@@ -373,7 +374,7 @@ impl World {
     }
 
     fn remove(&mut self, node: NodeId, cause: Option<Seq>, sink: &mut AnySink<'_>) {
-        self.lose_all(node, sink);
+        self.discard_tasks_and_containers(node, sink);
         let now = self.now;
         let worker = &mut self.workers[node.index()];
         worker.removed = true;
@@ -383,17 +384,18 @@ impl World {
         self.propose_for_input(Command::RemoveNode { node }, cause, sink);
     }
 
-    /*>>submit_from_input*/ fn submit_by_hand(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
+    fn submit_from_input(&mut self, submit: &Submit, sink: &mut AnySink<'_>) {
         let Some(class) = self.class_by_name(&submit.class) else { return };
-        let mut attributes =
-            self.setup.task_attributes(submit.declared_attributes(), self.setup.class_attributes(class));
+        let mut attributes = self
+            .setup
+            .task_attributes(submit.declared_attributes(), self.setup.class_attributes(class));
         if let Some(key) = &submit.key {
             attributes.key = self.keys.intern(key);
         }
         let source =
             self.setup.sources.iter().position(|source| source.class == class).unwrap_or(0);
         for _ in 0..submit.count {
-            self.arrive(source as u16, (class, submit.work, attributes), None, sink);
+            self.handle_arrival(source as u16, (class, submit.work, attributes), None, sink);
         }
     }
 }
@@ -406,6 +408,6 @@ fn node_name(spec: &NodeSpec, copy: u16) -> Option<String> {
 }
 
 /// Converts `resources` from thousandths to the scenario's units: processors, memory, disk.
-/*>>to_scenario_units*/ pub(in crate::world) fn amounts(resources: &Resources) -> [f64; 3] {
+pub(in crate::world) fn to_scenario_units(resources: &Resources) -> [f64; 3] {
     resources.amounts().map(|amount: f64| amount / 1_000.0)
 }

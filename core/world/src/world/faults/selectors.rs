@@ -24,7 +24,7 @@ impl World {
             let mut named = vec![Vec::new(); groups.len()];
             for (names, group) in named.iter_mut().zip(groups) {
                 for member in group {
-                    names.extend(self.names(member, input)?);
+                    names.extend(self.selected_names(member, input)?);
                 }
             }
             return Ok(vec![Input::Partition(named)]);
@@ -39,7 +39,7 @@ impl World {
             *expanded.selector_mut(&|other| other == text)? = name;
             Some(expanded)
         };
-        Ok(self.names(&text, input)?.into_iter().filter_map(for_node).collect())
+        Ok(self.selected_names(&text, input)?.into_iter().filter_map(for_node).collect())
     }
 
     /// Checks an input with a selector, which is accepted if it is valid for at least one node: a
@@ -95,7 +95,7 @@ impl World {
 
     /// Returns the names of the nodes that `text` refers to in `input`. A text that is not a
     /// selector is returned as it is.
-    /*>>selected_names*/ fn names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
+    fn selected_names(&self, text: &str, input: &Input) -> Result<Vec<String>, String> {
         let Some(selector) = self.selector(text) else { return Ok(vec![text.to_owned()]) };
         let controls = self.selected_controls(selector).filter(|_| input.applies_to_any_node());
         let names: Vec<_> = self.selected_workers(text).chain(controls).collect();

@@ -11,14 +11,14 @@
 
 use crate::world::control::host::Message;
 use crate::world::control::inbox::DeferredInput;
-use crate::world::control::repair::Repair;
+use crate::world::control::repair::RepairPacket;
 use crate::world::network::link::{InFlight, LINK_MESSAGES_MAX};
 use crate::world::network::link_table::LinkKey;
 use crate::world::network::slots::{Slots, VacantSlot};
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::{EventRank, Lane};
 use switchyard_base::ids::{ReplicaId, Seq};
-use switchyard_base::pending::{Lane, Rank};
 use switchyard_base::rng::Rng;
 use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, MessageKind, Site};
@@ -34,21 +34,21 @@ const CONNECTION_MESSAGES_MAX: u32 = 65_536;
 #[derive(Clone)]
 pub(in crate::world) enum PacketContent {
     Protocol(Message),
-    Repair(Box<Repair>),
+    Repair(Box<RepairPacket>),
 }
 
 impl PacketContent {
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn kind(&self) -> MessageKind {
         match self {
-            Self::Protocol(message) => MessageKind::between_replicas(message.name()),
+            Self::Protocol(message) => MessageKind::from_consensus_message(message.name()),
             Self::Repair(repair) => MessageKind::Repair(repair.kind()),
         }
     }
 
     /// Returns whether the message grants or refuses a request, or `None` if it is not such an
     /// answer.
-    /*>>is_granted*/ pub fn grants(&self) -> Option<bool> {
+    pub fn is_granted(&self) -> Option<bool> {
         if let Self::Protocol(message) = self { message.grants() } else { None }
     }
 }
@@ -127,7 +127,7 @@ impl World {
         };
         let kind =
             EventKind::MessageSent { to: Site::Control(to), due, what: message_kind, task: None };
-        let sent_seq = self.emit_routine(sink, Site::Control(from), cause, kind);
+        let sent_seq = self.emit_frequent(sink, Site::Control(from), cause, kind);
         let in_flight = self.network.link(link_index).in_flight_count;
         let is_ordered =
             || self.replicated_plane.as_ref().is_some_and(|plane| plane.packets.is_ordered);
@@ -180,7 +180,7 @@ impl World {
         let slots = &mut self.replicated_plane.as_mut()?.packets.slots;
         self.network.link(link_index).in_flight_count += 1;
         let vacancy = slots.vacant_slot();
-        self.event_queue.push_in(Lane::Transit, due, Timer::Packet(vacancy.slot));
+        self.event_queue.push_to_lane(Lane::Transit, due, Timer::Packet(vacancy.slot));
         Some(vacancy)
     }
 
@@ -207,12 +207,12 @@ impl World {
         let mut duplicate_due = None;
         let link_index = self.network.link_index(link_key);
         let link = self.network.link(link_index);
-        if let Some(impaired) = &link.impaired {
-            lost = lost.or((rng.unit() < impaired.loss).then_some(DropReason::Lost));
+        if let Some(impaired) = &link.impairment {
+            lost = lost.or((rng.next_f64() < impaired.loss).then_some(DropReason::Lost));
             let on_time = due;
             due = on_time + Duration(rng.below(impaired.delay.0 + 1));
             let second_arrival = on_time + Duration(rng.below(impaired.delay.0 + 1));
-            duplicate_due = (rng.unit() < impaired.duplicate).then_some(second_arrival);
+            duplicate_due = (rng.next_f64() < impaired.duplicate).then_some(second_arrival);
         }
         if plane.packets.is_ordered {
             if !link.is_dead && lost.take().is_some() {
@@ -254,19 +254,23 @@ impl World {
             return;
         }
         packet.due = Time::NEVER;
-        self.event_queue.withdraw(Timer::Packet(slot));
+        self.event_queue.remove_matching(Timer::Packet(slot));
         if let Input::Deliver(_) = input {
             packet.due = self.now;
             // Random loss does not apply to a message that the user delivers.
             packet.drop_reason = packet.drop_reason.filter(|reason| *reason != DropReason::Lost);
-            self.event_queue.push(self.now, Rank::Arrival, Timer::Packet(slot));
+            self.event_queue.push(self.now, EventRank::Arrival, Timer::Packet(slot));
         }
     }
 
     /// Returns whether node `control` would accept `content`. A node under repair accepts only
     /// repair messages.
     #[inline]
-    /*>>accepts_packet*/ pub(in crate::world) fn accepts(&self, control: ReplicaId, content: &PacketContent) -> bool {
+    pub(in crate::world) fn accepts_packet(
+        &self,
+        control: ReplicaId,
+        content: &PacketContent,
+    ) -> bool {
         let replica = self.control_nodes[control.index()].replica.as_ref();
         replica.is_some_and(|replica| {
             replica.is_up()
@@ -298,7 +302,7 @@ impl World {
             drop_reason
         } else if link.is_cut {
             Some(DropReason::Cut)
-        } else if !self.accepts(to, &content) {
+        } else if !self.accepts_packet(to, &content) {
             Some(DropReason::ReceiverDown)
         } else if self.is_inbox_full(site) {
             Some(DropReason::Full)
@@ -314,7 +318,7 @@ impl World {
             );
             return;
         }
-        let cause = self.emit_routine(
+        let cause = self.emit_frequent(
             sink,
             site,
             sent_seq,

@@ -14,7 +14,7 @@ use switchyard_scenario as scenario;
 use switchyard_trace::trace::{DropReason, Site};
 
 /// Default message latency between all sites when the control plane is replicated.
-/*>>DEFAULT_REPLICATED_LATENCY*/ pub const LATENCY: Duration = switchyard_scenario::Network::REPLICATED_LATENCY;
+pub const DEFAULT_REPLICATED_LATENCY: Duration = switchyard_scenario::Network::REPLICATED_LATENCY;
 
 /// Maximum number of messages in flight on one directed link. Beyond it, messages that their sender
 /// repeats anyway (heartbeats, messages that await an answer, datagrams of control nodes) are
@@ -42,7 +42,7 @@ pub(in crate::world) struct InFlight {
     pub due: Time,
     pub transit: Duration,
     /// Arrival time of the final transmission.
-    /*>>final_arrival*/ pub arrives: Time,
+    pub final_arrival: Time,
     /// Number of transmissions that are still to be lost.
     pub drops_before_delivery: u8,
     /// The reason why the current transmission will be dropped, if already known.
@@ -65,8 +65,9 @@ pub(in crate::world) struct Link {
     pub is_cut: bool,
     /// Cached result of [`Network::is_dead`].
     pub is_dead: bool,
-    /// Cached result of [`Network::impairment`]. It is boxed, since few links have one and there are 2 or more links for each worker.
-    /*>>impairment*/ pub impaired: Option<Box<LinkImpairment>>,
+    /// Cached result of [`Network::impairment`]. It is boxed, since few links have one and there
+    /// are 2 or more links for each worker.
+    pub impairment: Option<Box<LinkImpairment>>,
 }
 
 /// Loss, duplication and delay on one link, in addition to those of the whole network.
@@ -98,9 +99,9 @@ pub(in crate::world) struct Network {
     indices: LinkTable,
     /// Cut links as `(from, to)`. Invariant: sorted in ascending order.
     cuts: Vec<(Site, Site)>,
-    /*>>impairments*/ impaired: Vec<LinkImpairment>,
+    impairments: Vec<LinkImpairment>,
     /// The time after which a dead link stays dead, or [`Time::NEVER`] if unknown.
-    /*>>last_link_change*/ pub repairs_end: Time,
+    pub last_link_change: Time,
 }
 
 impl Network {
@@ -111,7 +112,7 @@ impl Network {
             || network.latency.is_some()
             || network.loss > 0.0
             || !network.regions.is_empty();
-        let default_latency = if replicated { LATENCY } else { Duration::ZERO };
+        let default_latency = if replicated { DEFAULT_REPLICATED_LATENCY } else { Duration::ZERO };
         let latency =
             network.latency.clone().unwrap_or(scenario::Distribution::Fixed(default_latency));
         Ok(Self {
@@ -125,8 +126,8 @@ impl Network {
             links: Vec::new(),
             indices: LinkTable::default(),
             cuts: Vec::new(),
-            impaired: Vec::new(),
-            repairs_end: Time::NEVER,
+            impairments: Vec::new(),
+            last_link_change: Time::NEVER,
         })
     }
 
@@ -136,7 +137,7 @@ impl Network {
     }
 
     /// Returns the slot and the in-flight message that event `sent_seq` sent.
-    /*>>find_in_flight*/ pub fn find(&mut self, sent_seq: Seq) -> Option<(u32, &mut InFlight)> {
+    pub fn find_in_flight(&mut self, sent_seq: Seq) -> Option<(u32, &mut InFlight)> {
         self.in_flight
             .iter_mut()
             .find(|(_, flight)| flight.envelope.cause == Some(sent_seq) && !flight.awaits_resend)
@@ -180,7 +181,7 @@ impl Network {
     /// Returns whether no link is cut or impaired.
     #[inline]
     pub fn is_fault_free(&self) -> bool {
-        self.cuts.is_empty() && self.impaired.is_empty()
+        self.cuts.is_empty() && self.impairments.is_empty()
     }
 
     /// Returns whether the link has no fault and no message in flight.
@@ -208,7 +209,7 @@ impl Network {
             in_flight_count: 0,
             is_cut: false,
             is_dead: false,
-            impaired: None,
+            impairment: None,
         });
         self.refresh(from, to);
         link_index
@@ -222,7 +223,7 @@ impl Network {
     /// Returns the random stream for a message sent at `now`, if common random numbers are in use.
     #[inline]
     pub fn common_rng(&self, key: LinkKey, now: Time) -> Option<Rng> {
-        self.common_seed.map(|seed| Rng::at(seed, [key.stream(), now.0 / 1_000]))
+        self.common_seed.map(|seed| Rng::from_key(seed, [key.rng_stream_id(), now.0 / 1_000]))
     }
 
     /// Draws a message's transit time. This is the message's first draw from the network's random
@@ -230,7 +231,7 @@ impl Network {
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn draw_transit(&mut self, key: LinkKey, now: Time) -> Duration {
         if let Some(mut rng) = self.common_rng(key, now) {
-            self.impairment_rng = Rng::stream(rng.bits(), "impaired");
+            self.impairment_rng = Rng::stream(rng.next_u64(), "impaired");
             self.rng = rng;
         }
         self.latency.as_ref().map_or(Duration::ZERO, |latency| latency.sample(&mut self.rng))
@@ -249,11 +250,11 @@ impl Network {
 
     /// Draws from `rng` whether a message is lost.
     pub fn draw_loss_with(&self, rng: &mut Rng) -> bool {
-        self.is_lossy() && rng.unit() < self.loss
+        self.is_lossy() && rng.next_f64() < self.loss
     }
 
     pub fn draw_loss(&mut self) -> bool {
-        self.is_lossy() && self.rng.unit() < self.loss
+        self.is_lossy() && self.rng.next_f64() < self.loss
     }
 
     #[inline]
@@ -263,7 +264,7 @@ impl Network {
 
     /// Returns the link's additional loss, duplication and delay, if any.
     pub fn impairment(&self, from: Site, to: Site) -> Option<LinkImpairment> {
-        self.impaired
+        self.impairments
             .iter()
             .find(|impairment| (impairment.from, impairment.to) == (from, to))
             .copied()
@@ -293,8 +294,8 @@ impl Network {
     /// Impairs a link, replacing any earlier impairment.
     pub fn impair(&mut self, impaired: LinkImpairment) {
         let LinkImpairment { from, to, .. } = impaired;
-        self.impaired.retain(|impairment| (impairment.from, impairment.to) != (from, to));
-        self.impaired.push(impaired);
+        self.impairments.retain(|impairment| (impairment.from, impairment.to) != (from, to));
+        self.impairments.push(impaired);
         self.refresh(from, to);
     }
 
@@ -307,18 +308,18 @@ impl Network {
         let link = self.link(link_index);
         link.is_cut = is_cut;
         link.is_dead = is_dead;
-        link.impaired = impaired;
+        link.impairment = impaired;
     }
 
     /// Removes all cuts and impairments. Returns the number of timers that no longer count as
     /// housekeeping.
     pub fn heal(&mut self) -> usize {
         self.cuts.clear();
-        self.impaired.clear();
+        self.impairments.clear();
         self.links.iter_mut().for_each(|link| {
             link.is_cut = false;
             link.is_dead = false;
-            link.impaired = None;
+            link.impairment = None;
         });
         let reliable_messages =
             self.in_flight.iter_mut().filter(|(_, flight)| !flight.envelope.body.is_heartbeat());

@@ -1,6 +1,8 @@
 //! A table from a sender and a receiver to the index of their link.
 //!
-//! One end of a link is a hub: the gateway or a control node, or else the receiver. A hub has a row for each direction and kind of site, with 4 bytes for each site: 40 kB for 10,000 workers, and no key is hashed or stored.
+//! One end of a link is a hub: the gateway or a control node, or else the receiver. A hub has a row
+//! for each direction and kind of site, with 4 bytes for each site: 40 kB for 10,000 workers, and
+//! no key is hashed or stored.
 
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
 use switchyard_trace::trace::Site;
@@ -14,7 +16,8 @@ const INBOUND: u32 = 1 << 4;
 /// both sites are known at compile time; elsewhere it costs a `match` on each.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::world) struct LinkKey {
-    /// Bit fields: the hub's ID (from bit 5), [`INBOUND`] (bit 4), the hub's kind (bits 2 and 3), and the other end's kind (bits 0 and 1).
+    /// Bit fields: the hub's ID (from bit 5), [`INBOUND`] (bit 4), the hub's kind (bits 2 and 3),
+    /// and the other end's kind (bits 0 and 1).
     row: u32,
     /// The other end's id.
     column: u32,
@@ -42,7 +45,7 @@ impl LinkKey {
 
     /// Returns the number that identifies the link's random streams. Simulation results depend on
     /// it.
-    /*>>rng_stream_id*/ pub fn stream(self) -> u64 {
+    pub fn rng_stream_id(self) -> u64 {
         self.ends()
             .into_iter()
             .fold(0, |number, (kind, id)| number << 32 | u64::from(kind << 16 | id))
@@ -122,7 +125,7 @@ mod tests {
     fn streams_keep_their_released_numbers() {
         let worker = Site::Worker(NodeId(9));
         let control = Site::Control(ReplicaId(1));
-        assert_eq!(LinkKey::new(worker, control).stream(), 0x0003_0009_0002_0001);
-        assert_eq!(LinkKey::new(control, worker).stream(), 0x0002_0001_0003_0009);
+        assert_eq!(LinkKey::new(worker, control).rng_stream_id(), 0x0003_0009_0002_0001);
+        assert_eq!(LinkKey::new(control, worker).rng_stream_id(), 0x0002_0001_0003_0009);
     }
 }

@@ -38,7 +38,7 @@ pub(in crate::world) enum MessageBody {
         task: TaskId,
         attempt: u32,
         remaining: Duration,
-        /*>>return_reason*/ stopped: ReturnReason,
+        return_reason: ReturnReason,
     },
     Heartbeat {
         sent: Time,
@@ -158,7 +158,7 @@ impl MessageBody {
 
     /// Returns whether the message grants or refuses a request, or `None` if it is not such an
     /// answer.
-    /*>>is_granted*/ pub fn grants(&self) -> Option<bool> {
+    pub fn is_granted(&self) -> Option<bool> {
         match self {
             Self::Recorded { .. } | Self::Ack { .. } | Self::Welcome { .. } => Some(true),
             Self::Redirect { .. } | Self::SessionExpired { .. } => Some(false),
@@ -168,7 +168,7 @@ impl MessageBody {
 
     /// Returns whether the sender repeats this message by itself, so that the network may drop it
     /// without retransmission.
-    /*>>is_resent_by_sender*/ pub fn is_resent(&self, replicated: bool) -> bool {
+    pub fn is_resent_by_sender(&self, replicated: bool) -> bool {
         match self {
             Self::Heartbeat { .. } => true,
             Self::Cancel { .. }

@@ -2,7 +2,7 @@
 
 use crate::world::World;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
-use switchyard_scenario::{ALL, CLIENT, CONTROL, GATEWAY};
+use switchyard_scenario::{ALL_PEERS, CLIENT_PREFIX, GATEWAY, SINGLE_CONTROL_NODE};
 use switchyard_trace::trace::Site;
 
 impl World {
@@ -18,9 +18,9 @@ impl World {
             return Ok(Site::Worker(node));
         }
         let class_index = |name| self.setup.classes.iter().position(|class| class == name);
-        match name.strip_prefix(CLIENT).and_then(class_index) {
+        match name.strip_prefix(CLIENT_PREFIX).and_then(class_index) {
             Some(index) => Ok(Site::Client(ClassId(index as u16))),
-            None if name == CONTROL && self.replicated_plane.is_none() => {
+            None if name == SINGLE_CONTROL_NODE && self.replicated_plane.is_none() => {
                 Ok(Site::Control(ReplicaId(0)))
             }
             None => Err(format!(
@@ -30,18 +30,20 @@ impl World {
     }
 
     /// Returns the directed links between the sites named `from` and `to`. One of the names may be
-    /// the wildcard [`ALL`].
+    /// the wildcard [`ALL_PEERS`].
     pub(in crate::world) fn links_between(
         &self,
         from: &str,
         to: &str,
     ) -> Result<Vec<(Site, Site)>, String> {
         match (from, to) {
-            (ALL, ALL) => Err("expected one site at least: not all at both ends".to_owned()),
-            (ALL, to) => self
+            (ALL_PEERS, ALL_PEERS) => {
+                Err("expected one site at least: not all at both ends".to_owned())
+            }
+            (ALL_PEERS, to) => self
                 .site_by_name(to)
                 .map(|to| self.peers_of(to).into_iter().map(|from| (from, to)).collect()),
-            (from, ALL) => self
+            (from, ALL_PEERS) => self
                 .site_by_name(from)
                 .map(|from| self.peers_of(from).into_iter().map(|to| (from, to)).collect()),
             (from, to) => Ok(vec![(self.site_by_name(from)?, self.site_by_name(to)?)]),
@@ -61,7 +63,7 @@ impl World {
                 .chain([Site::Gateway])
                 .chain(workers)
                 .collect(),
-            Site::Worker(_) if self.has_peers() => {
+            Site::Worker(_) if self.uses_membership_protocol() => {
                 controls.chain(workers.filter(|other| *other != site)).collect()
             }
             Site::Worker(_) => controls.collect(),

@@ -1,7 +1,7 @@
 //! Reliable streams: the delivery of messages from one site to another.
 //!
-//! A lost message is retransmitted after [`RETRY`], and later messages wait for it, as on a
-//! connection. Lost heartbeats are not retransmitted. Without latency and loss, a message is
+//! A lost message is retransmitted after [`RETRANSMIT_DELAY`], and later messages wait for it, as
+//! on a connection. Lost heartbeats are not retransmitted. Without latency and loss, a message is
 //! delivered as soon as it is sent, before its sender does anything else, and emits no event.
 //! Sending must therefore be the sender's last step.
 //!
@@ -9,25 +9,25 @@
 //! a heartbeat can arrive twice. The user may drop, hold or deliver any message. A dropped message
 //! counts as lost, and later messages overtake both dropped and held ones.
 
-use crate::world::clients::gateway::WINDOW;
+use crate::world::clients::gateway::REQUEST_WINDOW;
 use crate::world::network::link::{Envelope, InFlight, LINK_MESSAGES_MAX, Link};
 use crate::world::network::link_table::LinkKey;
 use crate::world::network::message::MessageBody;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::{EventRank, Lane};
 use switchyard_base::ids::{NodeId, RegionId, ReplicaId, Seq, TaskId};
-use switchyard_base::pending::{Lane, Rank};
 use switchyard_scenario::Input;
 use switchyard_trace::trace::{AnySink, DropReason, EventKind, Site};
 
 /// The time that a sender waits before it retransmits a lost message.
-/*>>RETRANSMIT_DELAY*/ pub const RETRY: Duration = Duration::from_millis(200);
+pub const RETRANSMIT_DELAY: Duration = Duration::from_millis(200);
 
 /// Maximum number of consecutive random losses of one message.
 const LOSSES_MAX: u8 = 16;
 
 /// Maximum number of messages in flight on a working link to or from the gateway.
-const GATEWAY_LINK_MESSAGES_MAX: usize = 4 * WINDOW;
+const GATEWAY_LINK_MESSAGES_MAX: usize = 4 * REQUEST_WINDOW;
 
 /// The delay, losses and duplication drawn for one message.
 struct Impairment {
@@ -65,7 +65,7 @@ impl World {
         let transit = self.network.draw_transit(link_key, self.now)
             + self.region_latency(from, to, || body.task());
         let link_index = self.network.link_index(link_key);
-        let &mut Link { due, in_flight_count, is_dead, ref impaired, .. } =
+        let &mut Link { due, in_flight_count, is_dead, impairment: ref impaired, .. } =
             self.network.link(link_index);
         let Impairment { transit, losses: drops_before_delivery, retry_delay, duplicate_delay } =
             if impaired.is_some() || self.network.is_lossy() {
@@ -82,7 +82,7 @@ impl World {
         let soonest = self.now + transit;
         let arrives = (soonest + retry_delay).max(due);
         if in_flight_count >= LINK_MESSAGES_MAX
-            && body.is_resent(self.replicated_plane.is_some())
+            && body.is_resent_by_sender(self.replicated_plane.is_some())
             && !self.gateway_link_has_capacity(envelope, in_flight_count)
         {
             return self.drop_for_overflow(envelope, arrives, sink);
@@ -99,7 +99,7 @@ impl World {
             sent: self.now,
             due,
             transit,
-            arrives,
+            final_arrival: arrives,
             drops_before_delivery,
             drop_reason: None,
             awaits_resend: false,
@@ -126,25 +126,25 @@ impl World {
         while losses < max_losses && network.draw_loss() {
             losses += 1;
         }
-        if let Some(&impaired) = network.link(link_index).impaired.as_deref() {
+        if let Some(&impaired) = network.link(link_index).impairment.as_deref() {
             let rng = &mut network.impairment_rng;
             transit += Duration(rng.below(impaired.delay.0 + 1));
             // Total loss needs no draw: every transmission is lost until the link is healed.
             while impaired.loss < 1.0
                 && losses < LOSSES_MAX
-                && rng.unit() < impaired.loss
+                && rng.next_f64() < impaired.loss
                 && losses < max_losses
             {
                 losses += 1;
             }
             let delay = Duration(rng.below(impaired.delay.0 + 1));
-            duplicate_delay = (rng.unit() < impaired.duplicate).then_some(delay);
+            duplicate_delay = (rng.next_f64() < impaired.duplicate).then_some(delay);
         }
         let tries = if is_reliable { u64::from(losses) } else { 0 };
         Impairment {
             transit,
             losses,
-            retry_delay: Duration((transit + RETRY).0 * tries),
+            retry_delay: Duration((transit + RETRANSMIT_DELAY).0 * tries),
             duplicate_delay,
         }
     }
@@ -169,7 +169,7 @@ impl World {
     #[cold]
     fn duplicate(&mut self, slot: u32, delay: Duration) {
         let Some((flight, _)) = self.network.message_and_link(slot) else { return };
-        let due = flight.arrives + delay;
+        let due = flight.final_arrival + delay;
         let drop_reason = (!flight.envelope.body.is_heartbeat()).then_some(DropReason::Duplicate);
         let duplicate = InFlight {
             due,
@@ -180,7 +180,7 @@ impl World {
         };
         let slot = self.network.vacant_slot(duplicate.link_index).fill(duplicate);
         self.periodic_timers += 1;
-        self.event_queue.push(due, Rank::Arrival, Timer::Deliver(slot));
+        self.event_queue.push(due, EventRank::Arrival, Timer::Deliver(slot));
     }
 
     /// Drops a message because too many are in flight on its link.
@@ -200,7 +200,7 @@ impl World {
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn emit_sent(&mut self, envelope: &Envelope, due: Time, sink: &mut AnySink<'_>) -> Option<Seq> {
         let Envelope { from, to, ref body, cause } = *envelope;
-        self.emit_routine(
+        self.emit_frequent(
             sink,
             from,
             cause,
@@ -211,7 +211,7 @@ impl World {
     #[cfg_attr(inline_hot_paths, inline(always))]
     fn schedule_message(&mut self, slot: u32, due: Time, is_housekeeping: bool) {
         self.periodic_timers += usize::from(is_housekeeping);
-        self.event_queue.push_in(Lane::Transit, due, Timer::Deliver(slot));
+        self.event_queue.push_to_lane(Lane::Transit, due, Timer::Deliver(slot));
     }
 
     /// Delivers or drops the message in `slot` at its arrival time.
@@ -249,8 +249,12 @@ impl World {
             return;
         }
         self.network.remove_message(slot);
-        envelope.cause =
-            self.emit_routine(sink, to, cause, EventKind::MessageDelivered { message, what: kind });
+        envelope.cause = self.emit_frequent(
+            sink,
+            to,
+            cause,
+            EventKind::MessageDelivered { message, what: kind },
+        );
         if self.replicated_plane.is_some() {
             self.deliver_replicated(&envelope, sink)
         } else {
@@ -260,7 +264,7 @@ impl World {
 
     /// Schedules the retransmission of the lost message in `slot`.
     fn schedule_resend(&mut self, slot: u32) {
-        let is_final = self.now > self.network.repairs_end;
+        let is_final = self.now > self.network.last_link_change;
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
         flight.drops_before_delivery = flight.drops_before_delivery.saturating_sub(1);
         flight.awaits_resend = true;
@@ -272,7 +276,11 @@ impl World {
             return;
         }
         self.periodic_timers += usize::from(flight.is_housekeeping);
-        self.event_queue.push_in(Lane::Retransmission, self.now + RETRY, Timer::Resend(slot));
+        self.event_queue.push_to_lane(
+            Lane::Retransmission,
+            self.now + RETRANSMIT_DELAY,
+            Timer::Resend(slot),
+        );
     }
 
     /// Leaves out retransmissions over links that deliver nothing and that no later step of the
@@ -284,7 +292,8 @@ impl World {
             .script
             .iter()
             .filter(|step| matches!(step.input, Input::Heal(_) | Input::Impair(_)));
-        self.network.repairs_end = link_changes.map(|step| step.at).max().unwrap_or(Time::ZERO);
+        self.network.last_link_change =
+            link_changes.map(|step| step.at).max().unwrap_or(Time::ZERO);
     }
 
     #[inline(never)]
@@ -299,8 +308,11 @@ impl World {
             return;
         }
         let Some((flight, link)) = self.network.message_and_link(slot) else { return };
-        let due =
-            arrival_of(self.now + flight.transit, flight.arrives, flight.drops_before_delivery);
+        let due = arrival_of(
+            self.now + flight.transit,
+            flight.final_arrival,
+            flight.drops_before_delivery,
+        );
         let envelope = flight.envelope;
         let is_housekeeping = flight.envelope.body.is_heartbeat() || link.is_dead;
         flight.sent = self.now;
@@ -308,7 +320,7 @@ impl World {
         flight.drop_reason = None;
         flight.awaits_resend = false;
         flight.is_housekeeping = is_housekeeping;
-        flight.envelope.cause = sink.on.then_some(self.next_seq);
+        flight.envelope.cause = sink.is_enabled.then_some(self.next_seq);
         self.emit_sent(&envelope, due, sink);
         self.schedule_message(slot, due, is_housekeeping);
     }
@@ -316,19 +328,19 @@ impl World {
     /// Applies a user's `input` to the message that event `sent_seq` sent: drops it, holds it, or
     /// delivers it now. Returns `false` if no stream carries that message.
     pub(in crate::world) fn intercept_message(&mut self, sent_seq: Seq, input: &Input) -> bool {
-        let Some((slot, flight)) = self.network.find(sent_seq) else { return false };
+        let Some((slot, flight)) = self.network.find_in_flight(sent_seq) else { return false };
         if let Input::Drop(_) = input {
             flight.drop_reason = Some(DropReason::Taken);
             return true;
         }
         flight.due = Time::NEVER;
         self.periodic_timers -= usize::from(std::mem::take(&mut flight.is_housekeeping));
-        self.event_queue.withdraw(Timer::Deliver(slot));
+        self.event_queue.remove_matching(Timer::Deliver(slot));
         if let Input::Deliver(_) = input {
             flight.drops_before_delivery = 0;
             flight.drop_reason = flight.drop_reason.filter(|reason| *reason == DropReason::Taken);
             flight.due = self.now;
-            self.event_queue.push(self.now, Rank::Arrival, Timer::Deliver(slot));
+            self.event_queue.push(self.now, EventRank::Arrival, Timer::Deliver(slot));
         }
         true
     }

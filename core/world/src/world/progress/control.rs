@@ -5,7 +5,7 @@ use crate::world::World;
 use crate::world::control::node::Replica;
 use switchyard_base::clock::Duration;
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::{Protocol as _, ReplicaSet, Settings as _, quorum};
+use switchyard_consensus::{Protocol as _, ProtocolParams as _, ReplicaSet, quorum};
 use switchyard_trace::trace::Site;
 
 /// The message loss rate from which consecutive heartbeats are lost often enough to depose leaders.
@@ -34,7 +34,9 @@ impl World {
 
     /// Returns whether the leader's heartbeats reach a majority whose answers do not come back.
     fn has_deaf_leader(&self) -> bool {
-        let Some((leader, members)) = self.leader().zip(self.members()) else { return false };
+        let Some((leader, members)) = self.leader().zip(self.leader_membership()) else {
+            return false;
+        };
         let is_open = |from, to| !self.network.is_dead(Site::Control(from), Site::Control(to));
         let reached =
             self.replicas_matching(&|id, replica| replica.is_healthy() && is_open(leader, id));
@@ -118,10 +120,10 @@ impl World {
                 .map_or(Duration::ZERO, |held| held.due.since(self.now))
                 .max(replica.disk.sync_time);
             let round_trip =
-                self.round_trip().0.saturating_add(2 * (write_time.0 + replica.delay.0));
+                self.longest_round_trip().0.saturating_add(2 * (write_time.0 + replica.delay.0));
             let [min_election_timeout, _] = plane.params.patience();
-// A round trip is too slow above two thirds of the shortest timeout.
-round_trip.saturating_mul(3) > min_election_timeout.0 * 2
+            // A round trip is too slow above two thirds of the shortest timeout.
+            round_trip.saturating_mul(3) > min_election_timeout.0 * 2
                 || replica.clock_rate != NOMINAL_CLOCK_RATE
         };
         if plane.params.waits_for_all()
@@ -144,7 +146,7 @@ round_trip.saturating_mul(3) > min_election_timeout.0 * 2
     }
 
     /// Returns the mean round-trip time between the regions that are furthest apart.
-    /*>>longest_round_trip*/ pub(super) fn round_trip(&self) -> Duration {
+    pub(super) fn longest_round_trip(&self) -> Duration {
         Duration(self.setup.longest_latency().0.saturating_mul(2))
     }
 }

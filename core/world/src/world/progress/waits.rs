@@ -1,6 +1,6 @@
 //! Liveness of one unfinished task: what it waits for.
 
-use super::SLACK;
+use super::FIXED_TIMER_ALLOWANCE;
 use crate::progress::Cause;
 use crate::view::TaskStatus;
 use crate::world::World;
@@ -11,7 +11,7 @@ use switchyard_base::ids::{ClassId, NodeId, Resources, TaskId};
 /// The condition that an unfinished task is waiting for.
 pub(super) enum Wait {
     /// The task is running, is in transit, or waits for running tasks.
-    /*>>Progressing*/ Turn,
+    Progressing,
     /// The task waits for another task of its graph.
     Dependency,
     /// The task has been blocked since the given time, for a legitimate reason.
@@ -147,12 +147,12 @@ impl<'a> LivenessSurvey<'a> {
             None => match world
                 .replicated_plane
                 .as_ref()
-                .and_then(|plane| plane.gateway.waits_since(id))
+                .and_then(|plane| plane.gateway.stalled_since(id))
             {
                 Some(since) => {
                     self.wait_for_commit(task, Wait::Due(Cause::NoCommit, since.max(task.arrival)))
                 }
-                None if world.network.cuts().is_empty() => Wait::Turn,
+                None if world.network.cuts().is_empty() => Wait::Progressing,
                 None => Wait::Due(Cause::Partition, task.arrival),
             },
         }
@@ -163,7 +163,7 @@ impl<'a> LivenessSurvey<'a> {
         let available = self.world.counts.can_commit;
         let is_down = self.world.replicated_plane.is_some()
             && !available.is_on()
-            && available.changed_at() <= since + SLACK;
+            && available.changed_at() <= since + FIXED_TIMER_ALLOWANCE;
         if is_down {
             Cause::NoCommit
         } else if self.has_false_alarm {
@@ -183,12 +183,12 @@ impl<'a> LivenessSurvey<'a> {
     /// Returns the wait of a task behind workers that await downstream calls. A call may be in
     /// transit or backing off, so the workers count as permanently held only after a while.
     fn wait_behind_calls(&self, since: Time) -> Wait {
-        let is_stuck =
-            !self.is_busy && (self.world.can_stop() || self.world.now.since(since) > SLACK);
+        let is_stuck = !self.is_busy
+            && (self.world.can_stop() || self.world.now.since(since) > FIXED_TIMER_ALLOWANCE);
         if is_stuck {
             Wait::Blocked(Cause::HeldWorkers, since.min(self.world.now))
         } else {
-            Wait::Turn
+            Wait::Progressing
         }
     }
 
@@ -202,7 +202,7 @@ impl<'a> LivenessSurvey<'a> {
         } else if let Some(cause) = self.gang_obstacle.filter(|_| world.is_batch_task(id)) {
             Wait::Blocked(cause, since.max(self.last_active).min(world.now))
         } else if self.is_busy {
-            Wait::Turn
+            Wait::Progressing
         } else if self.has_held_workers {
             self.wait_behind_calls(since.max(self.last_active))
         } else {
@@ -229,9 +229,9 @@ impl<'a> LivenessSurvey<'a> {
                 Wait::Due(Cause::Unnoticed, worker.last_active().max(task.arrival)),
             ),
             TaskLocation::Hung => Wait::Blocked(Cause::NoContainer, task.dispatched_at),
-            TaskLocation::Server { advances: true } => Wait::Turn,
+            TaskLocation::Server { advances: true } => Wait::Progressing,
             TaskLocation::BehindCalls => self.wait_behind_calls(since),
-            TaskLocation::Network if world.network.is_fault_free() => Wait::Turn,
+            TaskLocation::Network if world.network.is_fault_free() => Wait::Progressing,
             TaskLocation::Server { .. } | TaskLocation::Network => Wait::Due(Cause::Idle, since),
             TaskLocation::Reported => self
                 .wait_for_commit(task, Wait::Due(Cause::NoCommit, since.max(world.last_report()))),
@@ -263,7 +263,7 @@ impl<'a> LivenessSurvey<'a> {
                 )
             });
         let (_, obstacle) = *self.cached_obstacle.insert(entry);
-obstacle
+        obstacle
     }
 }
 

@@ -1,8 +1,8 @@
-//! Alerts: each rule is evaluated [`EVALUATIONS`] times per window, fires when it has held for long
-//! enough, and then runs its steps.
+//! Alerts: each rule is evaluated [`EVALUATIONS_PER_WINDOW`] times per window, fires when it has
+//! held for long enough, and then runs its steps.
 
 use super::client_metrics::Counters;
-use super::inputs::Action;
+use super::inputs::DeferredAction;
 use super::{Timer, state};
 use crate::view::AlarmView;
 use crate::world::World;
@@ -11,12 +11,12 @@ use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::NodeId;
 use switchyard_scenario::{AlarmMetric, AlarmRule};
-use switchyard_trace::trace::{AnySink, Incident, Site};
+use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
-/*>>EVALUATIONS_PER_WINDOW*/ const EVALUATIONS: usize = 60;
+const EVALUATIONS_PER_WINDOW: usize = 60;
 
 /// Number of evaluations in the short window of a multiwindow burn-rate alert.
-const SHORT_WINDOW_EVALUATIONS: usize = EVALUATIONS / 12;
+const SHORT_WINDOW_EVALUATIONS: usize = EVALUATIONS_PER_WINDOW / 12;
 
 #[derive(Clone)]
 pub(super) struct Alarm {
@@ -49,19 +49,21 @@ impl Alarm {
             AlarmMetric::WorkersDown => Some(down as f64),
             // A window that reaches back before the start would read too low.
             AlarmMetric::Goodput => Some(
-                (self.history[0].answered - self.history.get(EVALUATIONS)?.answered) as f64
+                (self.history[0].answered - self.history.get(EVALUATIONS_PER_WINDOW)?.answered)
+                    as f64
                     / self.rule.over.as_secs_f64(),
             ),
-            AlarmMetric::ErrorRatio => errors(EVALUATIONS),
-            AlarmMetric::Amplification => {
-                self.quotient(EVALUATIONS, |counters| [counters.attempts, counters.requests])
-            }
+            AlarmMetric::ErrorRatio => errors(EVALUATIONS_PER_WINDOW),
+            AlarmMetric::Amplification => self.quotient(EVALUATIONS_PER_WINDOW, |counters| {
+                [counters.attempts, counters.requests]
+            }),
             AlarmMetric::Latency => Some(
-                self.quotient(EVALUATIONS, |counters| [counters.latency.0, counters.answered])?
-                    / 1e6,
+                self.quotient(EVALUATIONS_PER_WINDOW, |counters| {
+                    [counters.latency.0, counters.answered]
+                })? / 1e6,
             ),
             AlarmMetric::BurnRate => Some(
-                errors(EVALUATIONS)?.min(errors(SHORT_WINDOW_EVALUATIONS)?)
+                errors(EVALUATIONS_PER_WINDOW)?.min(errors(SHORT_WINDOW_EVALUATIONS)?)
                     / (1.0 - self.rule.objective?),
             ),
         }
@@ -89,8 +91,8 @@ impl World {
         let now = self.now;
         let state = state!(self);
         let alarm = &mut state.alarms[usize::from(index)];
-        alarm.history.truncate(EVALUATIONS);
-        alarm.history.push_front(state.tally.counters);
+        alarm.history.truncate(EVALUATIONS_PER_WINDOW);
+        alarm.history.push_front(state.client_stats.counters);
         let rule = Arc::clone(&alarm.rule);
         let value = alarm.value(waiting, down);
         let holds = value.is_some_and(|value| {
@@ -109,18 +111,26 @@ impl World {
                 sink,
                 Site::Gateway,
                 None,
-                Incident::AlarmFired { alarm: index, value },
+                ResilienceEvent::AlarmFired { alarm: index, value },
             );
             rule.then.iter().for_each(|step| {
-                self.defer(
+                self.defer_action(
                     step.at.since(Time::ZERO),
-                    Action::Input(step.input.clone().into()),
+                    DeferredAction::Input(step.input.clone().into()),
                     cause,
                 )
             });
         } else if was_firing && !firing {
-            self.emit_incident(sink, Site::Gateway, None, Incident::AlarmResolved { alarm: index });
+            self.emit_incident(
+                sink,
+                Site::Gateway,
+                None,
+                ResilienceEvent::AlarmResolved { alarm: index },
+            );
         }
-        self.set_timer_at(now + Duration(rule.over.0 / EVALUATIONS as u64), Timer::Alarm(index));
+        self.set_timer_at(
+            now + Duration(rule.over.0 / EVALUATIONS_PER_WINDOW as u64),
+            Timer::Alarm(index),
+        );
     }
 }

@@ -2,10 +2,10 @@
 
 use super::client_metrics::ratio;
 use super::redundancy::RedundantUnits;
-use crate::view::{AvailabilityFigures, SpareOption};
+use crate::view::{AvailabilityMetrics, SpareOption};
 use crate::world::World;
 use switchyard_base::clock::Duration;
-use switchyard_policies::standby::markov::{Chain, YEAR_MINUTES};
+use switchyard_policies::standby::markov::{AvailabilityChain, YEAR_MINUTES};
 
 impl RedundantUnits {
     /// Returns the expected fraction of time that the service is down with `spares` spare units.
@@ -17,7 +17,7 @@ impl RedundantUnits {
         let takeover = self.spare.takeover.0 as f64;
         let failure = (1.0 - spec.common_cause) / spec.mttf.0 as f64;
         let repair = spec.repair.0 as f64;
-        let chain = |spares| Chain {
+        let chain = |spares| AvailabilityChain {
             needed: spec.needed,
             spares,
             failure,
@@ -28,16 +28,17 @@ impl RedundantUnits {
         };
         let units = spec.needed + spares;
         let needed = f64::from(spec.needed);
-        let mut availability =
-            (1.0 - chain(spares).more_down_than(spares)) * libm::exp(-needed * failure * takeover);
+        let mut availability = (1.0 - chain(spares).probability_more_down_than(spares))
+            * libm::exp(-needed * failure * takeover);
         for domain in &self.domains {
             let copies = |node: &switchyard_base::ids::NodeId| {
                 units.saturating_sub(node.0.into()).div_ceil(self.all.len() as u32)
             };
             let units_in_domain: u32 = domain.units.iter().map(copies).sum();
-            let outage_probability = spares
-                .checked_sub(units_in_domain)
-                .map_or(1.0, |spares_left| chain(spares_left).more_down_than(spares_left));
+            let outage_probability =
+                spares.checked_sub(units_in_domain).map_or(1.0, |spares_left| {
+                    chain(spares_left).probability_more_down_than(spares_left)
+                });
             let serving_unit_hit_probability =
                 (f64::from(units_in_domain) * needed / f64::from(units)).min(1.0);
             if units_in_domain > 0 {
@@ -57,7 +58,7 @@ fn nines(unavailability: f64) -> f64 {
 }
 
 impl World {
-    pub(super) fn availability(&self, units: &RedundantUnits) -> AvailabilityFigures {
+    pub(super) fn availability(&self, units: &RedundantUnits) -> AvailabilityMetrics {
         let downtime =
             units.downtime + units.down_since.map_or(Duration::ZERO, |since| self.now.since(since));
         let unavailability = ratio(downtime.0, self.now.0);
@@ -77,7 +78,7 @@ impl World {
             }
         };
         let spares = count as u32 - units.spec.needed;
-        AvailabilityFigures {
+        AvailabilityMetrics {
             up: units.down_since.is_none(),
             measured: 1.0 - unavailability,
             formula: 1.0 - units.unavailability(spares),
@@ -86,7 +87,7 @@ impl World {
             mttr: ratio(downtime.0, units.metrics.outages) / 1e6,
             price: price(spares),
             // Four consecutive numbers of spares, starting up to two below the actual one.
-options: (spares.saturating_sub(2)..).take(4).map(option).collect(),
+            options: (spares.saturating_sub(2)..).take(4).map(option).collect(),
             ..units.metrics
         }
     }

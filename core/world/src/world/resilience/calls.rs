@@ -6,17 +6,17 @@
 //! work left and no timer. Each stage then begins from the worker, so a worker that is down makes
 //! no more calls.
 
-use super::callers::DrawPurpose;
+use super::client_groups::DrawPurpose;
 use super::requests::{Attempt, AttemptStage, Request, RequestSpec};
 use super::{Resilience, Timer, state};
 use crate::world::World;
 use crate::world::network::message::MessageBody;
-use crate::world::workers::server::{Running, Server, ServerId};
+use crate::world::workers::server::{RunningTask, Server, ServerId};
 use std::sync::Arc;
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, RequestId, Seq, TaskId};
-use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
 use switchyard_trace::trace::{AnySink, Site};
 
@@ -61,7 +61,7 @@ impl Resilience {
     }
 }
 
-impl Running {
+impl RunningTask {
     /// Returns whether the task keeps its processors while it waits for its calls.
     fn awaits_calls(&self) -> bool {
         self.timer == TimerId::NONE && self.item.left.get().is_zero()
@@ -71,7 +71,7 @@ impl Running {
 impl Server {
     /// Returns whether any running task is waiting for its calls.
     pub(in crate::world) fn awaits_calls(&self) -> bool {
-        self.running.iter().any(Running::awaits_calls)
+        self.running.iter().any(RunningTask::awaits_calls)
     }
 }
 
@@ -87,9 +87,9 @@ impl World {
     ) -> bool {
         let server = &self.workers[id];
         let state = state!(self);
-        let Running { item, start_event, .. } = server.running[index];
+        let RunningTask { item, start_event, .. } = server.running[index];
         let Some(&attempt) = state.attempts.get(item.task) else { return false };
-        let holds = state.group(attempt.client).spec.holds_worker
+        let holds = state.client_group_mut(attempt.client).spec.holds_worker
             && (attempt.calls.pending > 0 || state.has_next_stage(&attempt))
             && server.processor_share.is_none()
             // A copy on a worker that was declared dead leaves the calls to its successor.
@@ -98,7 +98,7 @@ impl World {
             return false;
         }
         let item = server.current_item(&server.running[index], self.now);
-        self.wake_holder(item.task);
+        self.wake_held_task(item.task);
         let running = &mut self.workers[id].running[index];
         running.item = item;
         running.since = self.now;
@@ -114,7 +114,7 @@ impl World {
     }
 
     /// Sets the completion timer of `task` again, if it is still waiting on a worker.
-    /*>>wake_held_task*/ fn wake_holder(&mut self, task: TaskId) {
+    fn wake_held_task(&mut self, task: TaskId) {
         let Some(node) =
             state!(self).attempts.get_mut(task).and_then(|attempt| attempt.calls.holder.take())
         else {
@@ -137,13 +137,13 @@ impl World {
     pub(super) fn begin_calls(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         let state = state!(self);
         let Some(&attempt) = state.attempts.get(task) else { return };
-        let spec = Arc::clone(&state.group(attempt.client).spec);
+        let spec = Arc::clone(&state.client_group_mut(attempt.client).spec);
         let stage = attempt.calls.stages;
-        let key = attempt.rng_for(DrawPurpose::Call).bits();
+        let key = attempt.rng_for(DrawPurpose::Call).next_u64();
         let draw = |(index, &(callee, probability)): (u64, &(usize, f64))| {
-            let mut rng = Rng::at(key, [stage.into(), index]);
-            let key = if (stage, index) == (0, 0) { key } else { rng.bits() };
-            (probability >= 1.0 || rng.unit() < probability).then_some((callee as u16, key))
+            let mut rng = Rng::from_key(key, [stage.into(), index]);
+            let key = if (stage, index) == (0, 0) { key } else { rng.next_u64() };
+            (probability >= 1.0 || rng.next_f64() < probability).then_some((callee as u16, key))
         };
         let calls: Vec<_> = (0..).zip(&spec.calls[usize::from(stage)]).filter_map(draw).collect();
         // A guard may refuse a call at once, so all are counted before the first begins.
@@ -197,7 +197,7 @@ impl World {
         };
         let has_next_stage = state.has_next_stage(&attempt);
         if attempt.calls.holder.is_some() {
-            self.wake_holder(task);
+            self.wake_held_task(task);
         }
         match attempt.stage {
             AttemptStage::Open | AttemptStage::Recorded => {}

@@ -1,17 +1,17 @@
 //! Client-side metrics.
 
 use super::Resilience;
-use super::callers::{Caller, ClientGroup, ClientId};
+use super::client_groups::{ClientGroup, ClientId, ClientState};
 use super::outage::Outages;
 use super::requests::{Request, RequestSpec};
 use crate::stats::{ClassStats, TrendBuilder};
-use crate::view::{ClientFigures, ClientView, FailureCount, LayerFigures, SHOWN};
+use crate::view::{ClientMetrics, ClientView, FailureCount, LayerMetrics, MAX_ITEMS_SHOWN};
 use crate::world::World;
-use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::Seq;
 
-/// The lines of [`ClientFigures::trend`].
+/// The lines of [`ClientMetrics::trend`].
 pub(super) enum TrendLine {
     Requests,
     Attempts,
@@ -31,7 +31,7 @@ pub(super) struct Counters {
 }
 
 #[derive(Clone)]
-/*>>ClientStats*/ pub(super) struct ClientTally {
+pub(super) struct ClientStats {
     pub counters: Counters,
     pub wasted: Duration,
     useful: Duration,
@@ -44,7 +44,7 @@ pub(super) struct Counters {
     pub outages: Outages,
 }
 
-impl Default for ClientTally {
+impl Default for ClientStats {
     fn default() -> Self {
         Self {
             counters: Counters::default(),
@@ -64,8 +64,8 @@ impl Default for ClientTally {
     }
 }
 
-impl ClientTally {
-    /*>>add_to_trend*/ pub fn count(&mut self, now: Time, line: TrendLine) {
+impl ClientStats {
+    pub fn add_to_trend(&mut self, now: Time, line: TrendLine) {
         self.trend.add(now, line as usize, 1.0);
     }
 
@@ -84,7 +84,7 @@ impl ClientTally {
                 self.outages.answered += 1;
                 self.counters.latency += latency;
                 self.useful += work;
-                self.count(now, TrendLine::Answered);
+                self.add_to_trend(now, TrendLine::Answered);
             }
             Err(reason) => {
                 self.counters.failed += 1;
@@ -108,17 +108,17 @@ impl ClientTally {
 impl World {
     /// Returns a statistic of the latency of answered requests.
     pub(in crate::world) fn answered_latency(&self, statistic: &str) -> Option<f64> {
-        self.resilience.as_ref()?.tally.latencies.latency(statistic, 0)
+        self.resilience.as_ref()?.client_stats.latencies.latency(statistic, 0)
     }
 
     /// Returns a statistic of the latency of all requests. A failed request counts as infinitely
     /// slow, and an open one with its wait so far.
     pub(in crate::world) fn request_latency(&self, statistic: &str) -> Option<f64> {
         let state = self.resilience.as_ref()?;
-        let mut latencies = state.tally.latencies.clone();
+        let mut latencies = state.client_stats.latencies.clone();
         let open = state.requests.values().filter(|request| self.is_measured(request));
         open.for_each(|request| latencies.record_latency(self.now.since(request.began)));
-        latencies.latency(statistic, state.tally.unanswered)
+        latencies.latency(statistic, state.client_stats.unanswered)
     }
 
     /// Returns whether `request` counts in the clients' statistics: it is not a call, and began
@@ -127,11 +127,11 @@ impl World {
         request.spec.parent.is_none() && request.began >= self.setup.warm_up_end
     }
 
-    pub(super) fn client_metrics(&self, state: &Resilience) -> ClientFigures {
-        let tally = &state.tally;
+    pub(super) fn client_metrics(&self, state: &Resilience) -> ClientMetrics {
+        let tally = &state.client_stats;
         let Counters { requests, attempts, answered, failed, .. } = tally.counters;
         let (outages, newly_stalled) = self.outages_until(state, self.now);
-        let successes = tally.latencies.tasks();
+        let successes = tally.latencies.completed_count();
         let ended = successes + tally.unanswered;
         let counted = ended + self.count_unserved(state, ended, &newly_stalled);
         // Clients that have hung since the warm-up have begun no request that could be counted.
@@ -140,20 +140,20 @@ impl World {
         } else {
             1.0 - ratio(counted - successes, counted)
         };
-        let layer = |&ClientGroup { metrics, .. }: &ClientGroup| LayerFigures {
+        let layer = |&ClientGroup { metrics, .. }: &ClientGroup| LayerMetrics {
             amplification: ratio(metrics.attempts, metrics.requests),
             ..metrics
         };
-        let client = |caller: &Caller| ClientView {
+        let client = |caller: &ClientState| ClientView {
             limit: caller.guards.iter().filter_map(|(_, guard)| guard.limit()).min(),
             ..caller.view
         };
-        ClientFigures {
+        ClientMetrics {
             requests,
             answered,
             failed,
             attempts,
-            goodput: ratio(successes * SECOND, self.now.since(self.setup.warm_up_end).0),
+            goodput: ratio(successes * MICROS_PER_SECOND, self.now.since(self.setup.warm_up_end).0),
             success,
             amplification: ratio(attempts, requests),
             wasted: ratio(tally.wasted.0, (tally.wasted + tally.useful).0),
@@ -165,10 +165,10 @@ impl World {
             each: state
                 .client_groups
                 .iter()
-                .flat_map(|group| group.clients.iter().take(SHOWN))
+                .flat_map(|group| group.clients.iter().take(MAX_ITEMS_SHOWN))
                 .map(client)
                 .collect(),
-            trend: tally.trend.until(self.now),
+            trend: tally.trend.build_until(self.now),
             abandoned: state
                 .attempts
                 .iter()
@@ -181,28 +181,28 @@ impl World {
 
 impl Resilience {
     pub(super) fn count_request(&mut self, spec: &RequestSpec, now: Time) {
-        self.group(spec.client).metrics.requests += 1;
-        self.caller(spec.client).view.open += 1;
+        self.client_group_mut(spec.client).metrics.requests += 1;
+        self.client_mut(spec.client).view.open += 1;
         if spec.parent.is_none() {
-            self.tally.counters.requests += 1;
-            self.tally.count(now, TrendLine::Requests);
+            self.client_stats.counters.requests += 1;
+            self.client_stats.add_to_trend(now, TrendLine::Requests);
         }
     }
 
     pub(super) fn count_attempt(&mut self, spec: &RequestSpec, now: Time) {
-        self.group(spec.client).metrics.attempts += 1;
+        self.client_group_mut(spec.client).metrics.attempts += 1;
         if spec.parent.is_none() {
-            self.tally.counters.attempts += 1;
-            self.tally.count(now, TrendLine::Attempts);
+            self.client_stats.counters.attempts += 1;
+            self.client_stats.add_to_trend(now, TrendLine::Attempts);
         }
     }
 
-    /*>>count_request_end*/ pub(super) fn count_end(&mut self, client: ClientId, retrying: bool, answered: bool) {
-        let metrics = &mut self.group(client).metrics;
+    pub(super) fn count_request_end(&mut self, client: ClientId, retrying: bool, answered: bool) {
+        let metrics = &mut self.client_group_mut(client).metrics;
         metrics.answered += u64::from(answered);
         metrics.failed += u64::from(!answered);
         metrics.retrying -= u64::from(retrying);
-        let view = &mut self.caller(client).view;
+        let view = &mut self.client_mut(client).view;
         view.open -= 1;
         view.retrying -= u32::from(retrying);
         view.gave_up = !answered;

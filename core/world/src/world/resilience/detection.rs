@@ -2,27 +2,27 @@
 //! state.
 
 use super::client_metrics::ratio;
-use super::peers::Datagrams;
+use super::membership_protocol::Datagrams;
 use super::{Timer, state};
 use crate::stats::{Mean, TrendBuilder};
-use crate::view::DetectorFigures;
+use crate::view::DetectorMetrics;
 use crate::world::World;
 use std::collections::{BTreeMap, VecDeque};
-use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId};
-use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
-use switchyard_policies::detect::{Detector, Method, Monitor};
+use switchyard_policies::detect::{DetectionMethod, Detector, Monitor};
 use switchyard_trace::trace::AnySink;
 
 /// Maximum number of workers whose suspicion level is plotted.
 const PLOTTED_MAX: usize = 12;
-/// Number of [`Silence`] curves kept for each plotted worker.
-/*>>MAX_SUSPICION_CURVES*/ const SILENCES_MAX: usize = 24;
+/// Number of [`SuspicionCurve`] curves kept for each plotted worker.
+const MAX_SUSPICION_CURVES: usize = 24;
 
 /// Samples of the suspicion level between two heartbeats. They include the start, the end, and the
 /// deadline if it passed.
-/*>>SuspicionCurve*/ pub(super) type Silence = [(Time, f32); 10];
+pub(super) type SuspicionCurve = [(Time, f32); 10];
 
 #[derive(Clone)]
 pub(super) struct Detection {
@@ -43,18 +43,18 @@ pub(super) struct Detection {
     time_to_suspect: Mean,
     trend: TrendBuilder,
     /// Recent suspicion curves of each worker, oldest first. They are used only for display.
-    /*>>suspicion_curves*/ pub silences: [VecDeque<Silence>; PLOTTED_MAX],
+    pub suspicion_curves: [VecDeque<SuspicionCurve>; PLOTTED_MAX],
 }
 
 impl Detection {
-    pub fn metrics(&self, now: Time) -> DetectorFigures {
-        DetectorFigures {
+    pub fn metrics(&self, now: Time) -> DetectorMetrics {
+        DetectorMetrics {
             detected: self.detected,
             false_alarms: self.false_alarms,
             time_to_detect: self.time_to_detect.mean(),
             time_to_suspect: self.time_to_suspect.mean(),
-            messages: ratio(self.messages * SECOND, self.total_node_time.0),
-            trend: self.trend.until(now),
+            messages: ratio(self.messages * MICROS_PER_SECOND, self.total_node_time.0),
+            trend: self.trend.build_until(now),
         }
     }
 
@@ -81,8 +81,8 @@ impl World {
         };
         let period = detector.period;
         self.active_policies.heartbeat =
-            matches!(detector.method, Method::Heartbeats(_)).then_some(period);
-        let timer = self.set_timer_at(self.now + Duration(period.0 / 2), Timer::Detect);
+            matches!(detector.method, DetectionMethod::Heartbeats(_)).then_some(period);
+        let timer = self.set_timer_at(self.now + Duration(period.0 / 2), Timer::DetectorHalfPeriod);
         let detection = state!(self).detection.get_or_insert_with(|| Detection {
             detector: detector.clone(),
             datagrams: Datagrams::new(Rng::stream(self.setup.seed, "detect")),
@@ -96,19 +96,19 @@ impl World {
             time_to_detect: Mean::default(),
             time_to_suspect: Mean::default(),
             trend: TrendBuilder::new(self.workers.len().min(PLOTTED_MAX), period, f32::max),
-            silences: Default::default(),
+            suspicion_curves: Default::default(),
         });
         detection.detector = detector;
         detection.half_periods = 0;
-        detection.datagrams.clear();
-        detection.silences.iter_mut().for_each(VecDeque::clear);
+        detection.datagrams.mark_all_lost();
+        detection.suspicion_curves.iter_mut().for_each(VecDeque::clear);
         self.event_queue.cancel(std::mem::replace(&mut detection.timer, timer));
         for node in (0..self.workers.len() as u16).map(NodeId) {
-            self.note_health(node);
+            self.record_worker_health(node);
             self.schedule_first_heartbeat(node);
         }
         for control in (0..self.control_nodes.len() as u8).map(ReplicaId) {
-            self.unwatch_all(control);
+            self.cancel_liveness_timers(control);
             for node in (0..self.control_nodes[control.index()].dispatcher.liveness.len() as u16)
                 .map(NodeId)
             {
@@ -116,20 +116,20 @@ impl World {
                     &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
                 member.monitor = None;
                 member.last_heard = self.now;
-                self.watch_node(control, node);
+                self.arm_liveness_timer(control, node);
             }
         }
     }
 
     fn fresh_monitor(&self) -> Option<Box<dyn Monitor>> {
         match &self.resilience.as_ref()?.detection.as_ref()?.detector.method {
-            Method::Heartbeats(monitor) => Some(monitor.clone()),
-            Method::Peers(_) => None,
+            DetectionMethod::Heartbeats(monitor) => Some(monitor.clone()),
+            DetectionMethod::Peers(_) => None,
         }
     }
 
     /// Returns whether the workers monitor each other with a membership protocol.
-    /*>>uses_membership_protocol*/ pub(in crate::world) fn has_peers(&self) -> bool {
+    pub(in crate::world) fn uses_membership_protocol(&self) -> bool {
         self.active_policies.policies.detector.is_some() && self.active_policies.heartbeat.is_none()
     }
 
@@ -159,7 +159,9 @@ impl World {
         self.with_monitor(control, node, |monitor| Time(monitor.deadline().ceil() as u64))
     }
 
-    /// Passes a heartbeat sent at `sent` to the monitor of `node`. `None` means that the worker was started, and resets the monitor. Returns whether the monitor now considers the worker alive, or `false` without a heartbeat-based detector.
+    /// Passes a heartbeat sent at `sent` to the monitor of `node`. `None` means that the worker was
+    /// started, and resets the monitor. Returns whether the monitor now considers the worker alive,
+    /// or `false` without a heartbeat-based detector.
     #[inline(never)]
     pub(in crate::world) fn feed_monitor(
         &mut self,
@@ -169,7 +171,7 @@ impl World {
     ) -> bool {
         let (now, Some(fresh)) = (self.now, self.fresh_monitor()) else { return false };
         self.plot_suspicion(control, node);
-        self.record_silence(control, node);
+        self.record_suspicion_curve(control, node);
         let Some(member) =
             self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index())
         else {
@@ -181,9 +183,9 @@ impl World {
             None => member.monitor = None,
         }
         // The deadline may have moved closer.
-        if self.event_queue.cancel(member.watch_timer) {
+        if self.event_queue.cancel(member.liveness_timer) {
             self.periodic_timers -= 1;
-            self.watch_node(control, node);
+            self.arm_liveness_timer(control, node);
         }
         self.monitor_deadline(control, node) > Some(now)
     }
@@ -205,7 +207,11 @@ impl World {
 
     /// Returns the suspicion curve of `node` since its last heartbeat. Samples are densest around
     /// the deadline, where the φ accrual curve is steep.
-    /*>>current_suspicion_curve*/ pub(super) fn silence(&self, control: ReplicaId, node: NodeId) -> Option<Silence> {
+    pub(super) fn current_suspicion_curve(
+        &self,
+        control: ReplicaId,
+        node: NodeId,
+    ) -> Option<SuspicionCurve> {
         let from =
             self.control_nodes[control.index()].dispatcher.liveness.get(node.index())?.last_heard;
         self.with_monitor(control, node, |monitor| {
@@ -217,22 +223,22 @@ impl World {
         })
     }
 
-    /*>>record_suspicion_curve*/ fn record_silence(&mut self, control: ReplicaId, node: NodeId) {
+    fn record_suspicion_curve(&mut self, control: ReplicaId, node: NodeId) {
         if node.index() < PLOTTED_MAX
-            && let Some(silence) = self.silence(control, node)
+            && let Some(silence) = self.current_suspicion_curve(control, node)
             && let Some(detection) = &mut state!(self).detection
         {
-            let silences = &mut detection.silences[node.index()];
-            if silences.len() == SILENCES_MAX {
+            let silences = &mut detection.suspicion_curves[node.index()];
+            if silences.len() == MAX_SUSPICION_CURVES {
                 silences.pop_front();
             }
             silences.push_back(silence);
         }
     }
 
-    /*>>on_detector_half_period*/ pub(super) fn on_half_period(&mut self, sink: &mut AnySink<'_>) {
+    pub(super) fn on_detector_half_period(&mut self, sink: &mut AnySink<'_>) {
         let nodes = self.workers.iter().filter(|worker| worker.is_healthy()).count() as u64
-            + u64::from(self.has_peers());
+            + u64::from(self.uses_membership_protocol());
         let Some(half_period) = state!(self)
             .detection
             .as_ref()
@@ -240,20 +246,20 @@ impl World {
         else {
             return;
         };
-        let timer = self.set_timer_at(self.now + half_period, Timer::Detect);
+        let timer = self.set_timer_at(self.now + half_period, Timer::DetectorHalfPeriod);
         let Some(detection) = &mut state!(self).detection else { return };
         detection.timer = timer;
         detection.half_periods += 1;
         detection.total_node_time += Duration(half_period.0.saturating_mul(nodes));
         let period_begins = detection.half_periods.is_multiple_of(2);
-        if self.has_peers() {
+        if self.uses_membership_protocol() {
             self.step_members(period_begins, sink);
         } else if let Some(control) = self.serving_control() {
             (0..PLOTTED_MAX as u16).for_each(|node| self.plot_suspicion(control, NodeId(node)));
         }
     }
 
-    /*>>record_worker_health*/ pub(super) fn note_health(&mut self, node: NodeId) {
+    pub(super) fn record_worker_health(&mut self, node: NodeId) {
         let Some(detection) = &mut state!(self).detection else { return };
         if self.workers[node.index()].is_healthy() {
             detection.failed.remove(&node);

@@ -4,22 +4,22 @@
 //! Signals arise while a command is applied. A remedy that sends messages or proposes commands is
 //! therefore carried out in a step of its own, at the same instant.
 
-use super::inputs::Action;
+use super::inputs::DeferredAction;
 use super::{Timer, state};
-use crate::view::HealingFigures;
+use crate::view::HealingMetrics;
 use crate::world::World;
-use crate::world::faults::input::amounts;
+use crate::world::faults::input::to_scenario_units;
 use crate::world::scheduler::policies::PolicyChoice;
 use crate::world::scheduler::route::Balancers;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
-use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
 use switchyard_policies::balance::BalancePolicy;
 use switchyard_policies::heal::{Context, Healer, Remedy, Signal};
 use switchyard_scenario::{HOSTNAME, Input, NodeSpec};
-use switchyard_trace::trace::{AnySink, Incident, Site};
+use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 #[derive(Clone, Default)]
 pub(super) struct Healing {
@@ -28,7 +28,7 @@ pub(super) struct Healing {
     /// Ejected workers. A worker appears once for each rule that ejected it.
     pub ejected: Vec<NodeId>,
     /// Counts of remedies, or `None` until a rule is active.
-    pub metrics: Option<HealingFigures>,
+    pub metrics: Option<HealingMetrics>,
     canary: Option<Canary>,
 }
 
@@ -44,10 +44,9 @@ impl super::Resilience {
     /// `task`.
     #[inline(never)]
     pub fn canary_for(&mut self, task: TaskId, seed: u64) -> Option<(&mut Balancers, usize)> {
-        let trial =
-            self.healing.canary.as_mut().filter(|trial| {
-                Rng::at(seed, [task.0.into(), 0]).below(100) < trial.percent.into()
-            })?;
+        let trial = self.healing.canary.as_mut().filter(|trial| {
+            Rng::from_key(seed, [task.0.into(), 0]).below(100) < trial.percent.into()
+        })?;
         self.task_flags.entry(task).or_default().canary = true;
         let index = trial.balancer.policy.index();
         Some((&mut trial.balancer, index))
@@ -109,8 +108,12 @@ impl World {
             }
             for remedy in cx.remedies {
                 let site = self.serving_control().map_or(Site::Gateway, Site::Control);
-                let event_seq =
-                    self.emit_incident(sink, site, cause, Incident::Healed { heal: policy_index, remedy });
+                let event_seq = self.emit_incident(
+                    sink,
+                    site,
+                    cause,
+                    ResilienceEvent::Healed { heal: policy_index, remedy },
+                );
                 self.start_remedy(remedy, event_seq);
             }
         }
@@ -130,7 +133,7 @@ impl World {
         else {
             return;
         };
-        let (set, candidate) = self.dispatcher().routed.choice(task, node);
+        let (set, candidate) = self.dispatcher().routed.set_and_candidate(task, node);
         let state = state!(self);
         let canary = state.task_flags.get(&task).is_some_and(|flags| flags.canary);
         if let Some(trial) = state.healing.canary.as_mut().filter(|_| canary) {
@@ -148,8 +151,8 @@ impl World {
         if self.tasks.get(task).is_some_and(|task| task.first_run.is_some())
             && let Some(flags) = self.flags_mut(task)
         {
-            flags.losses += 1;
-            let times = flags.losses;
+            flags.worker_losses += 1;
+            let times = flags.worker_losses;
             self.signal_healers(Signal::Lost { task, times }, cause, sink);
         }
     }
@@ -158,7 +161,11 @@ impl World {
     /// starts one.
     pub(super) fn try_canary(&mut self, policy: &BalancePolicy, sink: &mut AnySink<'_>) -> bool {
         let mut policy = policy.clone();
-        crate::world::scripts::share_names(&mut policy, &self.setup.classes, &self.setup.tenants);
+        crate::world::scripts::pass_names_to_script(
+            &mut policy,
+            &self.setup.classes,
+            &self.setup.tenants,
+        );
         state!(self).healing.canary =
             Some(Canary { balancer: Balancers::new(&policy), percent: 0 });
         self.signal_healers(Signal::Change, None, sink);
@@ -200,7 +207,7 @@ impl World {
             }
             Remedy::Migrate { .. } | Remedy::Uncordon { .. } => {}
         }
-        self.defer(Duration::ZERO, Action::Remedy(remedy), cause);
+        self.defer_action(Duration::ZERO, DeferredAction::Remedy(remedy), cause);
     }
 
     pub(super) fn apply_remedy(
@@ -248,7 +255,7 @@ impl World {
             .map(|(task, _)| task)
             .collect();
         for &task in &held[held.len().saturating_sub(max_tasks)..] {
-            self.flags_mut(task).into_iter().for_each(|flags| flags.avoids = Some(node));
+            self.flags_mut(task).into_iter().for_each(|flags| flags.migration_source = Some(node));
             state!(self).healing.metrics.get_or_insert_default().migrations += 1;
             self.recall_task(task, cause, sink);
         }
@@ -275,7 +282,7 @@ impl World {
     /// Returns the specification of a new worker like `node`.
     fn replacement_spec(&self, node: NodeId) -> NodeSpec {
         let worker = &self.workers[node.index()];
-        let [cpu, memory, disk] = amounts(&worker.host_server.capacity);
+        let [cpu, memory, disk] = to_scenario_units(&worker.host_server.capacity);
         let mut labels = worker.attributes.labels.clone();
         labels.remove(HOSTNAME);
         NodeSpec {

@@ -8,27 +8,32 @@ use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::heal::{Remedy, Signal};
 use switchyard_scenario::{Errors, Input, ResilienceContext, TimedCondition};
-use switchyard_trace::trace::{AnySink, Incident, Part, Site};
+use switchyard_trace::trace::{AnySink, ReconfiguredPart, ResilienceEvent, Site};
 
 /// A deferred action that is not part of the scenario's script.
 #[derive(Clone)]
-/*>>DeferredAction*/ pub(super) enum Action {
+pub(super) enum DeferredAction {
     Input(Box<Input>),
     Remedy(Remedy),
 }
 
 impl World {
-    /*>>defer_action*/ pub(super) fn defer(&mut self, after: Duration, action: Action, cause: Option<Seq>) {
+    pub(super) fn defer_action(
+        &mut self,
+        after: Duration,
+        action: DeferredAction,
+        cause: Option<Seq>,
+    ) {
         let actions = &mut state!(self).actions;
         let number = actions.last_key_value().map_or(0, |(last, _)| last + 1);
         actions.insert(number, (action, cause));
-        self.set_timer_at(self.now + after, Timer::Action(number));
+        self.set_timer_at(self.now + after, Timer::DeferredAction(number));
     }
 
     pub(super) fn on_action(&mut self, number: u32, sink: &mut AnySink<'_>) {
         match state!(self).actions.remove(&number) {
-            Some((Action::Input(input), cause)) => self.on_input(&input, cause, sink),
-            Some((Action::Remedy(remedy), cause)) => self.apply_remedy(remedy, cause, sink),
+            Some((DeferredAction::Input(input), cause)) => self.on_input(&input, cause, sink),
+            Some((DeferredAction::Remedy(remedy), cause)) => self.apply_remedy(remedy, cause, sink),
             None => {}
         }
     }
@@ -51,10 +56,10 @@ impl World {
 
     /// Validates an input that has an [`Input::resilience_key`].
     #[inline(never)]
-    /*>>check_resilience_input*/ pub(in crate::world) fn check_resilience(&self, input: &Input) -> Result<(), String> {
+    pub(in crate::world) fn check_resilience_input(&self, input: &Input) -> Result<(), String> {
         let context = ResilienceContext {
             has_end: self.setup.until.0 < u64::MAX,
-            has_graph: self.setup.graph.is_some(),
+            has_dependencies: self.setup.graph.is_some(),
             is_redundant: self.resilience.as_ref().is_some_and(|state| state.units.is_some()),
             workers: self.workers.len(),
             is_worker: &|name| {
@@ -87,13 +92,17 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) -> bool {
-        self.resilience.get_or_insert_default().is_unused &= input.resilience_key().is_none();
+        self.resilience.get_or_insert_default().is_elastic_only &= input.resilience_key().is_none();
         match input {
             Input::SetBalance(policy) => return self.try_canary(policy, sink),
             Input::Stall(TimedCondition { node, length }) => {
                 self.on_input(&Input::Pause(node.clone()), cause, sink);
                 let pause_seq = self.next_seq.0.checked_sub(1).map(Seq);
-                self.defer(*length, Action::Input(Input::Resume(node.clone()).into()), pause_seq);
+                self.defer_action(
+                    *length,
+                    DeferredAction::Input(Input::Resume(node.clone()).into()),
+                    pause_seq,
+                );
             }
             Input::Warn(TimedCondition { node, length }) => {
                 let Ok(node) = self.node_by_name(node) else { return true };
@@ -101,9 +110,9 @@ impl World {
                     sink,
                     Site::Worker(node),
                     cause,
-                    Incident::FailurePredicted { node, after: *length },
+                    ResilienceEvent::FailurePredicted { node, after: *length },
                 );
-                self.defer(*length, self.worker_action(node, Input::Crash), cause);
+                self.defer_action(*length, self.worker_action(node, Input::Crash), cause);
                 self.signal_healers(Signal::Warned(node), cause, sink);
             }
             Input::Cancel(class) => {
@@ -116,7 +125,7 @@ impl World {
                     .rev()
                     .filter(|(_, request)| Some(request.spec.class) == class);
                 for request in open.map(|(id, _)| id).collect::<Vec<_>>() {
-                    self.give_up(request, Failure::Cancelled, sink);
+                    self.give_up_request(request, Failure::Cancelled, sink);
                 }
             }
             _ => return self.reconfigure(input, cause, sink),
@@ -126,27 +135,28 @@ impl World {
 
     fn reconfigure(&mut self, input: &Input, cause: Option<Seq>, sink: &mut AnySink<'_>) -> bool {
         let (part, install): (_, fn(&mut Self)) = match input {
-            Input::SetClient(_) => (Part::Client, |_| {}),
-            Input::SetErrors(_) => (Part::Errors, |_| {}),
-            Input::SetStandby(_) => (Part::Standby, |_| {}),
-            Input::SetRetry(_) => (Part::Retry, Self::install_retry),
-            Input::SetGuard(_) => (Part::Guard, Self::install_guards),
-            Input::SetAdmit(_) => (Part::Admit, Self::install_admission),
-            Input::SetDetect(_) => (Part::Detect, Self::install_detector),
-            Input::SetHeal(_) => (Part::Heal, Self::install_healers),
+            Input::SetClient(_) => (ReconfiguredPart::Client, |_| {}),
+            Input::SetErrors(_) => (ReconfiguredPart::Errors, |_| {}),
+            Input::SetStandby(_) => (ReconfiguredPart::Standby, |_| {}),
+            Input::SetRetry(_) => (ReconfiguredPart::Retry, Self::install_retry),
+            Input::SetGuard(_) => (ReconfiguredPart::Guard, Self::install_guards),
+            Input::SetAdmit(_) => (ReconfiguredPart::Admit, Self::install_admission),
+            Input::SetDetect(_) => (ReconfiguredPart::Detect, Self::install_detector),
+            Input::SetHeal(_) => (ReconfiguredPart::Heal, Self::install_healers),
             _ => return false,
         };
-        self.active_policies.policies.set(input);
+        self.active_policies.policies.apply_input(input);
         if input.needs_clients() {
             self.ensure_clients();
         }
         install(self);
-        let cause = self.emit_incident(sink, Site::Gateway, cause, Incident::Reconfigured { part });
+        let cause =
+            self.emit_incident(sink, Site::Gateway, cause, ResilienceEvent::Reconfigured { part });
         match input {
             Input::SetErrors(errors) => self.set_errors(errors),
             Input::SetStandby(policy) => {
                 state!(self).units.iter_mut().for_each(|units| units.spare = *policy.build());
-                self.assign_units(cause, sink);
+                self.assign_unit_roles(cause, sink);
             }
             Input::SetHeal(_) => {
                 for node in (0..self.workers.len() as u16).map(NodeId) {

@@ -2,28 +2,28 @@
 //! demand; it is not part of a view.
 
 use super::Resilience;
-use super::callers::ClientGroup;
-use super::detection::Silence;
+use super::client_groups::ClientGroup;
+use super::detection::SuspicionCurve;
 use super::requests::AttemptStage;
 use crate::world::World;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
 use switchyard_policies::admit::Arrival;
-use switchyard_policies::detect::{Method, OBSERVER, Opinion};
+use switchyard_policies::detect::{DetectionMethod, MemberView, OBSERVER};
 use switchyard_policies::guard::{Call, Circuit};
 use switchyard_policies::retry::Schedule;
 
 /// The current state of the clients of one task source.
 #[derive(Clone, Copy)]
 #[non_exhaustive]
-/*>>ClientGroupView*/ pub struct Clients<'a> {
+pub struct ClientGroupView<'a> {
     world: &'a World,
     state: &'a Resilience,
     group: &'a ClientGroup,
     source: usize,
 }
 
-impl<'a> Clients<'a> {
+impl<'a> ClientGroupView<'a> {
     /// Returns the source's task class.
     pub fn class(self) -> ClassId {
         self.group.metrics.class
@@ -35,7 +35,7 @@ impl<'a> Clients<'a> {
     }
 
     /// Returns the number of tiers upstream of these clients.
-    /*>>tier_depth*/ pub fn depth(self) -> usize {
+    pub fn tier_depth(self) -> usize {
         self.group.spec.depth
     }
 
@@ -50,17 +50,17 @@ impl<'a> Clients<'a> {
     }
 
     /// Returns the retry schedule.
-    /*>>retry_schedule*/ pub fn schedule(self) -> Schedule {
+    pub fn retry_schedule(self) -> Schedule {
         self.group.retry
     }
 
     /// Returns the number of requests that a guard is holding back.
-    /*>>held_request_count*/ pub fn held(self) -> usize {
+    pub fn held_request_count(self) -> usize {
         self.group.clients.iter().map(|caller| caller.held_requests.len()).sum()
     }
 
     /// Returns the number of requests that are between a failed attempt and the next.
-    /*>>backing_off_count*/ pub fn backing_off(self) -> usize {
+    pub fn backing_off_count(self) -> usize {
         let requests = self
             .state
             .requests
@@ -69,15 +69,17 @@ impl<'a> Clients<'a> {
         requests.filter(|request| request.attempts > 0 && request.live_attempts.is_empty()).count()
     }
 
-    /// Returns the circuit state and the level, as `[current, maximum]`, of the guard at `index` in the first client's stack of guards.
-    /*>>guard_state*/ pub fn guard(self, index: usize) -> Option<(Option<Circuit>, [f64; 2])> {
+    /// Returns the circuit state and the level, as `[current, maximum]`, of the guard at `index` in
+    /// the first client's stack of guards.
+    pub fn guard_state(self, index: usize) -> Option<(Option<Circuit>, [f64; 2])> {
         let caller = self.group.clients.first()?;
         let (_, guard) = caller.guards.get(index)?;
-        Some((guard.circuit(), guard.level(&Call { now: self.world.now, ..caller.load })))
+        Some((guard.circuit(), guard.gauge_reading(&Call { now: self.world.now, ..caller.load })))
     }
 
-    /// Returns the level, as `[current, maximum]`, of the admission rule at `index` in the stack of rules, as the clients' next attempt would find it.
-    /*>>admission_level*/ pub fn admission(self, index: usize) -> Option<[f64; 2]> {
+    /// Returns the level, as `[current, maximum]`, of the admission rule at `index` in the stack of
+    /// rules, as the clients' next attempt would find it.
+    pub fn admission_level(self, index: usize) -> Option<[f64; 2]> {
         let world = self.world;
         let priority = self.world.setup.sources.get(self.source)?.attributes.priority;
         let arrival = Arrival {
@@ -86,20 +88,20 @@ impl<'a> Clients<'a> {
             priority,
             draw: 1.0,
         };
-        let (_, rule) = self.state.admission_rules.get(self.depth())?.get(index)?;
-rule.level(&arrival)
+        let (_, rule) = self.state.admission_rules.get(self.tier_depth())?.get(index)?;
+        rule.level(&arrival)
     }
 }
 
 #[doc(hidden)]
 impl World {
     /// Returns the clients of each source, if the run has clients that wait for answers.
-    pub fn clients(&self) -> impl Iterator<Item = Clients<'_>> {
+    pub fn clients(&self) -> impl Iterator<Item = ClientGroupView<'_>> {
         let groups = self
             .resilience
             .iter()
             .flat_map(|state| state.client_groups.iter().map(move |group| (state, group)));
-        groups.enumerate().map(|(source, (state, group))| Clients {
+        groups.enumerate().map(|(source, (state, group))| ClientGroupView {
             world: self,
             state,
             group,
@@ -123,14 +125,18 @@ impl World {
 
     /// Returns the opinion that `observer` has of worker `subject` under a membership protocol.
     /// `None` as `observer` means the control plane.
-    /*>>membership_opinion*/ pub fn opinion(&self, observer: Option<NodeId>, subject: NodeId) -> Option<Opinion> {
-        let Method::Peers(protocol) =
+    pub fn membership_opinion(
+        &self,
+        observer: Option<NodeId>,
+        subject: NodeId,
+    ) -> Option<MemberView> {
+        let DetectionMethod::Peers(protocol) =
             &self.resilience.as_ref()?.detection.as_ref()?.detector.method
         else {
             return None;
         };
         // Member 0 is the control plane, so worker `i` is member `i + 1`.
-Some(protocol.opinion(
+        Some(protocol.opinion(
             observer.map_or(OBSERVER, |node| node.index() + 1),
             subject.index() + 1,
             self.now,
@@ -140,14 +146,17 @@ Some(protocol.opinion(
     /// Returns the leader's suspicion of `node` over each recent gap between heartbeats, scaled to
     /// 1 at the deadline. The last gap is still open. Earlier gaps are kept only for the first
     /// workers.
-    /*>>heartbeat_gaps*/ pub fn silences(&self, node: NodeId) -> Vec<Silence> {
+    pub fn heartbeat_gaps(&self, node: NodeId) -> Vec<SuspicionCurve> {
         let detection = self.resilience.as_ref().and_then(|state| state.detection.as_ref());
         let past = detection
-            .and_then(|detection| detection.silences.get(node.index()))
+            .and_then(|detection| detection.suspicion_curves.get(node.index()))
             .into_iter()
             .flatten()
             .copied();
-        past.chain(self.serving_control().and_then(|control| self.silence(control, node))).collect()
+        past.chain(
+            self.serving_control().and_then(|control| self.current_suspicion_curve(control, node)),
+        )
+        .collect()
     }
 
     /// Returns the time at which the leader declares `node` down unless a heartbeat arrives.

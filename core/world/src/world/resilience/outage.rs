@@ -9,10 +9,10 @@
 //! while requests are stalled and none is answered.
 
 use super::requests::Request;
-use super::stalls::{Retries, StallSurvey};
+use super::stalls::{RetryTreatment, StallAnalysis};
 use super::{Resilience, state};
 use crate::world::World;
-use switchyard_base::clock::{Duration, SECOND, Time};
+use switchyard_base::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard_base::ids::RequestId;
 
 #[derive(Clone, Copy, Default)]
@@ -34,21 +34,21 @@ pub(super) struct Outages {
 
 impl Outages {
     fn end_of_current(&self) -> Time {
-        Time((self.current_second + 1).saturating_mul(SECOND))
+        Time((self.current_second + 1).saturating_mul(MICROS_PER_SECOND))
     }
 
     /// Closes `seconds` consecutive seconds that have the same outcome. Seconds that begin before
     /// `warm_up_end` do not add to the total.
     fn close(&mut self, seconds: u64, warm_up_end: Time) {
-        let was_down =
-            self.current_second > 0 && self.healthy_since.0 == self.current_second * SECOND;
+        let was_down = self.current_second > 0
+            && self.healthy_since.0 == self.current_second * MICROS_PER_SECOND;
         let outage_continues = was_down && self.stalled > 0 && self.answered == 0;
-        let first_counted = self.current_second.max(warm_up_end.0.div_ceil(SECOND));
+        let first_counted = self.current_second.max(warm_up_end.0.div_ceil(MICROS_PER_SECOND));
         self.current_second += seconds;
         // A second is an outage if more than 10 % of its requests failed.
-if outage_continues || self.failed * 10 > self.answered + self.failed {
+        if outage_continues || self.failed * 10 > self.answered + self.failed {
             self.seconds += self.current_second.saturating_sub(first_counted);
-            self.healthy_since = Time(self.current_second * SECOND);
+            self.healthy_since = Time(self.current_second * MICROS_PER_SECOND);
         }
         self.answered = 0;
         self.failed = 0;
@@ -56,9 +56,11 @@ if outage_continues || self.failed * 10 > self.answered + self.failed {
 }
 
 impl World {
-    /// Closes the whole seconds up to `now`, and must be called before any state changes at `now`. Returns the end of the second that contains `now`, or [`Time::NEVER`] in a run without clients.
+    /// Closes the whole seconds up to `now`, and must be called before any state changes at `now`.
+    /// Returns the end of the second that contains `now`, or [`Time::NEVER`] in a run without
+    /// clients.
     #[inline(never)]
-    /*>>update_outages*/ pub(in crate::world) fn close_seconds(&mut self, now: Time) -> Time {
+    pub(in crate::world) fn update_outages(&mut self, now: Time) -> Time {
         let Some(state) = self.resilience.as_deref().filter(|_| self.has_clients()) else {
             return Time::NEVER;
         };
@@ -69,43 +71,45 @@ impl World {
         }
         outages.first_unmarked =
             unmarked_requests(state).next().map_or(state.next_request, |(id, _)| id.0);
-        state.tally.outages = outages;
+        state.client_stats.outages = outages;
         outages.end_of_current()
     }
 
     /// Returns the outages up to `now`, assuming that no state changes until then, and the requests
     /// that stall meanwhile.
     pub(super) fn outages_until(&self, state: &Resilience, now: Time) -> (Outages, Vec<RequestId>) {
-        let mut outages = state.tally.outages;
+        let mut outages = state.client_stats.outages;
         let mut newly_stalled = Vec::new();
         if now < outages.end_of_current() {
             return (outages, newly_stalled);
         }
-        let analysis = StallSurvey::new(self, state);
+        let analysis = StallAnalysis::new(self, state);
         let requests =
             analysis.may_be_stuck().then(|| unmarked_requests(state)).into_iter().flatten();
-        let mut stuck =
-            requests.filter(|(_, request)| analysis.is_stuck(request, Retries::Stuck)).peekable();
+        let mut stuck = requests
+            .filter(|(_, request)| analysis.is_stuck(request, RetryTreatment::Stuck))
+            .peekable();
         // After 2 seconds every request is old enough to stall, so all remaining seconds have the
         // same outcome.
-        for _ in 0..(now.0 / SECOND - outages.current_second).min(2) {
+        for _ in 0..(now.0 / MICROS_PER_SECOND - outages.current_second).min(2) {
             while let Some((id, request)) = stuck.next_if(|(_, request)| {
                 request.began + Duration::SECOND <= outages.end_of_current()
             }) {
                 newly_stalled.push(id);
                 outages.stalled += 1;
-                outages.failed +=
-                    u64::from(outages.answered == 0 || analysis.is_stuck(request, Retries::Excused));
+                outages.failed += u64::from(
+                    outages.answered == 0 || analysis.is_stuck(request, RetryTreatment::NotStuck),
+                );
             }
             outages.close(1, self.setup.warm_up_end);
         }
-        outages.close(now.0 / SECOND - outages.current_second, self.setup.warm_up_end);
+        outages.close(now.0 / MICROS_PER_SECOND - outages.current_second, self.setup.warm_up_end);
         (outages, newly_stalled)
     }
 }
 
 /// Returns the open top-level requests that are not marked as stalled, oldest first.
 fn unmarked_requests(state: &Resilience) -> impl Iterator<Item = (RequestId, &Request)> {
-    let later = state.requests.iter_from(RequestId(state.tally.outages.first_unmarked));
+    let later = state.requests.iter_from(RequestId(state.client_stats.outages.first_unmarked));
     later.filter(|(_, request)| !request.is_stalled && request.spec.parent.is_none())
 }

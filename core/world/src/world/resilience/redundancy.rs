@@ -7,16 +7,16 @@
 //! repair crew.
 
 use super::{Timer, state};
-use crate::view::AvailabilityFigures;
+use crate::view::AvailabilityMetrics;
 use crate::world::World;
 use std::collections::{BTreeMap, VecDeque};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, Seq};
-use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
 use switchyard_policies::standby::Spare;
 use switchyard_scenario::{Input, REGION, Redundancy};
-use switchyard_trace::trace::{AnySink, Incident, Site};
+use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 /// The labels that name a worker's zone.
 const ZONE_LABELS: [&str; 2] = ["zone", "topology.kubernetes.io/zone"];
@@ -46,7 +46,7 @@ pub(super) struct RedundantUnits {
     pub spec: Redundancy,
     pub spare: Spare,
     pub all: Vec<Unit>,
-    pub domains: Vec<Domain>,
+    pub domains: Vec<FailureDomain>,
     /// Failed units that wait for a repair crew.
     unrepaired: VecDeque<NodeId>,
     busy_crews: u32,
@@ -54,7 +54,7 @@ pub(super) struct RedundantUnits {
     pub down_since: Option<Time>,
     /// Total duration of the outages that have ended.
     pub downtime: Duration,
-    pub metrics: AvailabilityFigures,
+    pub metrics: AvailabilityMetrics,
 }
 
 #[derive(Clone)]
@@ -76,7 +76,7 @@ enum Role {
 
 /// Units that fail together.
 #[derive(Clone)]
-/*>>FailureDomain*/ pub(super) struct Domain {
+pub(super) struct FailureDomain {
     pub units: Vec<NodeId>,
     /// Mean time to failure, in microseconds.
     pub mttf: f64,
@@ -86,7 +86,7 @@ enum Role {
 
 impl RedundantUnits {
     /// Returns the units that are not serving.
-    /*>>non_serving_nodes*/ pub fn idle(&self) -> impl Iterator<Item = NodeId> {
+    pub fn non_serving_nodes(&self) -> impl Iterator<Item = NodeId> {
         (0..)
             .zip(&self.all)
             .filter(|(_, unit)| unit.role != Role::Serving)
@@ -95,13 +95,13 @@ impl RedundantUnits {
 }
 
 fn exponential(rng: &mut Rng, mean: f64) -> Duration {
-    Duration((-libm::log1p(-rng.unit()) * mean) as u64).max(Duration(1))
+    Duration((-libm::log1p(-rng.next_f64()) * mean) as u64).max(Duration(1))
 }
 
 impl World {
     /// Returns the state of a unit, and the name of its zone or else of its region.
     #[doc(hidden)]
-    /*>>redundant_unit_state*/ pub fn unit(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
+    pub fn redundant_unit_state(&self, node: NodeId) -> Option<(UnitState, Option<&str>)> {
         let units = self.resilience.as_ref()?.units.as_ref()?;
         let unit = units.all.get(node.index())?;
         let worker = self.workers.get(node.index())?;
@@ -143,7 +143,7 @@ impl World {
         let mut all: Vec<_> = (0..self.workers.len())
             .map(|index| Unit { role: role(index), repair_time: None, rng: stream("unit", index) })
             .collect();
-        let domain = |(index, (mttf, units))| Domain {
+        let domain = |(index, (mttf, units))| FailureDomain {
             units,
             mttf,
             down: false,
@@ -173,7 +173,7 @@ impl World {
             last_failure: Time::ZERO,
             down_since: None,
             downtime: Duration::ZERO,
-            metrics: AvailabilityFigures::default(),
+            metrics: AvailabilityMetrics::default(),
         });
     }
 
@@ -210,16 +210,19 @@ impl World {
             [spec.mttf, spec.repair].map(|mean| exponential(&mut unit.rng, mean.0 as f64));
         let failure_probability =
             (1.0 - spec.common_cause) * if unit.role == Role::Idle { spare.wear } else { 1.0 };
-        if unit.rng.unit() < failure_probability && unit.repair_time.is_none() && !are_failures_suspended {
+        if unit.rng.next_f64() < failure_probability
+            && unit.repair_time.is_none()
+            && !are_failures_suspended
+        {
             unit.repair_time = Some(repair);
             unrepaired.push_back(node);
-            self.send_crew();
+            self.start_next_repair();
             self.crash_or_restart_unit(node, None, sink);
         }
         self.set_timer_at(self.now + next_delay, Timer::UnitFailure(node));
     }
 
-    /*>>start_next_repair*/ fn send_crew(&mut self) {
+    fn start_next_repair(&mut self) {
         let units = self.units();
         if units.busy_crews < units.spec.crews
             && let Some(node) = units.unrepaired.pop_front()
@@ -234,11 +237,11 @@ impl World {
         let units = self.units();
         units.busy_crews -= 1;
         units.all[node.index()].repair_time = None;
-        self.send_crew();
+        self.start_next_repair();
         self.crash_or_restart_unit(node, None, sink);
     }
 
-    /*>>on_failure_domain_timer*/ pub(super) fn on_domain(&mut self, index: u16, sink: &mut AnySink<'_>) {
+    pub(super) fn on_failure_domain_timer(&mut self, index: u16, sink: &mut AnySink<'_>) {
         let units = self.units();
         let domain = &mut units.domains[usize::from(index)];
         domain.down = !domain.down;
@@ -248,7 +251,7 @@ impl World {
         );
         let nodes = domain.units.clone();
         let down = domain.down;
-        let incident = Incident::CommonFailure { units: nodes.len() as u32 };
+        let incident = ResilienceEvent::CommonFailure { units: nodes.len() as u32 };
         let cause =
             if down { self.emit_incident(sink, Site::Gateway, None, incident) } else { None };
         nodes.into_iter().for_each(|node| self.crash_or_restart_unit(node, cause, sink));
@@ -270,7 +273,7 @@ impl World {
 
     /// Takes failed units out of service and lets spares take over. Then notes whether the service
     /// is up.
-    /*>>assign_unit_roles*/ pub(super) fn assign_units(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    pub(super) fn assign_unit_roles(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let (now, Some(units)) = (self.now, &mut state!(self).units) else { return };
         let spare = units.spare;
         let mut units_needed =
@@ -291,7 +294,9 @@ impl World {
         let is_spare = |node: &NodeId| {
             units.all[node.index()].role == Role::Idle && self.workers[node.index()].is_healthy()
         };
-        for node in units.idle().filter(is_spare).take(units_needed).collect::<Vec<_>>() {
+        for node in
+            units.non_serving_nodes().filter(is_spare).take(units_needed).collect::<Vec<_>>()
+        {
             if spare.takeover.is_zero() {
                 self.promote(node, lost_writes, cause, sink);
             } else {
@@ -301,13 +306,13 @@ impl World {
                 );
             }
         }
-        self.note_outage(cause, sink);
+        self.record_outage_change(cause, sink);
     }
 
     pub(super) fn on_takeover(&mut self, node: NodeId, sink: &mut AnySink<'_>) {
         if let Role::TakingOver(_, lost_writes) = self.units().all[node.index()].role {
             let cause = self.promote(node, lost_writes, None, sink);
-            self.note_outage(cause, sink);
+            self.record_outage_change(cause, sink);
         }
     }
 
@@ -326,24 +331,29 @@ impl World {
         }
         units.metrics.failovers += 1;
         units.metrics.rpo = units.metrics.rpo.max(lost.as_secs_f64());
-        self.emit_incident(sink, Site::Worker(node), cause, Incident::TookOver { node, lost })
+        self.emit_incident(
+            sink,
+            Site::Worker(node),
+            cause,
+            ResilienceEvent::TookOver { node, lost },
+        )
     }
 
-    /*>>record_outage_change*/ fn note_outage(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
+    fn record_outage_change(&mut self, cause: Option<Seq>, sink: &mut AnySink<'_>) {
         let now = self.now;
         let units = self.units();
-        let serving = (units.all.len() - units.idle().count()) as u32;
+        let serving = (units.all.len() - units.non_serving_nodes().count()) as u32;
         let needed = units.spec.needed;
         let incident = match units.down_since {
             None if serving < needed => {
                 units.down_since = Some(now);
                 units.metrics.outages += 1;
-                Incident::OutageBegan { serving, needed }
+                ResilienceEvent::OutageBegan { serving, needed }
             }
             Some(since) if serving >= needed => {
                 units.down_since = None;
                 units.downtime += now.since(since);
-                Incident::OutageEnded { length: now.since(since) }
+                ResilienceEvent::OutageEnded { length: now.since(since) }
             }
             _ => return,
         };

@@ -1,23 +1,24 @@
-//! The lifecycle of a request at its client: attempts, timeouts, retries, and the answer or the reason why there is none.
+//! The lifecycle of a request at its client: attempts, timeouts, retries, and the answer or the
+//! reason why there is none.
 //!
 //! Each attempt is a task of its own, and the ledger completes each task once. So a request that is
 //! retried after a timeout may be worked on twice, as it is by a server that does not remember the
 //! ids of requests.
 
-use super::callers::{ClientId, DrawPurpose};
 use super::calls::CallProgress;
+use super::client_groups::{ClientId, DrawPurpose};
 use super::{Resilience, Timer, state};
 use crate::world::World;
 use crate::world::network::message::MessageBody;
 use crate::world::setup::TaskAttributes;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ClassId, RequestId, Seq, TaskId};
-use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
-use switchyard_policies::guard::{Call, Ended, Permit};
-use switchyard_policies::retry::Turn;
-use switchyard_trace::trace::{AnySink, Incident, Site};
+use switchyard_policies::guard::{Call, EndedAttempt, Permit};
+use switchyard_policies::retry::PendingRetry;
+use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
 
 /// The parameters of a client's request.
 #[derive(Clone, Copy)]
@@ -30,7 +31,8 @@ pub(super) struct RequestSpec {
     /// service-time distribution.
     pub work: Duration,
     pub attributes: TaskAttributes,
-    /// The source index and the index in its `listed_tasks`, if the scenario lists the task explicitly.
+    /// The source index and the index in its `listed_tasks`, if the scenario lists the task
+    /// explicitly.
     pub listed_position: Option<(u16, u32)>,
     /// The upstream attempt that waits for this request, if the request is a call.
     pub parent: Option<TaskId>,
@@ -66,8 +68,8 @@ pub(super) struct Attempt {
     sent: Time,
     /// The deadline that the server knows of.
     pub deadline: Time,
-    /*>>timeout_timer*/ timeout: TimerId,
-    /*>>reneging_timer*/ patience: TimerId,
+    timeout_timer: TimerId,
+    reneging_timer: TimerId,
     pub expiry_timer: TimerId,
     /// Whether the client still waits for this attempt.
     pub awaited: bool,
@@ -101,8 +103,8 @@ impl Resilience {
         if let Some(request) = self.requests.get_mut(id).filter(|request| !request.retrying) {
             request.retrying = true;
             let client_id = request.spec.client;
-            self.caller(client_id).view.retrying += 1;
-            self.group(client_id).metrics.retrying += 1;
+            self.client_mut(client_id).view.retrying += 1;
+            self.client_group_mut(client_id).metrics.retrying += 1;
         }
     }
 }
@@ -139,7 +141,7 @@ impl World {
                 sink,
                 Site::Client(spec.class),
                 cause,
-                Incident::RequestStarted { request: id, client: spec.client.number },
+                ResilienceEvent::RequestStarted { request: id, client: spec.client.number },
             ),
         };
         state!(self).requests.insert(id, request);
@@ -167,24 +169,24 @@ impl World {
         if self.now >= deadline {
             return self.end_request(id, Err((Failure::Deadline, None)), cause, sink);
         }
-        let caller = state.caller(spec.client);
+        let caller = state.client_mut(spec.client);
         let waited = caller.held_requests.remove(&id);
         let held = if waited { 0 } else { caller.held_requests.len() as u32 };
         let call = Call { now: self.now, retry: attempts > 0, held, ..caller.load };
         let (permit, guard) = caller.permit(&call);
-        self.emit_circuit(spec.client, cause, sink);
+        self.emit_circuit_change(spec.client, cause, sink);
         match permit {
             Permit::Send => self.send_attempt(id, &call, sink),
             _ if hedged => {}
             Permit::Refuse(reason) => self.end_request(id, Err((reason, Some(guard))), cause, sink),
             Permit::Wait(max_wait) => {
-                state!(self).caller(spec.client).held_requests.insert(id);
+                state!(self).client_mut(spec.client).held_requests.insert(id);
                 if !waited {
                     self.emit_incident(
                         sink,
                         Site::Client(spec.class),
                         cause,
-                        Incident::RequestHeld { request: id, guard },
+                        ResilienceEvent::RequestHeld { request: id, guard },
                     );
                     self.set_request_timer(
                         id,
@@ -205,21 +207,21 @@ impl World {
         let site = Site::Client(spec.class);
         let hedged = !request.live_attempts.is_empty();
         state.count_attempt(&spec, now);
-        state.caller(spec.client).guards.iter_mut().for_each(|(_, guard)| guard.on_sent(call));
-        let retry = state.group(spec.client).retry;
+        state.client_mut(spec.client).guards.iter_mut().for_each(|(_, guard)| guard.on_sent(call));
+        let retry = state.client_group_mut(spec.client).retry;
         if call.retry {
             state.count_retry(id);
             cause = self.emit_incident(
                 sink,
                 site,
                 cause,
-                Incident::RequestRetried { request: id, attempt: number, hedged },
+                ResilienceEvent::RequestRetried { request: id, attempt: number, hedged },
             );
         }
         if self.network.is_dead(site, Site::Gateway) {
-            let ended = Ended { sent: now, now, ok: false, in_flight: call.in_flight + 1 };
+            let ended = EndedAttempt { sent: now, now, ok: false, in_flight: call.in_flight + 1 };
             state!(self)
-                .caller(spec.client)
+                .client_mut(spec.client)
                 .guards
                 .iter_mut()
                 .for_each(|(_, guard)| guard.on_ended(&ended));
@@ -232,7 +234,8 @@ impl World {
             Timer::Attempt(id),
         );
         self.open_attempt(id, cause);
-        let service = state!(self).group(spec.client).spec.service.as_ref().filter(|_| call.retry);
+        let service =
+            state!(self).client_group_mut(spec.client).spec.service.as_ref().filter(|_| call.retry);
         let work = service.map_or(spec.work, |service| {
             service.sample(&mut DrawPurpose::Work.rng(spec.key, number))
         });
@@ -253,17 +256,17 @@ impl World {
             deadline,
             ..
         } = *request;
-        let load = &mut state.caller(client_id).load;
+        let load = &mut state.client_mut(client_id).load;
         load.in_flight += 1;
         load.unanswered += 1;
         load.retrying += u32::from(number > 1);
         let timeout = state
-            .group(client_id)
+            .client_group_mut(client_id)
             .spec
             .timeout
             .or(client.timeout)
             .map_or(Time::NEVER, |timeout| self.now + timeout);
-        let max_queue_wait = state.group(client_id).spec.patience.as_ref();
+        let max_queue_wait = state.client_group_mut(client_id).spec.abandon_after.as_ref();
         let reneges_at = max_queue_wait.map_or(Time::NEVER, |sampler| {
             self.now + sampler.sample(&mut DrawPurpose::Patience.rng(key, number))
         });
@@ -275,8 +278,8 @@ impl World {
             number,
             sent: self.now,
             deadline: if client.propagate { deadline.min(timeout) } else { Time::NEVER },
-            timeout: self.set_timer_at(timeout, Timer::Timeout(task)),
-            patience: self.set_timer_at(reneges_at, Timer::Patience(task)),
+            timeout_timer: self.set_timer_at(timeout, Timer::Timeout(task)),
+            reneging_timer: self.set_timer_at(reneges_at, Timer::Renege(task)),
             expiry_timer: TimerId::NONE,
             awaited: true,
             stage: AttemptStage::Open,
@@ -295,15 +298,15 @@ impl World {
         let attempt = state.attempts.get_mut(task).filter(|attempt| attempt.awaited)?;
         attempt.awaited = false;
         let attempt = *attempt;
-        self.event_queue.cancel(attempt.timeout);
-        self.event_queue.cancel(attempt.patience);
+        self.event_queue.cancel(attempt.timeout_timer);
+        self.event_queue.cancel(attempt.reneging_timer);
         if let Some(request) = state.requests.get_mut(attempt.request) {
             request.live_attempts.retain(|other| *other != task);
         }
-        let caller = state.caller(attempt.client);
+        let caller = state.client_mut(attempt.client);
         for (_, guard) in &mut caller.guards {
             match ok {
-                Some(ok) => guard.on_ended(&Ended {
+                Some(ok) => guard.on_ended(&EndedAttempt {
                     sent: attempt.sent,
                     now: self.now,
                     ok,
@@ -341,7 +344,7 @@ impl World {
     }
 
     /// Withdraws an attempt that has not started within the client's maximum waiting time.
-    /*>>on_renege*/ pub(super) fn on_patience_end(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
+    pub(super) fn on_renege(&mut self, task: TaskId, sink: &mut AnySink<'_>) {
         if self
             .tasks
             .get(task)
@@ -378,14 +381,14 @@ impl World {
         self.stop_waiting(task, Some(failure.is_none()));
         let state = state!(self);
         state.attempts.remove(task);
-        state.caller(client).load.unanswered -= 1;
+        state.client_mut(client).load.unanswered -= 1;
         if (!awaited || failure.is_some()) && !work_done.is_zero() {
-            state.tally.wasted += work_done;
+            state.client_stats.wasted += work_done;
             self.emit_incident(
                 sink,
                 Site::Client(class),
                 cause,
-                Incident::WorkWasted { task, work: work_done },
+                ResilienceEvent::WorkWasted { task, work: work_done },
             );
         }
         match failure {
@@ -409,20 +412,20 @@ impl World {
             sink,
             Site::Client(spec.class),
             cause,
-            Incident::AttemptFailed { request: id, task, reason },
+            ResilienceEvent::AttemptFailed { request: id, task, reason },
         );
-        self.emit_circuit(spec.client, cause, sink);
+        self.emit_circuit_change(spec.client, cause, sink);
         let state = state!(self);
         let group = &mut state.client_groups[usize::from(spec.client.source)];
         let Some(request) = state.requests.get_mut(id) else { return };
-        let turn = Turn {
+        let turn = PendingRetry {
             retry: request.attempts,
             previous: request.last_delay,
-            draw: DrawPurpose::Jitter.rng(spec.key, request.attempts).unit(),
+            draw: DrawPurpose::Jitter.rng(spec.key, request.attempts).next_f64(),
         };
         let time_left = request.deadline.since(self.now).0 as f64;
         request.last_delay = match &mut group.retry_script {
-            _ if !reason.is_retried() => None,
+            _ if !reason.is_retryable() => None,
             Some(delays) => delays.delay(turn, time_left),
             None => group.retry.delay(turn, time_left),
         };
@@ -439,7 +442,12 @@ impl World {
         }
     }
 
-    /*>>give_up_request*/ pub(super) fn give_up(&mut self, id: RequestId, reason: Failure, sink: &mut AnySink<'_>) {
+    pub(super) fn give_up_request(
+        &mut self,
+        id: RequestId,
+        reason: Failure,
+        sink: &mut AnySink<'_>,
+    ) {
         let Some(&Request { spec, cause, .. }) = state!(self).requests.get(id) else { return };
         self.end_request(id, Err((reason, None)), cause, sink);
         self.wake_held_requests(spec.client, sink);
@@ -461,9 +469,11 @@ impl World {
         self.event_queue.cancel(request.timer);
         self.event_queue.cancel(request.deadline_timer);
         let incident = match outcome {
-            Ok((task, _)) => Incident::RequestAnswered { request: id, task, attempts, latency },
+            Ok((task, _)) => {
+                ResilienceEvent::RequestAnswered { request: id, task, attempts, latency }
+            }
             Err((reason, guard)) => {
-                Incident::RequestFailed { request: id, reason, attempts, guard }
+                ResilienceEvent::RequestFailed { request: id, reason, attempts, guard }
             }
         };
         let cause = self.emit_incident(sink, Site::Client(spec.class), cause, incident);
@@ -471,17 +481,17 @@ impl World {
         for task in request.live_attempts {
             self.abandon(task, outcome == Err(Failure::Deadline), sink);
         }
-        self.emit_circuit(spec.client, cause, sink);
+        self.emit_circuit_change(spec.client, cause, sink);
         let state = state!(self);
-        state.caller(spec.client).held_requests.remove(&id);
-        state.count_end(spec.client, request.retrying, outcome.is_ok());
-        state.tally.outages.stalled -= u64::from(request.is_stalled);
+        state.client_mut(spec.client).held_requests.remove(&id);
+        state.count_request_end(spec.client, request.retrying, outcome.is_ok());
+        state.client_stats.outages.stalled -= u64::from(request.is_stalled);
         match spec.parent {
             Some(parent) => self.on_call_ended(parent, outcome.ok(), cause, sink),
             None => {
-                state.tally.record_end(self.now, latency, outcome, cause);
+                state.client_stats.record_end(self.now, latency, outcome, cause);
                 if request.began >= self.setup.warm_up_end {
-                    state.tally.record_latency(outcome.is_ok().then_some(latency));
+                    state.client_stats.record_latency(outcome.is_ok().then_some(latency));
                 }
             }
         }
@@ -494,7 +504,7 @@ impl World {
     fn wake_held_requests(&mut self, client_id: ClientId, sink: &mut AnySink<'_>) {
         let mut last_tried = None;
         while let Some(&first) = state!(self)
-            .caller(client_id)
+            .client_mut(client_id)
             .held_requests
             .first()
             .filter(|first| last_tried != Some(**first))

@@ -6,7 +6,7 @@
 //! visible everywhere at once, whereas the messages that return a task and the reply cross the
 //! network.
 
-use super::callers::DrawPurpose;
+use super::client_groups::DrawPurpose;
 use super::client_metrics::TrendLine;
 use super::requests::{Attempt, AttemptStage};
 use super::{Timer, state};
@@ -20,10 +20,10 @@ use std::sync::Arc;
 use switchyard_base::clock::Duration;
 use switchyard_base::failure::Failure;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId};
-use switchyard_policies::admit::{Admitter, Arrival, Head};
+use switchyard_policies::admit::{Admitter, Arrival, QueueHead};
 use switchyard_policies::queue::Item;
 use switchyard_scenario::Input;
-use switchyard_trace::trace::{AnySink, Incident, RejectReason, Rule, Site};
+use switchyard_trace::trace::{AnySink, RejectReason, ResilienceEvent, Rule, Site};
 
 /// Admission rules with their indices in the policy table.
 pub(super) type AdmissionRules = Vec<(u8, Box<dyn Admitter>)>;
@@ -34,9 +34,9 @@ pub(super) struct TaskFlags {
     /// The reason why the task was dropped, and the event that reported it.
     pub dropped: Option<(Failure, Option<Seq>)>,
     /// The worker that the task is migrating from.
-    /*>>migration_source*/ pub avoids: Option<NodeId>,
+    pub migration_source: Option<NodeId>,
     /// Number of times that the task lost its worker after it had started.
-    /*>>worker_losses*/ pub losses: u32,
+    pub worker_losses: u32,
     /// Whether the canary balancer placed the task.
     pub canary: bool,
 }
@@ -74,10 +74,11 @@ impl World {
     /// Returns whether `node` is ejected, a spare, or not among the workers of the task's source.
     pub(in crate::world) fn is_excluded(&self, task: TaskId, node: NodeId) -> bool {
         let source_workers = self.source_workers(task);
-        (!source_workers.is_empty() && !source_workers.contains(&node)) || self.is_barred(node)
+        (!source_workers.is_empty() && !source_workers.contains(&node))
+            || self.is_ejected_or_spare(node)
     }
 
-    /*>>is_ejected_or_spare*/ pub(in crate::world) fn is_barred(&self, node: NodeId) -> bool {
+    pub(in crate::world) fn is_ejected_or_spare(&self, node: NodeId) -> bool {
         self.resilience
             .as_ref()
             .is_some_and(|state| state.barred_workers().any(|barred| barred == node))
@@ -101,7 +102,7 @@ impl World {
             sink,
             site,
             cause,
-            Incident::TaskDropped { task, reason, admit, queue },
+            ResilienceEvent::TaskDropped { task, reason, admit, queue },
         );
         self.flags_mut(task)?.dropped = Some((reason, drop_seq));
         drop_seq
@@ -128,7 +129,7 @@ impl World {
                 + self.workers[node.index()].inbox.len()
         };
         match workers {
-            _ if self.endpoints_of(class).is_some() => self.waiting_requests(Some(class)),
+            _ if self.class_endpoints(class).is_some() => self.waiting_requests(Some(class)),
             [] if self.flow.blocked() == 0 && !self.is_elastic() => self.tally().waiting as u32,
             [] => {
                 let in_io = self.workers.iter().flat_map(|worker| worker.blocked()).count()
@@ -168,7 +169,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         match *body {
-            MessageBody::Submit { task } => match self.admission(task, cause) {
+            MessageBody::Submit { task } => match self.apply_admission_rules(task, cause) {
                 Ok(0.0) => self.on_submit(ReplicaId(0), task, cause, sink),
                 Ok(delay) => {
                     self.set_timer_at(
@@ -198,8 +199,9 @@ impl World {
         }
     }
 
-    /// Applies the admission rules. Returns the time in microseconds for which the gateway delays `task`, or the reason for refusing it and the index of the rule that refused, if any.
-    /*>>apply_admission_rules*/ fn admission(
+    /// Applies the admission rules. Returns the time in microseconds for which the gateway delays
+    /// `task`, or the reason for refusing it and the index of the rule that refused, if any.
+    fn apply_admission_rules(
         &mut self,
         task: TaskId,
         cause: Option<Seq>,
@@ -214,9 +216,9 @@ impl World {
         let queue = self.backlog(task);
         let priority = self.tasks.get(task).map_or(0, |task| task.attributes.priority);
         let state = state!(self);
-        let depth = state.group(client).spec.depth;
+        let depth = state.client_group_mut(client).spec.depth;
         state.admission_rules[depth].iter_mut().try_fold(0.0, |delay: f64, (rule_index, rule)| {
-            let arrival = Arrival { now: self.now, queue, priority, draw: rng.unit() };
+            let arrival = Arrival { now: self.now, queue, priority, draw: rng.next_f64() };
             rule.admit(&arrival)
                 .map(|rule_delay| delay.max(rule_delay))
                 .map_err(|reason| (reason, Some(*rule_index)))
@@ -234,7 +236,7 @@ impl World {
             && let Some(&record) = self.control_nodes[control.index()].ledger.get(task)
             && let (Some(TaskStatus::Assigned), Some(node)) = (record.status, record.node)
         {
-            self.recall(control, node, task, record.attempt, cause, sink);
+            self.send_recall(control, node, task, record.attempt, cause, sink);
         }
     }
 
@@ -270,7 +272,7 @@ impl World {
         self.counts.last_change_at = self.now;
         for control in &mut self.control_nodes {
             if let Some(node_state) = control.dispatcher.nodes.get_mut(node.index()) {
-                node_state.up = control.ledger.node(node).accepts();
+                node_state.up = control.ledger.node(node).accepts_work();
                 control.dispatcher.mark_capacity_may_have_grown();
             }
         }
@@ -279,7 +281,7 @@ impl World {
     /// Excludes the candidates that have a copy of `task` or that it is migrating from, as long as
     /// one eligible candidate remains.
     #[inline(never)]
-    /*>>exclude_hosts_of_copies*/ pub(in crate::world) fn avoid_copies(
+    pub(in crate::world) fn exclude_hosts_of_copies(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -296,16 +298,19 @@ impl World {
         let copy_hosts = copies.filter_map(|copy| {
             Some((control.ledger.get(*copy)?.node?, self.tasks.get(*copy)?.container))
         });
-        let migration_source =
-            state.task_flags.get_mut(&task).and_then(|flags| Some((flags.avoids.take()?, None)));
+        let migration_source = state
+            .task_flags
+            .get_mut(&task)
+            .and_then(|flags| Some((flags.migration_source.take()?, None)));
         for (node, container) in copy_hosts.chain(migration_source) {
             let (candidates, hosts): (_, &[Host]) = match &mut route {
                 Some(route) => (&mut route.candidates, &route.hosts),
                 None => (&mut *control.dispatcher.nodes, &[]),
             };
             let is_other = |id: NodeId| {
-                let (host_node, host_container) = hosts.get(id.index()).copied().unwrap_or((id, None));
-host_node != node || container.is_some() && host_container != container
+                let (host_node, host_container) =
+                    hosts.get(id.index()).copied().unwrap_or((id, None));
+                host_node != node || container.is_some() && host_container != container
             };
             if candidates.iter().any(|candidate| candidate.eligible && is_other(candidate.id)) {
                 candidates
@@ -318,7 +323,7 @@ host_node != node || container.is_some() && host_container != container
     /// Checks a task that a server is about to run. Returns `true` if the server sends it back
     /// instead.
     #[inline(never)]
-    /*>>try_decline_task*/ pub(in crate::world) fn try_decline(
+    pub(in crate::world) fn try_decline_task(
         &mut self,
         id: ServerId,
         item: &Item,
@@ -340,7 +345,7 @@ host_node != node || container.is_some() && host_container != container
                     sink,
                 )),
                 ShardRead::Misdirected(cause) => {
-                    self.send_back(id, item, ReturnReason::Dropped, cause, sink);
+                    self.return_to_dispatcher(id, item, ReturnReason::Dropped, cause, sink);
                     return true;
                 }
             }
@@ -356,7 +361,7 @@ host_node != node || container.is_some() && host_container != container
             self.candidates = compared;
             return false;
         };
-        self.send_back(id, item, ReturnReason::Dropped, cause, sink);
+        self.return_to_dispatcher(id, item, ReturnReason::Dropped, cause, sink);
         true
     }
 
@@ -383,8 +388,13 @@ host_node != node || container.is_some() && host_container != container
             (queue_number, self.workers[id].queue.len(), item.queued)
         };
         let state = state!(self);
-        let head = Head { now: self.now, queue, sojourn: self.now.since(since), behind: queue_length };
-        let spec = Arc::clone(&state.group(attempt.client).spec);
+        let head = QueueHead {
+            now: self.now,
+            queue,
+            sojourn: self.now.since(since),
+            behind: queue_length,
+        };
+        let spec = Arc::clone(&state.client_group_mut(attempt.client).spec);
         let Attempt { mut failure, mut calls, .. } = *attempt;
         // A resumed task has already passed these checks.
         if item.done.is_zero() {
@@ -401,7 +411,7 @@ host_node != node || container.is_some() && host_container != container
                 .get(&*self.workers[node.index()].name)
                 .copied()
                 .unwrap_or(default_rate);
-            let fails = attempt.rng_for(DrawPurpose::Error).unit() < rate
+            let fails = attempt.rng_for(DrawPurpose::Error).next_f64() < rate
                 || errors.overload.is_some_and(|queue_limit| queue_length >= queue_limit as usize);
             if fails && errors.fast {
                 return Err((Failure::Error, None));
@@ -409,11 +419,11 @@ host_node != node || container.is_some() && host_container != container
             failure = fails.then_some(Failure::Error);
             calls.restart();
         }
-        if DrawPurpose::Poison.rng(attempt.key, 0).unit() < spec.poison {
+        if DrawPurpose::Poison.rng(attempt.key, 0).next_f64() < spec.poison_probability {
             // Crash halfway through the task, because an immediate crash could repeat without the
             // clock advancing.
-            let after = Duration(self.workers[id].time_for(item.left.get()).0.div_ceil(2));
-            self.defer(after, self.worker_action(node, Input::Crash), attempt.cause);
+            let after = Duration(self.workers[id].time_for_work(item.left.get()).0.div_ceil(2));
+            self.defer_action(after, self.worker_action(node, Input::Crash), attempt.cause);
         }
         self.event_queue.cancel(attempt.expiry_timer);
         let expiry = self.set_timer_at(attempt.deadline, Timer::Expire(node, item.task));
@@ -469,7 +479,7 @@ host_node != node || container.is_some() && host_container != container
             if worker.is_some()
                 && state.client_groups[usize::from(attempt.client.source)].spec.depth == 0
             {
-                state.tally.count(self.now, TrendLine::Served);
+                state.client_stats.add_to_trend(self.now, TrendLine::Served);
             }
         }
         if awaited && matches!(failure, None | Some(Failure::Error)) {
@@ -478,7 +488,8 @@ host_node != node || container.is_some() && host_container != container
         state!(self).task_flags.remove(&task);
     }
 
-    /// Sends the reply for a task that the leader has rejected, if the run has clients that wait for replies.
+    /// Sends the reply for a task that the leader has rejected, if the run has clients that wait
+    /// for replies.
     #[inline(never)]
     pub(in crate::world) fn reply_rejected(
         &mut self,
@@ -495,14 +506,14 @@ host_node != node || container.is_some() && host_container != container
                 cause,
                 sink,
             ),
-            _ => drop(self.pass_reply(task, cause, sink)),
+            _ => drop(self.forward_reply(task, cause, sink)),
         }
     }
 
     /// Notifies the gateway that `task` has ended. Returns `false` if the task is not an attempt of
     /// a request.
     #[inline(never)]
-    /*>>forward_reply*/ pub(in crate::world) fn pass_reply(
+    pub(in crate::world) fn forward_reply(
         &mut self,
         task: TaskId,
         cause: Option<Seq>,
@@ -521,14 +532,14 @@ host_node != node || container.is_some() && host_container != container
     /// Passes on the replies that were lost with the previous leader. It is called when a new
     /// leader announces itself.
     #[inline(never)]
-    /*>>forward_lost_replies*/ pub(in crate::world) fn pass_lost_replies(
+    pub(in crate::world) fn forward_lost_replies(
         &mut self,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
         let open: Vec<_> = state!(self).attempts.iter().map(|(task, _)| task).collect();
         for task in open {
-            self.pass_reply(task, cause, sink);
+            self.forward_reply(task, cause, sink);
         }
     }
 }

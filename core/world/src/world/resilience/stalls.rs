@@ -19,13 +19,13 @@ use switchyard_trace::trace::Site;
 
 /// Chooses whether a request that backs off, or is queued after a failed attempt, counts as stuck.
 #[derive(Clone, Copy, PartialEq)]
-/*>>RetryTreatment*/ pub(super) enum Retries {
+pub(super) enum RetryTreatment {
     Stuck,
-    /*>>NotStuck*/ Excused,
+    NotStuck,
 }
 
 /// Decides which requests are stuck at one instant.
-/*>>StallAnalysis*/ pub(super) struct StallSurvey<'a> {
+pub(super) struct StallAnalysis<'a> {
     world: &'a World,
     state: &'a Resilience,
     /// The blocked servers. Invariant: sorted in ascending order.
@@ -34,7 +34,7 @@ use switchyard_trace::trace::Site;
     has_working_node: bool,
 }
 
-impl<'a> StallSurvey<'a> {
+impl<'a> StallAnalysis<'a> {
     pub fn new(world: &'a World, state: &'a Resilience) -> Self {
         let mut analysis =
             Self { world, state, blocked_servers: Vec::new(), has_working_node: false };
@@ -77,9 +77,9 @@ impl<'a> StallSurvey<'a> {
     }
 
     /// Returns whether none of the attempts of `request` can make progress.
-    pub fn is_stuck(&self, request: &Request, retries: Retries) -> bool {
-        let has_failed =
-            retries == Retries::Stuck && request.attempts as usize > request.live_attempts.len();
+    pub fn is_stuck(&self, request: &Request, retries: RetryTreatment) -> bool {
+        let has_failed = retries == RetryTreatment::Stuck
+            && request.attempts as usize > request.live_attempts.len();
         let is_attempt_stuck = |task: &TaskId| {
             let Some(attempt) = self.state.attempts.get(*task) else { return false };
             let mut calls = self.state.open_calls(attempt).peekable();
@@ -89,7 +89,7 @@ impl<'a> StallSurvey<'a> {
                 true
             } else if attempt.stage != AttemptStage::Open {
                 // The reply is in flight.
-                retries == Retries::Stuck && attempt.failure.is_some()
+                retries == RetryTreatment::Stuck && attempt.failure.is_some()
             } else {
                 self.is_stranded(*task) || has_failed && self.world.is_task_waiting(*task)
             }
@@ -102,7 +102,9 @@ impl<'a> StallSurvey<'a> {
         self.world.workers[server].running.iter().all(|running| {
             let attempt = self.state.attempts.get(running.item.task);
             attempt.is_some_and(|attempt| {
-                self.state.open_calls(attempt).any(|call| self.is_stuck(call, Retries::Excused))
+                self.state
+                    .open_calls(attempt)
+                    .any(|call| self.is_stuck(call, RetryTreatment::NotStuck))
             })
         })
     }
@@ -157,7 +159,7 @@ impl<'a> StallSurvey<'a> {
     /// Returns whether `server` is up and connected to its control node.
     fn is_reachable(&self, server: ServerId) -> bool {
         !self.world.workers[server].is_suspended
-            && !self.is_cut(Site::Worker(server.node), self.world.control_of(server.node))
+            && !self.is_cut(Site::Worker(server.node), self.world.presumed_leader_site(server.node))
     }
 
     fn is_cut(&self, a: Site, b: Site) -> bool {

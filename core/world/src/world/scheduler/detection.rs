@@ -6,14 +6,14 @@
 use crate::ledger::{Command, NodeRecord};
 use crate::world::control::propose::ProposalContext;
 use crate::world::scheduler::dispatch::{Dispatcher, NodeLiveness};
-use crate::world::scheduler::nodes::combine;
+use crate::world::scheduler::nodes::combine_resources;
 use crate::world::workers::worker::Worker;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
-use switchyard_base::pending::{Rank, TimerId};
 use switchyard_policies::balance::NodeState;
-use switchyard_trace::trace::{AnySink, Displaced, RequeueReason, Site};
+use switchyard_trace::trace::{AnySink, DisplacementReason, RequeueReason, Site};
 
 impl Dispatcher {
     /// Adds a node to the table.
@@ -28,26 +28,26 @@ impl Dispatcher {
             id: node,
             name: worker.name.clone(),
             removed: record.removed,
-            up: record.accepts(),
+            up: record.accepts_work(),
             eligible: true,
             weight: worker.weight,
             active: 0,
             backlog: Duration::ZERO,
             speed: worker.nominal_speed.0,
             // Thousandths, rounded to the nearest.
-price: (worker.price * 1_000.0 + 0.5) as u64,
+            price: (worker.price * 1_000.0 + 0.5) as u64,
             region: worker.region,
             capacity: worker.host_server.capacity,
             free: worker.host_server.capacity,
         };
-        self.min_capacity = combine(&self.min_capacity, &state.capacity, u32::min);
+        self.min_capacity = combine_resources(&self.min_capacity, &state.capacity, u32::min);
         let suspected = record.down;
         let removed = record.removed;
         let member = NodeLiveness {
             suspected,
             removed,
             last_heard: now,
-            watch_timer: TimerId::NONE,
+            liveness_timer: TimerId::NONE,
             lost_containers: Vec::new(),
             monitor: None,
         };
@@ -97,15 +97,16 @@ impl World {
         }
     }
 
-    /// Reacts to a committed `NodeUp`: the node gets work again unless it is cordoned or removed, and its stale attempts are recalled.
-    /*>>on_node_up_committed*/ pub(in crate::world) fn follow_node_up(
+    /// Reacts to a committed `NodeUp`: the node gets work again unless it is cordoned or removed,
+    /// and its stale attempts are recalled.
+    pub(in crate::world) fn on_node_up_committed(
         &mut self,
         control: ReplicaId,
         node: NodeId,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let accepts = self.control_nodes[control.index()].ledger.node(node).accepts();
+        let accepts = self.control_nodes[control.index()].ledger.node(node).accepts_work();
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let member = &mut dispatcher.liveness[node.index()];
         member.suspected = false;
@@ -114,12 +115,12 @@ impl World {
         self.cancel_evictions(node);
         self.recall_orphans(control, node, cause, sink);
         self.recall_containers(control, node, cause, sink);
-        self.watch_node(control, node);
+        self.arm_liveness_timer(control, node);
     }
 
     /// Returns the time at which `node` will have been silent for too long, or `None` if heartbeats
     /// are not monitored.
-    /*>>liveness_deadline*/ fn deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
+    fn liveness_deadline(&self, control: ReplicaId, node: NodeId) -> Option<Time> {
         if self.active_policies.policies.detector.is_some() {
             return self.monitor_deadline(control, node);
         }
@@ -129,28 +130,32 @@ impl World {
         )
     }
 
-    /// Sets a timer to check `node` at its heartbeat deadline, unless it is already suspected or removed.
-    /*>>arm_liveness_timer*/ pub(in crate::world) fn watch_node(&mut self, control: ReplicaId, node: NodeId) {
-        if let Some(deadline) = self.deadline(control, node) {
+    /// Sets a timer to check `node` at its heartbeat deadline, unless it is already suspected or
+    /// removed.
+    pub(in crate::world) fn arm_liveness_timer(&mut self, control: ReplicaId, node: NodeId) {
+        if let Some(deadline) = self.liveness_deadline(control, node) {
             let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
             if member.suspected || member.removed {
                 return;
             }
             let at = deadline.max(self.now);
-            member.watch_timer =
-                self.event_queue.set(at, Rank::Timer, Timer::Suspect { control, node });
+            member.liveness_timer = self.event_queue.set_timer(
+                at,
+                EventRank::Timer,
+                Timer::LivenessCheck { control, node },
+            );
             self.periodic_timers += 1;
         }
     }
 
-    /*>>on_liveness_timer*/ pub(in crate::world) fn on_suspect(
+    pub(in crate::world) fn on_liveness_timer(
         &mut self,
         control: ReplicaId,
         node: NodeId,
         sink: &mut AnySink<'_>,
     ) {
         self.periodic_timers -= 1;
-        let Some(deadline) = self.deadline(control, node) else { return };
+        let Some(deadline) = self.liveness_deadline(control, node) else { return };
         let Some(member) =
             self.control_nodes[control.index()].dispatcher.liveness.get(node.index())
         else {
@@ -168,12 +173,12 @@ impl World {
             let member = &mut self.control_nodes[control.index()].dispatcher.liveness[node.index()];
             member.last_heard = self.now;
             member.monitor = None;
-            return self.watch_node(control, node);
+            return self.arm_liveness_timer(control, node);
         }
         let member = &self.control_nodes[control.index()].dispatcher.liveness[node.index()];
         let silence = self.now.since(member.last_heard);
         if self.now < deadline {
-            return self.watch_node(control, node);
+            return self.arm_liveness_timer(control, node);
         }
         self.propose(
             control,
@@ -184,7 +189,7 @@ impl World {
     }
 
     /// Reacts to a committed `NodeDown`: the node's tasks and containers go elsewhere.
-    /*>>on_node_down_committed*/ pub(in crate::world) fn follow_node_down(
+    pub(in crate::world) fn on_node_down_committed(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -195,19 +200,21 @@ impl World {
         dispatcher.liveness[node.index()].suspected = true;
         dispatcher.nodes[node.index()].up = false;
         self.requeue_all(control, node, RequeueReason::NodeLost, cause, sink);
-        self.displace_all(control, node, Displaced::NodeLost, cause, sink);
+        self.displace_containers(control, node, DisplacementReason::NodeLost, cause, sink);
     }
 
     /// Cancels the heartbeat timeouts of all nodes.
-    /*>>cancel_liveness_timers*/ pub(in crate::world) fn unwatch_all(&mut self, control: ReplicaId) {
+    pub(in crate::world) fn cancel_liveness_timers(&mut self, control: ReplicaId) {
         for member in &mut self.control_nodes[control.index()].dispatcher.liveness {
             self.periodic_timers -= usize::from(
-                self.event_queue.cancel(std::mem::replace(&mut member.watch_timer, TimerId::NONE)),
+                self.event_queue
+                    .cancel(std::mem::replace(&mut member.liveness_timer, TimerId::NONE)),
             );
         }
     }
 
-    /// Reacts to a committed `RemoveNode`: marks the node as removed in the dispatcher's table, and reschedules its tasks and containers.
+    /// Reacts to a committed `RemoveNode`: marks the node as removed in the dispatcher's table, and
+    /// reschedules its tasks and containers.
     pub(in crate::world) fn remove_node(
         &mut self,
         control: ReplicaId,
@@ -223,11 +230,12 @@ impl World {
         dispatcher.nodes[node.index()].removed = true;
         dispatcher.nodes[node.index()].up = false;
         self.requeue_all(control, node, RequeueReason::NodeRemoved, cause, sink);
-        self.displace_all(control, node, Displaced::NodeRemoved, cause, sink);
+        self.displace_containers(control, node, DisplacementReason::NodeRemoved, cause, sink);
     }
 
-    /// Reacts to a committed `Join`: a new node starts to get work, and the tasks and containers of a restarted one are rescheduled.
-    /*>>on_join_committed*/ pub(in crate::world) fn follow_join(
+    /// Reacts to a committed `Join`: a new node starts to get work, and the tasks and containers of
+    /// a restarted one are rescheduled.
+    pub(in crate::world) fn on_join_committed(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -241,7 +249,7 @@ impl World {
         if boot_count > 1 && members.get(node.index()).is_some_and(|member| !member.removed) {
             self.cancel_evictions(node);
             self.requeue_all(control, node, RequeueReason::NodeRestarted, cause, sink);
-            self.displace_all(control, node, Displaced::NodeRestarted, cause, sink);
+            self.displace_containers(control, node, DisplacementReason::NodeRestarted, cause, sink);
         } else {
             self.add_node(control, node);
             self.request_orchestration(control, cause);
@@ -253,7 +261,7 @@ impl World {
         let control_node = &mut self.control_nodes[control.index()];
         let record = control_node.ledger.node(node);
         control_node.dispatcher.join(node, &self.workers[node.index()], &record, self.now);
-        self.watch_node(control, node);
+        self.arm_liveness_timer(control, node);
     }
 
     /// Returns whether the ledger has the real state of every node, or no heartbeats are monitored.

@@ -10,28 +10,28 @@ use crate::world::World;
 use crate::world::containers::orchestrate::Orchestrator;
 use crate::world::control::propose::ProposalContext;
 use crate::world::network::message::MessageBody;
-use crate::world::scheduler::nodes::{Eligibility, NodeTable, UNLIMITED};
-use crate::world::scheduler::place::policy_request;
+use crate::world::scheduler::nodes::{Eligibility, NodeTable, UNLIMITED_RESOURCES};
+use crate::world::scheduler::placement::policy_request;
 use crate::world::scheduler::policies::build_queue;
 use crate::world::scheduler::route::{BalancerRngs, Balancers, Route, RoutedTasks};
-use crate::world::setup::milli;
+use crate::world::setup::to_thousandths;
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, Seq, TaskId};
 use switchyard_base::order::sort_by_key;
-use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
 use switchyard_policies::balance::{BalancePolicy, Context, NodeState};
 use switchyard_policies::detect::Monitor;
 use switchyard_policies::place::{PlacePolicy, Placer, TaskGraphInfo};
 use switchyard_policies::predict::Predictor;
 use switchyard_policies::queue::{
-    Cluster, EnqueueReason, Held, Item, Machine, QueueDiscipline, QueuePolicy,
+    Cluster, EnqueueReason, Item, Machine, PlacedTask, QueueDiscipline, QueuePolicy,
 };
 use switchyard_scenario::{Binding, Policies};
 use switchyard_trace::trace::{
-    AnySink, CANDIDATES, Candidate, CandidateId, DecisionReason, EventKind, RejectReason,
-    RequeueReason, Rule, Site, Verdict,
+    AnySink, CandidateId, CandidateVerdict, DecisionCandidate, DecisionReason, EventKind,
+    RECORDED_CANDIDATES_MAX, RejectReason, RequeueReason, Rule, Site,
 };
 
 pub(in crate::world) struct Dispatcher {
@@ -53,13 +53,14 @@ pub(in crate::world) struct Dispatcher {
     pub parked: VecDeque<TaskId>,
     /// The dispatched tasks. They are tracked only under late binding, for disciplines that inspect
     /// them.
-    pub dispatched: Vec<Held>,
+    pub dispatched: Vec<PlacedTask>,
     /// The tasks in `dispatched` that are being recalled.
     pub recalled: Vec<TaskId>,
-    /// Whether tasks were recalled for the head of the central queue and the placement policy has placed no task since.
+    /// Whether tasks were recalled for the head of the central queue and the placement policy has
+    /// placed no task since.
     pub has_preempted: bool,
     /// Whether a recall is waiting for its task's assignment to be recorded.
-    /*>>recall_awaits_assignment*/ pub awaits_record: bool,
+    pub recall_awaits_assignment: bool,
     /// Whether there may be a scheduling decision to make.
     pub needs_decision: bool,
     /// Tasks that are blocked on I/O and will return to the central queue, each with the end time
@@ -80,7 +81,7 @@ pub(in crate::world) struct NodeLiveness {
     pub removed: bool,
     pub last_heard: Time,
     /// Timer for the next check of the node's heartbeat deadline.
-    /*>>liveness_timer*/ pub watch_timer: TimerId,
+    pub liveness_timer: TimerId,
     /// The containers that the node had when it was declared dead, each with its attempt number.
     pub lost_containers: Vec<(ContainerId, u32)>,
     /// The state that the failure detector policy has built from the node's heartbeats.
@@ -105,7 +106,7 @@ impl Clone for Dispatcher {
             dispatched: self.dispatched.clone(),
             recalled: self.recalled.clone(),
             has_preempted: self.has_preempted,
-            awaits_record: self.awaits_record,
+            recall_awaits_assignment: self.recall_awaits_assignment,
             needs_decision: self.needs_decision,
             blocked: self.blocked.clone(),
             boost_timer: self.boost_timer,
@@ -132,14 +133,14 @@ impl Dispatcher {
             predictor: policies.predict.build(),
             rng,
             nodes: NodeTable::default(),
-            min_capacity: UNLIMITED,
+            min_capacity: UNLIMITED_RESOURCES,
             routed: RoutedTasks::default(),
             liveness: Vec::new(),
             parked: VecDeque::new(),
             dispatched: Vec::new(),
             recalled: Vec::new(),
             has_preempted: false,
-            awaits_record: false,
+            recall_awaits_assignment: false,
             needs_decision: false,
             blocked: Vec::new(),
             boost_timer: TimerId::NONE,
@@ -173,7 +174,7 @@ impl Dispatcher {
 
     /// Returns the resources to reserve for `demand`. CPU is excluded under processor sharing.
     pub fn resources_to_reserve(&self, demand: &Resources) -> Resources {
-        self.eligibility(demand).need
+        self.eligibility(demand).required
     }
 
     /// Returns the conditions that a node must meet to take a task with `demand`.
@@ -181,18 +182,22 @@ impl Dispatcher {
     pub fn eligibility(&self, demand: &Resources) -> Eligibility {
         let shares_cpu = self.is_late_binding && self.central_queue.shares();
         let need = if shares_cpu { demand.without_cpu() } else { *demand };
-        Eligibility { need, limit: self.queue_limit.filter(|_| !self.is_late_binding), shares_cpu }
+        Eligibility {
+            required: need,
+            queue_limit: self.queue_limit.filter(|_| !self.is_late_binding),
+            shares_cpu,
+        }
     }
 
     /// Marks the nodes that are eligible for a task with `demand`. Returns whether there is any.
     #[cfg_attr(inline_hot_paths, inline(always))]
     pub fn mark_eligible(&mut self, demand: &Resources) -> bool {
         let rule = self.eligibility(demand);
-        if self.no_capacity_for.is_some_and(|unmet_demand| rule.need.fits(&unmet_demand)) {
+        if self.no_capacity_for.is_some_and(|unmet_demand| rule.required.fits(&unmet_demand)) {
             return false;
         }
-        let has_eligible = self.nodes.mark(rule);
-        self.no_capacity_for = (!has_eligible).then_some(rule.need);
+        let has_eligible = self.nodes.mark_eligible(rule);
+        self.no_capacity_for = (!has_eligible).then_some(rule.required);
         has_eligible
     }
 
@@ -204,7 +209,7 @@ impl Dispatcher {
 
     /// Passes the nodes and the dispatched tasks to the central queue, if its discipline uses them.
     #[inline]
-    /*>>pass_cluster_to_queue*/ pub fn show_nodes(&mut self, now: Time) {
+    pub fn pass_cluster_to_queue(&mut self, now: Time) {
         if !self.central_queue.watches() {
             return;
         }
@@ -244,10 +249,10 @@ impl Dispatcher {
         state.active += 1;
         state.backlog += item.remaining;
         if self.is_late_binding {
-            state.free.take(&need);
+            state.free.reserve(&need);
             if self.tracks_dispatched() {
                 let item = Item { attempt: item.attempt + 1, ..*item };
-                self.dispatched.push(Held { item, node, since: now });
+                self.dispatched.push(PlacedTask { item, node, since: now });
             }
         }
         need
@@ -284,7 +289,7 @@ impl World {
     ) {
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
         if !dispatcher.is_late_binding {
-            return self.bind(control, task, cause, sink);
+            return self.bind_early(control, task, cause, sink);
         }
         if self.is_batch_task(task) {
             return self.queue_batch_task(control, task, cause, sink);
@@ -319,7 +324,7 @@ impl World {
             return;
         }
         if !self.active_policies.is_late_binding() {
-            return self.bind(control, task, cause, sink);
+            return self.bind_early(control, task, cause, sink);
         }
         if self.is_batch_task(task) {
             return self.queue_batch_task(control, task, cause, sink);
@@ -353,15 +358,15 @@ impl World {
         }
         self.predict(control, task);
         let Some(mut item) = self.queue_item(control, task) else { return };
-        self.note_burst(&mut item);
+        self.pass_burst_to_discipline(&mut item);
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         dispatcher.central_queue.enqueue(self.now, item, reason);
         dispatcher.needs_decision = true;
         self.schedule_central_boost(control);
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
-        if sink.on {
+        if sink.is_enabled {
             let length = dispatcher.central_queue.len() as u32;
-            self.emit_routine(
+            self.emit_frequent(
                 sink,
                 Site::Control(control),
                 cause,
@@ -402,12 +407,12 @@ impl World {
             queued: self.now,
             mark,
             unspent,
-            ..task.item(id, record.remaining, record.attempt)
+            ..task.to_queue_item(id, record.remaining, record.attempt)
         })
     }
 
     /// Early binding: chooses a node for a task now.
-    /*>>bind_early*/ fn bind(
+    fn bind_early(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -442,7 +447,7 @@ impl World {
             return;
         }
         self.assign(control, &item, route.as_deref_mut(), cause, sink);
-        self.keep_route(route);
+        self.recycle_route(route);
     }
 
     /// Lets the balancer choose among the eligible nodes, reserves capacity there, and proposes the
@@ -457,7 +462,7 @@ impl World {
         sink: &mut AnySink<'_>,
     ) {
         if self.resilience.is_some() {
-            self.avoid_copies(control, item.task, route.as_deref_mut());
+            self.exclude_hosts_of_copies(control, item.task, route.as_deref_mut());
         }
         let candidate_set = route.as_ref().map_or(0, |route| route.candidate_set);
         let request = policy_request(&self.keys, &self.tasks, &self.setup, item);
@@ -469,7 +474,7 @@ impl World {
             rng: rng.get_mut(candidate_set, item.left.class()),
             distance: &|a, b| setup.region_latency(a, b),
             kilometres: &|a, b| setup.kilometres(a, b),
-            why: if sink.on { Some(&mut self.candidates) } else { None },
+            why: if sink.is_enabled { Some(&mut self.candidates) } else { None },
         };
         // During a canary trial, the new balancer places a share of the tasks.
         let canary =
@@ -479,9 +484,9 @@ impl World {
             canary.unwrap_or((balancer, self.active_policies.policies.balance.index()));
         let balancer = balancer.for_set(candidate_set);
         if policy_index == switchyard_policies::script::INDEX {
-            balancer.show(item);
+            balancer.set_next_item(item);
         }
-        let picked = nodes.show_to_balancer(|nodes, changed| {
+        let picked = nodes.pick_with_changes(|nodes, changed| {
             match (&route, changed.filter(|_| !is_canary)) {
                 (Some(route), _) => balancer.pick(&mut cx, &request, &route.candidates),
                 (None, Some(changed)) => balancer.pick_after(&mut cx, &request, nodes, changed),
@@ -492,7 +497,8 @@ impl World {
             nodes.forget_changes(); // The regular balancer has not seen these changes.
         }
         let Some(picked) = picked else { return };
-        let node = route.map_or(picked, |route| self.follow_route(control, item, route, picked));
+        let node =
+            route.map_or(picked, |route| self.assign_through_route(control, item, route, picked));
         let rule = Rule::Balance(policy_index as u8);
         self.propose_assignment(control, item, node, rule, cause, sink);
     }
@@ -517,7 +523,7 @@ impl World {
         task.queue_mark = item.mark;
         task.unspent_slice = item.unspent;
         let mut context = ProposalContext::caused_by(cause);
-        if sink.on {
+        if sink.is_enabled {
             let node_count = self.explain_nodes(control, node, &item.demand);
             context.decision_reason = Some(DecisionReason { rule, among: node_count });
         }
@@ -529,13 +535,13 @@ impl World {
         // again.
         let outcome = self.control_nodes[control.index()].ledger.apply(&command);
         let Outcome::Applied { attempt } = outcome else { return };
-        let cause = self.note_command(control, &command, outcome, context, sink);
+        let cause = self.report_command(control, &command, outcome, context, sink);
         self.send_order(control, Item { attempt, ..*item }, node, cause, sink);
     }
 
     /// Reacts to a committed `Assign`: sends the order to the worker.
     #[inline]
-    /*>>on_assignment_committed*/ pub(in crate::world) fn follow_assignment(
+    pub(in crate::world) fn on_assignment_committed(
         &mut self,
         control: ReplicaId,
         task: TaskId,
@@ -547,7 +553,7 @@ impl World {
         let Some(item) = self.queue_item(control, task) else { return };
         debug_assert_eq!(item.attempt, attempt, "the ledger counts attempts");
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
-        dispatcher.needs_decision |= std::mem::take(&mut dispatcher.awaits_record);
+        dispatcher.needs_decision |= std::mem::take(&mut dispatcher.recall_awaits_assignment);
         let item = if self.batch.is_some() { self.resume_from_checkpoint(item) } else { item };
         self.send_order(control, item, node, cause, sink);
     }
@@ -578,16 +584,16 @@ impl World {
         let has_bound =
             self.candidates.first().is_some_and(|first| first.who == CandidateId::Bound);
         let bound = has_bound.then(|| self.candidates.remove(0));
-        let is_chosen = |candidate: &Candidate| candidate.who == CandidateId::Node(chosen);
+        let is_chosen = |candidate: &DecisionCandidate| candidate.who == CandidateId::Node(chosen);
         match self.candidates.iter().position(is_chosen) {
             Some(index) => self.candidates.swap(0, index),
-            None => self.candidates.insert(0, Candidate::node(chosen, 0)),
+            None => self.candidates.insert(0, DecisionCandidate::node(chosen, 0)),
         }
-        self.candidates[0].verdict = Verdict::Chosen;
+        self.candidates[0].verdict = CandidateVerdict::Chosen;
         if let Some(bound) = bound {
             self.candidates.insert(1, bound);
         }
-        self.candidates.truncate(CANDIDATES);
+        self.candidates.truncate(RECORDED_CANDIDATES_MAX);
         let [present, ruled_out] =
             self.control_nodes[control.index()].dispatcher.nodes.eligibility_counts();
         if ruled_out > 0 {
@@ -604,20 +610,24 @@ impl World {
             .iter()
             .zip(&dispatcher.liveness)
             .filter(|(node, _)| !node.eligible && !node.removed);
-        for (node, member) in nodes.take(ruled_out.min(CANDIDATES - self.candidates.len())) {
+        for (node, member) in
+            nodes.take(ruled_out.min(RECORDED_CANDIDATES_MAX - self.candidates.len()))
+        {
             let verdict = if member.suspected {
-                Verdict::Down
+                CandidateVerdict::Down
             } else if !node.capacity.fits(demand) {
-                Verdict::TooSmall
+                CandidateVerdict::TooSmall
             } else if self.resilience.is_some()
                 && (!node.up || dispatcher.queue_limit.is_none() && node.free.fits(demand))
             {
-                Verdict::Excluded
+                CandidateVerdict::Excluded
             } else {
-                Verdict::NoRoom
+                CandidateVerdict::NoRoom
             };
-            self.candidates
-                .push(Candidate { verdict, ..Candidate::node(node.id, i64::from(node.active)) });
+            self.candidates.push(DecisionCandidate {
+                verdict,
+                ..DecisionCandidate::node(node.id, i64::from(node.active))
+            });
         }
     }
 
@@ -648,12 +658,12 @@ impl World {
         // Saturate, because a deposed leader may have added a different amount.
         state.backlog = state.backlog.saturating_sub(backlog_work);
         if dispatcher.is_late_binding {
-            state.free.give(&reserved);
+            state.free.release(&reserved);
         }
         let mut candidate_set = 0;
         let mut candidate = node;
         if !dispatcher.routed.is_empty() {
-            (candidate_set, candidate) = dispatcher.routed.choice(task, node);
+            (candidate_set, candidate) = dispatcher.routed.set_and_candidate(task, node);
             dispatcher.routed.release(task);
         }
         dispatcher.balancer.for_set(candidate_set).finished(self.now, candidate, task, response);
@@ -669,7 +679,8 @@ impl World {
         }
     }
 
-    /// Runs the container orchestrator if it is due. Then dispatches as many tasks as possible under late binding, or retries the parked tasks under early binding.
+    /// Runs the container orchestrator if it is due. Then dispatches as many tasks as possible
+    /// under late binding, or retries the parked tasks under early binding.
     pub(in crate::world) fn dispatch(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let control_index = control.index();
         if self.resilience.is_some() {
@@ -680,7 +691,7 @@ impl World {
         }
         for _ in 0..self.control_nodes[control_index].dispatcher.parked.len() {
             if let Some(task) = self.control_nodes[control_index].dispatcher.parked.pop_front() {
-                self.bind(control, task, None, sink);
+                self.bind_early(control, task, None, sink);
             }
         }
         if !self.active_policies.is_late_binding() {
@@ -702,7 +713,7 @@ impl World {
     fn reject_waiting(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let mut new_tasks = Vec::new();
-        if dispatcher.recalled.is_empty() && !dispatcher.awaits_record {
+        if dispatcher.recalled.is_empty() && !dispatcher.recall_awaits_assignment {
             dispatcher
                 .central_queue
                 .for_each(&mut |item| new_tasks.extend((item.attempt == 0).then_some(item.task)));
@@ -722,9 +733,9 @@ impl World {
         let now = self.now;
         loop {
             let dispatcher = &mut self.control_nodes[control_index].dispatcher;
-            dispatcher.show_nodes(now);
+            dispatcher.pass_cluster_to_queue(now);
             let Some(head) = dispatcher.central_queue.peek(now) else {
-                return self.reclaim(control, sink);
+                return self.reclaim_for_tenants(control, sink);
             };
             let demand = head.demand;
             if !dispatcher.mark_eligible(&demand) {
@@ -749,7 +760,7 @@ impl World {
             && let Some(route) = self.route_for(control, &item)
             && let Some(index) = route.hosts.iter().position(|other| *other == host)
         {
-            self.control_nodes[control.index()].dispatcher.routed.book(
+            self.control_nodes[control.index()].dispatcher.routed.record_assignment(
                 &item,
                 &route,
                 NodeId(index as u16),
@@ -799,8 +810,12 @@ fn new_placer(policy: &PlacePolicy, graph_info: Option<TaskGraphInfo>) -> Box<dy
 }
 
 /// Returns a node's resources in thousandths, the simulation's units.
-/*>>node_capacity*/ pub(in crate::world) fn capacity(spec: &switchyard_scenario::NodeSpec) -> Resources {
-    Resources { cpu: milli(spec.cpu), memory: milli(spec.memory), disk: milli(spec.disk) }
+pub(in crate::world) fn node_capacity(spec: &switchyard_scenario::NodeSpec) -> Resources {
+    Resources {
+        cpu: to_thousandths(spec.cpu),
+        memory: to_thousandths(spec.memory),
+        disk: to_thousandths(spec.disk),
+    }
 }
 
 /// Replaces the queue `from` with `to`, moving all waiting tasks in the order in which they were

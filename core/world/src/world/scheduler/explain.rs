@@ -68,7 +68,7 @@ impl RecentDecisions {
     fn get(&self, seq: Seq) -> Option<&PlacementDecision> {
         let index = self.decisions.binary_search_by_key(&seq, |(seq, _)| *seq).ok()?;
         let (_, decision) = &self.decisions[index];
-Some(decision)
+        Some(decision)
     }
 }
 
@@ -85,17 +85,22 @@ impl World {
     /// Returns the filter and score results behind the placement, or failed placement, of a
     /// container or task in event `seq`. Returns `None` for other events, for future ones, and for
     /// all but the last 1,000 decisions (fewer in clusters of more than 200 nodes).
-    /*>>placement_explanation*/ pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
+    pub fn placement_explanation(&self, seq: Seq) -> Option<FunnelView> {
         match self.recent_decisions.get(seq)? {
             PlacementDecision::Container { round, attempt } => {
-                Some(view(seq, round.funnel(*attempt)?, round.nodes(), round.profile()))
+                Some(funnel_view(seq, round.funnel(*attempt)?, round.nodes(), round.profile()))
             }
             PlacementDecision::Task(snapshot) => {
                 let nodes: Vec<NodeId> =
                     snapshot.nodes.iter().map(|node_snapshot| node_snapshot.node).collect();
-                Some(view(seq, self.replay(snapshot)?, &nodes, &snapshot.profile))
+                Some(funnel_view(seq, self.replay_placement(snapshot)?, &nodes, &snapshot.profile))
             }
         }
+    }
+
+    /// The older name of [`Self::placement_explanation`].
+    pub fn funnel(&self, seq: Seq) -> Option<FunnelView> {
+        self.placement_explanation(seq)
     }
 
     /// Returns the filter and score results that the kube-scheduler's rules would give if they
@@ -105,7 +110,12 @@ impl World {
         let snapshot = self.placement_snapshot(task)?;
         let nodes: Vec<NodeId> =
             snapshot.nodes.iter().map(|node_snapshot| node_snapshot.node).collect();
-        Some(view(self.next_seq(), self.replay(&snapshot)?, &nodes, &snapshot.profile))
+        Some(funnel_view(
+            self.next_seq(),
+            self.replay_placement(&snapshot)?,
+            &nodes,
+            &snapshot.profile,
+        ))
     }
 
     /// The older name of [`Self::preview_placement`].
@@ -113,18 +123,29 @@ impl World {
         self.preview_placement(task)
     }
 
-    /// Returns whether [`World::funnel`] can explain event `seq`.
-    /*>>has_placement_explanation*/ pub fn has_funnel(&self, seq: Seq) -> bool {
+    /// Returns whether [`World::placement_explanation`] can explain event `seq`.
+    pub fn has_placement_explanation(&self, seq: Seq) -> bool {
         self.recent_decisions.get(seq).is_some()
     }
 
-    /// Returns the sequence numbers of the events that [`World::funnel`] can explain, oldest first.
-    /*>>explainable_placements*/ pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
+    /// The older name of [`Self::has_placement_explanation`].
+    pub fn has_funnel(&self, seq: Seq) -> bool {
+        self.has_placement_explanation(seq)
+    }
+
+    /// Returns the sequence numbers of the events that [`World::placement_explanation`] can
+    /// explain, oldest first.
+    pub fn explainable_placements(&self) -> impl DoubleEndedIterator<Item = Seq> {
         self.recent_decisions.decisions.iter().map(|(seq, _)| *seq)
     }
 
+    /// The older name of [`Self::explainable_placements`].
+    pub fn funnels(&self) -> impl DoubleEndedIterator<Item = Seq> {
+        self.explainable_placements()
+    }
+
     /// Repeats the decision about a task with the full kube-scheduler, to obtain its explanation.
-    /*>>replay_placement*/ fn replay(&self, snapshot: &PlacementSnapshot) -> Option<Funnel> {
+    fn replay_placement(&self, snapshot: &PlacementSnapshot) -> Option<Funnel> {
         use crate::world::containers::orchestrate::pod;
         let mut scheduler = Scheduler::new(snapshot.profile.clone()).ok()?;
         for node_snapshot in &snapshot.nodes {
@@ -137,17 +158,17 @@ impl World {
             };
             let id = scheduler.add_node(node).ok()?;
             let mut used = node_snapshot.capacity;
-            used.take(&node_snapshot.free);
-            let template = scheduler.template(pod::tasks_template(&used)).ok()?;
+            used.reserve(&node_snapshot.free);
+            let template = scheduler.add_template(pod::tasks_template(&used)).ok()?;
             scheduler.bind(template, id, 0).ok()?;
         }
-        let template = scheduler.template(pod::tasks_template(&snapshot.demand)).ok()?;
+        let template = scheduler.add_template(pod::tasks_template(&snapshot.demand)).ok()?;
         scheduler.schedule(template);
         scheduler.funnel(0)
     }
 }
 
-/*>>funnel_view*/ fn view(seq: Seq, funnel: Funnel, nodes: &[NodeId], profile: &Profile) -> FunnelView {
+fn funnel_view(seq: Seq, funnel: Funnel, nodes: &[NodeId], profile: &Profile) -> FunnelView {
     let to_world_id = |node: kube::NodeId| nodes[node.0 as usize];
     let first_failed_filter = |outcome: &Outcome| match outcome {
         Outcome::Rejected(reasons) => reasons.first().map(|first| first.filter),
@@ -177,7 +198,7 @@ impl World {
         .filter(|(plugin, weight)| *weight > 0 && has_scored(*plugin));
     FunnelView {
         seq,
-        pending: funnel.pending(),
+        pending: funnel.pending_reason(),
         looked_at: funnel.nodes.len() as u32,
         stages,
         plugins: plugins.collect(),

@@ -15,12 +15,12 @@ const NODES_PER_LISTED_CHANGE: usize = 16;
 /// that ends make 2.
 const LISTED_CHANGES_MIN: usize = 4;
 
-/*>>UNLIMITED_RESOURCES*/ pub(in crate::world) const UNLIMITED: Resources =
+pub(in crate::world) const UNLIMITED_RESOURCES: Resources =
     Resources { cpu: u32::MAX, memory: u32::MAX, disk: u32::MAX };
 
 /// Combines two amounts, resource by resource.
 #[inline]
-/*>>combine_resources*/ pub(in crate::world) fn combine(
+pub(in crate::world) fn combine_resources(
     a: &Resources,
     b: &Resources,
     operation: impl Fn(u32, u32) -> u32,
@@ -35,9 +35,9 @@ const LISTED_CHANGES_MIN: usize = 4;
 /// The conditions that a node must meet to take a task.
 #[derive(Clone, Copy, PartialEq)]
 pub(in crate::world) struct Eligibility {
-    /*>>required*/ pub need: Resources,
+    pub required: Resources,
     /// Maximum number of tasks that wait in a node's local queue.
-    /*>>queue_limit*/ pub limit: Option<u32>,
+    pub queue_limit: Option<u32>,
     /// Whether tasks share the CPU that containers leave free, in which case some CPU must be free.
     pub shares_cpu: bool,
 }
@@ -48,8 +48,8 @@ impl Eligibility {
         // A node takes `limit` waiting tasks plus one task for each processor (1,000 CPU units).
         let max_tasks = |limit: u32| limit.saturating_add((node.capacity.cpu / 1_000).max(1));
         node.up
-            && node.free.fits(&self.need)
-            && self.limit.is_none_or(|limit| node.active < max_tasks(limit))
+            && node.free.fits(&self.required)
+            && self.queue_limit.is_none_or(|limit| node.active < max_tasks(limit))
             && (!self.shares_cpu || node.free.cpu > 0)
     }
 }
@@ -61,9 +61,9 @@ struct EligibilityCache {
     rule: Eligibility,
     /// A lower bound on the free resources of every eligible node.
     min_free: Resources,
-    /*>>eligible_count*/ eligible: usize,
+    eligible_count: usize,
     /// Number of nodes that are not removed.
-    /*>>present_count*/ present: usize,
+    present_count: usize,
 }
 
 impl EligibilityCache {
@@ -71,15 +71,16 @@ impl EligibilityCache {
     fn mark(&mut self, node: &mut NodeState) {
         node.eligible = self.rule.admits(node);
         if node.eligible {
-            self.min_free = combine(&self.min_free, &node.free, u32::min);
-            self.eligible += 1;
+            self.min_free = combine_resources(&self.min_free, &node.free, u32::min);
+            self.eligible_count += 1;
         }
     }
 
     /// Returns whether `rule` is known to admit the same nodes as the cached rule.
     fn is_valid_for(&self, rule: &Eligibility) -> bool {
-        let is_between = rule.need.fits(&self.rule.need) && self.min_free.fits(&rule.need);
-        is_between && *rule == Eligibility { need: rule.need, ..self.rule }
+        let is_between =
+            rule.required.fits(&self.rule.required) && self.min_free.fits(&rule.required);
+        is_between && *rule == Eligibility { required: rule.required, ..self.rule }
     }
 }
 
@@ -134,9 +135,9 @@ impl NodeTable {
 
     /// Marks the nodes that `rule` admits as eligible. Returns whether there is any.
     #[inline]
-    /*>>mark_eligible*/ pub fn mark(&mut self, rule: Eligibility) -> bool {
+    pub fn mark_eligible(&mut self, rule: Eligibility) -> bool {
         if self.states.len() >= NODES_PER_LISTED_CHANGE {
-            return self.mark_many(rule);
+            return self.mark_eligible_cached(rule);
         }
         self.states.iter_mut().fold(false, |any, node| {
             node.eligible = rule.admits(node);
@@ -145,35 +146,35 @@ impl NodeTable {
     }
 
     #[inline(never)]
-    /*>>mark_eligible_cached*/ fn mark_many(&mut self, rule: Eligibility) -> bool {
+    fn mark_eligible_cached(&mut self, rule: Eligibility) -> bool {
         if let Some(cache) = &mut self.cache {
             for node in &self.changed {
                 let node = &mut self.states[node.index()];
-                cache.eligible -= usize::from(node.eligible);
+                cache.eligible_count -= usize::from(node.eligible);
                 cache.mark(node);
             }
             if cache.is_valid_for(&rule) {
-                return cache.eligible > 0;
+                return cache.eligible_count > 0;
             }
         }
         self.forget_changes();
         let cache = self.cache.insert(EligibilityCache {
             rule,
-            min_free: UNLIMITED,
-            eligible: 0,
-            present: 0,
+            min_free: UNLIMITED_RESOURCES,
+            eligible_count: 0,
+            present_count: 0,
         });
         for node in &mut self.states {
             cache.mark(node);
-            cache.present += usize::from(!node.removed);
+            cache.present_count += usize::from(!node.removed);
         }
-        cache.eligible > 0
+        cache.eligible_count > 0
     }
 
     /// Calls the balancer's `pick` with the nodes and, if known, those that have changed since its
     /// last call.
     #[inline]
-    /*>>pick_with_changes*/ pub fn show_to_balancer<T>(
+    pub fn pick_with_changes<T>(
         &mut self,
         pick: impl FnOnce(&[NodeState], Option<&[NodeId]>) -> T,
     ) -> T {
@@ -188,7 +189,9 @@ impl NodeTable {
     #[inline]
     pub fn eligibility_counts(&self) -> [usize; 2] {
         match self.cache {
-            Some(EligibilityCache { present, eligible, .. }) => [present, present - eligible],
+            Some(EligibilityCache { present_count: present, eligible_count: eligible, .. }) => {
+                [present, present - eligible]
+            }
             None => self
                 .states
                 .iter()

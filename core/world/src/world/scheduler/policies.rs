@@ -8,8 +8,8 @@ use crate::world::World;
 use crate::world::scheduler::dispatch::move_queue;
 use crate::world::workers::server::ServerId;
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq};
-use switchyard_base::pending::TimerId;
 use switchyard_base::rng::Rng;
 use switchyard_policies::balance::BalancePolicy;
 use switchyard_policies::place::PlacePolicy;
@@ -25,9 +25,9 @@ pub(in crate::world) struct ActivePolicies {
     /// An instance of the active queue discipline. Invariant: it is empty.
     pub discipline: Box<dyn QueueDiscipline>,
     /// Whether the discipline schedules by CPU bursts. It is cached because every enqueue needs it.
-    /*>>uses_cpu_bursts*/ pub notes_bursts: bool,
+    pub uses_cpu_bursts: bool,
     /// The scenario's cost of a context switch.
-    /*>>default_switch_cost*/ default_switch: Duration,
+    default_switch_cost: Duration,
 }
 
 impl Clone for ActivePolicies {
@@ -43,9 +43,9 @@ impl ActivePolicies {
         Self {
             policies: policies.clone(),
             heartbeat,
-            notes_bursts: discipline.notes_bursts(),
+            uses_cpu_bursts: discipline.tracks_bursts(),
             discipline,
-            default_switch,
+            default_switch_cost: default_switch,
         }
     }
 
@@ -56,10 +56,10 @@ impl ActivePolicies {
 
     /// Returns the cost of a context switch: the discipline's own, or else the scenario's.
     #[inline]
-    /*>>context_switch_cost*/ pub fn context_switch(&self) -> Duration {
+    pub fn context_switch_cost(&self) -> Duration {
         Some(self.discipline.context_switch())
             .filter(|cost| !cost.is_zero())
-            .unwrap_or(self.default_switch)
+            .unwrap_or(self.default_switch_cost)
     }
 
     pub fn heartbeat_policy(&self) -> Option<&Detect> {
@@ -69,7 +69,7 @@ impl ActivePolicies {
     pub fn set_queue(&mut self, policy: &QueuePolicy) {
         self.policies.queue = policy.clone();
         self.discipline = policy.build();
-        self.notes_bursts = self.discipline.notes_bursts();
+        self.uses_cpu_bursts = self.discipline.tracks_bursts();
     }
 }
 
@@ -104,7 +104,7 @@ impl PolicyChoice {
 impl World {
     /// Builds a server's queue: the active discipline, or FCFS under late binding, where tasks wait
     /// at the control plane.
-    /*>>build_local_queue*/ pub(in crate::world) fn local_queue(
+    pub(in crate::world) fn build_local_queue(
         &self,
         ServerId { node, slot }: ServerId,
         boot_count: u32,
@@ -128,7 +128,7 @@ impl World {
         mut choice: PolicyChoice,
         sink: &mut AnySink<'_>,
     ) {
-        choice.share_names(&self.setup.classes, &self.setup.tenants);
+        choice.pass_names_to_script(&self.setup.classes, &self.setup.tenants);
         let family = choice.family();
         let number = self.policy_choices.len() as u16;
         self.policy_choices.push(choice);
@@ -137,7 +137,7 @@ impl World {
 
     /// Applies a recorded policy change to the active policies and the workers. Returns the emitted
     /// event.
-    /*>>apply_policy_change*/ pub(in crate::world) fn note_policy(
+    pub(in crate::world) fn apply_policy_change(
         &mut self,
         control: ReplicaId,
         family: PolicyFamily,
@@ -162,19 +162,19 @@ impl World {
             PolicyChoice::Balance(policy) => self.active_policies.policies.balance = policy,
             PolicyChoice::Place(policy) => self.active_policies.policies.place = policy,
             PolicyChoice::Predict(policy) => self.active_policies.policies.set_predictor(policy),
-            PolicyChoice::Queue(policy) => self.note_queue(&policy, sink),
+            PolicyChoice::Queue(policy) => self.switch_queue_discipline(&policy, sink),
         }
         cause
     }
 
     /// Switches all servers to a new queue discipline. A switch to or from processor sharing
     /// preempts all running tasks.
-    /*>>switch_queue_discipline*/ fn note_queue(&mut self, policy: &QueuePolicy, sink: &mut AnySink<'_>) {
+    fn switch_queue_discipline(&mut self, policy: &QueuePolicy, sink: &mut AnySink<'_>) {
         let was_sharing = self.active_policies.discipline.shares();
         let rule = Rule::Queue(policy.index() as u8);
         self.active_policies.set_queue(policy);
         let is_sharing = self.active_policies.discipline.shares();
-        self.tasks.forget_marks();
+        self.tasks.clear_queue_state();
         let stream = self.policy_choices.len();
         self.workers.iter_mut().for_each(|worker| worker.queue_stream = stream);
         let servers: Vec<_> =
@@ -185,7 +185,8 @@ impl World {
                 self.workers[id].set_sharing(is_sharing, self.now);
             }
             if !self.active_policies.is_late_binding() {
-                let queue = self.local_queue(id, self.workers[id.node.index()].boot_count, stream);
+                let queue =
+                    self.build_local_queue(id, self.workers[id.node.index()].boot_count, stream);
                 move_queue(&mut self.workers[id].queue, queue, self.now);
                 self.workers[id].clear_discipline_state();
                 self.event_queue
@@ -198,7 +199,7 @@ impl World {
     }
 
     /// Applies a recorded policy change to the dispatcher of `control`.
-    /*>>apply_policy_to_dispatcher*/ pub(in crate::world) fn follow_policy(
+    pub(in crate::world) fn apply_policy_to_dispatcher(
         &mut self,
         control: ReplicaId,
         family: PolicyFamily,
@@ -221,7 +222,7 @@ impl World {
             None => {}
         }
         if family == PolicyFamily::Queue {
-            self.track_dispatched(control);
+            self.rebuild_dispatched_list(control);
         }
     }
 

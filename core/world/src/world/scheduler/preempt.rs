@@ -8,8 +8,8 @@ use crate::world::network::message::MessageBody;
 use crate::world::scheduler::dispatch::Dispatcher;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
-use switchyard_base::order::sort_last_first;
-use switchyard_policies::queue::{Held, Item};
+use switchyard_base::order::sort_descending;
+use switchyard_policies::queue::{Item, PlacedTask};
 use switchyard_trace::trace::{AnySink, Site};
 
 impl World {
@@ -36,7 +36,11 @@ impl World {
 
     /// Recalls the running tasks whose capacity the central queue reclaims for a tenant, each once.
     #[inline]
-    /*>>reclaim_for_tenants*/ pub(in crate::world) fn reclaim(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+    pub(in crate::world) fn reclaim_for_tenants(
+        &mut self,
+        control: ReplicaId,
+        sink: &mut AnySink<'_>,
+    ) {
         if !self.control_nodes[control.index()].dispatcher.dispatched.is_empty() {
             self.recall_reclaimed(control, sink);
         }
@@ -52,14 +56,15 @@ impl World {
     }
 
     /// Recalls all `victims` together, or none of them until all their assignments are recorded.
-    fn recall_all(&mut self, control: ReplicaId, victims: &[Held], sink: &mut AnySink<'_>) {
+    fn recall_all(&mut self, control: ReplicaId, victims: &[PlacedTask], sink: &mut AnySink<'_>) {
         let node = &mut self.control_nodes[control.index()];
-        if !victims.iter().all(|held| node.recallable(held.item.task, held.node).is_some()) {
+        if !victims.iter().all(|held| node.recallable_attempt(held.item.task, held.node).is_some())
+        {
             return;
         }
         node.dispatcher.recalled.extend(victims.iter().map(|held| held.item.task));
-        for &Held { node, item: Item { task, attempt, .. }, .. } in victims {
-            self.recall(control, node, task, attempt, None, sink);
+        for &PlacedTask { node, item: Item { task, attempt, .. }, .. } in victims {
+            self.send_recall(control, node, task, attempt, None, sink);
         }
     }
 
@@ -74,11 +79,11 @@ impl World {
     ) {
         let orphans: Vec<_> = self.control_nodes[control.index()].ledger.orphans(node).collect();
         for (task, attempt) in orphans {
-            self.recall(control, node, task, attempt, cause, sink);
+            self.send_recall(control, node, task, attempt, cause, sink);
         }
     }
 
-    /*>>send_recall*/ pub(in crate::world) fn recall(
+    pub(in crate::world) fn send_recall(
         &mut self,
         control: ReplicaId,
         node: NodeId,
@@ -96,11 +101,15 @@ impl ControlNode {
     /// Returns the attempt number with which `task` can be recalled from `node`. Returns `None`
     /// until its assignment is recorded, since a recall sent before the order would find nothing.
     /// The dispatcher then tries again when the next assignment is recorded.
-    /*>>recallable_attempt*/ pub(in crate::world) fn recallable(&mut self, task: TaskId, node: NodeId) -> Option<u32> {
+    pub(in crate::world) fn recallable_attempt(
+        &mut self,
+        task: TaskId,
+        node: NodeId,
+    ) -> Option<u32> {
         let record = self.ledger.get(task).filter(|record| {
             record.status == Some(TaskStatus::Assigned) && record.node == Some(node)
         });
-        self.dispatcher.awaits_record |= record.is_none();
+        self.dispatcher.recall_awaits_assignment |= record.is_none();
         record.map(|record| record.attempt)
     }
 }
@@ -111,7 +120,7 @@ impl Dispatcher {
     /// largest.
     fn victims(&self, head: &Item, now: Time) -> Vec<usize> {
         let Self { central_queue, dispatched, nodes, .. } = self;
-        let key = |dispatched: &Held| {
+        let key = |dispatched: &PlacedTask| {
             let speed = u64::from(nodes[dispatched.node.index()].speed);
             // `speed` is in thousandths.
             let done = Duration(now.since(dispatched.since).0 * speed / 1_000);
@@ -129,7 +138,7 @@ impl Dispatcher {
             .map(|(index, dispatched)| (key(dispatched), index))
             .collect();
         running.retain(|((key, ..), _)| *key > head_key);
-        let running = sort_last_first(running);
+        let running = sort_descending(running);
         let mut best = None;
         for node in nodes.iter().filter(|node| node.up) {
             let mut free = node.free;
@@ -137,7 +146,7 @@ impl Dispatcher {
             for (key, index) in
                 running.iter().filter(|(_, index)| dispatched[*index].node == node.id)
             {
-                free.give(&dispatched[*index].item.demand);
+                free.release(&dispatched[*index].item.demand);
                 victims.push(*index);
                 if free.fits(&head.demand) {
                     if best.as_ref().is_none_or(|(other, _)| key > other) {
@@ -154,7 +163,7 @@ impl Dispatcher {
 impl World {
     /// Rebuilds the list of dispatched tasks from the ledger after a change of discipline, if the
     /// new one inspects running tasks.
-    /*>>rebuild_dispatched_list*/ pub(in crate::world) fn track_dispatched(&mut self, control: ReplicaId) {
+    pub(in crate::world) fn rebuild_dispatched_list(&mut self, control: ReplicaId) {
         self.control_nodes[control.index()].dispatcher.dispatched.clear();
         self.control_nodes[control.index()].dispatcher.recalled.clear();
         if !self.active_policies.is_late_binding()
@@ -166,7 +175,7 @@ impl World {
             let held = self.control_nodes[control.index()].ledger.assigned_to(node);
             let held = held.filter_map(|(task, _)| self.queue_item(control, task));
             let dispatched: Vec<_> =
-                held.map(|item| Held { item, node, since: self.now }).collect();
+                held.map(|item| PlacedTask { item, node, since: self.now }).collect();
             self.control_nodes[control.index()].dispatcher.dispatched.extend(dispatched);
         }
     }

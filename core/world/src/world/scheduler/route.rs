@@ -14,7 +14,7 @@ use switchyard_base::ids::{ClassId, ContainerId, NodeId, ReplicaId, ServiceId, T
 use switchyard_base::rng::Rng;
 use switchyard_policies::balance::{BalancePolicy, Balancer, NodeState};
 use switchyard_policies::queue::Item;
-use switchyard_trace::trace::{Candidate, CandidateId};
+use switchyard_trace::trace::{CandidateId, DecisionCandidate};
 
 /// Number of candidate sets beyond which sets that differ only by shard or task size share a
 /// balancer, whose state may be a table of 100 kB.
@@ -117,10 +117,10 @@ pub(in crate::world) struct BalancerRngs {
 
 impl BalancerRngs {
     pub fn new(common: Rng, classes: usize) -> Self {
-        let seed = common.clone().bits();
+        let seed = common.clone().next_u64();
         Self {
             common,
-            by_class: (1..classes as u64).map(|class| Rng::at(seed, [class, 0])).collect(),
+            by_class: (1..classes as u64).map(|class| Rng::from_key(seed, [class, 0])).collect(),
         }
     }
 
@@ -134,13 +134,13 @@ impl BalancerRngs {
 /// The tasks that a dispatcher has assigned through a [`Route`].
 #[derive(Clone, Default)]
 pub(in crate::world) struct RoutedTasks {
-    tasks: BTreeMap<TaskId, Booking>,
+    tasks: BTreeMap<TaskId, RoutedAssignment>,
     /// The number and the work of the requests at each replica that has some.
     loads: BTreeMap<Host, (u32, Duration)>,
 }
 
 #[derive(Clone, Copy)]
-/*>>RoutedAssignment*/ struct Booking {
+struct RoutedAssignment {
     set: usize,
     candidate: NodeId,
     host: Host,
@@ -154,19 +154,19 @@ impl RoutedTasks {
     }
 
     /// Returns the candidate set of a task on `node`, and the ID of its host within that set.
-    /*>>set_and_candidate*/ pub fn choice(&self, task: TaskId, node: NodeId) -> (usize, NodeId) {
+    pub fn set_and_candidate(&self, task: TaskId, node: NodeId) -> (usize, NodeId) {
         self.tasks.get(&task).map_or((0, node), |assignment| (assignment.set, assignment.candidate))
     }
 
-    /*>>record_assignment*/ pub fn book(&mut self, item: &Item, route: &Route, candidate: NodeId) {
+    pub fn record_assignment(&mut self, item: &Item, route: &Route, candidate: NodeId) {
         self.release(item.task);
         let host = route.hosts[candidate.index()];
         self.tasks.insert(
             item.task,
-            Booking { set: route.candidate_set, candidate, host, work: item.remaining },
+            RoutedAssignment { set: route.candidate_set, candidate, host, work: item.remaining },
         );
         let (_, container) = host;
-if container.is_some() {
+        if container.is_some() {
             let (count, total_work) = self.loads.entry(host).or_default();
             *count += 1;
             *total_work += item.remaining;
@@ -174,7 +174,7 @@ if container.is_some() {
     }
 
     pub fn release(&mut self, task: TaskId) {
-        let Some(Booking { host, work, .. }) = self.tasks.remove(&task) else { return };
+        let Some(RoutedAssignment { host, work, .. }) = self.tasks.remove(&task) else { return };
         if let Some((count @ 2.., total_work)) = self.loads.remove(&host) {
             self.loads.insert(host, (count - 1, total_work.saturating_sub(work)));
         }
@@ -211,9 +211,9 @@ impl World {
         item: &Item,
         fits_all: bool,
     ) -> Option<Box<Route>> {
-        let spare = self.spare_route.take();
+        let spare = self.reusable_route.take();
         let dispatcher = &self.control_nodes[control.index()].dispatcher;
-        let endpoints = self.endpoints_for(item.task);
+        let endpoints = self.task_endpoints(item.task);
         let tier = self.source_workers(item.task);
         let holders = self.readable_replicas(control, item.task);
         let is_unrestricted = endpoints.is_none()
@@ -247,7 +247,7 @@ impl World {
             suitable.extend((is_suitable && !candidate.removed).then_some(*node));
             is_narrowed |= !is_suitable && !candidate.removed;
             fits_without_queue_limit |=
-                is_suitable && Eligibility { limit: None, ..rule }.admits(candidate);
+                is_suitable && Eligibility { queue_limit: None, ..rule }.admits(candidate);
             candidate.eligible = is_suitable && rule.admits(candidate);
         }
         if !is_narrowed {
@@ -302,9 +302,9 @@ impl World {
 
     /// Keeps `route`, if it is limited to a tier, so that the next task can reuse its table.
     #[inline]
-    /*>>recycle_route*/ pub(in crate::world) fn keep_route(&mut self, route: Option<Box<Route>>) {
+    pub(in crate::world) fn recycle_route(&mut self, route: Option<Box<Route>>) {
         if route.as_ref().is_some_and(|route| !route.tier.is_empty()) {
-            self.spare_route = route;
+            self.reusable_route = route;
         }
     }
 
@@ -324,7 +324,7 @@ impl World {
     /// Records a task's assignment to the `chosen` candidate and returns its node. It also converts
     /// the decision's explanation from candidates to nodes, keeping one candidate per node.
     #[inline(never)]
-    /*>>assign_through_route*/ pub(in crate::world) fn follow_route(
+    pub(in crate::world) fn assign_through_route(
         &mut self,
         control: ReplicaId,
         item: &Item,
@@ -333,7 +333,7 @@ impl World {
     ) -> NodeId {
         let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
         let (node, container) = route.hosts[chosen.index()];
-        dispatcher.routed.book(item, route, chosen);
+        dispatcher.routed.record_assignment(item, route, chosen);
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.container = container;
         }
@@ -344,7 +344,7 @@ impl World {
         if container.is_some() {
             let mut is_listed = vec![false; dispatcher.nodes.len()];
             is_listed[node.index()] = true;
-            self.candidates.retain_mut(|Candidate { who: candidate_id, .. }| {
+            self.candidates.retain_mut(|DecisionCandidate { who: candidate_id, .. }| {
                 let CandidateId::Node(id) = candidate_id else { return true };
                 let is_chosen = std::mem::replace(id, route.hosts[id.index()].0) == chosen;
                 is_chosen

@@ -1,14 +1,14 @@
 //! Animation state: the moving parts of the world, read for every frame, where building a whole
 //! view would cost more than the drawing.
 
-use crate::view::{MessageView, SHOWN, TimerView};
+use crate::view::{MAX_ITEMS_SHOWN, MessageView, TimerView};
 use crate::world::World;
 use crate::world::control::host::Process;
 use crate::world::network::link::InFlight;
-use crate::world::view::control::{lease, timer};
+use crate::world::view::control::{lease_view, timer_view};
 use switchyard_base::ids::{NodeId, ReplicaId, TaskId};
 use switchyard_base::order::sort_by_key;
-use switchyard_consensus::{Alarm, Protocol as _, Term};
+use switchyard_consensus::{Protocol as _, Term, TimerPurpose};
 
 impl World {
     /// Returns all messages in flight. The order is unspecified, but messages keep their relative
@@ -20,17 +20,22 @@ impl World {
 
     /// Returns the completed fraction of a task's work, from 0 to 1, or `None` if it is not running
     /// on `node`.
-    /*>>task_progress*/ pub fn done(&self, node: NodeId, task: TaskId) -> Option<f64> {
+    pub fn task_progress(&self, node: NodeId, task: TaskId) -> Option<f64> {
         let (server, running) = self.running_on(node, task)?;
-        let left = server.remaining(running, self.now);
+        let left = server.remaining_work(running, self.now);
         Some(1.0 - left.0 as f64 / self.tasks.get(task)?.work.0.max(1) as f64)
+    }
+
+    /// The older name of [`Self::task_progress`].
+    pub fn done(&self, node: NodeId, task: TaskId) -> Option<f64> {
+        self.task_progress(node, task)
     }
 
     /// Returns a control node's election timer if it is set, or else the lease that the node holds
     /// or has granted.
     pub fn election_timer(&self, id: ReplicaId) -> Option<TimerView> {
         let replica = self.control_nodes.get(id.index())?.replica.as_deref()?;
-        timer(replica, Alarm::Election).or_else(|| lease(replica))
+        timer_view(replica, TimerPurpose::Election).or_else(|| lease_view(replica))
     }
 
     /// Returns the term of a control node, whether up or down, or 0 if it has none.
@@ -49,11 +54,11 @@ impl World {
     }
 
     /// Returns the oldest messages in flight, as many as a view shows.
-    /*>>oldest_messages*/ pub(in crate::world) fn first_messages(&self) -> Vec<MessageView> {
+    pub(in crate::world) fn oldest_messages(&self) -> Vec<MessageView> {
         let mut views: Vec<_> = self.messages().collect();
         sort_by_key(&mut views, |message| (message.id.0, 0));
         // A view lists four times as many messages as tasks of one queue.
-views.truncate(SHOWN * 4);
+        views.truncate(MAX_ITEMS_SHOWN * 4);
         views
     }
 
@@ -74,7 +79,7 @@ views.truncate(SHOWN * 4);
             what: envelope.body.kind(),
             task: task.and_then(|task| Some((task, self.class_of(task)?))),
             lost,
-            granted: envelope.body.grants(),
+            granted: envelope.body.is_granted(),
         }
     }
 }

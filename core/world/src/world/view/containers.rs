@@ -2,11 +2,11 @@
 
 use crate::ledger::ContainerRecord;
 use crate::view::{
-    ContainerStatus, ContainerTally, ContainerView, DependencyView, ProtectedView, ServiceView,
+    ContainerCounts, ContainerStatus, ContainerView, DependencyView, DrainBlockerView, ServiceView,
 };
 use crate::world::World;
 use crate::world::containers::orchestrate::ContainerCensus;
-use crate::world::faults::input::amounts;
+use crate::world::faults::input::to_scenario_units;
 use crate::world::workers::agent::{HostedContainer, Phase};
 use switchyard_base::clock::Time;
 use switchyard_base::ids::{ContainerId, ServiceId};
@@ -53,7 +53,7 @@ impl World {
                 }
                 _ => Vec::new(),
             },
-            demand: amounts(&self.setup.services[record.service.index()].demand),
+            demand: to_scenario_units(&self.setup.services[record.service.index()].demand),
         }
     }
 
@@ -99,12 +99,12 @@ impl World {
         (0..self.setup.services.len()).map(view).collect()
     }
 
-    pub(in crate::world) fn container_tally(&self) -> ContainerTally {
+    pub(in crate::world) fn container_tally(&self) -> ContainerCounts {
         let containers = self.ledger().containers();
         let count = |predicate: fn(&ContainerRecord) -> bool| {
             containers.iter().filter(|(_, record)| predicate(record)).count() as u64
         };
-        ContainerTally {
+        ContainerCounts {
             desired: containers.services().iter().map(|service| u64::from(service.replicas)).sum(),
             present: count(|_| true),
             ready: count(ContainerRecord::is_ready),
@@ -118,7 +118,7 @@ impl World {
         }
     }
 
-    /*>>drain_blocker_views*/ pub(in crate::world) fn protected_views(&self) -> Vec<ProtectedView> {
+    pub(in crate::world) fn drain_blocker_views(&self) -> Vec<DrainBlockerView> {
         self.dispatcher().orchestrator.drain_blockers.clone()
     }
 }

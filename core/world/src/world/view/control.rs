@@ -3,7 +3,7 @@
 
 use crate::ledger::{Command, ContainerCommand};
 use crate::view::{
-    ControlTally, ControlView, EntryKind, EntryView, Health, MessageView, TimerView,
+    ControlCounts, ControlView, EntryKind, EntryView, Health, MessageView, TimerView,
 };
 use crate::world::World;
 use crate::world::control::host::Process;
@@ -11,7 +11,8 @@ use crate::world::control::node::{ControlNode, Replica};
 use crate::world::network::datagram;
 use switchyard_base::ids::ReplicaId;
 use switchyard_consensus::{
-    Alarm, Boot, Index, LOG_SHOWN, Named as _, Outbox, Payload, Protocol as _, Purpose, Role,
+    Index, MessagePurpose, Outbox, Payload, Protocol as _, ProtocolTimer as _, Role, StartupConfig,
+    TimerPurpose, VIEW_LOG_TERMS_MAX,
 };
 use switchyard_trace::trace::Site;
 
@@ -25,10 +26,10 @@ impl World {
         views.collect()
     }
 
-    pub(in crate::world) fn control_tally(&self) -> ControlTally {
+    pub(in crate::world) fn control_tally(&self) -> ControlCounts {
         let terms =
             (0..self.control_nodes.len() as u8).map(|index| self.term_of(ReplicaId(index)).0);
-        ControlTally {
+        ControlCounts {
             term: terms.max().unwrap_or(0),
             offices: self.counts.leaderships,
             refused: self.counts.stale_term_refusals,
@@ -48,8 +49,12 @@ impl World {
         // Show a node that is down with the state that a restart would recover.
         let restarted = replica.process.is_none().then(|| {
             let storage = replica.disk.storage.clone();
-            let boot =
-                Boot { id, params: plane.params, membership: plane.initial_membership, storage };
+            let boot = StartupConfig {
+                id,
+                params: plane.params,
+                membership: plane.initial_membership,
+                storage,
+            };
             Process::start(boot, &mut Outbox::without_notes())
         });
         let process = replica.process.as_ref().or(restarted.as_ref())?;
@@ -70,16 +75,16 @@ impl World {
             },
             replica: process.view(),
             details: process.details(),
-            lease: lease(replica),
+            lease: lease_view(replica),
             serving: node.serving,
             stale: is_leader && self.leader() != Some(id),
-            election: timer(replica, Alarm::Election),
-            heartbeat: timer(replica, Alarm::Heartbeat),
-            log: entries(process),
+            election: timer_view(replica, TimerPurpose::Election),
+            heartbeat: timer_view(replica, TimerPurpose::Heartbeat),
+            log: last_entry_views(process),
             clock_rate: f64::from(replica.clock_rate) / 1_000.0,
             delay: replica.delay,
             unread: replica.inbox.len() as u32,
-            unsynced: replica.unsynced(),
+            unsynced: replica.pending_write_count(),
             disk_full: replica.disk.full,
             disk_lies: replica.disk.unsynced_max(),
             disk_owes: replica.disk.unsynced_count(),
@@ -93,8 +98,8 @@ impl World {
             disk_misread: replica.disk.misread,
             disk_truncated: replica.disk.truncated,
             repairing: replica.repairing.is_some(),
-            sessions: node.ledger.sessions() as u32,
-            open: node.ledger.open().count() as u32,
+            sessions: node.ledger.session_count() as u32,
+            open: node.ledger.open_tasks().count() as u32,
         })
     }
 
@@ -105,7 +110,7 @@ impl World {
             let to = Site::Control(packet.to);
             let lost = packet.drop_reason.is_some()
                 || self.network.is_cut(from, to)
-                || !self.accepts(packet.to, &packet.content);
+                || !self.accepts_packet(packet.to, &packet.content);
             MessageView {
                 id: packet.sent_seq.unwrap_or_default(),
                 from,
@@ -115,20 +120,20 @@ impl World {
                 what: packet.kind,
                 task: None,
                 lost,
-                granted: packet.content.grants(),
+                granted: packet.content.is_granted(),
             }
         };
         let packets = self.replicated_plane.iter().flat_map(|plane| plane.packets.iter());
-        packets.filter(|packet| packet.kind.purpose() != Some(Purpose::Read)).map(view)
+        packets.filter(|packet| packet.kind.purpose() != Some(MessagePurpose::Read)).map(view)
     }
 }
 
-/*>>timer_view*/ pub(in crate::world) fn timer(replica: &Replica, wanted: Alarm) -> Option<TimerView> {
+pub(in crate::world) fn timer_view(replica: &Replica, wanted: TimerPurpose) -> Option<TimerView> {
     let armed = replica.timers.iter().flatten().find(|armed| armed.timer.alarm() == wanted)?;
     Some(TimerView { set: armed.set_at, due: armed.due })
 }
 
-/*>>lease_view*/ pub(in crate::world) fn lease(replica: &Replica) -> Option<TimerView> {
+pub(in crate::world) fn lease_view(replica: &Replica) -> Option<TimerView> {
     let timer = replica.process.as_ref()?.lease()?;
     replica
         .timers
@@ -138,15 +143,15 @@ impl World {
         .map(|armed| TimerView { set: armed.set_at, due: armed.due })
 }
 
-/// Returns the last [`LOG_SHOWN`] entries of a log.
-/*>>last_entry_views*/ fn entries(process: &Process) -> Vec<EntryView> {
+/// Returns the last [`VIEW_LOG_TERMS_MAX`] entries of a log.
+fn last_entry_views(process: &Process) -> Vec<EntryView> {
     let status = process.status();
-    let first = status.base.0.max(status.last.0.saturating_sub(LOG_SHOWN as u64));
+    let first = status.base.0.max(status.last.0.saturating_sub(VIEW_LOG_TERMS_MAX as u64));
     let shown = (first + 1..=status.last.0).map(Index);
-    shown.filter_map(|index| Some(entry(index, process.entry(index)?))).collect()
+    shown.filter_map(|index| Some(entry_view(index, process.entry(index)?))).collect()
 }
 
-/*>>entry_view*/ fn entry(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryView {
+fn entry_view(index: Index, entry: &switchyard_consensus::Entry<Command>) -> EntryView {
     let view_of = |kind| EntryView {
         index,
         term: entry.term,

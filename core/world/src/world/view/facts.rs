@@ -8,7 +8,7 @@ use crate::world::control::node::{ControlNode, Replica};
 use crate::world::workers::worker::Worker;
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_consensus::{Protocol as _, Role, Status};
-use switchyard_trace::predicate::{Facts, Gauge, NodeGroup, NodeState, TaskState};
+use switchyard_trace::predicate::{Facts, NodeGauge, NodeGroup, NodeState, TaskState};
 
 impl Facts for World {
     fn time(&self) -> f64 {
@@ -52,7 +52,7 @@ impl Facts for World {
         }
     }
 
-    fn gauge(&self, gauge: Gauge, name: &str) -> Option<f64> {
+    fn gauge(&self, gauge: NodeGauge, name: &str) -> Option<f64> {
         let worker = || self.worker_named(name).map(|(_, worker)| worker);
         let control = || self.control_named(name);
         let status = || {
@@ -61,14 +61,14 @@ impl Facts for World {
             })
         };
         Some(match gauge {
-            Gauge::Queue => worker()?.waiting_count() as f64,
-            Gauge::Running => worker()?.running().count() as f64,
-            Gauge::Finished => worker()?.finished_count as f64,
-            Gauge::Utilisation => worker()?.utilisation(self.now),
-            Gauge::Speed => f64::from(worker()?.speed.0) / 1_000.0,
-            Gauge::Term => status()?.term.0 as f64,
-            Gauge::Log => control()?.last_index().0 as f64,
-            Gauge::Commit => status()?.commit.0 as f64,
+            NodeGauge::Queue => worker()?.waiting_count() as f64,
+            NodeGauge::Running => worker()?.running().count() as f64,
+            NodeGauge::Finished => worker()?.finished_count as f64,
+            NodeGauge::Utilisation => worker()?.utilisation(self.now),
+            NodeGauge::Speed => f64::from(worker()?.speed.0) / 1_000.0,
+            NodeGauge::Term => status()?.term.0 as f64,
+            NodeGauge::Log => control()?.last_index().0 as f64,
+            NodeGauge::Commit => status()?.commit.0 as f64,
         })
     }
 

@@ -5,7 +5,7 @@ use crate::world::World;
 use crate::world::control::host::Process;
 use crate::world::control::node::Replica;
 use switchyard_base::ids::ReplicaId;
-use switchyard_consensus::{Boot, Index, Outbox, Protocol as _, Term};
+use switchyard_consensus::{Index, Outbox, Protocol as _, StartupConfig, Term};
 
 /// The log of a control node.
 #[non_exhaustive]
@@ -21,10 +21,14 @@ impl World {
     pub fn replica_log(&self, id: ReplicaId) -> Option<ReplicaLog<'_>> {
         let plane = self.replicated_plane.as_ref()?;
         let replica = self.control_nodes.get(id.index())?.replica.as_deref()?;
-        let restarted = (!replica.is_up() || replica.unsynced() > 0).then(|| {
+        let restarted = (!replica.is_up() || replica.pending_write_count() > 0).then(|| {
             let storage = replica.disk.storage.clone();
-            let boot =
-                Boot { id, params: plane.params, membership: plane.initial_membership, storage };
+            let boot = StartupConfig {
+                id,
+                params: plane.params,
+                membership: plane.initial_membership,
+                storage,
+            };
             Process::start(boot, &mut Outbox::without_notes())
         });
         Some(ReplicaLog { replica, restarted })
@@ -33,14 +37,25 @@ impl World {
 
 impl ReplicaLog<'_> {
     /// Returns the index of the last entry that the disk has reported as durable.
-    /*>>last_confirmed_index*/ pub fn confirmed(&self) -> Index {
+    pub fn last_confirmed_index(&self) -> Index {
         Process::stored(&self.replica.disk.storage).last
     }
 
+    /// The older name of [`Self::last_confirmed_index`].
+    pub fn confirmed(&self) -> Index {
+        self.last_confirmed_index()
+    }
+
     /// Returns the index of the last entry that would survive a crash. It is below
-    /// [`Self::confirmed`] only while the disk confirms writes that it has not persisted.
-    /*>>last_durable_index*/ pub fn durable(&self) -> Index {
+    /// [`Self::last_confirmed_index`] only while the disk confirms writes that it has not
+    /// persisted.
+    pub fn last_durable_index(&self) -> Index {
         Process::stored(self.replica.disk.durable()).last
+    }
+
+    /// The older name of [`Self::last_durable_index`].
+    pub fn durable(&self) -> Index {
+        self.last_durable_index()
     }
 
     /// Returns the term of an entry in memory, or `None` while the node is down.
@@ -51,6 +66,6 @@ impl ReplicaLog<'_> {
     /// Returns the term of an entry that the disk has reported as durable.
     pub fn term_on_disk(&self, index: Index) -> Option<Term> {
         let process = self.restarted.as_ref().or(self.replica.process.as_ref())?;
-        process.term_at(index).filter(|_| index <= self.confirmed())
+        process.term_at(index).filter(|_| index <= self.last_confirmed_index())
     }
 }

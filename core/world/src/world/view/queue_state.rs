@@ -2,7 +2,7 @@
 //! lacks.
 
 use crate::world::World;
-use crate::world::workers::server::{Running, Server};
+use crate::world::workers::server::{RunningTask, Server};
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{NodeId, TaskId};
 use switchyard_policies::queue::Item;
@@ -56,7 +56,9 @@ impl World {
         let (server, running) = self.running_on(node, task)?;
         Some(
             running.since.max(self.now)
-                + server.time_for(server.remaining(running, self.now)).min(Duration::LONGEST),
+                + server
+                    .time_for_work(server.remaining_work(running, self.now))
+                    .min(Duration::LONGEST),
         )
     }
 
@@ -69,15 +71,15 @@ impl World {
     /// Returns how long a task has waited so far: its time in the system minus the time that it ran
     /// or did I/O.
     pub fn time_waited(&self, id: TaskId) -> Option<Duration> {
-        self.tasks.get(id).map(|task| task.waited(self.now))
+        self.tasks.get(id).map(|task| task.wait_time(self.now))
     }
 
     /// Returns a task's weight, which is its number of tickets in proportional-share scheduling.
     pub fn task_weight(&self, id: TaskId) -> Option<u32> {
-        self.tasks.get(id).map(|task| task.item(id, task.work, 0).weight)
+        self.tasks.get(id).map(|task| task.to_queue_item(id, task.work, 0).weight)
     }
 
-    pub(super) fn running_on(&self, node: NodeId, task: TaskId) -> Option<(&Server, &Running)> {
+    pub(super) fn running_on(&self, node: NodeId, task: TaskId) -> Option<(&Server, &RunningTask)> {
         self.workers.get(node.index())?.running().find(|(_, running)| running.item.task == task)
     }
 }

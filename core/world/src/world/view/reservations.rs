@@ -1,8 +1,8 @@
 //! Allocations and reservations of capacity on the nodes.
 
-use crate::view::SHOWN;
+use crate::view::MAX_ITEMS_SHOWN;
 use crate::world::World;
-use crate::world::faults::input::amounts;
+use crate::world::faults::input::to_scenario_units;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::TaskId;
 
@@ -15,7 +15,7 @@ impl World {
         for (_, running) in self.workers.iter().flat_map(|worker| worker.running()) {
             let Some((_, held)) = holdings.get_mut(running.item.tenant.index()) else { continue };
             held.iter_mut()
-                .zip(amounts(&running.item.demand))
+                .zip(to_scenario_units(&running.item.demand))
                 .for_each(|(held, amount)| *held += amount);
         }
         holdings
@@ -29,7 +29,7 @@ impl World {
         // The key of these disciplines is the planned start.
         let queue = &self.dispatcher().central_queue;
         let starts = queue
-            .first(self.now, SHOWN)
+            .first(self.now, MAX_ITEMS_SHOWN)
             .into_iter()
             .map(|item| (item.task, queue.key(self.now, &item)));
         starts
@@ -40,12 +40,15 @@ impl World {
 
     /// Returns the number of processors that a task needs and its tenant's index, or `None` if the
     /// task ended long ago.
-    /*>>cpu_demand_and_tenant*/ pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
-        self.tasks
-            .get(task)
-            .map(|task| {
-let [cpu, ..] = amounts(&task.attributes.demand);
-(cpu, task.attributes.tenant.index())
-})
+    pub fn cpu_demand_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
+        self.tasks.get(task).map(|task| {
+            let [cpu, ..] = to_scenario_units(&task.attributes.demand);
+            (cpu, task.attributes.tenant.index())
+        })
+    }
+
+    /// The older name of [`Self::cpu_demand_and_tenant`].
+    pub fn width_and_tenant(&self, task: TaskId) -> Option<(f64, usize)> {
+        self.cpu_demand_and_tenant(task)
     }
 }

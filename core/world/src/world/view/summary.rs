@@ -1,14 +1,14 @@
 //! Builds the view of the world: the plain data of [`crate::view`].
 
-use crate::stats::{ClassStats, Meters, jain};
+use crate::stats::{ClassStats, CpuMeters, jain_index};
 use crate::view::{
-    BlockedView, ClassView, Health, Metrics, PolicyView, QueueView, SHOWN, Series, Tally,
-    TaskDetail, TaskStatus, TaskView, View, WorkerView,
+    BlockedView, ClassView, Health, MAX_ITEMS_SHOWN, Metrics, PolicyView, QueueView, Series,
+    TaskCounts, TaskDetail, TaskStatus, TaskView, View, WorkerView,
 };
 use crate::world::World;
 use crate::world::clients::keys::TaskKey;
 use crate::world::clients::source::Task;
-use crate::world::faults::input::amounts;
+use crate::world::faults::input::to_scenario_units;
 use crate::world::workers::worker::Worker;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ClassId, NodeId, TaskId};
@@ -43,14 +43,15 @@ impl World {
             services: self.service_views(),
             containers: self.container_views(),
             container_tally: self.container_tally(),
-            protected: self.protected_views(),
-            messages: self.first_messages(),
+            protected: self.drain_blocker_views(),
+            messages: self.oldest_messages(),
             tally: self.tally(),
             metrics: self.metrics(),
         }
     }
 
-    /// Returns whether the run has reached its end time, a script error has stopped it, or nothing is left to happen.
+    /// Returns whether the run has reached its end time, a script error has stopped it, or nothing
+    /// is left to happen.
     pub fn is_over(&self) -> bool {
         self.now >= self.setup.until
             || self.script_fault().is_some()
@@ -58,10 +59,10 @@ impl World {
     }
 
     /// Returns the task counts by state and outcome.
-    pub fn tally(&self) -> Tally {
+    pub fn tally(&self) -> TaskCounts {
         let counts = &self.counts;
         let submitting = counts.arrived - counts.submits_applied;
-        Tally {
+        TaskCounts {
             arrived: counts.arrived,
             submitting,
             // Saturate, because a task may be running whose record a faulty disk has lost.
@@ -90,13 +91,13 @@ impl World {
     /// Returns the metrics of the run so far.
     pub fn metrics(&self) -> Metrics {
         let all = self.all_stats();
-        let overdue = self.overdue();
+        let overdue = self.overdue_tasks();
         let [mean_waiting, mean_running, mean_blocked] = self.mean_counts();
         let utilisation = |worker: &Worker| worker.utilisation(self.now);
         let in_service = || self.workers.iter().filter(|worker| !worker.removed);
-        let Meters { used, owned } = self.meters(self.now);
+        let CpuMeters { used, owned } = self.meters(self.now);
         let seconds = self.now.since(self.setup.warm_up_end).as_secs_f64();
-        let all = all.summary_with(overdue.iter().map(|(_, lateness)| *lateness));
+        let all = all.summary_with_overdue(overdue.iter().map(|(_, lateness)| *lateness));
         let costs =
             || self.workers.iter().map(|worker| (worker.cost(self.now), utilisation(worker)));
         Metrics {
@@ -109,7 +110,7 @@ impl World {
             mean_in_system: mean_waiting + mean_running + mean_blocked,
             mean_waiting,
             prediction_error: self.prediction_error.mean(),
-            balance: jain(in_service().map(utilisation)),
+            balance: jain_index(in_service().map(utilisation)),
             fairness: self.fairness(all.fairness),
             missed: self.counts.deadlines_missed + overdue.len() as u64,
             cost: costs().map(|(cost, _)| cost).sum(),
@@ -139,7 +140,7 @@ impl World {
         let from = self.setup.warm_up_end;
         let length = self.now.since(self.setup.warm_up_end);
         match (from, length) {
-            (Time::ZERO, _) => self.flow.all_means(self.now),
+            (Time::ZERO, _) => self.flow.mean_counts_with_blocked(self.now),
             (_, Duration::ZERO) => [0.0; 3],
             _ => {
                 let before = self.warm_up_times.unwrap_or_else(|| self.task_times(from));
@@ -152,12 +153,12 @@ impl World {
     /// Returns the total microseconds that tasks have waited, run and done I/O until `at`, assuming
     /// no state change before then.
     fn task_times(&self, at: Time) -> [f64; 3] {
-        self.flow.all_means(at).map(|mean| mean * at.0 as f64)
+        self.flow.mean_counts_with_blocked(at).map(|mean| mean * at.0 as f64)
     }
 
     fn series(&self) -> Series {
         Series {
-            busy: self.usage.shares(self.now, |at| self.meters(at)),
+            busy: self.usage.utilisation_series(self.now, |at| self.meters(at)),
             latency: self.latency_percentiles.latency(self.now),
             ..self.flow.series(self.now)
         }
@@ -168,8 +169,8 @@ impl World {
     #[cold]
     pub(in crate::world) fn read_meters(&mut self, now: Time) {
         let mut usage = std::mem::take(&mut self.usage);
-        usage.close(now, |at| self.meters(at));
-        self.next_meter_reading = usage.end().min(self.close_seconds(now));
+        usage.close_buckets(now, |at| self.meters(at));
+        self.next_meter_reading = usage.bucket_end().min(self.update_outages(now));
         self.usage = usage;
         match self.setup.warm_up_end {
             end if now < end => self.next_meter_reading = self.next_meter_reading.min(end),
@@ -180,12 +181,12 @@ impl World {
 
     /// Returns the used and available processor time of all workers until `at`, assuming no state
     /// change before then.
-    fn meters(&self, at: Time) -> Meters {
-        let add = |sum: Meters, worker: &Worker| {
+    fn meters(&self, at: Time) -> CpuMeters {
+        let add = |sum: CpuMeters, worker: &Worker| {
             let [used, owned] = worker.cpu_meters(at);
-            Meters { used: sum.used + used, owned: sum.owned + owned }
+            CpuMeters { used: sum.used + used, owned: sum.owned + owned }
         };
-        self.workers.iter().fold(Meters::default(), add)
+        self.workers.iter().fold(CpuMeters::default(), add)
     }
 
     /// Returns Jain's fairness index between tenants, or `task_fairness` if fewer than two tenants
@@ -196,11 +197,12 @@ impl World {
             .iter()
             .filter(|(tasks, _)| *tasks > 0)
             .map(|(tasks, sum)| *sum as f64 / *tasks as f64);
-        if means.clone().count() < 2 { task_fairness } else { jain(means) }
+        if means.clone().count() < 2 { task_fairness } else { jain_index(means) }
     }
 
-    /// Returns the class and the lateness so far of each open task that has already missed its deadline.
-    /*>>overdue_tasks*/ fn overdue(&self) -> Vec<(ClassId, Duration)> {
+    /// Returns the class and the lateness so far of each open task that has already missed its
+    /// deadline.
+    fn overdue_tasks(&self) -> Vec<(ClassId, Duration)> {
         let late = |(id, task): (TaskId, &Task)| {
             let due = task.arrival + task.attributes.deadline?;
             let has_work =
@@ -208,7 +210,7 @@ impl World {
             (due < self.now || due == self.now && has_work())
                 .then(|| (task.class, self.now.since(due).max(Duration(1))))
         };
-        self.tasks.open().filter_map(late).collect()
+        self.tasks.unfinished().filter_map(late).collect()
     }
 
     /// Returns the details of a task, or `None` if it does not exist or ended long ago.
@@ -225,7 +227,7 @@ impl World {
                 .find(is_current_attempt)
         });
         let remaining = record.map_or(task.work, |record| record.remaining);
-        let item = begun.unwrap_or_else(|| task.item(id, remaining, attempt));
+        let item = begun.unwrap_or_else(|| task.to_queue_item(id, remaining, attempt));
         Some(TaskDetail {
             task: self.task_view(&item)?,
             key: (task.attributes.key != TaskKey::Unique)
@@ -261,13 +263,13 @@ impl World {
     }
 
     fn class_views(&self) -> Vec<ClassView> {
-        let overdue = self.overdue();
+        let overdue = self.overdue_tasks();
         let views = self.setup.classes.iter().zip(&self.class_stats).enumerate();
         views
             .map(|(index, (name, stats))| ClassView {
                 id: ClassId(index as u16),
                 name: name.clone(),
-                metrics: stats.summary_with(
+                metrics: stats.summary_with_overdue(
                     overdue
                         .iter()
                         .filter(|(class, _)| class.index() == index)
@@ -284,11 +286,11 @@ impl World {
             .parked()
             .filter_map(|task| self.task_detail(task))
             .map(|detail| detail.task);
-        let parked: Vec<_> = parked.take(SHOWN).collect();
+        let parked: Vec<_> = parked.take(MAX_ITEMS_SHOWN).collect();
         view.length += self.dispatcher().parked.len();
         view.tasks.extend(parked);
         if self.batch.is_some() {
-            self.show_batch_tasks(&mut view);
+            self.add_batch_tasks_to_view(&mut view);
         }
         let blocked = self.dispatcher().blocked.iter();
         let blocked =
@@ -324,28 +326,32 @@ impl World {
             queue.for_each(&mut |item| items.push((queue.key(self.now, item), *item)));
             sort_by_key(&mut items, |(key, _)| (unsigned_key(*key), 0));
         }
-        let tasks = items.iter().take(SHOWN).filter_map(|(_, item)| self.task_view(item)).collect();
+        let tasks = items
+            .iter()
+            .take(MAX_ITEMS_SHOWN)
+            .filter_map(|(_, item)| self.task_view(item))
+            .collect();
         QueueView { length: items.len(), limit: None, tasks, blocked: Vec::new() }
     }
 
     fn worker_view(&self, index: usize) -> WorkerView {
         let worker = &self.workers[index];
         let running = worker.current_items(self.now).filter_map(|item| self.task_view(&item));
-        let mut running: Vec<_> = running.take(SHOWN).collect();
+        let mut running: Vec<_> = running.take(MAX_ITEMS_SHOWN).collect();
         sort_by_key(&mut running, |task| (task.id.0.into(), 0));
         let mut used = worker.host_server.capacity;
-        used.take(&worker.host_server.free);
-        used.cpu = worker.host_server.cpu_in_use() + worker.host_server.reserved_busy;
+        used.reserve(&worker.host_server.free);
+        used.cpu = worker.host_server.cpu_in_use() + worker.host_server.cpu_beyond_requests;
         let mut queue = self.queue_view(&*worker.host_server.queue);
         for replica in &worker.replicas {
-            let free_slots = SHOWN - queue.tasks.len();
+            let free_slots = MAX_ITEMS_SHOWN - queue.tasks.len();
             queue
                 .tasks
                 .extend(self.queue_view(&*replica.server.queue).tasks.into_iter().take(free_slots));
         }
         queue.length = worker.waiting_count();
         let unread = worker.unread_orders().filter_map(|item| self.task_view(item));
-        queue.tasks.extend(unread.take(SHOWN - queue.tasks.len()));
+        queue.tasks.extend(unread.take(MAX_ITEMS_SHOWN - queue.tasks.len()));
         queue.limit = self
             .active_policies
             .policies
@@ -356,7 +362,7 @@ impl World {
             blocked.filter_map(|blocked| Some((self.task_view(&blocked.item)?, blocked.until))),
         );
         let outbox = self.replicated_plane.as_ref().map(|plane| &plane.outboxes[index]);
-        let results = self.results_of(NodeId(index as u16));
+        let results = self.stored_results(NodeId(index as u16));
         WorkerView {
             id: NodeId(index as u16),
             name: worker.name.to_string(),
@@ -386,8 +392,8 @@ impl World {
             part: worker.servers().map(|server| server.speed_fraction()).fold(1.0, f64::min),
             weight: worker.weight,
             price: worker.price,
-            capacity: amounts(&worker.host_server.capacity),
-            used: amounts(&used),
+            capacity: to_scenario_units(&worker.host_server.capacity),
+            used: to_scenario_units(&used),
             running,
             queue,
             utilisation: worker.utilisation(self.now),
@@ -409,7 +415,7 @@ impl World {
             predicted: item.work,
             since: item.queued,
             deadline: item.deadline,
-            demand: amounts(&item.demand),
+            demand: to_scenario_units(&item.demand),
             attempt: item.attempt,
         })
     }
@@ -419,6 +425,6 @@ impl World {
 fn blocked_views(blocked: impl Iterator<Item = (TaskView, Time)>) -> Vec<BlockedView> {
     let mut views: Vec<_> = blocked.map(|(task, until)| BlockedView { task, until }).collect();
     sort_by_key(&mut views, |view| (view.until.0, view.task.id.0));
-    views.truncate(SHOWN);
+    views.truncate(MAX_ITEMS_SHOWN);
     views
 }

@@ -16,9 +16,9 @@ use crate::world::workers::replica::ServingState;
 use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::{ContainerId, NodeId, Resources, Seq, ServiceId};
-use switchyard_base::pending::{Rank, TimerId};
-use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
+use switchyard_trace::trace::{AnySink, EventKind, ExitReason, Site};
 
 /// A worker's containers and images.
 #[derive(Clone, Debug, Default)]
@@ -59,7 +59,7 @@ pub(in crate::world) enum Phase {
     Pulling,
     Running,
     /// The container is shutting down, on request or because it is unhealthy.
-    Terminating(Exit),
+    Terminating(ExitReason),
     /// The container waits for its next restart.
     BackingOff,
     /// The container has ended permanently, and the control plane has not acknowledged that yet.
@@ -146,7 +146,7 @@ impl World {
 
     /// Adds a container that is already running and ready when the simulation begins. It must fit
     /// on `node`.
-    /*>>host_initial_container*/ pub(in crate::world) fn host_initial(
+    pub(in crate::world) fn host_initial_container(
         &mut self,
         node: NodeId,
         id: ContainerId,
@@ -158,17 +158,17 @@ impl World {
         let mut hosted = HostedContainer::new((id, 1), (service, replica, 0));
         hosted.phase = Phase::Running;
         hosted.reported.status = ContainerStatus::Ready;
-        hosted.run = self.new_run(&hosted);
+        hosted.run = self.new_container_run(&hosted);
         hosted.run.serves_at = now;
-        hosted.run.pass_checks();
+        hosted.run.mark_checks_passing();
         let worker = &mut self.workers[node.index()];
         worker.host_server.accrue_busy_time(now);
-        worker.host_server.free.take(&demand);
+        worker.host_server.free.reserve(&demand);
         if !worker.agent.images.iter().any(|(cached, _)| *cached == image) {
             worker.agent.images.push((image, now));
         }
         worker.agent.hosted.push(hosted);
-        self.arm_container(node, id);
+        self.arm_container_timer(node, id);
     }
 
     /// Admits the containers that wait for capacity. Returns whether any are still waiting.
@@ -191,15 +191,16 @@ impl World {
                 return true;
             }
             worker.host_server.accrue_busy_time(now);
-            worker.host_server.free.take(&demand);
+            worker.host_server.free.reserve(&demand);
             worker.must_recheck_fit = true;
-            self.arm_shared(ServerId::of_worker(node));
-            self.pull(node, id, sink);
+            self.arm_sharing_timer(ServerId::of_worker(node));
+            self.pull_image(node, id, sink);
         }
     }
 
-    /// Starts pulling the image of a container, or starts the container at once if the image needs no more time.
-    /*>>pull_image*/ fn pull(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
+    /// Starts pulling the image of a container, or starts the container at once if the image needs
+    /// no more time.
+    fn pull_image(&mut self, node: NodeId, container: ContainerId, sink: &mut AnySink<'_>) {
         let Some(hosted) = self.hosted_container(node, container) else { return };
         let service = hosted.service;
         let version = hosted.version;
@@ -215,7 +216,7 @@ impl World {
             }
         };
         if pulled_at <= now {
-            return self.launch(node, container, None, sink);
+            return self.launch_container(node, container, None, sink);
         }
         let cause = self.emit(
             sink,
@@ -224,7 +225,7 @@ impl World {
             EventKind::ContainerPulling { container, node, due: pulled_at },
         );
         self.set_phase(node, container, Phase::Pulling, pulled_at);
-        self.report_state(node, container, ContainerStatus::Pulling, cause, sink);
+        self.report_container_state(node, container, ContainerStatus::Pulling, cause, sink);
     }
 
     /// Puts a container into another phase, until `due`.
@@ -242,9 +243,11 @@ impl World {
         hosted.due = due;
         hosted.timer = match due {
             Time::NEVER => TimerId::NONE,
-            due => {
-                self.event_queue.set(due, Rank::Completion, Timer::Container { node, container })
-            }
+            due => self.event_queue.set_timer(
+                due,
+                EventRank::Completion,
+                Timer::Container { node, container },
+            ),
         };
     }
 
@@ -260,10 +263,10 @@ impl World {
         hosted.timer = TimerId::NONE;
         hosted.due = Time::NEVER;
         match hosted.phase {
-            Phase::Pulling => self.launch(node, container, None, sink),
+            Phase::Pulling => self.launch_container(node, container, None, sink),
             Phase::BackingOff => {
                 hosted.restarts += 1;
-                self.launch(node, container, None, sink);
+                self.launch_container(node, container, None, sink);
             }
             Phase::Running => self.on_running_due(node, container, sink),
             Phase::Terminating(exit) => self.on_container_exit(node, container, exit, sink),
@@ -291,21 +294,21 @@ impl World {
                 self.stop_serving(node, container, ServingState::Draining);
                 let stop_delay = self.setup.services[service.index()].spec.stop;
                 if stop_delay.is_zero() {
-                    self.on_container_exit(node, container, Exit::Told, sink)
+                    self.on_container_exit(node, container, ExitReason::Told, sink)
                 } else {
                     self.set_phase(
                         node,
                         container,
-                        Phase::Terminating(Exit::Told),
+                        Phase::Terminating(ExitReason::Told),
                         self.now + stop_delay,
                     )
                 }
             }
-            Phase::Terminating(_) => hosted.phase = Phase::Terminating(Exit::Told),
+            Phase::Terminating(_) => hosted.phase = Phase::Terminating(ExitReason::Told),
             Phase::Waiting | Phase::Pulling | Phase::BackingOff => {
-                self.on_container_exit(node, container, Exit::Told, sink)
+                self.on_container_exit(node, container, ExitReason::Told, sink)
             }
-            Phase::Terminated => self.repeat_state(node, container, cause, sink),
+            Phase::Terminated => self.resend_container_state(node, container, cause, sink),
         }
     }
 
@@ -327,15 +330,15 @@ impl World {
             let demand = self.service_demand(service);
             let worker = &mut self.workers[node.index()];
             worker.host_server.accrue_busy_time(now);
-            worker.host_server.free.give(&demand);
-            self.arm_shared(ServerId::of_worker(node));
+            worker.host_server.free.release(&demand);
+            self.arm_sharing_timer(ServerId::of_worker(node));
             self.request_scheduling(node);
         }
-        self.report_state(node, container, status, cause, sink);
+        self.report_container_state(node, container, status, cause, sink);
     }
 
     /// Reports a container's new `status` to the control plane.
-    /*>>report_container_state*/ fn report_state(
+    fn report_container_state(
         &mut self,
         node: NodeId,
         container: ContainerId,
@@ -361,7 +364,7 @@ impl World {
     }
 
     /// Sends a container's last report again.
-    /*>>resend_container_state*/ fn repeat_state(
+    fn resend_container_state(
         &mut self,
         node: NodeId,
         container: ContainerId,
@@ -374,12 +377,12 @@ impl World {
             attempt: hosted.attempt,
             state: hosted.reported,
         };
-        self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
+        self.send(Site::Worker(node), self.presumed_leader_site(node), body, cause, sink);
     }
 
     /// Sends the last report of every container to a new leader, which recalls those that should
     /// not be on `node`.
-    /*>>resend_container_states*/ pub(in crate::world) fn repeat_states(
+    pub(in crate::world) fn resend_container_states(
         &mut self,
         node: NodeId,
         cause: Option<Seq>,
@@ -388,13 +391,13 @@ impl World {
         let containers: Vec<_> =
             self.workers[node.index()].agent.hosted.iter().map(|hosted| hosted.id).collect();
         for container in containers {
-            self.repeat_state(node, container, cause, sink);
+            self.resend_container_state(node, container, cause, sink);
         }
     }
 
     /// Handles the acknowledgement of a container's report, and forgets the container if that
     /// report was its final one.
-    /*>>on_container_state_acked*/ pub(in crate::world) fn on_state_acked(
+    pub(in crate::world) fn on_container_state_acked(
         &mut self,
         node: NodeId,
         container: ContainerId,
@@ -422,8 +425,8 @@ impl World {
         worker.agent.hosted.retain(|hosted| hosted.id != container);
         if !matches!(phase, Phase::Waiting | Phase::Terminated) {
             worker.host_server.accrue_busy_time(now);
-            worker.host_server.free.give(&demand);
-            self.arm_shared(ServerId::of_worker(node));
+            worker.host_server.free.release(&demand);
+            self.arm_sharing_timer(ServerId::of_worker(node));
         }
     }
 }

@@ -9,7 +9,7 @@ use crate::world::workers::server::ServerId;
 use crate::world::workers::worker::Worker;
 use switchyard_base::ids::{NodeId, Resources};
 use switchyard_policies::queue::{EnqueueReason, Item};
-use switchyard_trace::trace::{AnySink, Exit};
+use switchyard_trace::trace::{AnySink, ExitReason};
 
 impl World {
     /// Puts a task into the queue of a server.
@@ -20,7 +20,7 @@ impl World {
         mut item: Item,
         reason: EnqueueReason,
     ) {
-        self.note_burst(&mut item);
+        self.pass_burst_to_discipline(&mut item);
         let lacks_capacity =
             id.slot == 0 && self.lacks_capacity(&self.workers[id.node.index()], &item);
         self.workers[id.node.index()].must_recheck_fit |= lacks_capacity;
@@ -46,9 +46,9 @@ impl World {
         for hosted in &worker.agent.hosted {
             if !matches!(
                 hosted.phase,
-                Phase::Waiting | Phase::Terminating(Exit::Told) | Phase::Terminated
+                Phase::Waiting | Phase::Terminating(ExitReason::Told) | Phase::Terminated
             ) {
-                available.take(&self.setup.services[hosted.service.index()].demand);
+                available.reserve(&self.setup.services[hosted.service.index()].demand);
             }
         }
         available.fits(&worker.host_server.effective_demand(demand))

@@ -4,17 +4,17 @@
 //! charts.
 
 use crate::world::World;
-use crate::world::workers::server::{Running, Server, ServerId};
+use crate::world::workers::server::{RunningTask, Server, ServerId};
 use switchyard_base::ids::{Seq, TaskId};
 use switchyard_policies::queue::Item;
-use switchyard_trace::trace::{AnySink, Candidate, DecisionReason};
+use switchyard_trace::trace::{AnySink, DecisionCandidate, DecisionReason};
 
 /// A context switch in progress. It keeps the scheduling decision for the attempt's start event.
 #[derive(Clone)]
 pub(in crate::world) struct ContextSwitch {
     to: (TaskId, u32),
     reason: DecisionReason,
-    candidates: Vec<Candidate>,
+    candidates: Vec<DecisionCandidate>,
     cause: Option<Seq>,
 }
 
@@ -34,10 +34,10 @@ impl Server {
 
 impl World {
     #[cold]
-    /*>>begin_context_switch*/ pub(super) fn begin_switch(
+    pub(super) fn begin_context_switch(
         &mut self,
         id: ServerId,
-        running: Running,
+        running: RunningTask,
         reason: DecisionReason,
         cause: Option<Seq>,
     ) {
@@ -50,15 +50,20 @@ impl World {
             cause,
         });
         server.switching_cpu += item.demand.cpu;
-        server.add_running(Running { start_event: cause, ..running });
+        server.add_running(RunningTask { start_event: cause, ..running });
         self.arm_run_timer(id, self.workers[id].running.len() - 1);
     }
 
     #[cold]
-    /*>>end_context_switch*/ pub(super) fn end_switch(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+    pub(super) fn end_context_switch(
+        &mut self,
+        id: ServerId,
+        index: usize,
+        sink: &mut AnySink<'_>,
+    ) {
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.now);
-        let Running { item, slice, .. } = server.remove_running(index, self.now);
+        let RunningTask { item, slice, .. } = server.remove_running(index, self.now);
         let Some(ContextSwitch { reason, candidates, cause, .. }) = server.take_switch(&item)
         else {
             return;

@@ -10,19 +10,23 @@ use switchyard_trace::trace::AnySink;
 
 impl World {
     /// Discards all tasks and containers of a worker. Returns their number.
-    /*>>discard_tasks_and_containers*/ pub(in crate::world) fn lose_all(&mut self, node: NodeId, sink: &mut AnySink<'_>) -> u32 {
+    pub(in crate::world) fn discard_tasks_and_containers(
+        &mut self,
+        node: NodeId,
+        sink: &mut AnySink<'_>,
+    ) -> u32 {
         if self.batch.is_some() {
-            self.roll_back_all(node, sink);
+            self.roll_back_batch_tasks(node, sink);
         }
         self.workers[node.index()].queue_stream = self.policy_choices.len();
-        let tasks: usize = self.server_ids(node).map(|id| self.lose_tasks(id)).sum();
+        let tasks: usize = self.server_ids(node).map(|id| self.discard_server_tasks(id)).sum();
         let worker = &mut self.workers[node.index()];
         worker.replicas.clear();
         worker.inbox.clear();
         worker.refused_requests.clear();
         let server = &mut worker.host_server;
         server.free = server.capacity;
-        server.reserved_busy = 0;
+        server.cpu_beyond_requests = 0;
         server.last_task = None;
         server.is_suspended = true;
         if let Some(plane) = &mut self.replicated_plane {
@@ -33,20 +37,20 @@ impl World {
 
     /// Suspends a worker's tasks and containers, because it freezes or its speed is about to
     /// change.
-    /*>>suspend_worker*/ pub(in crate::world) fn hold_worker(&mut self, node: NodeId) {
-        self.server_ids(node).for_each(|id| self.hold_server(id));
-        self.hold_containers(node);
+    pub(in crate::world) fn suspend_worker(&mut self, node: NodeId) {
+        self.server_ids(node).for_each(|id| self.suspend_server(id));
+        self.suspend_containers(node);
         self.share_cpu(node);
     }
 
-    /// Resumes the tasks and containers that [`Self::hold_worker`] suspended.
+    /// Resumes the tasks and containers that [`Self::suspend_worker`] suspended.
     pub(in crate::world) fn resume_worker(&mut self, node: NodeId) {
         self.server_ids(node).for_each(|id| self.resume_server(id));
         self.resume_containers(node);
         self.share_cpu(node);
     }
 
-    /*>>suspend_server*/ pub(in crate::world) fn hold_server(&mut self, id: ServerId) {
+    pub(in crate::world) fn suspend_server(&mut self, id: ServerId) {
         let server = &mut self.workers[id];
         if server.is_suspended {
             return;
@@ -57,7 +61,7 @@ impl World {
         for running in &server.running {
             self.event_queue.cancel(running.timer);
         }
-        self.disarm_shared(id);
+        self.cancel_sharing_timer(id);
     }
 
     /// Resumes a server at its current speed, unless its worker is unhealthy or its container
@@ -85,7 +89,7 @@ impl World {
 
     /// Gives the running tasks new time slices after a change of discipline.
     pub(in crate::world) fn restart_slices(&mut self, id: ServerId) {
-        self.hold_server(id);
+        self.suspend_server(id);
         for index in 0..self.workers[id].running.len() {
             let item = Item { unspent: Duration::ZERO, ..self.workers[id].running[index].item };
             self.workers[id].running[index].slice =

@@ -16,8 +16,8 @@ use crate::world::setup::Setup;
 use crate::world::workers::server::ServerId;
 use crate::world::{Timer, World};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
-use switchyard_base::pending::Rank;
 use switchyard_policies::queue::{EnqueueReason, Item};
 use switchyard_scenario::{Io, IoBurst};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
@@ -48,7 +48,7 @@ impl IoPlan {
     /// Returns the work that will remain at the next I/O of a task that now has `left` of its
     /// `work` remaining, or zero if it runs to its end first.
     #[inline]
-    /*>>work_left_at_next_io*/ pub fn left_at_io(self, setup: &Setup, work: Duration, left: Duration) -> Duration {
+    pub fn work_left_at_next_io(self, setup: &Setup, work: Duration, left: Duration) -> Duration {
         let done = work.saturating_sub(left);
         let next = match self {
             Self::Never => None,
@@ -57,7 +57,7 @@ impl IoPlan {
             }
             Self::Bursts(index) => {
                 let (_, upcoming) = split(&setup.bursts[index], done);
-upcoming.first().map(|burst| burst.after.0)
+                upcoming.first().map(|burst| burst.after.0)
             }
         };
         next.map_or(Duration::ZERO, |next| work.saturating_sub(Duration(next)))
@@ -70,8 +70,7 @@ upcoming.first().map(|burst| burst.after.0)
             Self::Periodic(io) => Some((io.length, "")),
             Self::Bursts(index) => {
                 let (begun, _) = split(&setup.bursts[index], done);
-let burst = begun.last()
-                    .filter(|burst| burst.after == done)?;
+                let burst = begun.last().filter(|burst| burst.after == done)?;
                 Some((burst.length, &burst.device))
             }
         }
@@ -100,16 +99,17 @@ impl World {
 
     /// Passes the end of the task's current CPU burst to the active discipline, if it uses bursts.
     #[inline]
-    /*>>pass_burst_to_discipline*/ pub(in crate::world) fn note_burst(&self, item: &mut Item) {
-        if self.active_policies.notes_bursts {
-            self.note_burst_end(item);
+    pub(in crate::world) fn pass_burst_to_discipline(&self, item: &mut Item) {
+        if self.active_policies.uses_cpu_bursts {
+            self.pass_burst_end(item);
         }
     }
 
     #[inline(never)]
-    /*>>pass_burst_end*/ fn note_burst_end(&self, item: &mut Item) {
+    fn pass_burst_end(&self, item: &mut Item) {
         if let Some(task) = self.tasks.get(item.task) {
-            let rest = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
+            let rest =
+                task.attributes.io.work_left_at_next_io(&self.setup, task.work, item.left.get());
             // The discipline sees predicted lengths, so the burst is the same share of the
             // predicted work.
             let burst =
@@ -118,7 +118,7 @@ impl World {
                 .checked_div(task.work.0.into())
                 .filter(|_| !matches!(task.attributes.io, IoPlan::Never));
             let end = burst.map(|burst| item.done + Duration(burst as u64));
-            self.active_policies.discipline.note_burst(item, end);
+            self.active_policies.discipline.set_burst_end(item, end);
         }
     }
 
@@ -171,7 +171,7 @@ impl World {
         let until = self.reserve_io(&item);
         let kind = EventKind::TaskBlocked { task, node: id.node, attempt, remaining, until };
         let cause = self.emit(sink, Site::Worker(id.node), start_event, kind);
-        self.event_queue.push(until, Rank::Unblock, Timer::Unblock { node: id.node, task });
+        self.event_queue.push(until, EventRank::Unblock, Timer::Unblock { node: id.node, task });
         if let Some(task_state) = self.tasks.get_mut(task) {
             task_state.begin_io(&mut self.flow, self.now, until);
             if is_late_binding && task_state.attempt == attempt {
@@ -181,7 +181,7 @@ impl World {
             }
         }
         if is_late_binding {
-            self.send_back(id, &item, ReturnReason::Blocked, cause, sink);
+            self.return_to_dispatcher(id, &item, ReturnReason::Blocked, cause, sink);
         } else {
             item.queued = self.now;
             self.workers[id].blocked.push(BlockedTask { item, until, cause });
@@ -214,7 +214,7 @@ impl World {
         if left.is_zero() && self.workers[id].is_suspended {
             return self.event_queue.push(
                 now + FROZEN_RETRY_DELAY,
-                Rank::Unblock,
+                EventRank::Unblock,
                 Timer::Unblock { node, task },
             );
         }
@@ -238,7 +238,7 @@ impl World {
         self.control_nodes[control.index()].dispatcher.blocked.push((task, until));
         self.event_queue.push(
             until.max(self.now),
-            Rank::Unblock,
+            EventRank::Unblock,
             Timer::CentralUnblock { control, task },
         );
     }
@@ -256,7 +256,7 @@ impl World {
         if node.replica.as_ref().is_some_and(|replica| replica.paused) {
             return self.event_queue.push(
                 self.now + FROZEN_RETRY_DELAY,
-                Rank::Unblock,
+                EventRank::Unblock,
                 Timer::CentralUnblock { control, task },
             );
         }

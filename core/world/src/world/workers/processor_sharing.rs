@@ -9,11 +9,11 @@
 
 use crate::world::Timer;
 use crate::world::World;
-use crate::world::workers::server::{FULL_SPEED, Running, Server, ServerId};
+use crate::world::workers::server::{FULL_SPEED, RunningTask, Server, ServerId};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::{EventRank, TimerId};
 use switchyard_base::ids::TaskId;
-use switchyard_base::pending::{Rank, TimerId};
 use switchyard_trace::trace::{AnySink, Rule};
 
 /// Number of fractional bits in a fixed-point number of microseconds.
@@ -42,12 +42,12 @@ pub(in crate::world) struct SharingState {
 /// task at once.
 type RunKey = (TaskId, u32);
 
-fn key(running: &Running) -> RunKey {
+fn key(running: &RunningTask) -> RunKey {
     (running.item.task, running.item.attempt)
 }
 
 /// Returns the value of [`SharingState::served`] at which a task ends or blocks for I/O.
-fn stop_point(running: &Running) -> u128 {
+fn stop_point(running: &RunningTask) -> u128 {
     running.service_goal.saturating_sub(to_fixed_point(running.left_at_io))
 }
 
@@ -131,7 +131,12 @@ impl Server {
     }
 
     /// Returns the remaining work of a task under processor sharing.
-    pub fn shared_remaining(&self, share: &SharingState, running: &Running, now: Time) -> Duration {
+    pub fn shared_remaining(
+        &self,
+        share: &SharingState,
+        running: &RunningTask,
+        now: Time,
+    ) -> Duration {
         let left = running.service_goal.saturating_sub(self.served(share, now) + SLACK);
         // Clamp, because the goal of a task that is still fetching its input exceeds its remaining
         // work.
@@ -154,7 +159,7 @@ impl Server {
 
     /// Adds a task to the running tasks.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn add_running(&mut self, running: Running) {
+    pub fn add_running(&mut self, running: RunningTask) {
         self.running.push(running);
         if self.processor_share.is_some() {
             self.add_last_sharer();
@@ -176,7 +181,8 @@ impl Server {
     /// Returns the index in `running` of the attempt whose timer is due.
     #[inline]
     pub fn index_of_due(&self, task: TaskId, attempt: u8) -> Option<usize> {
-        let is_due = |(run_task, run_attempt): RunKey| run_task == task && run_attempt as u8 == attempt;
+        let is_due =
+            |(run_task, run_attempt): RunKey| run_task == task && run_attempt as u8 == attempt;
         let shared = |share: &SharingState| {
             share.stops.first().filter(|(_, run)| is_due(*run)).map(|(_, run)| share.positions[run])
         };
@@ -188,7 +194,7 @@ impl Server {
 
     /// Removes and returns the running task at `index`.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn remove_running(&mut self, index: usize, now: Time) -> Running {
+    pub fn remove_running(&mut self, index: usize, now: Time) -> RunningTask {
         if self.processor_share.is_none() {
             self.running.swap_remove(index)
         } else {
@@ -198,7 +204,7 @@ impl Server {
 
     /// Removes a task under processor sharing, and credits any service beyond its goal to the
     /// remaining tasks.
-    fn remove_shared(&mut self, index: usize, now: Time) -> Running {
+    fn remove_shared(&mut self, index: usize, now: Time) -> RunningTask {
         self.update_served(now);
         let (numerator, denominator) = self.speed_ratio();
         let running = self.running.swap_remove(index);
@@ -244,7 +250,7 @@ impl World {
     /// Sets the single timer of a processor-sharing server to the time at which its next task
     /// stops.
     #[inline]
-    /*>>arm_sharing_timer*/ pub(in crate::world) fn arm_shared(&mut self, id: ServerId) {
+    pub(in crate::world) fn arm_sharing_timer(&mut self, id: ServerId) {
         if self.workers[id].processor_share.is_some() {
             self.arm_next_stop(id);
         }
@@ -257,16 +263,16 @@ impl World {
         let Some(share) = &mut server.processor_share else { return };
         self.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
         if let Some(((task, attempt), time)) = next {
-            share.timer = self.event_queue.set(
+            share.timer = self.event_queue.set_timer(
                 now + time,
-                Rank::Completion,
+                EventRank::Completion,
                 Timer::TaskStop { node: id.node, task, attempt: attempt as u8 },
             );
         }
     }
 
     /// Cancels the timer of a processor-sharing server.
-    /*>>cancel_sharing_timer*/ pub(in crate::world) fn disarm_shared(&mut self, id: ServerId) {
+    pub(in crate::world) fn cancel_sharing_timer(&mut self, id: ServerId) {
         if let Some(share) = &mut self.workers[id].processor_share {
             self.event_queue.cancel(std::mem::replace(&mut share.timer, TimerId::NONE));
         }

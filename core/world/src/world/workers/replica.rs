@@ -7,14 +7,14 @@
 
 use crate::stats::Gauge;
 use crate::world::network::message::ReturnReason;
-use crate::world::setup::milli;
+use crate::world::setup::to_thousandths;
 use crate::world::workers::agent::Phase;
 use crate::world::workers::server::{FULL_SPEED, Server, ServerId};
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ContainerId, NodeId, ServiceId, TaskId};
 use switchyard_base::order::sort_by_key;
-use switchyard_base::pending::Rank;
 use switchyard_trace::trace::AnySink;
 
 /// Minimum time between a worker's refusals. A dispatcher that has not learned of a container's end
@@ -48,7 +48,7 @@ pub(in crate::world) enum ServingState {
 }
 
 impl ContainerServer {
-    /*>>accepts_requests*/ pub fn is_open(&self) -> bool {
+    pub fn accepts_requests(&self) -> bool {
         matches!(self.state, ServingState::Serving | ServingState::Hung)
     }
 
@@ -71,7 +71,7 @@ impl World {
     ) -> Option<ServerId> {
         self.server_ids(node).find(|id| {
             self.replica_at(*id)
-                .is_some_and(|replica| replica.container == container && replica.is_open())
+                .is_some_and(|replica| replica.container == container && replica.accepts_requests())
         })
     }
 
@@ -79,7 +79,7 @@ impl World {
     /// the dispatcher chose or, if that has ended, to another of the same service.
     #[inline(never)]
     pub(super) fn replica_for(&mut self, node: NodeId, task: TaskId) -> Option<ServerId> {
-        let endpoints = self.endpoints_for(task)?;
+        let endpoints = self.task_endpoints(task)?;
         let chosen = self.tasks.get(task)?.container;
         let worker = &self.workers[node.index()];
         let service = endpoints.service;
@@ -95,13 +95,13 @@ impl World {
         let vacant = worker
             .replicas
             .iter()
-            .position(|replica| !replica.is_open() && !replica.server.has_tasks());
+            .position(|replica| !replica.accepts_requests() && !replica.server.has_tasks());
         let id = ServerId { node, slot: vacant.unwrap_or(worker.replicas.len()) as u16 + 1 };
         let capacity = endpoints.capacity_on(&worker.host_server.capacity);
         let mut server = Server::new(
             capacity,
             worker.speed,
-            self.local_queue(id, worker.boot_count, worker.queue_stream),
+            self.build_local_queue(id, worker.boot_count, worker.queue_stream),
             self.now,
         );
         server.set_sharing(self.active_policies.discipline.shares(), self.now);
@@ -135,12 +135,22 @@ impl World {
             return;
         }
         if self.now < worker.next_refusal {
-            self.event_queue.push(worker.next_refusal, Rank::Timer, Timer::ReturnRefused(node));
+            self.event_queue.push(
+                worker.next_refusal,
+                EventRank::Timer,
+                Timer::ReturnRefused(node),
+            );
             return;
         }
         worker.next_refusal = self.now + REFUSAL_GAP;
         for item in std::mem::take(&mut worker.refused_requests) {
-            self.send_back(ServerId::of_worker(node), &item, ReturnReason::Recalled, None, sink);
+            self.return_to_dispatcher(
+                ServerId::of_worker(node),
+                &item,
+                ReturnReason::Recalled,
+                None,
+                sink,
+            );
         }
     }
 
@@ -157,7 +167,7 @@ impl World {
         replica.state =
             if replica.state == ServingState::Hung { ServingState::Killed } else { state };
         if state != ServingState::Draining {
-            self.hold_server(id);
+            self.suspend_server(id);
         }
         self.request_scheduling(node);
     }
@@ -168,7 +178,8 @@ impl World {
             return;
         }
         for id in self.server_ids(node).skip(1) {
-            let Some(replica) = self.replica_at(id).filter(|replica| !replica.is_open()) else {
+            let Some(replica) = self.replica_at(id).filter(|replica| !replica.accepts_requests())
+            else {
                 self.start_queued(id, sink);
                 continue;
             };
@@ -207,10 +218,14 @@ impl World {
         let idle = worker.host_server.capacity.cpu - worker.host_server.cpu_in_use();
         let claim = |ContainerServer { server, service, .. }: &ContainerServer| {
             let setup = &services[service.index()];
-            let limit =
-                if server.is_suspended { 0 } else { setup.spec.limits.cpu.map_or(u32::MAX, milli) };
-            // Demands and grants are in millionths of a processor; other CPU amounts are in thousandths.
-(u64::from(server.cpu_in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
+            let limit = if server.is_suspended {
+                0
+            } else {
+                setup.spec.limits.cpu.map_or(u32::MAX, to_thousandths)
+            };
+            // Demands and grants are in millionths of a processor; other CPU amounts are in
+            // thousandths.
+            (u64::from(server.cpu_in_use().min(limit)) * 1_000, u64::from(setup.demand.cpu.max(1)))
         };
         let claims: Vec<_> = worker.replicas.iter().map(claim).collect();
         let mut reserved_busy = 0;
@@ -219,7 +234,7 @@ impl World {
             let used = (granted / 1_000) as u32;
             replica.busy.set(now, replica.server.running.len() as u32);
             replica.cpu.set(now, used);
-            let request = if replica.is_open() {
+            let request = if replica.accepts_requests() {
                 self.setup.services[replica.service.index()].demand.cpu
             } else {
                 0
@@ -230,14 +245,14 @@ impl World {
                 .filter(|cpu_share| *cpu_share != replica.cpu_share && !replica.server.is_suspended)
             {
                 replica.cpu_share = cpu_share;
-                self.hold_server(ServerId { node, slot });
+                self.suspend_server(ServerId { node, slot });
                 self.resume_server(ServerId { node, slot });
             }
         }
         let server = &mut self.workers[node.index()].host_server;
-        if server.reserved_busy != reserved_busy.min(idle) {
+        if server.cpu_beyond_requests != reserved_busy.min(idle) {
             server.accrue_busy_time(now);
-            server.reserved_busy = reserved_busy.min(idle);
+            server.cpu_beyond_requests = reserved_busy.min(idle);
         }
     }
 }
@@ -248,9 +263,9 @@ fn fair_shares(mut total: u64, claims: &[(u64, u64)]) -> Vec<u64> {
     if shares.iter().sum::<u64>() > total {
         let mut order: Vec<_> = (0..claims.len()).collect();
         sort_by_key(&mut order, |index| {
-let (demand, weight) = claims[*index];
-(demand * 1_000 / weight, 0)
-});
+            let (demand, weight) = claims[*index];
+            (demand * 1_000 / weight, 0)
+        });
         let mut weights: u64 = claims.iter().map(|(_, weight)| *weight).sum();
         for index in order {
             let (demand, weight) = claims[index];

@@ -18,8 +18,8 @@ use crate::world::workers::results::StoredResult;
 use crate::world::{Timer, World};
 use std::collections::VecDeque;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::Lane;
 use switchyard_base::ids::{NodeId, ReplicaId, Seq, TaskId};
-use switchyard_base::pending::Lane;
 use switchyard_consensus::ReplicaSet;
 use switchyard_policies::queue::Item;
 use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site};
@@ -28,14 +28,14 @@ use switchyard_trace::trace::{AnySink, EventKind, MessageKind, Site};
 const TIMEOUT: Duration = Duration::from_millis(500);
 
 /// Number of unanswered heartbeats after which a worker tries the next control node.
-/*>>UNANSWERED_HEARTBEATS_MAX*/ const SILENT_BEATS_MAX: u8 = 3;
+const UNANSWERED_HEARTBEATS_MAX: u8 = 3;
 
 /// Maximum number of redirects that a worker follows before it waits for a timeout.
 const REDIRECTS_MAX: u8 = 3;
 
 /// Number of ended attempts that a worker remembers, to recognise duplicate orders after their
 /// reports are acknowledged.
-/*>>ENDED_ATTEMPTS_MAX*/ const ACKED_MAX: usize = 64;
+const ENDED_ATTEMPTS_MAX: usize = 64;
 
 /// An unacknowledged report, with the control nodes that it was sent to and the time of its last
 /// transmission.
@@ -43,7 +43,7 @@ const REDIRECTS_MAX: u8 = 3;
 pub(in crate::world) struct UnackedReport {
     body: MessageBody,
     notified: ReplicaSet,
-    /*>>sent_at*/ at: Time,
+    sent_at: Time,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -67,7 +67,7 @@ pub(in crate::world) struct ReportOutbox {
     acknowledged_by: Option<ReplicaId>,
     search: LeaderSearch,
     /// The number of heartbeats since a leader last answered, or a redirect was followed.
-    /*>>unanswered_heartbeats*/ silent_beats: u8,
+    unanswered_heartbeats: u8,
     /// Number of redirects followed since the last timeout.
     redirect_count: u8,
     /// Recently ended attempts, newest last.
@@ -78,7 +78,8 @@ pub(in crate::world) struct ReportOutbox {
 }
 
 impl ReportOutbox {
-    /// Forgets what a crash loses. The term and the results on disk stay, as do the presumed leader, `has_timer` and `highest_task`.
+    /// Forgets what a crash loses. The term and the results on disk stay, as do the presumed
+    /// leader, `has_timer` and `highest_task`.
     pub fn clear_volatile(&mut self) {
         let results = std::mem::take(&mut self.results);
         let Self { leader, term, has_timer, highest_task, .. } = *self;
@@ -93,7 +94,7 @@ impl ReportOutbox {
 
     /// Records that the control node `from` has committed a report.
     fn on_acknowledged(&mut self, from: ReplicaId) {
-        self.silent_beats = 0;
+        self.unanswered_heartbeats = 0;
         self.acknowledged_by = Some(from);
         self.search = LeaderSearch::default();
     }
@@ -110,7 +111,7 @@ impl ReportOutbox {
                 return Some(previous_leader);
             }
         }
-        let is_overdue = |report: &UnackedReport| report.at + TIMEOUT <= now;
+        let is_overdue = |report: &UnackedReport| report.sent_at + TIMEOUT <= now;
         if !self.unresponsive.is_empty() && !self.unacked.iter().any(is_overdue) {
             return None;
         }
@@ -183,7 +184,7 @@ impl World {
             outbox.unacked.push(UnackedReport {
                 body,
                 notified: ReplicaSet::EMPTY.with(outbox.leader),
-                at: self.now,
+                sent_at: self.now,
             });
             if let MessageBody::Report { task, attempt, corrupted } = body
                 && plane.disks.is_some_and(|disks| disks.results)
@@ -192,24 +193,24 @@ impl World {
             }
             if let Some(attempt) = attempt_of(&body) {
                 outbox.ended_attempts.push_back(attempt);
-                if outbox.ended_attempts.len() > ACKED_MAX {
+                if outbox.ended_attempts.len() > ENDED_ATTEMPTS_MAX {
                     outbox.ended_attempts.pop_front();
                 }
             }
             if !std::mem::replace(&mut outbox.has_timer, true) {
-                self.event_queue.push_in(
+                self.event_queue.push_to_lane(
                     Lane::Retransmission,
                     self.now + TIMEOUT,
                     Timer::ResendReports(node),
                 );
             }
         }
-        self.send(Site::Worker(node), self.control_of(node), body, cause, sink);
+        self.send(Site::Worker(node), self.presumed_leader_site(node), body, cause, sink);
     }
 
     /// Returns the control node to which a worker sends its messages.
     #[inline]
-    /*>>presumed_leader_site*/ pub(in crate::world) fn control_of(&self, node: NodeId) -> Site {
+    pub(in crate::world) fn presumed_leader_site(&self, node: NodeId) -> Site {
         Site::Control(
             self.replicated_plane
                 .as_ref()
@@ -235,11 +236,11 @@ impl World {
         let since = outbox
             .unacked
             .iter()
-            .map(|report| report.at)
+            .map(|report| report.sent_at)
             .min()
             .filter(|_| is_healthy && target.is_none());
         let next = since.unwrap_or(self.now) + TIMEOUT;
-        self.event_queue.push_in(Lane::Retransmission, next, Timer::ResendReports(node));
+        self.event_queue.push_to_lane(Lane::Retransmission, next, Timer::ResendReports(node));
         if let Some(leader) = target {
             outbox.redirect_count = 0;
             outbox.leader = leader;
@@ -281,7 +282,7 @@ impl World {
         let mut bodies = Vec::new();
         for report in outbox.unacked.iter_mut().filter(|report| should_resend(report, leader)) {
             report.notified = report.notified.with(leader);
-            report.at = self.now;
+            report.sent_at = self.now;
             bodies.push(report.body);
         }
         for body in bodies {
@@ -296,9 +297,9 @@ impl World {
         let node_count = self.control_nodes.len() as u8;
         let Some(plane) = &mut self.replicated_plane else { return };
         let outbox = &mut plane.outboxes[node.index()];
-        outbox.silent_beats += 1;
-        if outbox.silent_beats > SILENT_BEATS_MAX {
-            outbox.silent_beats = 0;
+        outbox.unanswered_heartbeats += 1;
+        if outbox.unanswered_heartbeats > UNANSWERED_HEARTBEATS_MAX {
+            outbox.unanswered_heartbeats = 0;
             outbox.redirect_count = 0;
             outbox.acknowledged_by = None;
             outbox.leader =
@@ -364,7 +365,7 @@ impl World {
                 };
                 outbox.remove_settled(is_acked);
                 outbox.on_acknowledged(from);
-                self.on_state_acked(node, container, serial);
+                self.on_container_state_acked(node, container, serial);
                 false
             }
             MessageBody::Ack { task, attempt } => {
@@ -381,7 +382,7 @@ impl World {
                 false
             }
             MessageBody::Announce { term, is_renewal } if term >= outbox.term => {
-                outbox.silent_beats = 0;
+                outbox.unanswered_heartbeats = 0;
                 if term > outbox.term {
                     outbox.acknowledged_by = None;
                     outbox.search = LeaderSearch::default();
@@ -391,14 +392,14 @@ impl World {
                     outbox.leader = from;
                     outbox.redirect_count = 0;
                     self.repeat_reports(node, cause, sink);
-                    self.repeat_states(node, cause, sink);
+                    self.resend_container_states(node, cause, sink);
                 }
                 false
             }
             MessageBody::Redirect { leader: Some(leader), .. } if outbox.leader == from => {
                 if outbox.redirect_count < REDIRECTS_MAX {
                     outbox.redirect_count += 1;
-                    outbox.silent_beats = 0;
+                    outbox.unanswered_heartbeats = 0;
                     outbox.search.on_redirect();
                     outbox.leader = leader;
                     self.repeat_reports(node, cause, sink);
@@ -440,7 +441,7 @@ impl World {
             return false;
         }
         outbox.term = term;
-        outbox.silent_beats = 0;
+        outbox.unanswered_heartbeats = 0;
         if outbox.leader != from {
             self.adopt_leader(node, from, cause, sink);
         }
@@ -470,7 +471,7 @@ impl World {
             .find(|body| attempt_of(body) == Some((task, attempt)));
         if report.is_some() || outbox.ended_attempts.contains(&(task, attempt)) {
             if let Some(report) = report {
-                self.send(Site::Worker(node), self.control_of(node), report, cause, sink);
+                self.send(Site::Worker(node), self.presumed_leader_site(node), report, cause, sink);
             }
             return false;
         }

@@ -8,7 +8,7 @@
 use crate::world::World;
 use crate::world::network::message::MessageBody;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
-use switchyard_scenario::Checksums;
+use switchyard_scenario::ChecksumPolicy;
 use switchyard_trace::trace::{AnySink, DiskEvent, Site};
 
 /// The result of one attempt.
@@ -20,12 +20,12 @@ pub(in crate::world) struct StoredResult {
 }
 
 impl World {
-    /*>>stored_results*/ pub(in crate::world) fn results_of(&self, node: NodeId) -> &[StoredResult] {
+    pub(in crate::world) fn stored_results(&self, node: NodeId) -> &[StoredResult] {
         self.replicated_plane.as_ref().map_or(&[], |plane| &plane.outboxes[node.index()].results)
     }
 
-    /*>>check_has_intact_result*/ pub(in crate::world) fn check_results(&self, name: &str) -> Result<(), String> {
-        if self.results_of(self.node_by_name(name)?).iter().all(|result| result.corrupted) {
+    pub(in crate::world) fn check_has_intact_result(&self, name: &str) -> Result<(), String> {
+        if self.stored_results(self.node_by_name(name)?).iter().all(|result| result.corrupted) {
             Err(format!("the disk of {name} has no intact result"))
         } else {
             Ok(())
@@ -40,7 +40,7 @@ impl World {
             results += u32::from(!result.corrupted);
             result.corrupted = true;
         }
-        self.note_disk_event(
+        self.report_disk_event(
             Site::Worker(node),
             DiskEvent::ResultsCorrupted { node, results },
             None,
@@ -50,20 +50,20 @@ impl World {
 
     /// Reports the results on the disk of a worker that is starting.
     #[inline(never)]
-    /*>>report_stored_results*/ pub(in crate::world) fn read_results(
+    pub(in crate::world) fn report_stored_results(
         &mut self,
         node: NodeId,
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        let has_checksums = self.disks().checksums != Checksums::None;
+        let has_checksums = self.disk_settings().checksums != ChecksumPolicy::None;
         let Some(plane) = &mut self.replicated_plane else { return };
         // `send_report` stores each result again.
         for StoredResult { task, attempt, corrupted } in
             std::mem::take(&mut plane.outboxes[node.index()].results)
         {
             if corrupted && has_checksums {
-                self.note_disk_event(
+                self.report_disk_event(
                     Site::Worker(node),
                     DiskEvent::ResultDiscarded { task, node },
                     cause,

@@ -5,14 +5,16 @@
 //! the discipline changes) accounts for the work done so far and sets the timer again.
 
 use crate::world::network::message::{MessageBody, ReturnReason};
-use crate::world::workers::server::{Running, ServerId};
+use crate::world::workers::server::{RunningTask, ServerId};
 use crate::world::{Timer, World};
 use switchyard_base::clock::Duration;
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
-use switchyard_base::order::sort_last_first;
-use switchyard_base::pending::Rank;
+use switchyard_base::order::sort_descending;
 use switchyard_policies::queue::{EnqueueReason, Item};
-use switchyard_trace::trace::{AnySink, Candidate, DecisionReason, EventKind, Rule, Site, Verdict};
+use switchyard_trace::trace::{
+    AnySink, CandidateVerdict, DecisionCandidate, DecisionReason, EventKind, Rule, Site,
+};
 
 impl World {
     /// Lets a worker start whatever it can start now.
@@ -45,13 +47,13 @@ impl World {
                 return;
             }
             if server.queue.watches() {
-                server.inform_queue(id.node, now);
+                server.pass_state_to_queue(id.node, now);
             }
             let Some(&head) = server.queue.peek(now) else { return };
             if server.has_capacity(&head.demand) {
                 let mut decision = DecisionReason { rule: Rule::Order, among: 1 };
-                if sink.on && !self.active_policies.is_late_binding() {
-                    server.queue.explain(now, &head, &mut self.candidates);
+                if sink.is_enabled && !self.active_policies.is_late_binding() {
+                    server.queue.record_candidates(now, &head, &mut self.candidates);
                     let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
                     decision = DecisionReason { rule, among: server.queue.len() as u32 };
                 }
@@ -70,15 +72,15 @@ impl World {
         let now = self.now;
         let server = &self.workers[id];
         let head_key = server.queue.key(now, head);
-        let with_key = |(index, running): (usize, &Running)| {
+        let with_key = |(index, running): (usize, &RunningTask)| {
             let item = server.current_item(running, now);
             ((server.queue.key(now, &item), item.arrival, item.task), index)
         };
         let running = server.running.iter().enumerate().map(with_key);
-        let victims = sort_last_first(running.filter(|((key, ..), _)| *key > head_key).collect());
+        let victims = sort_descending(running.filter(|((key, ..), _)| *key > head_key).collect());
         let mut free = server.free;
         let last_victim = victims.iter().position(|(_, index)| {
-            free.give(&server.running[*index].item.demand);
+            free.release(&server.running[*index].item.demand);
             free.fits(&head.demand)
         });
         let Some(last) = last_victim else { return false };
@@ -86,12 +88,12 @@ impl World {
         for ((key, _, task), _) in &victims[..=last] {
             let index =
                 self.workers[id].running.iter().position(|running| running.item.task == *task);
-            if sink.on {
-                self.candidates.push(Candidate {
-                    verdict: Verdict::Chosen,
-                    ..Candidate::task(head.task, head_key)
+            if sink.is_enabled {
+                self.candidates.push(DecisionCandidate {
+                    verdict: CandidateVerdict::Chosen,
+                    ..DecisionCandidate::task(head.task, head_key)
                 });
-                self.candidates.push(Candidate::task(*task, *key));
+                self.candidates.push(DecisionCandidate::task(*task, *key));
             }
             if let Some(index) = index {
                 self.stop_task(
@@ -118,14 +120,14 @@ impl World {
         cause: Option<Seq>,
         sink: &mut AnySink<'_>,
     ) {
-        if self.resilience.is_some() && self.try_decline(id, item, sink) {
+        if self.resilience.is_some() && self.try_decline_task(id, item, sink) {
             return;
         }
         let now = self.now;
         let is_batch_task = self.is_batch_task(item.task);
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
-        server.free.take(&server.effective_demand(&item.demand));
+        server.free.reserve(&server.effective_demand(&item.demand));
         let discipline = if self.active_policies.is_late_binding() {
             &self.active_policies.discipline
         } else {
@@ -134,12 +136,12 @@ impl World {
         let slice = discipline.slice(item).filter(|_| !is_batch_task);
         let needs_switch = server.last_task.is_some_and(|last| last != item.task);
         let switch_time =
-            if needs_switch { self.active_policies.context_switch() } else { Duration::ZERO };
+            if needs_switch { self.active_policies.context_switch_cost() } else { Duration::ZERO };
         server.last_task = Some(item.task);
         if !switch_time.is_zero() {
-            return self.begin_switch(
+            return self.begin_context_switch(
                 id,
-                Running::new(item, slice, now, now + switch_time),
+                RunningTask::new(item, slice, now, now + switch_time),
                 decision,
                 cause,
             );
@@ -168,7 +170,8 @@ impl World {
         let mut work_left_at_io = Duration::ZERO;
         if let Some(task) = self.tasks.get_mut(item.task) {
             task.begin_run(&mut self.flow, now);
-            work_left_at_io = task.attributes.io.left_at_io(&self.setup, task.work, item.left.get());
+            work_left_at_io =
+                task.attributes.io.work_left_at_next_io(&self.setup, task.work, item.left.get());
         }
         let kind = EventKind::TaskStarted {
             task: item.task,
@@ -177,18 +180,18 @@ impl World {
             remaining: item.left.get(),
             why: decision,
         };
-        let start_event = self.emit_routine(sink, Site::Worker(node), cause, kind);
+        let start_event = self.emit_frequent(sink, Site::Worker(node), cause, kind);
         if self.is_batch_task(item.task) {
             fetch = self.fetch_input(item.task, node, start_event, sink);
         }
         let server = &mut self.workers[id];
         let service_goal = server.served_target(item.left.get() + fetch, now);
         let index = server.running.len();
-        server.add_running(Running {
+        server.add_running(RunningTask {
             left_at_io: work_left_at_io,
             service_goal,
             start_event,
-            ..Running::new(item, slice, now, now + fetch)
+            ..RunningTask::new(item, slice, now, now + fetch)
         });
         self.arm_run_timer(id, index);
     }
@@ -200,36 +203,42 @@ impl World {
         let server = &self.workers[id];
         let running = &server.running[index];
         if server.processor_share.is_some() && running.is_sharing() {
-            return self.arm_shared(id);
+            return self.arm_sharing_timer(id);
         }
         let time_to_stop =
-            server.time_for(running.item.left.get().saturating_sub(running.left_at_io));
+            server.time_for_work(running.item.left.get().saturating_sub(running.left_at_io));
         // An I/O at the end of a slice also ends the slice, so it is ordered against simultaneous
         // arrivals in the same way.
         let slice_rank = |default_rank| {
-            if self.discipline_of(id).arrival_first() { default_rank } else { Rank::EarlySlice }
+            if self.discipline_of(id).arrival_first() {
+                default_rank
+            } else {
+                EventRank::EarlySlice
+            }
         };
         let (time, rank) = match running.slice {
-            _ if server.switch_index(&running.item).is_some() => (Duration::ZERO, Rank::Completion),
-            Some(slice) if slice < time_to_stop => (slice, slice_rank(Rank::Slice)),
-            Some(_) if !running.left_at_io.is_zero() => {
-                (time_to_stop, slice_rank(Rank::Completion))
+            _ if server.switch_index(&running.item).is_some() => {
+                (Duration::ZERO, EventRank::Completion)
             }
-            _ => (time_to_stop, Rank::Completion),
+            Some(slice) if slice < time_to_stop => (slice, slice_rank(EventRank::Slice)),
+            Some(_) if !running.left_at_io.is_zero() => {
+                (time_to_stop, slice_rank(EventRank::Completion))
+            }
+            _ => (time_to_stop, EventRank::Completion),
         };
         let timer = Timer::TaskStop {
             node: id.node,
             task: running.item.task,
             attempt: running.item.attempt as u8,
         };
-        let timer = self.event_queue.set(running.since.max(self.now) + time, rank, timer);
+        let timer = self.event_queue.set_timer(running.since.max(self.now) + time, rank, timer);
         self.workers[id].running[index].timer = timer;
     }
 
     /// Handles the timer of a running task, which finishes, blocks for I/O, or reaches the end of
     /// its slice or context switch.
     #[inline]
-    /*>>on_task_timer*/ pub(in crate::world) fn on_run_end(
+    pub(in crate::world) fn on_task_timer(
         &mut self,
         node: NodeId,
         task: TaskId,
@@ -249,15 +258,15 @@ impl World {
         let server = &self.workers[id];
         let running = &server.running[index];
         if server.switch_index(&running.item).is_some() {
-            return self.end_switch(id, index, sink);
+            return self.end_context_switch(id, index, sink);
         }
-        match server.remaining(running, now) {
+        match server.remaining_work(running, now) {
             Duration::ZERO if self.has_leading_or_trailing_io(&running.item, Duration::ZERO) => {
                 self.block_on_io(id, index, sink)
             }
             Duration::ZERO => {
                 if !(self.resilience.is_some() && self.hold_for_calls(id, index, sink)) {
-                    self.finish(id, index, sink);
+                    self.finish_running_task(id, index, sink);
                 }
             }
             left if left == running.left_at_io => self.block_on_io(id, index, sink),
@@ -292,19 +301,19 @@ impl World {
         };
         let server = &mut self.workers[id];
         server.running[index] =
-            Running { item, since: now, slice, ..server.running[index].clone() };
+            RunningTask { item, since: now, slice, ..server.running[index].clone() };
         self.arm_run_timer(id, index);
     }
 
     #[inline]
-    /*>>finish_running_task*/ fn finish(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
+    fn finish_running_task(&mut self, id: ServerId, index: usize, sink: &mut AnySink<'_>) {
         let now = self.now;
         let server = &mut self.workers[id];
         server.accrue_busy_time(now);
-        let Running { item: Item { task, attempt, demand, .. }, start_event, .. } =
+        let RunningTask { item: Item { task, attempt, demand, .. }, start_event, .. } =
             server.running[index];
         server.remove_running(index, now);
-        server.free.give(&server.effective_demand(&demand));
+        server.free.release(&server.effective_demand(&demand));
         self.end_run(task);
         self.report_finished(id, task, attempt, start_event, sink);
     }
@@ -321,9 +330,9 @@ impl World {
     ) {
         self.workers[id.node.index()].finished_count += 1;
         let kind = EventKind::TaskFinished { task, node: id.node, attempt };
-        let cause = self.emit_routine(sink, Site::Worker(id.node), cause, kind);
-        self.arm_shared(id);
-        self.cancel_boost(id);
+        let cause = self.emit_frequent(sink, Site::Worker(id.node), cause, kind);
+        self.arm_sharing_timer(id);
+        self.cancel_boost_if_idle(id);
         self.send_report(
             id.node,
             MessageBody::Report { task, attempt, corrupted: false },
@@ -385,7 +394,7 @@ impl World {
             {
                 task_state.unspent_slice = unspent;
             }
-            self.send_back(id, &item, return_reason, cause, sink);
+            self.return_to_dispatcher(id, &item, return_reason, cause, sink);
         } else {
             item.queued = now;
             let reason =
@@ -410,12 +419,12 @@ impl World {
             ..server.current_item(running, now)
         };
         let running = server.remove_running(index, now);
-        server.free.give(&server.effective_demand(&item.demand));
+        server.free.release(&server.effective_demand(&item.demand));
         self.event_queue.cancel(running.timer);
         if server.take_switch(&item).is_none() {
             self.end_run(item.task);
         }
-        self.arm_shared(id);
+        self.arm_sharing_timer(id);
         (item, running.start_event)
     }
 
@@ -448,9 +457,9 @@ impl World {
     }
 
     /// Discards all running, blocked and waiting tasks of a server. Returns their number.
-    /*>>discard_server_tasks*/ pub(super) fn lose_tasks(&mut self, id: ServerId) -> usize {
+    pub(super) fn discard_server_tasks(&mut self, id: ServerId) -> usize {
         let worker = &self.workers[id.node.index()];
-        let queue = self.local_queue(id, worker.boot_count + 1, worker.queue_stream);
+        let queue = self.build_local_queue(id, worker.boot_count + 1, worker.queue_stream);
         let server = &mut self.workers[id];
         server.accrue_busy_time(self.now);
         let lost = server.running.len()
@@ -460,7 +469,7 @@ impl World {
             self.deschedule(id, last);
         }
         self.workers[id].blocked.clear();
-        self.cancel_boost(id);
+        self.cancel_boost_if_idle(id);
         lost
     }
 }

@@ -9,9 +9,11 @@ use crate::world::workers::processor_sharing::SharingState;
 use crate::world::workers::worker::Worker;
 use std::ops::{Index, IndexMut};
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{NodeId, Resources, Seq, Speed, TaskId};
-use switchyard_base::pending::TimerId;
-use switchyard_policies::queue::{Cluster, Held, Item, Machine, QueueDiscipline, RemainingWork};
+use switchyard_policies::queue::{
+    Cluster, Item, Machine, PlacedTask, QueueDiscipline, RemainingWork,
+};
 
 /// A speed of 1, in the unit of [`Server::speed`].
 pub(in crate::world) const FULL_SPEED: u64 = 1_000_000;
@@ -64,7 +66,7 @@ pub(in crate::world) struct Server {
     /// Whether the server is suspended, so that its tasks make no progress.
     pub is_suspended: bool,
     pub queue: Box<dyn QueueDiscipline>,
-    pub running: Vec<Running>,
+    pub running: Vec<RunningTask>,
     /// The context switches in progress, one for each task in `running` that has not started yet.
     pub switches: Vec<ContextSwitch>,
     /// Tasks that do I/O.
@@ -76,7 +78,7 @@ pub(in crate::world) struct Server {
     pub last_task: Option<TaskId>,
     /// Thousandths of processors that count as busy although they are free: replicas use them
     /// beyond their requests.
-    /*>>cpu_beyond_requests*/ pub reserved_busy: u32,
+    pub cpu_beyond_requests: u32,
     /// Thousandths of processors that are allocated but in a context switch.
     pub switching_cpu: u32,
     /// Thousandths of busy processors, integrated over time until `metered_until`.
@@ -86,7 +88,7 @@ pub(in crate::world) struct Server {
 
 /// A task that runs.
 #[derive(Clone, Debug)]
-/*>>RunningTask*/ pub(in crate::world) struct Running {
+pub(in crate::world) struct RunningTask {
     /// The task's queue item. Its `left` and `remaining` are as of `since`, and its `queued` is the
     /// time at which it was scheduled.
     pub item: Item,
@@ -104,7 +106,7 @@ pub(in crate::world) struct Server {
     pub start_event: Option<Seq>,
 }
 
-impl Running {
+impl RunningTask {
     /// Creates the state of a task that is scheduled at `now` and makes progress from `since`.
     #[inline]
     pub fn new(item: &Item, slice: Option<Duration>, now: Time, since: Time) -> Self {
@@ -159,7 +161,7 @@ impl Server {
             processor_share: None,
             boost_timer: TimerId::NONE,
             last_task: None,
-            reserved_busy: 0,
+            cpu_beyond_requests: 0,
             switching_cpu: 0,
             busy: 0,
             metered_until: now,
@@ -172,7 +174,7 @@ impl Server {
         let used = if self.is_suspended {
             0
         } else {
-            self.cpu_in_use() + self.reserved_busy - self.switching_cpu
+            self.cpu_in_use() + self.cpu_beyond_requests - self.switching_cpu
         };
         self.busy + u128::from(used) * u128::from(now.since(self.metered_until).0)
     }
@@ -181,7 +183,7 @@ impl Server {
     #[inline]
     pub fn accrue_busy_time(&mut self, now: Time) {
         self.update_served(now);
-        if self.cpu_in_use() + self.reserved_busy > 0 {
+        if self.cpu_in_use() + self.cpu_beyond_requests > 0 {
             self.busy = self.busy_time_until(now);
         }
         self.metered_until = now;
@@ -189,7 +191,7 @@ impl Server {
 
     /// Returns the time that `work` takes at the server's speed.
     #[inline]
-    /*>>time_for_work*/ pub(in crate::world) fn time_for(&self, work: Duration) -> Duration {
+    pub(in crate::world) fn time_for_work(&self, work: Duration) -> Duration {
         match self.speed {
             FULL_SPEED => work,
             speed => {
@@ -201,7 +203,7 @@ impl Server {
 
     /// Returns the actual, not the predicted, remaining work of a running task.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    /*>>remaining_work*/ pub(in crate::world) fn remaining(&self, running: &Running, now: Time) -> Duration {
+    pub(in crate::world) fn remaining_work(&self, running: &RunningTask, now: Time) -> Duration {
         match &self.processor_share {
             Some(share) if running.is_sharing() => self.shared_remaining(share, running, now),
             _ => running
@@ -216,7 +218,7 @@ impl Server {
     /// Returns the work done on a task since `running.since`, on a processor that it does not
     /// share.
     #[inline]
-    fn work_done(&self, running: &Running, now: Time) -> Duration {
+    fn work_done(&self, running: &RunningTask, now: Time) -> Duration {
         let elapsed = now.since(running.since);
         match self.speed {
             _ if self.is_suspended => Duration::ZERO,
@@ -228,15 +230,15 @@ impl Server {
     }
 
     /// Returns the remaining time slice of a running task, or zero if it has no slice.
-    pub fn unspent_slice(&self, running: &Running, now: Time) -> Duration {
+    pub fn unspent_slice(&self, running: &RunningTask, now: Time) -> Duration {
         let elapsed = if self.is_suspended { Duration::ZERO } else { now.since(running.since) };
         running.slice.map_or(Duration::ZERO, |slice| slice.saturating_sub(elapsed))
     }
 
     /// Returns a running task's item with its progress updated to `now`.
     #[cfg_attr(inline_hot_paths, inline(always))]
-    pub fn current_item(&self, running: &Running, now: Time) -> Item {
-        let left = self.remaining(running, now);
+    pub fn current_item(&self, running: &RunningTask, now: Time) -> Item {
+        let left = self.remaining_work(running, now);
         let progress = running.item.left.get().saturating_sub(left);
         let Item { remaining, done, .. } = running.item;
         let left = RemainingWork::with_class(left, running.item.left.class());
@@ -249,13 +251,16 @@ impl Server {
     }
 
     /// Passes the server's resources and running tasks to its queue discipline.
-    /*>>pass_state_to_queue*/ pub fn inform_queue(&mut self, node: NodeId, now: Time) {
+    pub fn pass_state_to_queue(&mut self, node: NodeId, now: Time) {
         let Self { capacity, free, speed, .. } = *self;
         // `Machine::speed` is in thousandths, and the server's speed in millionths.
         let machine =
             Machine { node, up: true, capacity, free, speed: (speed / 1_000).max(1) as u32 };
-        let held =
-            |running: &Running| Held { item: self.current_item(running, now), node, since: now };
+        let held = |running: &RunningTask| PlacedTask {
+            item: self.current_item(running, now),
+            node,
+            since: now,
+        };
         let held: Vec<_> = self.running.iter().map(held).collect();
         self.queue.watch(now, &Cluster { machines: &[machine], held: &held });
     }
@@ -323,5 +328,5 @@ impl Server {
 /// the CPU that its tasks demand.
 pub(super) fn throttled_speed(speed: Speed, cpu_share: u64) -> u64 {
     // `speed` is in thousandths, so the result is in millionths.
-(u64::from(speed.0) * cpu_share / 1_000).max(1)
+    (u64::from(speed.0) * cpu_share / 1_000).max(1)
 }

@@ -11,18 +11,18 @@
 
 use crate::world::network::link::Envelope;
 use crate::world::network::message::{MessageBody, ReturnReason};
-use crate::world::scheduler::dispatch::capacity;
-use crate::world::setup::milli;
+use crate::world::scheduler::dispatch::node_capacity;
+use crate::world::setup::to_thousandths;
 use crate::world::workers::agent::Agent;
 use crate::world::workers::io::BlockedTask;
 use crate::world::workers::replica::ContainerServer;
-use crate::world::workers::server::{Running, Server, ServerId};
+use crate::world::workers::server::{RunningTask, Server, ServerId};
 use crate::world::{Timer, World};
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::clock::{Duration, Time};
+use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{NodeId, RegionId, Seq, Speed, TaskId};
-use switchyard_base::pending::Rank;
 use switchyard_policies::queue::{EnqueueReason, Item, QueueDiscipline};
 use switchyard_scenario::{HOSTNAME, NodeGroup, NodeSpec, REGION, Taint};
 use switchyard_trace::trace::{AnySink, DecisionReason, EventKind, Rule, Site};
@@ -111,8 +111,8 @@ impl Worker {
         queue: Box<dyn QueueDiscipline>,
         joined_at: Time,
     ) -> Self {
-        let capacity = capacity(spec);
-        let speed = Speed(milli(spec.speed).max(1));
+        let capacity = node_capacity(spec);
+        let speed = Speed(to_thousandths(spec.speed).max(1));
         Self {
             attributes: Arc::new(NodeAttributes::new(&name, spec)),
             name,
@@ -188,7 +188,7 @@ impl Worker {
     }
 
     /// Returns the running tasks of all servers.
-    pub fn running(&self) -> impl Iterator<Item = (&Server, &Running)> {
+    pub fn running(&self) -> impl Iterator<Item = (&Server, &RunningTask)> {
         self.servers()
             .flat_map(|server| server.running.iter().map(move |running| (server, running)))
     }
@@ -208,7 +208,8 @@ impl Worker {
             + self.unread_orders().count()
     }
 
-    /// Returns the last time that the worker's CPU usage was metered, which happens whenever a task or container starts or stops, or a server is suspended or resumed.
+    /// Returns the last time that the worker's CPU usage was metered, which happens whenever a task
+    /// or container starts or stops, or a server is suspended or resumed.
     pub fn last_active(&self) -> Time {
         self.servers().map(|server| server.metered_until).fold(Time::ZERO, Time::max)
     }
@@ -294,9 +295,9 @@ impl World {
         }
         self.enqueue_local(id, Item { queued: self.now, ..*item }, EnqueueReason::Arrived);
         self.schedule_boost(id);
-        if sink.on {
+        if sink.is_enabled {
             let length = self.workers[id].queue.len() as u32;
-            self.emit_routine(
+            self.emit_frequent(
                 sink,
                 Site::Worker(node),
                 cause,
@@ -336,13 +337,19 @@ impl World {
             None => server.queue.remove(task),
         };
         if let Some(item) = item {
-            self.send_back(id, &Item { attempt, ..item }, ReturnReason::Recalled, cause, sink);
+            self.return_to_dispatcher(
+                id,
+                &Item { attempt, ..item },
+                ReturnReason::Recalled,
+                cause,
+                sink,
+            );
         }
     }
 
     /// Sends a task back to the dispatcher with its remaining work. Progress made in a killed
     /// container is lost.
-    /*>>return_to_dispatcher*/ pub(in crate::world) fn send_back(
+    pub(in crate::world) fn return_to_dispatcher(
         &mut self,
         id: ServerId,
         &Item { task, attempt, left, .. }: &Item,
@@ -357,7 +364,7 @@ impl World {
         let remaining = lost.map_or(left.get(), |record| record.remaining);
         self.send_report(
             id.node,
-            MessageBody::Returned { task, attempt, remaining, stopped: reason },
+            MessageBody::Returned { task, attempt, remaining, return_reason: reason },
             cause,
             sink,
         );
@@ -385,7 +392,7 @@ impl World {
         self.count_heartbeat(node);
         self.send(
             Site::Worker(node),
-            self.control_of(node),
+            self.presumed_leader_site(node),
             MessageBody::Heartbeat { sent: self.now },
             None,
             sink,
@@ -399,7 +406,7 @@ impl World {
     pub(in crate::world) fn arm_heartbeat(&mut self, node: NodeId, after: Duration) {
         if !self.workers[node.index()].heartbeat_pending {
             self.workers[node.index()].heartbeat_pending = true;
-            self.event_queue.push(self.now + after, Rank::Timer, Timer::Heartbeat(node));
+            self.event_queue.push(self.now + after, EventRank::Timer, Timer::Heartbeat(node));
             self.periodic_timers += 1;
         }
     }

@@ -1,7 +1,7 @@
 //! The background of the space-time diagram: roles, downtime, running tasks, and each task's class.
 
-use super::marks::Line;
-use super::plan::{Owner, Rows, Window};
+use super::axes::{Participant, ParticipantRows, Window};
+use super::marks::MessageLine;
 use crate::frame::Frame;
 use switchyard::clock::Time;
 use switchyard::consensus::Role;
@@ -41,35 +41,35 @@ impl TaskClasses {
 
 /// Returns the intervals of all lanes. They cover one extra window length on each side of `window`,
 /// because time advances before they are recomputed.
-pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
+pub fn intervals(frame: &Frame, rows: &ParticipantRows, window: Window) -> Vec<Interval> {
     let session = frame.session();
     let from = Time(window.from.0.saturating_sub(window.span.0));
     let to = window.to() + window.span;
     let mut intervals = Vec::new();
-    for (row, owner) in rows.owners.iter().enumerate() {
+    for (row, owner) in rows.participants.iter().enumerate() {
         match *owner {
-            Owner::Control(id) => {
+            Participant::Control(id) => {
                 let role_intervals =
                     frame.timeline.term_history().spans_of(id).map(|(span, end)| {
-                        let state = span
-                            .role
-                            .map_or(LaneState::Down, |role| LaneState::Role(span.term, role));
+                        let state = span.role.map_or(NodeActivity::Down, |role| {
+                            NodeActivity::Role(span.term_ordinal, role)
+                        });
                         Interval { row, from: span.from, to: end.unwrap_or(Time::NEVER), state }
                     });
                 intervals.extend(
                     role_intervals.filter(|interval| interval.from <= to && interval.to >= from),
                 );
             }
-            Owner::Worker(id) => {
+            Participant::Worker(id) => {
                 let outages = frame.timeline.down_intervals(id).into_iter();
                 intervals.extend(outages.map(|(from, to)| Interval {
                     row,
                     from,
                     to: to.unwrap_or(Time::NEVER),
-                    state: LaneState::Down,
+                    state: NodeActivity::Down,
                 }));
             }
-            Owner::Clients | Owner::Gateway => {}
+            Participant::Clients | Participant::Gateway => {}
         }
     }
     let spans = session.spans();
@@ -81,7 +81,7 @@ pub fn intervals(frame: &Frame, rows: &Rows, window: Window) -> Vec<Interval> {
         .take(BARS_MAX)
     {
         if let Some(row) = rows.index_of(Site::Worker(span.node)) {
-            let state = LaneState::Run(span.class, span.task);
+            let state = NodeActivity::Run(span.class, span.task);
             intervals.push(Interval {
                 row,
                 from: span.start,
@@ -99,12 +99,12 @@ pub struct Interval {
     pub row: usize,
     pub from: Time,
     pub to: Time,
-    pub state: LaneState,
+    pub state: NodeActivity,
 }
 
 /// The state of a lane's node during an [`Interval`].
 #[derive(Clone, Copy, Debug, PartialEq)]
-/*>>NodeActivity*/ pub enum LaneState {
+pub enum NodeActivity {
     /// A control node's term and role.
     Role(u64, Role),
     /// The node was down.
@@ -115,11 +115,11 @@ pub struct Interval {
 
 /// Returns the sender's term at the time that the message `line` was sent. Messages between control
 /// nodes are coloured by this term.
-/*>>sender_term*/ pub fn term_of(intervals: &[Interval], line: &Line) -> Option<u64> {
+pub fn sender_term(intervals: &[Interval], line: &MessageLine) -> Option<u64> {
     let (row, _) = line.rows;
     let (sent, _) = line.times;
     intervals.iter().find_map(|interval| match interval.state {
-        LaneState::Role(term, _)
+        NodeActivity::Role(term, _)
             if interval.row == row && interval.from <= sent && sent <= interval.to =>
         {
             Some(term)

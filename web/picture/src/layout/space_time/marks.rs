@@ -1,9 +1,9 @@
 //! The contents of the space-time diagram in a time range: messages between lanes, and events on
 //! each lane.
 
-use super::plan::{Rows, Window};
+use super::axes::{ParticipantRows, Window};
 use switchyard::clock::Time;
-use switchyard::consensus::{Milestone, Role};
+use switchyard::consensus::{DecisionKind, Role};
 use switchyard::ids::{Seq, TaskId};
 use switchyard::trace::{Event, EventKind, MessageKind, Trace};
 
@@ -14,7 +14,7 @@ const LOOK_BACK: u64 = 600;
 
 /// A message, drawn as a slanted line.
 #[derive(Clone, Copy, Debug, PartialEq)]
-/*>>MessageLine*/ pub struct Line {
+pub struct MessageLine {
     /// The event that sent the message.
     pub sent: Seq,
     /// The event that delivered or dropped the message, if known.
@@ -33,7 +33,7 @@ const LOOK_BACK: u64 = 600;
 
 /// The visual emphasis of an event on a lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>EventEmphasis*/ pub enum Weight {
+pub enum EventEmphasis {
     /// A message endpoint or a minor step.
     Light,
     /// An ordinary decision or action.
@@ -48,7 +48,7 @@ const LOOK_BACK: u64 = 600;
 
 /// An event on a lane.
 #[derive(Clone, Copy, Debug, PartialEq)]
-/*>>EventDot*/ pub struct Dot {
+pub struct EventDot {
     /// The event's sequence number.
     pub seq: Seq,
     /// The event's time.
@@ -56,29 +56,29 @@ const LOOK_BACK: u64 = 600;
     /// The index of the event's lane.
     pub row: usize,
     /// The event's visual emphasis.
-    /*>>emphasis*/ pub weight: Weight,
+    pub emphasis: EventEmphasis,
     /// The task that the event concerns.
     pub task: Option<TaskId>,
 }
 
 /// All messages and events of one diagram.
 #[derive(Clone, Debug, Default, PartialEq)]
-/*>>DiagramContents*/ pub struct Marks {
+pub struct DiagramContents {
     /// The messages.
-    pub lines: Vec<Line>,
+    pub lines: Vec<MessageLine>,
     /// The events.
-    pub dots: Vec<Dot>,
+    pub dots: Vec<EventDot>,
     /// The half-open range of the sequence numbers of the events shown.
     pub range: (Seq, Seq),
     /// Whether the window contains more events than are shown.
     pub is_truncated: bool,
 }
 
-impl Marks {
+impl DiagramContents {
     /// Collects the messages and events of `trace` that fall in `window`.
-    /*>>from_trace*/ pub fn read(trace: &Trace, window: &Window, rows: &Rows) -> Self {
-        let end = trace.first_at(window.to() + switchyard::clock::Duration(1));
-        let begin = trace.first_at(window.from);
+    pub fn from_trace(trace: &Trace, window: &Window, rows: &ParticipantRows) -> Self {
+        let end = trace.first_seq_at_or_after(window.to() + switchyard::clock::Duration(1));
+        let begin = trace.first_seq_at_or_after(window.from);
         let first = Seq(begin.0.max(end.0.saturating_sub(EVENTS_MAX)));
         let mut marks =
             Self { range: (first, end), is_truncated: first > begin, ..Self::default() };
@@ -99,17 +99,17 @@ impl Marks {
                 marks
                     .lines
                     .extend(trace.get(message).and_then(|sent| line(sent, Some(event), rows)));
-            } else if let Some(emphasis) = weight(&event.kind) {
-                marks.dots.push(Dot {
+            } else if let Some(emphasis) = emphasis_of(&event.kind) {
+                marks.dots.push(EventDot {
                     seq: event.seq,
                     at: event.at,
                     row,
-                    weight: emphasis,
+                    emphasis,
                     task: event.kind.task(),
                 });
             }
         }
-        let from = Seq(base.max(trace.first().0));
+        let from = Seq(base.max(trace.first_seq().0));
         for sent in trace.since(from).take(end.0.saturating_sub(from.0) as usize) {
             let is_in_flight = !ended[(sent.seq.0 - base) as usize];
             if let Some(line) =
@@ -126,10 +126,10 @@ impl Marks {
     }
 }
 
-fn line(sent: &Event, end: Option<&Event>, rows: &Rows) -> Option<Line> {
+fn line(sent: &Event, end: Option<&Event>, rows: &ParticipantRows) -> Option<MessageLine> {
     let EventKind::MessageSent { to, due, what: kind, task } = sent.kind else { return None };
     let lost = end.is_some_and(|end| matches!(end.kind, EventKind::MessageDropped { .. }));
-    Some(Line {
+    Some(MessageLine {
         sent: sent.seq,
         end: end.map(|end| end.seq),
         times: (sent.at, end.map_or(due, |end| end.at)),
@@ -141,7 +141,7 @@ fn line(sent: &Event, end: Option<&Event>, rows: &Rows) -> Option<Line> {
 }
 
 /// Returns the emphasis of an event, or `None` for message events, which are drawn as lines.
-/*>>emphasis_of*/ fn weight(kind: &EventKind) -> Option<Weight> {
+fn emphasis_of(kind: &EventKind) -> Option<EventEmphasis> {
     Some(match kind {
         EventKind::MessageSent { .. }
         | EventKind::MessageDelivered { .. }
@@ -154,23 +154,23 @@ fn line(sent: &Event, end: Option<&Event>, rows: &Rows) -> Option<Line> {
         | EventKind::ReplicaPaused
         | EventKind::NetworkCut { .. }
         | EventKind::NodeDown { .. }
-        | EventKind::Broken { .. } => Weight::Fault,
+        | EventKind::Broken { .. } => EventEmphasis::Fault,
         EventKind::NodeRestarted { .. }
         | EventKind::ReplicaRestarted
         | EventKind::NodeResumed { .. }
         | EventKind::ReplicaResumed
         | EventKind::NetworkHealed
-        | EventKind::NodeUp { .. } => Weight::Recovery,
+        | EventKind::NodeUp { .. } => EventEmphasis::Recovery,
         EventKind::Consensus { .. } | EventKind::Protocol { .. } => match kind.milestone() {
-            Some(Milestone::Became(Role::Leader, _)) => Weight::Elected,
+            Some(DecisionKind::Became(Role::Leader, _)) => EventEmphasis::Elected,
             Some(
-                Milestone::Became(Role::Candidate | Role::PreCandidate, _)
-                | Milestone::Voted { .. },
-            ) => Weight::Plain,
-            _ => Weight::Light,
+                DecisionKind::Became(Role::Candidate | Role::PreCandidate, _)
+                | DecisionKind::Voted { .. },
+            ) => EventEmphasis::Plain,
+            _ => EventEmphasis::Light,
         },
-        EventKind::TaskQueued { .. } | EventKind::TaskSubmitted { .. } => Weight::Light,
-        _ => Weight::Plain,
+        EventKind::TaskQueued { .. } | EventKind::TaskSubmitted { .. } => EventEmphasis::Light,
+        _ => EventEmphasis::Plain,
     })
 }
 
@@ -182,12 +182,21 @@ mod tests {
     use switchyard::builtin;
     use switchyard::clock::Duration;
 
-    fn read_marks(key: &str, from: u64, span: u64, simulated_until: u64) -> (Marks, Player) {
+    fn read_marks(
+        key: &str,
+        from: u64,
+        span: u64,
+        simulated_until: u64,
+    ) -> (DiagramContents, Player) {
         let mut player = Player::new(builtin::scenario(key).unwrap()).unwrap();
         player.seek(Time(simulated_until));
         let frame = player.frame();
         let window = Window { from: Time(from), span: Duration(span) };
-        let marks = Marks::read(frame.session().trace(), &window, &Rows::new(&frame, None));
+        let marks = DiagramContents::from_trace(
+            frame.session().trace(),
+            &window,
+            &ParticipantRows::new(&frame, None),
+        );
         (marks, player)
     }
 

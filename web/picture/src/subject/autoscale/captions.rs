@@ -1,14 +1,14 @@
 //! The caption and the text description of the autoscaling picture. The caption is the first
 //! applicable one of several candidates.
 
-use super::cards::{metric_name, reason};
-use super::model::{Model, Scaler, format_delay};
+use super::cards::{deviation_reason, metric_name};
+use super::model::{AutoscaleModel, Scaler, format_delay};
 use crate::frame::Frame;
 use crate::numbers::{format_seconds, format_trimmed};
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
-use crate::wording::{format_replicas, headline};
-use switchyard::trace::{Adjustment, Event, EventKind, Incident, Retirement};
+use crate::wording::{event_headline, format_replicas};
+use switchyard::trace::{Event, EventKind, ResilienceEvent, RetirementReason, ScalingEvent};
 use switchyard::view::{ContainerStatus, ContainerView, ServiceView};
 use switchyard_diagram::svg::Font;
 
@@ -19,12 +19,12 @@ const LOOK_BACK: usize = 2_000;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
-    let model = Model::new(frame, &session, lang);
+    let model = AutoscaleModel::new(frame, &session, lang);
     if frame.view.over {
-        return result(&model);
+        return final_caption(&model);
     }
     let candidates = [
-        no_leader,
+        no_leader_caption,
         no_capacity_caption,
         node_event_caption,
         rollout_caption,
@@ -33,20 +33,20 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     ];
     let selected = candidates
         .into_iter()
-        .find_map(|candidate: fn(&Model) -> Option<StageCaption>| candidate(&model));
+        .find_map(|candidate: fn(&AutoscaleModel) -> Option<StageCaption>| candidate(&model));
     selected
         .unwrap_or_else(|| StageCaption { text: steady_text(&model), detail: cost_text(&model) })
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
-    let model = Model::new(frame, &session, lang);
+    let model = AutoscaleModel::new(frame, &session, lang);
     let nodes = model.nodes().take(16).map(|node| {
         let containers =
             || frame.view.containers.iter().filter(|container| container.node == Some(node.id));
         let ready =
             containers().filter(|container| container.status == ContainerStatus::Ready).count();
-        lang.fill(
+        lang.translate_with(
             Text::AutoscaleNode,
             &[&node.name, &containers().count().to_string(), &ready.to_string()],
         )
@@ -69,24 +69,24 @@ fn shorten(name: &str) -> String {
     Font::plain(10.0).truncate(name, 110.0)
 }
 
-fn fill_text(model: &Model, text: Text, values: &[&dyn ToString]) -> String {
+fn fill_text(model: &AutoscaleModel, text: Text, values: &[&dyn ToString]) -> String {
     let values: Vec<_> = values.iter().map(|value| value.to_string()).collect();
-    model.lang.fill(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
+    model.lang.translate_with(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
 }
 
-fn steady_text(model: &Model) -> String {
+fn steady_text(model: &AutoscaleModel) -> String {
     let tally = model.frame.view.container_tally;
     fill_text(model, Text::AutoscaleSteady, &[&tally.ready, &tally.desired, &model.nodes().count()])
 }
 
-fn cost_text(model: &Model) -> String {
+fn cost_text(model: &AutoscaleModel) -> String {
     let bill = model.elastic.map(|elastic| model.format_money(elastic.bill.total));
     bill.map(|bill| fill_text(model, Text::AutoscaleCosts, &[&model.price_label(), &bill]))
         .unwrap_or_default()
 }
 
-fn ordered_nodes_text(model: &Model) -> String {
-    let orders = model.world.ordered_nodes();
+fn ordered_nodes_text(model: &AutoscaleModel) -> String {
+    let orders = model.world.provisioning_nodes();
     let Some((pool, due)) = orders.iter().min_by_key(|(_, due)| *due) else { return String::new() };
     fill_text(
         model,
@@ -95,7 +95,7 @@ fn ordered_nodes_text(model: &Model) -> String {
     )
 }
 
-/*>>final_caption*/ fn result(model: &Model) -> StageCaption {
+fn final_caption(model: &AutoscaleModel) -> StageCaption {
     let view = &model.frame.view;
     let tally = model.frame.view.container_tally;
     let stuck = model.world.progress().unfinished.filter(|unfinished| unfinished.stuck > 0);
@@ -140,7 +140,7 @@ fn ordered_nodes_text(model: &Model) -> String {
     StageCaption { text: summary, detail: detail.unwrap_or_else(|| steady_text(model)) }
 }
 
-/*>>no_leader_caption*/ fn no_leader(model: &Model) -> Option<StageCaption> {
+fn no_leader_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let is_leaderless = !model.frame.view.control.is_empty() && model.frame.leader().is_none();
     is_leaderless.then(|| StageCaption {
         text: model.lang.translate(Text::AutoscaleNoLeader).to_owned(),
@@ -148,7 +148,7 @@ fn ordered_nodes_text(model: &Model) -> String {
     })
 }
 
-fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
+fn no_capacity_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let view = &model.frame.view;
     let tally = model.frame.view.container_tally;
     let unplaced = view.containers.iter().find(|container| !container.ruled_out.is_empty())?;
@@ -160,8 +160,9 @@ fn no_capacity_caption(model: &Model) -> Option<StageCaption> {
     Some(StageCaption { text: summary, detail: ordered_nodes_text(model) })
 }
 
-/// Returns a caption about a spot node with a termination notice, or else about the latest node that was recently added, retired, removed or ordered as a replacement.
-fn node_event_caption(model: &Model) -> Option<StageCaption> {
+/// Returns a caption about a spot node with a termination notice, or else about the latest node
+/// that was recently added, retired, removed or ordered as a replacement.
+fn node_event_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let frame = model.frame;
     let trace = model.frame.trace();
     let recent = || {
@@ -176,16 +177,16 @@ fn node_event_caption(model: &Model) -> Option<StageCaption> {
             EventKind::NodeAdded { node } => (Text::AutoscaleJoined, node),
             EventKind::NodeRemoved { node } => (Text::AutoscaleLeft, node),
             EventKind::Resilience(incident) => {
-                let Incident::Elastic(adjustment) = &**incident else { return None };
-                if let Adjustment::ReplacementOrdered { replaces, .. } = adjustment {
-                    return Some(model.lang.count(
+                let ResilienceEvent::Elastic(adjustment) = &**incident else { return None };
+                if let ScalingEvent::ReplacementOrdered { replaces, .. } = adjustment {
+                    return Some(model.lang.translate_count(
                         (*replaces).into(),
                         Text::AutoscaleReplacesOne,
                         Text::AutoscaleReplaces,
                     ));
                 }
-                let is_notable = matches!(adjustment, Adjustment::NodeRetiring { .. });
-                return is_notable.then(|| headline(frame, model.lang, event));
+                let is_notable = matches!(adjustment, ScalingEvent::NodeRetiring { .. });
+                return is_notable.then(|| event_headline(frame, model.lang, event));
             }
             _ => return None,
         };
@@ -195,9 +196,9 @@ fn node_event_caption(model: &Model) -> Option<StageCaption> {
         .world
         .retiring_nodes()
         .into_iter()
-        .find(|(_, retirement)| *retirement == Retirement::SpotNotice);
+        .find(|(_, retirement)| *retirement == RetirementReason::SpotNotice);
     let notice = noticed.map(|(node, _)| {
-        fill_text(model, Text::AutoscaleNoticed, &[&shorten(&frame.node_name(node))])
+        fill_text(model, Text::AutoscaleSpotReclaimed, &[&shorten(&frame.node_name(node))])
     });
     let summary =
         notice.or_else(|| model.elastic.and_then(|_| recent().find_map(describe_event)))?;
@@ -209,7 +210,7 @@ fn node_event_caption(model: &Model) -> Option<StageCaption> {
     })
 }
 
-fn updated_ready_count(model: &Model, service: &ServiceView) -> usize {
+fn updated_ready_count(model: &AutoscaleModel, service: &ServiceView) -> usize {
     let is_new = |it: &&ContainerView| it.service == service.id && it.version == service.version;
     model
         .frame
@@ -221,7 +222,7 @@ fn updated_ready_count(model: &Model, service: &ServiceView) -> usize {
         .count()
 }
 
-fn rollout_caption(model: &Model) -> Option<StageCaption> {
+fn rollout_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let view = &model.frame.view;
     let is_old = |it: &&ContainerView| {
         model.frame.service(it.service).is_some_and(|service| service.version != it.version)
@@ -242,7 +243,7 @@ fn rollout_caption(model: &Model) -> Option<StageCaption> {
     })
 }
 
-fn failure_caption(model: &Model) -> Option<StageCaption> {
+fn failure_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let containers = || model.frame.view.containers.iter();
     if let Some(hung) =
         containers().find(|it| it.status == ContainerStatus::Ready && it.failed_checks > 0)
@@ -265,7 +266,7 @@ fn failure_caption(model: &Model) -> Option<StageCaption> {
     })
 }
 
-fn scaling_caption(model: &Model) -> Option<StageCaption> {
+fn scaling_caption(model: &AutoscaleModel) -> Option<StageCaption> {
     let lang = model.lang;
     let scaler @ Scaler { spec, service, decision } = model.scaler?;
     let Some(decision) = decision else {
@@ -283,14 +284,16 @@ fn scaling_caption(model: &Model) -> Option<StageCaption> {
         std::cmp::Ordering::Equal => Text::AutoscaleKeeps,
     };
     let (_, measured_value) = decision.measured();
-let [value, target] = [measured_value, spec.target].map(|amount| scaler.format_metric(lang, amount));
+    let [value, target] =
+        [measured_value, spec.target].map(|amount| scaler.format_metric(lang, amount));
     let mut detail = fill_text(
         model,
         Text::AutoscaleMeasured,
-        &[&value, &target, &decision.by_metric(), &lang.translate(metric_name(scaler))],
+        &[&value, &target, &decision.replicas_by_metric(), &lang.translate(metric_name(scaler))],
     );
     detail.extend(
-        reason(lang, scaler, decision).map(|reason| lang.fill(Text::AutoscaleAlso, &[&reason])),
+        deviation_reason(lang, scaler, decision)
+            .map(|reason| lang.translate_with(Text::AutoscaleExtraClause, &[&reason])),
     );
     detail += lang.translate(Text::FullStop);
     let warming =

@@ -1,17 +1,18 @@
 //! The top row of the autoscaling picture: the steps of the control loop, or else metrics of the
 //! node pools or of the services.
 
-use super::model::{Model, Scaler, colour, format_delay};
-use crate::numbers::{format_decimal, format_trimmed};
-use crate::parts::{
-    GAP, arrow, card, centred_label, heading_style, label, small_style, text_width,
+use super::model::{AutoscaleModel, Scaler, format_delay, service_version_colour};
+use crate::drawing::{
+    GAP, draw_card_background, draw_centred_label, draw_label, draw_straight_arrow, heading_style,
+    small_style, text_width,
 };
+use crate::numbers::{format_decimal, format_trimmed};
 use crate::subject::canvas::keyed_group;
 use crate::text::{Lang, Text};
 use switchyard::scenario::ScaleMetric;
 use switchyard::script::Role;
 use switchyard::trace::{ScaleBasis, ScaleLimit};
-use switchyard::view::{ElasticView, ScalingTurn, ServiceView};
+use switchyard::view::{AutoscalerIteration, ElasticView, ServiceView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The height of the arrow that closes the loop.
@@ -39,10 +40,10 @@ impl Card {
     }
 
     fn draw(&self, svg: &mut SvgBuilder, area: Area) {
-        card(svg, area);
+        draw_card_background(svg, area);
         let inner = area.inset(if area.width < 150.0 { 8.0 } else { GAP }, 0.0);
         let is_small = area.height < 90.0;
-        label(
+        draw_label(
             svg,
             (inner.x, inner.y + if is_small { 18.0 } else { 22.0 }),
             heading_style(),
@@ -51,9 +52,9 @@ impl Card {
         );
         let (size, y) = if is_small { (19.0, inner.y + 42.0) } else { (28.0, inner.y + 56.0) };
         let style = TextStyle::new(size, self.colour).bold();
-        label(svg, (inner.x, y), style, inner.width, &self.value);
+        draw_label(svg, (inner.x, y), style, inner.width, &self.value);
         let used = text_width(style, &self.value) + 7.0;
-        label(
+        draw_label(
             svg,
             (inner.x + used, y),
             TextStyle::new(13.0, Colour::Text),
@@ -62,12 +63,12 @@ impl Card {
         );
         let y = inner.bottom() - if is_small { 9.0 } else { 16.0 };
         if text_width(small_style(), &self.note) <= inner.width || !is_small {
-            label(svg, (inner.x, y), small_style(), inner.width, &self.note);
+            draw_label(svg, (inner.x, y), small_style(), inner.width, &self.note);
         }
     }
 }
 
-pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
     let mut cards = match (model.scaler, model.elastic, &model.frame.view.services[..]) {
         (Some(scaler), ..) if area.height < 100.0 => {
             return draw_formula(svg, model, scaler, area, None);
@@ -88,19 +89,21 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
     }
 }
 
-fn pool_cards(model: &Model, elastic: &ElasticView) -> Vec<Card> {
+fn pool_cards(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<Card> {
     let lang = model.lang;
     let tally = model.frame.view.container_tally;
-    let orders = model.world.ordered_nodes();
+    let orders = model.world.provisioning_nodes();
     let pools = elastic.pools.unwrap_or_default();
-    let removed_note = lang
-        .fill(Text::AutoscaleGone, &[&pools.replaced.to_string(), &pools.reclaimed.to_string()]);
+    let removed_note = lang.translate_with(
+        Text::AutoscaleNodesRemoved,
+        &[&pools.replaced.to_string(), &pools.reclaimed.to_string()],
+    );
     let next = orders
         .iter()
         .map(|(_, due)| *due)
         .min()
-        .map(|due| lang.fill(Text::AutoscaleNext, &[&model.countdown(due)]));
-    let unit = lang.fill(Text::AutoscaleContainersUnit, &[&tally.desired.to_string()]);
+        .map(|due| lang.translate_with(Text::AutoscaleNext, &[&model.countdown(due)]));
+    let unit = lang.translate_with(Text::AutoscaleContainersUnit, &[&tally.desired.to_string()]);
     let pending = if tally.pending > 0 { Colour::Bad } else { Colour::Text };
     vec![
         Card::new(lang.translate(Text::AutoscalePriceTitle), model.price_label(), Colour::Class1),
@@ -119,15 +122,16 @@ fn pool_cards(model: &Model, elastic: &ElasticView) -> Vec<Card> {
     ]
 }
 
-fn rollout_cards(model: &Model, service: &ServiceView) -> Vec<Card> {
+fn rollout_cards(model: &AutoscaleModel, service: &ServiceView) -> Vec<Card> {
     let lang = model.lang;
-    let colour = colour(service.id, service.version);
+    let colour = service_version_colour(service.id, service.version);
     let [max_total, min_ready] = model.rollout_bounds(service);
-    let out_of_desired = || lang.fill(Text::AutoscaleOf, &[&service.desired.to_string()]);
-    let restarts = lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]);
+    let out_of_desired =
+        || lang.translate_with(Text::AutoscaleOfTotal, &[&service.desired.to_string()]);
+    let restarts = lang.translate_with(Text::AutoscaleRestarts, &[&service.restarts.to_string()]);
     let [min_note, max_note] = [
-        lang.fill(Text::AutoscaleAtLeast, &[&min_ready]),
-        lang.fill(Text::AutoscaleAtMost, &[&max_total]),
+        lang.translate_with(Text::AutoscaleAtLeast, &[&min_ready]),
+        lang.translate_with(Text::AutoscaleAtMost, &[&max_total]),
     ];
     vec![
         Card {
@@ -154,18 +158,18 @@ fn service_card(lang: Lang, service: &ServiceView) -> Card {
     let colour = if service.ready < service.desired {
         Colour::Bad
     } else {
-        colour(service.id, service.version)
+        service_version_colour(service.id, service.version)
     };
     Card {
-        unit: lang.fill(Text::AutoscaleOfReady, &[&service.desired.to_string()]),
-        note: lang.fill(Text::AutoscaleRestarts, &[&service.restarts.to_string()]),
+        unit: lang.translate_with(Text::AutoscaleOfReady, &[&service.desired.to_string()]),
+        note: lang.translate_with(Text::AutoscaleRestarts, &[&service.restarts.to_string()]),
         ..Card::new(&service.name, service.ready, colour)
     }
 }
 
 /// Draws the steps of the control loop: load, measure, decide and act. In a narrow row, the formula
 /// card replaces the measurement card.
-fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
+fn draw_loop(svg: &mut SvgBuilder, model: &AutoscaleModel, scaler: Scaler, area: Area) {
     let lang = model.lang;
     let (row, below) = area.split_top(area.height - RETURN_ARROW_HEIGHT, 0.0);
     let weights: &[f64] =
@@ -175,7 +179,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     let mut x = row.x;
     for weight in weights {
         if x > row.x {
-            arrow(
+            draw_straight_arrow(
                 svg,
                 (x - ARROW_WIDTH + 3.0, row.middle().1),
                 (x - 3.0, row.middle().1),
@@ -194,8 +198,10 @@ fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
         load.map_or(UNKNOWN.to_owned(), |(_, load)| format_decimal(*load, 1)),
         Colour::Class1,
     );
-    let note = lang
-        .fill(Text::AutoscaleRequests, &[&tally.running.to_string(), &tally.waiting.to_string()]);
+    let note = lang.translate_with(
+        Text::AutoscaleRequests,
+        &[&tally.running.to_string(), &tally.waiting.to_string()],
+    );
     Card { unit: lang.translate(Text::AutoscaleLoadUnit).to_owned(), note, ..load }
         .draw(svg, cells[0]);
     if last == 3 {
@@ -211,42 +217,60 @@ fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     let act = Card::new(&title(last, Text::AutoscaleAct), scaler.service.desired, Colour::Text);
     let note = scaler
         .decision
-        .map(|decision| reason(lang, scaler, decision).unwrap_or_else(|| change(lang, decision)))
+        .map(|decision| {
+            deviation_reason(lang, scaler, decision)
+                .unwrap_or_else(|| replica_change_text(lang, decision))
+        })
         .unwrap_or_default();
-    let unit = lang.fill(Text::AutoscaleWanted, &[&scaler.service.ready.to_string()]);
+    let unit = lang.translate_with(Text::AutoscaleDesired, &[&scaler.service.ready.to_string()]);
     keyed_group(svg, "act", (0.0, 0.0), |svg| Card { unit, note, ..act }.draw(svg, cells[last]));
-    draw_return(svg, model, scaler, [cells[last].middle().0, cells[last - 2].middle().0], below);
+    draw_return_arrow(
+        svg,
+        model,
+        scaler,
+        [cells[last].middle().0, cells[last - 2].middle().0],
+        below,
+    );
 }
 
-/*>>replica_change_text*/ fn change(lang: Lang, decision: ScalingTurn) -> String {
+fn replica_change_text(lang: Lang, decision: AutoscalerIteration) -> String {
     let (from, to) = decision.replicas();
-    lang.fill(
+    lang.translate_with(
         if from == to { Text::AutoscaleNoChange } else { Text::AutoscaleChange },
         &[&from.to_string(), &to.to_string()],
     )
 }
 
 /// Returns the reason why the autoscaler deviated from the metric's recommendation, if it did.
-/*>>deviation_reason*/ pub fn reason(lang: Lang, scaler: Scaler, decision: ScalingTurn) -> Option<String> {
+pub fn deviation_reason(
+    lang: Lang,
+    scaler: Scaler,
+    decision: AutoscalerIteration,
+) -> Option<String> {
     let (recommended, basis) = decision.recommended();
     let spec = scaler.spec;
     Some(match (decision.limit(), basis) {
         (Some(ScaleLimit::Window), _) => lang.translate(Text::AutoscaleByWindow).to_owned(),
         (Some(ScaleLimit::Policy), _) => lang.translate(Text::AutoscaleByPolicy).to_owned(),
-        (Some(ScaleLimit::Bounds), _) => {
-            lang.fill(Text::AutoscaleByBounds, &[&spec.min.to_string(), &spec.max.to_string()])
+        (Some(ScaleLimit::Bounds), _) => lang.translate_with(
+            Text::AutoscaleByBounds,
+            &[&spec.min.to_string(), &spec.max.to_string()],
+        ),
+        (None, ScaleBasis::Forecast) => {
+            lang.translate_with(Text::ByForecast, &[&recommended.to_string()])
         }
-        (None, ScaleBasis::Forecast) => lang.fill(Text::ByForecast, &[&recommended.to_string()]),
-        (None, ScaleBasis::Schedule) => lang.fill(Text::BySchedule, &[&recommended.to_string()]),
+        (None, ScaleBasis::Schedule) => {
+            lang.translate_with(Text::BySchedule, &[&recommended.to_string()])
+        }
         (None, ScaleBasis::Metric) => return None,
     })
 }
 
 /// Draws the arrow back from the last step, with a dot that arrives when the next measurement is
 /// due.
-/*>>draw_return_arrow*/ fn draw_return(
+fn draw_return_arrow(
     svg: &mut SvgBuilder,
-    model: &Model,
+    model: &AutoscaleModel,
     scaler: Scaler,
     [from, to]: [f64; 2],
     area: Area,
@@ -260,11 +284,11 @@ fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
     svg.arrowhead((to, y), (to, area.y + 2.0), Colour::Accent);
     let progress = (model.frame.view.now.0 % every.0.max(1)) as f64 / every.0.max(1) as f64;
     svg.circle(from + (to - from) * progress, y, 4.0, Style::fill(Colour::Accent));
-    let text = model.lang.fill(Text::AutoscaleLoop, &[&format_delay(every)]);
-    label(
+    let text = model.lang.translate_with(Text::AutoscaleLoop, &[&format_delay(every)]);
+    draw_label(
         svg,
         ((from + to) / 2.0, y - 7.0),
-        TextStyle::new(12.0, Colour::Accent).middle(),
+        TextStyle::new(12.0, Colour::Accent).centred(),
         from - to - 16.0,
         &text,
     );
@@ -273,7 +297,7 @@ fn draw_loop(svg: &mut SvgBuilder, model: &Model, scaler: Scaler, area: Area) {
 pub fn metric_name(scaler: Scaler) -> Text {
     match scaler.spec.metric {
         ScaleMetric::Cpu => Text::AutoscaleBusy,
-        ScaleMetric::Concurrency => Text::AutoscaleEach,
+        ScaleMetric::Concurrency => Text::AutoscaleRequestsPerContainer,
         ScaleMetric::Backlog => Text::AutoscaleBacklog,
         ScaleMetric::TotalBacklog => Text::AutoscaleBacklogAll,
     }
@@ -316,29 +340,32 @@ fn draw_measure(svg: &mut SvgBuilder, lang: Lang, scaler: Scaler, area: Area, ti
     let x = gauge.x + bar_width(target);
     svg.line([x, gauge.y - 4.0, x, gauge.bottom() + 4.0], Style::line(Colour::Accent, 2.5));
     let style = TextStyle::new(12.0, Colour::Accent).bold();
-    let text = lang.fill(Text::AutoscaleTargetAt, &[&scaler.format_metric(lang, target)]);
+    let text = lang.translate_with(Text::AutoscaleTargetAt, &[&scaler.format_metric(lang, target)]);
     let half = text_width(style, &text) / 2.0;
-    label(
+    draw_label(
         svg,
         (x.min(gauge.right() - half).max(gauge.x + half), area.y + 93.0),
-        style.middle(),
+        style.centred(),
         gauge.width,
         &text,
     );
 }
 
 /// Returns the result of the scaling formula, and a text on how it becomes a replica count.
-/*>>formula_result*/ fn outcome(lang: Lang, scaler: Scaler) -> (String, String) {
+fn formula_result(lang: Lang, scaler: Scaler) -> (String, String) {
     let Some(decision) = scaler.decision else {
         return (
             UNKNOWN.to_owned(),
-            lang.fill(Text::AutoscaleFirst, &[&format_delay(scaler.spec.every)]),
+            lang.translate_with(
+                Text::AutoscaleFirstMeasurement,
+                &[&format_delay(scaler.spec.every)],
+            ),
         );
     };
     let (count, value) = decision.measured();
-let ratio = value / scaler.spec.target;
+    let ratio = value / scaler.spec.target;
     let product = f64::from(count) * ratio;
-    let text = if count > 0 && product.ceil() as u32 == decision.by_metric() {
+    let text = if count > 0 && product.ceil() as u32 == decision.replicas_by_metric() {
         Text::AutoscaleRoundUp
     } else if (ratio - 1.0).abs() <= scaler.spec.tolerance + 1e-9 {
         Text::AutoscaleTolerated
@@ -347,7 +374,7 @@ let ratio = value / scaler.spec.target;
     };
     (
         format_trimmed(product, if product < 10.0 { 2 } else { 1 }),
-        lang.fill(text, &[&decision.by_metric().to_string()]),
+        lang.translate_with(text, &[&decision.replicas_by_metric().to_string()]),
     )
 }
 
@@ -355,31 +382,35 @@ let ratio = value / scaler.spec.target;
 /// the desired and ready replicas.
 fn draw_formula(
     svg: &mut SvgBuilder,
-    model: &Model,
+    model: &AutoscaleModel,
     scaler: Scaler,
     area: Area,
     title: Option<&str>,
 ) {
-    svg.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.0));
+    svg.rect(
+        area.inset(0.5, 0.5),
+        10.0,
+        Style::fill(Colour::AccentWash).with_outline(Colour::Accent, 1.0),
+    );
     let lang = model.lang;
     let inner = area.inset(if title.is_some() { GAP } else { 8.0 }, 0.0);
     let service = scaler.service;
-    let standalone_title = lang.fill(
-        Text::AutoscaleWantedReady,
+    let standalone_title = lang.translate_with(
+        Text::AutoscaleDesiredAndReady,
         &[&service.desired.to_string(), &service.ready.to_string()],
     );
     let explanation = scaler
         .decision
-        .and_then(|decision| reason(lang, scaler, decision))
+        .and_then(|decision| deviation_reason(lang, scaler, decision))
         .filter(|_| title.is_none())
         .unwrap_or_default();
     let y = inner.y + (0.22 * inner.height).max(16.0);
     let title = title.unwrap_or(&standalone_title);
-    label(svg, (inner.x, y), heading_style(), inner.width, title);
-    label(
+    draw_label(svg, (inner.x, y), heading_style(), inner.width, title);
+    draw_label(
         svg,
         (inner.right(), y),
-        small_style().end(),
+        small_style().right_aligned(),
         inner.width - text_width(heading_style(), title) - 8.0,
         &explanation,
     );
@@ -393,17 +424,19 @@ fn draw_formula(
             "replicas(metrics) → {}",
             recommended.map_or(UNKNOWN.to_owned(), |(replicas, _)| replicas.to_string())
         );
-        let style = TextStyle::new(18.0, Colour::Text).bold().middle();
+        let style = TextStyle::new(18.0, Colour::Text).bold().centred();
         let at = (inner.middle().0, inner.y + 0.65 * inner.height);
         keyed_group(svg, "formula", (0.0, 0.0), |svg| {
-            label(svg, at, style, inner.width, &text);
+            draw_label(svg, at, style, inner.width, &text);
         });
         return;
     }
     let (value, colour) = metric_label(lang, scaler);
-    let (result, conclusion) = outcome(lang, scaler);
-    let count =
-        scaler.decision.map(|decision| decision.measured()).map_or(UNKNOWN.to_owned(), |(count, _)| count.to_string());
+    let (result, conclusion) = formula_result(lang, scaler);
+    let count = scaler
+        .decision
+        .map(|decision| decision.measured())
+        .map_or(UNKNOWN.to_owned(), |(count, _)| count.to_string());
     let terms = [
         (count, lang.translate(Text::AutoscaleCounted), Colour::Text, "×"),
         (value, lang.translate(metric_name(scaler)), colour, "÷"),
@@ -428,16 +461,16 @@ fn draw_formula(
             );
             let style = TextStyle::new(size, colour).bold();
             let size = (size * (cell.width - 18.0) / text_width(style, &value)).clamp(11.0, size);
-            centred_label(svg, cell.inset(6.0, 0.0), TextStyle { size, ..style }, &[&value]);
-            centred_label(
+            draw_centred_label(svg, cell.inset(6.0, 0.0), TextStyle { size, ..style }, &[&value]);
+            draw_centred_label(
                 svg,
-                Area::around((cell.right(), cell.middle().1), 20.0, 20.0),
+                Area::centred_at((cell.right(), cell.middle().1), 20.0, 20.0),
                 TextStyle::new(15.0, Colour::Soft),
                 &[sign],
             );
             let style = TextStyle::new(if inner.width < 380.0 { 11.0 } else { 12.0 }, Colour::Soft)
-                .middle();
-            label(
+                .centred();
+            draw_label(
                 svg,
                 (cell.middle().0, inner.y + 0.86 * inner.height),
                 style,

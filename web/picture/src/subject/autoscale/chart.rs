@@ -1,10 +1,10 @@
 //! The charts of the autoscaling picture: load and containers over time, or nodes and their price,
 //! and the total cost.
 
-use super::model::Model;
+use super::model::AutoscaleModel;
 use crate::chart::line::{LineChart, Series};
+use crate::drawing::{GAP, draw_card_background, draw_headline_metric};
 use crate::numbers::{format_seconds, format_trimmed};
-use crate::parts::{GAP, card, headline_metric};
 use crate::subject::Canvas;
 use crate::text::Text;
 use switchyard::clock::Time;
@@ -23,7 +23,7 @@ const BILL: usize = 3;
 pub fn draw(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
-    model: &Model,
+    model: &AutoscaleModel,
     elastic: &ElasticView,
     area: Area,
 ) {
@@ -39,12 +39,16 @@ pub fn draw(
         draw_bill(svg, model, elastic, right);
         (left, name.to_owned())
     } else {
-        (area, lang.fill(Text::AutoscaleWithBill, &[name, &bill]))
+        (area, lang.translate_with(Text::AutoscaleWithBill, &[name, &bill]))
     };
-    let inner = card(svg, area).inset(-4.0, if area.height < 170.0 { -8.0 } else { -2.0 });
-    let named_lines =
-        if model.scaler.is_some() { containers(model, elastic) } else { nodes(model, elastic) };
-    let baseline = canvas.baseline_series(model.horizon(), |earlier| {
+    let inner =
+        draw_card_background(svg, area).inset(-4.0, if area.height < 170.0 { -8.0 } else { -2.0 });
+    let named_lines = if model.scaler.is_some() {
+        container_lines(model, elastic)
+    } else {
+        node_lines(model, elastic)
+    };
+    let baseline = canvas.baseline_series(model.axis_end(), |earlier| {
         let line = if model.scaler.is_some() { READY } else { NODES };
         earlier
             .view
@@ -62,15 +66,20 @@ pub fn draw(
     let lines: Vec<_> = baseline.into_iter().chain(named_lines.into_iter().map(line)).collect();
     // An even number just above the peak: a round one would leave half of the chart empty.
     let top = (Series::peak(&lines, 1.0) * 0.53).ceil() * 2.0;
-    let scale = LineChart::new(&title, &lines, (Time::ZERO, model.horizon()), top, |it| {
+    let scale = LineChart::new(&title, &lines, (Time::ZERO, model.axis_end()), top, |it| {
         format_trimmed(it, 1)
     })
     .draw(svg, inner);
-    scale.draw_rule(svg, model.frame.view.now, Style::line(Colour::Strong, 1.0));
+    scale.draw_vertical_line(svg, model.frame.view.now, Style::line(Colour::Strong, 1.0));
 }
 
 /// Returns the points of trend line `line`, followed by its `current_value`.
-/*>>samples_until_now*/ fn sampled(model: &Model, elastic: &ElasticView, line: usize, current_value: f64) -> Points {
+fn samples_until_now(
+    model: &AutoscaleModel,
+    elastic: &ElasticView,
+    line: usize,
+    current_value: f64,
+) -> Points {
     samples(elastic, line).chain([(model.frame.view.now, current_value)]).collect()
 }
 
@@ -81,18 +90,26 @@ fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f6
 
 /// Returns the lines for the desired and ready containers. They are summed over all autoscaled
 /// services, so the load is included only if there is exactly one.
-/*>>container_lines*/ fn containers(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
+fn container_lines(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
     let scaled = || {
         model.frame.view.services.iter().filter(|service| {
             elastic.autoscalers.iter().any(|autoscaler| autoscaler.name == service.name)
         })
     };
-    let desired =
-        sampled(model, elastic, DESIRED, scaled().map(|service| f64::from(service.desired)).sum());
-    let ready =
-        sampled(model, elastic, READY, scaled().map(|service| f64::from(service.ready)).sum());
+    let desired = samples_until_now(
+        model,
+        elastic,
+        DESIRED,
+        scaled().map(|service| f64::from(service.desired)).sum(),
+    );
+    let ready = samples_until_now(
+        model,
+        elastic,
+        READY,
+        scaled().map(|service| f64::from(service.ready)).sum(),
+    );
     let mut lines = vec![
-        (Text::ChartWanted, desired, Style::line(Colour::Text, 1.5).dash("5 3")),
+        (Text::ChartDesired, desired, Style::line(Colour::Text, 1.5).dash("5 3")),
         (Text::ChartReady, ready, Style::line(Colour::Class0, 2.5)),
     ];
     if elastic.autoscalers.len() == 1 {
@@ -107,40 +124,39 @@ fn samples(elastic: &ElasticView, line: usize) -> impl Iterator<Item = (Time, f6
 
 /// Returns the lines for the number of nodes and their hourly price, which is the slope of the
 /// total cost.
-/*>>node_lines*/ fn nodes(model: &Model, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
-    let bill = sampled(model, elastic, BILL, 0.0);
+fn node_lines(model: &AutoscaleModel, elastic: &ElasticView) -> Vec<(Text, Points, Style)> {
+    let bill = samples_until_now(model, elastic, BILL, 0.0);
     let hours = elastic.trend.width.as_secs_f64() / 3_600.0;
-    let slopes =
-        bill[..bill.len() - 1].windows(2).map(|pair| {
-let (at, cost) = pair[0];
-let (_, next_cost) = pair[1];
-(at, (next_cost - cost) / hours)
-});
+    let slopes = bill[..bill.len() - 1].windows(2).map(|pair| {
+        let (at, cost) = pair[0];
+        let (_, next_cost) = pair[1];
+        (at, (next_cost - cost) / hours)
+    });
     let price = slopes
         .chain([(model.frame.view.now, model.nodes().map(|node| node.price).sum())])
         .collect();
-    let nodes = sampled(model, elastic, NODES, model.nodes().count() as f64);
+    let nodes = samples_until_now(model, elastic, NODES, model.nodes().count() as f64);
     vec![
         (Text::AutoscaleNodesLine, nodes, Style::line(Colour::Class0, 1.5).dash("5 3")),
         (Text::AutoscalePriceLine, price, Style::line(Colour::Class1, 2.5)),
     ]
 }
 
-fn draw_bill(svg: &mut SvgBuilder, model: &Model, elastic: &ElasticView, area: Area) {
+fn draw_bill(svg: &mut SvgBuilder, model: &AutoscaleModel, elastic: &ElasticView, area: Area) {
     let lang = model.lang;
-    let (upper, lower) = card(svg, area).split_top(76.0, 28.0);
-    let note = lang.fill(
+    let (upper, lower) = draw_card_background(svg, area).split_top(76.0, 28.0);
+    let note = lang.translate_with(
         Text::AutoscaleBillNote,
         &[&format_trimmed(elastic.bill.node_hours, 2), &model.price_label()],
     );
-    headline_metric(
+    draw_headline_metric(
         svg,
         upper,
         Colour::Text,
         [lang.translate(Text::AutoscaleBill), &model.format_money(elastic.bill.total), &note],
     );
     if let Some(p99) = model.frame.view.metrics.p99().filter(|_| lower.height >= 54.0) {
-        headline_metric(
+        draw_headline_metric(
             svg,
             lower,
             Colour::Text,

@@ -3,11 +3,11 @@
 
 use super::model::format_delay;
 use crate::numbers::format_trimmed;
-use crate::subject::{Choice, Knob};
+use crate::subject::{Knob, KnobChoice};
 use crate::text::{Lang, Text};
 use switchyard::clock::Duration;
 use switchyard::kube::hpa::Behavior;
-use switchyard::scenario::{Horizontal, Input, ScaleMetric, Scenario};
+use switchyard::scenario::{HorizontalScaling, Input, ScaleMetric, Scenario};
 
 pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     if let Some(autoscale) = &scenario.autoscale {
@@ -15,7 +15,7 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let switch = |key: &str| {
             let label =
                 lang.translate(if key == "true" { Text::AutoscaleOn } else { Text::AutoscaleOff });
-            Choice::new(label, "autoscale.nodes.consolidate", key)
+            KnobChoice::new(label, "autoscale.nodes.consolidate", key)
         };
         let pools_knob = || {
             Knob::categorical(
@@ -49,13 +49,13 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     };
     let (index, spec) = services.find(|(_, spec)| is_updated(&spec.name))?;
     let (max_surge, _) = spec.update.bounds(spec.replicas);
-let current = max_surge.into();
+    let current = max_surge.into();
     Some(Knob::numeric(
         lang.translate(Text::AutoscaleKnobSurge),
         current,
         &[1.0, 2.0, 3.0, 5.0, 10.0],
         |surge| {
-            Choice::new(
+            KnobChoice::new(
                 format_trimmed(surge, 0),
                 &format!("services.{index}.update.surge"),
                 format_trimmed(surge, 0),
@@ -64,7 +64,7 @@ let current = max_surge.into();
     ))
 }
 
-fn scaler_knob(spec: &Horizontal, lang: Lang) -> Knob {
+fn scaler_knob(spec: &HorizontalScaling, lang: Lang) -> Knob {
     let knob = |text, field, current, presets: &[f64]| {
         duration_knob(
             lang.translate(text),
@@ -80,7 +80,7 @@ fn scaler_knob(spec: &Horizontal, lang: Lang) -> Knob {
             let is_allowed =
                 |lead: &f64| predict.season.is_none_or(|season| *lead <= season.as_secs_f64());
             let presets: Vec<_> = presets.into_iter().filter(is_allowed).collect();
-            knob(Text::AutoscaleKnobLead, "predict.lead", predict.lead, &presets)
+            knob(Text::AutoscaleKnobLookahead, "predict.lead", predict.lead, &presets)
         }
         None if !spec.warm_up.is_zero() => knob(
             Text::AutoscaleKnobIgnore,
@@ -89,7 +89,7 @@ fn scaler_knob(spec: &Horizontal, lang: Lang) -> Knob {
             &[0.0, 30.0, 60.0, 90.0, 120.0],
         ),
         None if spec.metric != ScaleMetric::Cpu => {
-            let current = spec.down.window.unwrap_or(Behavior::down().stabilization);
+            let current = spec.down.window.unwrap_or(Behavior::default_scale_down().stabilization);
             knob(
                 Text::AutoscaleKnobWindow,
                 "down.window",
@@ -103,8 +103,8 @@ fn scaler_knob(spec: &Horizontal, lang: Lang) -> Knob {
             &[40.0, 55.0, 70.0, 85.0],
             |target| {
                 let value = format_trimmed(target, 0);
-                Choice::new(
-                    lang.fill(Text::AutoscalePercent, &[&value]),
+                KnobChoice::new(
+                    lang.translate_with(Text::AutoscalePercent, &[&value]),
                     "autoscale.services.0.target",
                     value,
                 )
@@ -117,6 +117,6 @@ fn scaler_knob(spec: &Horizontal, lang: Lang) -> Knob {
 fn duration_knob(label: &str, path: &str, current: Duration, presets: &[f64]) -> Knob {
     Knob::numeric(label, current.as_secs_f64(), presets, |seconds| {
         let length = Duration::from_secs_f64(seconds).unwrap_or_default();
-        Choice::new(format_delay(length), path, length.to_string())
+        KnobChoice::new(format_delay(length), path, length.to_string())
     })
 }

@@ -1,13 +1,16 @@
 //! A chart of container lifetimes, read from the trace. It shows versions replacing each other and
 //! restart back-offs doubling.
 
-use super::model::{Model, colour, format_delay};
+use super::model::{AutoscaleModel, format_delay, service_version_colour};
 use crate::chart::Scale;
-use crate::parts::{GAP, card, centred_label, heading_style, label, small_style, text_width};
+use crate::drawing::{
+    GAP, draw_card_background, draw_centred_label, draw_label, heading_style, small_style,
+    text_width,
+};
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{ContainerId, Seq, ServiceId};
-use switchyard::trace::{Event, EventKind, Exit};
+use switchyard::trace::{Event, EventKind, ExitReason};
 use switchyard::view::ContainerStatus;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
@@ -49,11 +52,11 @@ pub struct Lifetimes {
 }
 
 impl Lifetimes {
-    pub fn from_model(model: &Model) -> Self {
+    pub fn from_model(model: &AutoscaleModel) -> Self {
         let view = &model.frame.view;
         let trace = model.frame.trace();
         let mut lifetimes = Self::default();
-        let first = Seq(view.next.0.saturating_sub(LOOK_BACK).max(trace.first().0));
+        let first = Seq(view.next.0.saturating_sub(LOOK_BACK).max(trace.first_seq().0));
         lifetimes.from = trace
             .get(first)
             .filter(|_| first.0 > 0)
@@ -77,7 +80,7 @@ impl Lifetimes {
         lifetimes
     }
 
-    fn on_event(&mut self, model: &Model, event: &Event) {
+    fn on_event(&mut self, model: &AutoscaleModel, event: &Event) {
         match event.kind {
             EventKind::ContainerCreated { container, service, version, .. } => {
                 self.add(container, service, version)
@@ -106,7 +109,8 @@ impl Lifetimes {
             }
             EventKind::ContainerExited { container, exit, .. } => {
                 if let Some(open) = self.lane(container).and_then(|lane| lane.open) {
-                    self.intervals[open].has_failed = matches!(exit, Exit::Error | Exit::Unhealthy);
+                    self.intervals[open].has_failed =
+                        matches!(exit, ExitReason::Error | ExitReason::Unhealthy);
                 }
                 self.set_phase(container, event.at, None);
             }
@@ -145,7 +149,7 @@ impl Lifetimes {
         if let Some(open) = std::mem::replace(&mut lane.open, phase.map(|_| self.intervals.len())) {
             self.intervals[open].end = Some(at);
         }
-        let colour = colour(lane.service, lane.version);
+        let colour = service_version_colour(lane.service, lane.version);
         self.intervals.extend(phase.map(|phase| Interval {
             lane: index,
             colour,
@@ -157,28 +161,28 @@ impl Lifetimes {
     }
 }
 
-pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
     let lang = model.lang;
     let lifetimes = Lifetimes::from_model(model);
-    let inner = card(svg, area).inset(-4.0, -5.0);
-    let title = lang.translate(Text::AutoscaleLives);
-    let legend = lang.translate(Text::AutoscaleLivesKey);
-    label(svg, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
+    let inner = draw_card_background(svg, area).inset(-4.0, -5.0);
+    let title = lang.translate(Text::AutoscaleLifetimes);
+    let legend = lang.translate(Text::AutoscaleLifetimesLegend);
+    draw_label(svg, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
     if text_width(heading_style(), title) + text_width(small_style(), legend) + GAP <= inner.width {
-        svg.text(inner.right(), inner.y + 12.0, small_style().end(), legend);
+        svg.text(inner.right(), inner.y + 12.0, small_style().right_aligned(), legend);
     }
     let lane_height = (inner.height - 40.0) / lifetimes.lanes.len().max(1) as f64;
     let left = if model.frame.view.services.len() > 1 && lane_height >= 12.0 { 56.0 } else { 0.0 };
     let plot = Area::new(inner.x + left, inner.y + 20.0, inner.width - left, inner.height - 40.0);
-    let scale = Scale::new(plot, (lifetimes.from, model.horizon()));
+    let scale = Scale::new(plot, (lifetimes.from, model.axis_end()));
     svg.line(
         [plot.x, plot.bottom(), plot.right(), plot.bottom()],
         Style::line(Colour::Strong, 1.0),
     );
-    scale.draw_round_axis(svg);
+    scale.draw_default_axis(svg);
     for (index, lane) in lifetimes.lanes.iter().enumerate().filter(|_| left > 0.0) {
         let y = plot.y + lane_height * (index as f64 + 0.5) + 4.0;
-        label(
+        draw_label(
             svg,
             (inner.x, y),
             small_style(),
@@ -208,11 +212,11 @@ fn draw_interval(svg: &mut SvgBuilder, interval: &Interval, bar: Area) {
             let text = format_delay(delay);
             if text_width(style, &text) + 4.0 <= bar.width && bar.height >= 12.0 {
                 svg.rect(
-                    Area::around(bar.middle(), text_width(style, &text) + 4.0, 14.0),
+                    Area::centred_at(bar.middle(), text_width(style, &text) + 4.0, 14.0),
                     3.0,
                     Style::fill(Colour::Panel),
                 );
-                centred_label(svg, bar, style, &[&text]);
+                draw_centred_label(svg, bar, style, &[&text]);
             }
         }
     }

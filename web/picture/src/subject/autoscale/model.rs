@@ -4,17 +4,18 @@ use crate::frame::{Frame, StageSide};
 use crate::numbers::{format_decimal, format_duration, format_trimmed};
 use crate::text::{Lang, Text};
 use crate::ticks;
-use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard::ids::ServiceId;
-use switchyard::scenario::{Horizontal, ScaleMetric, Scenario};
+use switchyard::scenario::{HorizontalScaling, ScaleMetric, Scenario};
 use switchyard::session::Session;
 use switchyard::view::{
-    ContainerStatus, ContainerView, ElasticView, Health, ScalingTurn, ServiceView, WorkerView,
+    AutoscalerIteration, ContainerStatus, ContainerView, ElasticView, Health, ServiceView,
+    WorkerView,
 };
 use switchyard::world::World;
 use switchyard_diagram::svg::Colour;
 
-/*>>AutoscaleModel*/ pub struct Model<'a> {
+pub struct AutoscaleModel<'a> {
     pub frame: &'a Frame,
     pub scenario: &'a Scenario,
     pub world: &'a World,
@@ -27,13 +28,13 @@ use switchyard_diagram::svg::Colour;
 
 #[derive(Clone, Copy)]
 pub struct Scaler<'a> {
-    pub spec: &'a Horizontal,
+    pub spec: &'a HorizontalScaling,
     pub service: &'a ServiceView,
     /// The autoscaler's latest decision.
-    pub decision: Option<ScalingTurn>,
+    pub decision: Option<AutoscalerIteration>,
 }
 
-impl<'a> Model<'a> {
+impl<'a> AutoscaleModel<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session, lang: Lang) -> Self {
         let world = session
             .compared_world()
@@ -45,7 +46,7 @@ impl<'a> Model<'a> {
                 |spec| {
                     let service =
                         frame.view.services.iter().find(|service| service.name == spec.service)?;
-                    Some(Scaler { spec, service, decision: world.scaling_turn(0) })
+                    Some(Scaler { spec, service, decision: world.last_autoscaler_iteration(0) })
                 },
             );
         let elastic =
@@ -61,11 +62,11 @@ impl<'a> Model<'a> {
     /// Formats `amount` in the currency of the display language. Prices in a scenario have no
     /// particular currency.
     pub fn format_money(&self, amount: f64) -> String {
-        self.lang.fill(Text::AutoscaleMoney, &[&format_decimal(amount, 2)])
+        self.lang.translate_with(Text::AutoscaleMoney, &[&format_decimal(amount, 2)])
     }
 
     pub fn format_hourly(&self, price: f64) -> String {
-        self.lang.fill(Text::AutoscaleHourly, &[&format_decimal(price, 2)])
+        self.lang.translate_with(Text::AutoscaleHourly, &[&format_decimal(price, 2)])
     }
 
     /// Formats the total hourly price of the current nodes.
@@ -75,13 +76,15 @@ impl<'a> Model<'a> {
 
     /// Formats the time until `due`, rounded up to whole seconds.
     pub fn countdown(&self, due: Time) -> String {
-        format_delay(Duration(due.since(self.frame.view.now).0.div_ceil(SECOND) * SECOND))
+        format_delay(Duration(
+            due.since(self.frame.view.now).0.div_ceil(MICROS_PER_SECOND) * MICROS_PER_SECOND,
+        ))
     }
 
     /// Returns the end of the time axis, which grows in a few steps.
-    /*>>axis_end*/ pub fn horizon(&self) -> Time {
+    pub fn axis_end(&self) -> Time {
         let view = &self.frame.view;
-        let min_end = Time((view.until.0 / 4).min(300 * SECOND));
+        let min_end = Time((view.until.0 / 4).min(300 * MICROS_PER_SECOND));
         ticks::timeline_end(view.now.max(min_end)).min(view.until)
     }
 
@@ -110,21 +113,23 @@ impl Scaler<'_> {
     /// Formats a value of the scaling metric with its unit.
     pub fn format_metric(&self, lang: Lang, value: f64) -> String {
         match self.spec.metric {
-            ScaleMetric::Cpu => lang.fill(Text::AutoscalePercent, &[&format_trimmed(value, 0)]),
+            ScaleMetric::Cpu => {
+                lang.translate_with(Text::AutoscalePercent, &[&format_trimmed(value, 0)])
+            }
             _ => format_trimmed(value, 2),
         }
     }
 }
 
 /// Returns the colour for one version of a service.
-/*>>service_version_colour*/ pub fn colour(service: ServiceId, version: u16) -> Colour {
-    Colour::class(service.0.wrapping_mul(3).wrapping_add(version))
+pub fn service_version_colour(service: ServiceId, version: u16) -> Colour {
+    Colour::for_class(service.0.wrapping_mul(3).wrapping_add(version))
 }
 
 /// Formats a delay. From one to ten minutes it uses seconds, in which a doubling is easier to see.
 pub fn format_delay(span: Duration) -> String {
-    if (60 * SECOND..=600 * SECOND).contains(&span.0) {
-        format!("{} s", span.0 / SECOND)
+    if (60 * MICROS_PER_SECOND..=600 * MICROS_PER_SECOND).contains(&span.0) {
+        format!("{} s", span.0 / MICROS_PER_SECOND)
     } else {
         format_duration(span)
     }

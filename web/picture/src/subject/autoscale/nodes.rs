@@ -4,13 +4,13 @@
 //! The groups wrap into lines, using the largest tile size that fits. If none fits, all containers
 //! form one group.
 
-use super::model::{Model, colour};
-use crate::parts::{centred_label, label, pending_style, small_style, text_width};
-use crate::subject::canvas::{ClickAction, button, keyed_group};
+use super::model::{AutoscaleModel, service_version_colour};
+use crate::drawing::{draw_centred_label, draw_label, pending_style, small_style, text_width};
+use crate::subject::canvas::{ClickAction, clickable_group, keyed_group};
 use crate::text::Text;
 use crate::wording::container::status_text;
 use switchyard::ids::NodeId;
-use switchyard::trace::Retirement;
+use switchyard::trace::RetirementReason;
 use switchyard::view::{ContainerStatus, ContainerView, Health, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
@@ -36,17 +36,17 @@ struct Group<'a> {
     countdown: Option<(f64, String)>,
 }
 
-pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
     let groups = groups(model);
-    let Some(cells) = flow(&groups, area).filter(|_| !groups.is_empty()) else {
-        return draw_all(svg, model, area);
+    let Some(cells) = lay_out_groups(&groups, area).filter(|_| !groups.is_empty()) else {
+        return draw_ungrouped(svg, model, area);
     };
     for (index, (group, (cell, _))) in groups.iter().zip(&cells).enumerate() {
         keyed_group(svg, &group.key, (cell.x, cell.y), |svg| {
             let draw =
                 |svg: &mut SvgBuilder| draw_group(svg, group, Area { x: 0.0, y: 0.0, ..*cell });
             match group.node.filter(|_| index < INTERACTIVE_MAX) {
-                Some(node) => button(svg, ClickAction::Worker(node), &group.name, draw),
+                Some(node) => clickable_group(svg, ClickAction::Worker(node), &group.name, draw),
                 None => draw(svg),
             }
         });
@@ -79,10 +79,10 @@ fn body(cell: Area) -> Area {
 }
 
 /// Returns the groups to draw, or an empty list if there are too many nodes or containers.
-fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
+fn groups<'a>(model: &AutoscaleModel<'a>) -> Vec<Group<'a>> {
     let lang = model.lang;
     let all_containers = &model.frame.view.containers;
-    let orders = model.world.ordered_nodes();
+    let orders = model.world.provisioning_nodes();
     if model.nodes().count() + orders.len() > GROUPS_MAX || all_containers.len() > TILES_MAX {
         return Vec::new();
     }
@@ -111,7 +111,7 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
         } else {
             2
         };
-        let (note, style) = state(
+        let (note, style) = node_note_and_style(
             model,
             node,
             retiring.iter().find(|(id, _)| *id == node.id).map(|(_, retirement)| *retirement),
@@ -146,7 +146,8 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
         let pool = &model.scenario.pools()[pool];
         let progress =
             1.0 - due.since(model.frame.view.now).0 as f64 / pool.startup.0.max(1) as f64;
-        let countdown = Some((progress, lang.fill(Text::AutoscaleToGo, &[&model.countdown(due)])));
+        let countdown =
+            Some((progress, lang.translate_with(Text::AutoscaleToGo, &[&model.countdown(due)])));
         groups.push(Group {
             countdown,
             ..empty_group(
@@ -161,25 +162,32 @@ fn groups<'a>(model: &Model<'a>) -> Vec<Group<'a>> {
 }
 
 /// Returns the note beside a node's name and the style of its box.
-/*>>node_note_and_style*/ fn state(model: &Model, node: &WorkerView, retiring: Option<Retirement>) -> (String, Style) {
+fn node_note_and_style(
+    model: &AutoscaleModel,
+    node: &WorkerView,
+    retiring: Option<RetirementReason>,
+) -> (String, Style) {
     let text = match (node.health, retiring) {
         (Health::Crashed, _) => Text::Crashed,
         (Health::Paused, _) => Text::Paused,
-        (_, Some(Retirement::SpotNotice)) => Text::AutoscaleNotice,
+        (_, Some(RetirementReason::SpotNotice)) => Text::AutoscaleNotice,
         _ if node.cordoned || retiring.is_some() => Text::AutoscaleDraining,
         _ => {
             let price = model.elastic.map(|_| model.format_hourly(node.price));
             return (
                 price.unwrap_or_default(),
-                Style::fill(Colour::Panel).edge(Colour::Strong, 1.0),
+                Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0),
             );
         }
     };
-    (model.lang.translate(text).to_owned(), Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5))
+    (
+        model.lang.translate(text).to_owned(),
+        Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.5),
+    )
 }
 
 /// Returns the area and the number of tile rows of each group, or `None` if the groups do not fit.
-/*>>lay_out_groups*/ fn flow(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
+fn lay_out_groups(groups: &[Group], area: Area) -> Option<Vec<(Area, usize)>> {
     let sizes = [120.0, 90.0, 72.0, 58.0, 48.0, 40.0, 32.0, 24.0, 18.0, 13.0];
     sizes.into_iter().flat_map(|size| [1, 2, 3].map(|rows| (size, rows))).find_map(
         |(size, rows): (f64, usize)| {
@@ -223,11 +231,11 @@ fn draw_group(svg: &mut SvgBuilder, group: &Group, area: Area) {
     let head = area.inset(MARGIN + 1.0, 0.0);
     let text_style =
         TextStyle::new(if area.width < 150.0 { 12.0 } else { 14.0 }, Colour::Text).bold();
-    label(svg, (head.x, 17.0), text_style, head.width, &group.name);
+    draw_label(svg, (head.x, 17.0), text_style, head.width, &group.name);
     if text_width(text_style, &group.name) + text_width(small_style(), &group.note) + 4.0
         <= head.width
     {
-        svg.text(head.right(), 17.0, small_style().end(), &group.note);
+        svg.text(head.right(), 17.0, small_style().right_aligned(), &group.note);
     }
     let Some((progress, remaining)) = &group.countdown else { return };
     let (text, bar) = body(area).split_top(body(area).height - 6.0, 0.0);
@@ -235,7 +243,7 @@ fn draw_group(svg: &mut SvgBuilder, group: &Group, area: Area) {
     svg.rect(Area { width: bar.width * progress, ..bar }, 3.0, Style::fill(Colour::Accent));
     let large = TextStyle::new(18.0, Colour::Text).bold();
     let is_large = text_width(large, remaining) + 4.0 <= text.width && text.height >= 30.0;
-    centred_label(
+    draw_centred_label(
         svg,
         text,
         if is_large { large } else { TextStyle::new(11.0, Colour::Text) },
@@ -243,14 +251,19 @@ fn draw_group(svg: &mut SvgBuilder, group: &Group, area: Area) {
     );
 }
 
-/*>>draw_ungrouped*/ fn draw_all(svg: &mut SvgBuilder, model: &Model, area: Area) {
+fn draw_ungrouped(svg: &mut SvgBuilder, model: &AutoscaleModel, area: Area) {
     let all_containers = &model.frame.view.containers;
     let lang = model.lang;
     let mut area = area;
     if area.height >= 60.0 {
-        let nodes = lang.fill(Text::AutoscaleAllNodes, &[&model.nodes().count().to_string()]);
-        svg.rect(area.inset(0.5, 0.5), 9.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
-        label(
+        let nodes =
+            lang.translate_with(Text::AutoscaleAllNodes, &[&model.nodes().count().to_string()]);
+        svg.rect(
+            area.inset(0.5, 0.5),
+            9.0,
+            Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0),
+        );
+        draw_label(
             svg,
             (area.x + MARGIN, area.y + 17.0),
             TextStyle::new(13.0, Colour::Text).bold(),
@@ -261,12 +274,14 @@ fn draw_group(svg: &mut SvgBuilder, group: &Group, area: Area) {
     }
     let max_tiles = TILES_MAX.min((area.width / 17.0) as usize * (area.height / 17.0) as usize);
     if all_containers.len() > max_tiles {
-        let overflow_label = lang
-            .fill(Text::PictureMore, &[&(all_containers.len() - max_tiles * 3 / 4).to_string()]);
-        label(
+        let overflow_label = lang.translate_with(
+            Text::PictureMore,
+            &[&(all_containers.len() - max_tiles * 3 / 4).to_string()],
+        );
+        draw_label(
             svg,
             (area.right(), area.bottom() - 4.0),
-            small_style().end(),
+            small_style().right_aligned(),
             0.25 * area.width,
             &overflow_label,
         );
@@ -287,10 +302,13 @@ fn draw_group(svg: &mut SvgBuilder, group: &Group, area: Area) {
 
 /// Returns the label for a container's state, a symbol to use if the label does not fit, the tile's
 /// style, and the text colour.
-fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, Style, Colour) {
-    let version_colour = colour(container.service, container.version);
-    let pale = Style::fill(version_colour).fill_opacity(0.15).edge(version_colour, 1.5);
-    let bad = Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5);
+fn appearance(
+    model: &AutoscaleModel,
+    container: &ContainerView,
+) -> (Text, &'static str, Style, Colour) {
+    let version_colour = service_version_colour(container.service, container.version);
+    let pale = Style::fill(version_colour).fill_opacity(0.15).with_outline(version_colour, 1.5);
+    let bad = Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.5);
     match container.status {
         ContainerStatus::Pending => (Text::AutoscalePending, "?", bad.dash("4 3"), Colour::Bad),
         ContainerStatus::Placed | ContainerStatus::Pulling | ContainerStatus::Started => {
@@ -302,19 +320,21 @@ fn appearance(model: &Model, container: &ContainerView) -> (Text, &'static str, 
         ContainerStatus::Ready if model.is_warming(container) => {
             (Text::AutoscaleWarming, "~", Style::fill(Colour::Class1), Colour::OnClass)
         }
-        ContainerStatus::Ready => (Text::CsReady, "", Style::fill(version_colour), Colour::OnClass),
+        ContainerStatus::Ready => {
+            (Text::ContainerStateReady, "", Style::fill(version_colour), Colour::OnClass)
+        }
         ContainerStatus::BackingOff => (Text::AutoscaleBackingOff, "×", bad, Colour::Bad),
         status @ (ContainerStatus::Stopping | ContainerStatus::Completed) => (
             status_text(status),
             "–",
-            Style::fill(Colour::Line).edge(Colour::Strong, 1.0),
+            Style::fill(Colour::Line).with_outline(Colour::Strong, 1.0),
             Colour::Text,
         ),
         status => (status_text(status), "×", bad, Colour::Bad),
     }
 }
 
-fn draw_tile(svg: &mut SvgBuilder, model: &Model, container: &ContainerView, area: Area) {
+fn draw_tile(svg: &mut SvgBuilder, model: &AutoscaleModel, container: &ContainerView, area: Area) {
     let (status_label, sign, tile_style, colour) = appearance(model, container);
     let status_label = model.lang.translate(status_label);
     let tile = Area { x: 0.0, y: 0.0, ..area };
@@ -337,12 +357,15 @@ fn draw_tile(svg: &mut SvgBuilder, model: &Model, container: &ContainerView, are
         svg.rect(tile, (tile.width.min(tile.height) / 4.0).min(6.0), tile_style);
         if lines.is_empty() {
             let tag = image.rsplit(':').next().filter(|_| sign.is_empty());
-            centred_label(svg, text_area, text_style.bold(), &[tag.unwrap_or(sign)]);
+            draw_centred_label(svg, text_area, text_style.bold(), &[tag.unwrap_or(sign)]);
         }
-        let text =
-            Area::around(text_area.middle(), text_area.width, lines.len() as f64 * (size + 3.0));
+        let text = Area::centred_at(
+            text_area.middle(),
+            text_area.width,
+            lines.len() as f64 * (size + 3.0),
+        );
         for (index, line) in lines.iter().enumerate() {
-            centred_label(
+            draw_centred_label(
                 svg,
                 text.cell(index, [1, lines.len()], 0.0),
                 if index == 0 { text_style.bold() } else { text_style },
@@ -364,7 +387,7 @@ fn draw_tile(svg: &mut SvgBuilder, model: &Model, container: &ContainerView, are
         .any(|other| other.id == container.id);
     keyed_group(svg, &format!("container-{}", container.id.0), (area.x, area.y), |svg| {
         if is_clickable {
-            button(
+            clickable_group(
                 svg,
                 ClickAction::Container(container.id),
                 &format!("{}: {status_label}", container.name),

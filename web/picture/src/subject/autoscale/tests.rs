@@ -1,20 +1,20 @@
 use super::PICTURE;
 use super::lifetimes::{Lifetimes, Phase};
-use super::model::Model;
+use super::model::AutoscaleModel;
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{self, DESKTOP_SIZE, Drawn};
+use crate::subject::test_support::{self, DESKTOP_SIZE, RenderedPicture};
 use crate::text::Lang;
 use switchyard::builtin;
-use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard::script::{Role, Script};
 use switchyard::subject::PictureKind;
-use switchyard::trace::{Adjustment, EventKind, Incident};
+use switchyard::trace::{EventKind, ResilienceEvent, ScalingEvent};
 
 fn frame_at(key: &str, seconds: u64) -> Frame {
-    let mut player = check::player(key);
+    let mut player = test_support::player(key);
     player.seek(Time::NEVER);
-    player.seek(Time(seconds * SECOND));
+    player.seek(Time(seconds * MICROS_PER_SECOND));
     player.frame()
 }
 
@@ -28,50 +28,59 @@ fn picture_is_legible_for_every_scenario() {
           autoscale: {services: [{service: a-service-with-a-name-that-goes-on-and-on, class: c, max: 90, metric: total_backlog, target: 0.01}],
                       pools: [{name: a-pool-with-a-name-that-goes-on-and-on, node: {cpu: 2}, max: 60, startup: 20s}]}}",
     ];
-    check::assert_is_sound(PictureKind::Autoscale, &edge_cases);
+    test_support::assert_picture_invariants(PictureKind::Autoscale, &edge_cases);
 }
 
 #[test]
 fn tiles_and_ordered_nodes_match_the_trace() {
     let mut ordered = 0;
-    check::for_each_frame(&mut check::player("spot-and-consolidation"), 14, |frame| {
-        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
-        let mut placements = Vec::new();
-        let mut orders = 0;
-        for event in frame.trace().until(frame.view.next) {
-            match &event.kind {
-                EventKind::ContainerCreated { .. } => placements.push(None),
-                EventKind::ContainerPlaced { container, node, .. } => {
-                    placements[container.index()] = Some(node.0)
-                }
-                EventKind::ContainerExited { container, .. } => {
-                    placements[container.index()] = None
-                }
-                EventKind::NodeAdded { .. } => orders -= 1,
-                EventKind::Resilience(incident) => match **incident {
-                    Incident::Elastic(Adjustment::NodesOrdered { nodes, .. }) => {
-                        orders += usize::from(nodes)
+    test_support::for_each_frame(
+        &mut test_support::player("spot-and-consolidation"),
+        14,
+        |frame| {
+            let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
+            let mut placements = Vec::new();
+            let mut orders = 0;
+            for event in frame.trace().until(frame.view.next) {
+                match &event.kind {
+                    EventKind::ContainerCreated { .. } => placements.push(None),
+                    EventKind::ContainerPlaced { container, node, .. } => {
+                        placements[container.index()] = Some(node.0)
                     }
-                    Incident::Elastic(Adjustment::ReplacementOrdered { .. }) => orders += 1,
+                    EventKind::ContainerExited { container, .. } => {
+                        placements[container.index()] = None
+                    }
+                    EventKind::NodeAdded { .. } => orders -= 1,
+                    EventKind::Resilience(incident) => match **incident {
+                        ResilienceEvent::Elastic(ScalingEvent::NodesOrdered { nodes, .. }) => {
+                            orders += usize::from(nodes)
+                        }
+                        ResilienceEvent::Elastic(ScalingEvent::ReplacementOrdered { .. }) => {
+                            orders += 1
+                        }
+                        _ => {}
+                    },
                     _ => {}
-                },
-                _ => {}
+                }
             }
-        }
-        assert_eq!(drawn.items_with_prefix("container-").len(), placements.len());
-        assert_eq!(drawn.items_with_prefix("order-").len(), orders);
-        for (id, (x, y)) in drawn.items_with_prefix("container-") {
-            let is_group = |key: &str| key.starts_with("node-") || key == "pending";
-            let group = drawn
-                .items
-                .iter()
-                .rfind(|(key, at)| is_group(key) && at.0 <= x && at.1 <= y)
-                .unwrap();
-            let node = placements[id.parse::<usize>().unwrap()];
-            assert_eq!(group.0, node.map_or("pending".to_owned(), |node| format!("node-{node}")));
-        }
-        ordered += orders;
-    });
+            assert_eq!(drawn.items_with_prefix("container-").len(), placements.len());
+            assert_eq!(drawn.items_with_prefix("order-").len(), orders);
+            for (id, (x, y)) in drawn.items_with_prefix("container-") {
+                let is_group = |key: &str| key.starts_with("node-") || key == "pending";
+                let group = drawn
+                    .items
+                    .iter()
+                    .rfind(|(key, at)| is_group(key) && at.0 <= x && at.1 <= y)
+                    .unwrap();
+                let node = placements[id.parse::<usize>().unwrap()];
+                assert_eq!(
+                    group.0,
+                    node.map_or("pending".to_owned(), |node| format!("node-{node}"))
+                );
+            }
+            ordered += orders;
+        },
+    );
     assert!(ordered > 0);
 }
 
@@ -79,12 +88,13 @@ fn tiles_and_ordered_nodes_match_the_trace() {
 fn script_result_replaces_the_formula() {
     switchyard_script::install();
     let (scenario, time) = crate::script::sample_scenario(Role::Autoscaler);
-    let mut player =
-        Player::new(scenario.scripted(Role::Autoscaler, Script::new("fn replicas(metrics) { 5 }")))
-            .unwrap();
+    let mut player = Player::new(
+        scenario.with_script(Role::Autoscaler, Script::new("fn replicas(metrics) { 5 }")),
+    )
+    .unwrap();
     player.seek(time);
     assert_eq!(
-        Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE).texts_of("formula"),
+        RenderedPicture::render(&player.frame(), Lang::En, DESKTOP_SIZE).texts_of("formula"),
         ["replicas(metrics) → 5"]
     );
 }
@@ -93,16 +103,17 @@ fn script_result_replaces_the_formula() {
 fn the_formula_gives_what_the_autoscaler_recommended() {
     for key in ["autoscaler-oscillates", "node-pools"] {
         let end = frame_at(key, 600);
-        let mut player = check::player(key);
+        let mut player = test_support::player(key);
         let mut rounded = 0;
         for event in end.trace().until(end.view.next) {
             let EventKind::Resilience(incident) = &event.kind else { continue };
-            let Incident::Elastic(Adjustment::ReplicasDecided { to, recommended, .. }) = **incident
+            let ResilienceEvent::Elastic(ScalingEvent::ReplicasDecided { to, recommended, .. }) =
+                **incident
             else {
                 continue;
             };
             player.seek(event.at + Duration(1));
-            let drawn = Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE);
+            let drawn = RenderedPicture::render(&player.frame(), Lang::En, DESKTOP_SIZE);
             let [.., product, conclusion] = drawn.texts_of("formula")[..] else {
                 panic!("{drawn:?}")
             };
@@ -123,9 +134,9 @@ fn the_formula_gives_what_the_autoscaler_recommended() {
 #[test]
 fn back_offs_double_and_no_interval_ends_in_the_future() {
     let frame = frame_at("crash-loop", 200);
-    let lifetimes = Lifetimes::from_model(&Model::new(&frame, &frame.session(), Lang::En));
+    let lifetimes = Lifetimes::from_model(&AutoscaleModel::new(&frame, &frame.session(), Lang::En));
     let waits = lifetimes.intervals.iter().filter_map(|interval| match interval.phase {
-        Phase::BackingOff(delay) => Some(delay.0 / SECOND),
+        Phase::BackingOff(delay) => Some(delay.0 / MICROS_PER_SECOND),
         _ => None,
     });
     assert_eq!(waits.filter(|wait| *wait > 10).collect::<Vec<_>>(), [20, 40, 80, 160]);
@@ -168,7 +179,7 @@ fn the_knob_changes_the_result() {
     ] {
         let scenario = builtin::scenario(key).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
-        let result = |choice: &crate::subject::Choice| {
+        let result = |choice: &crate::subject::KnobChoice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)

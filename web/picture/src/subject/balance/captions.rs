@@ -2,16 +2,16 @@
 //! event, the state of the queues, and the final result.
 
 use super::columns::{is_ejected, unavailable_reason, visible_workers, worker_label};
-use super::reason::{Reason, balancer_name};
+use super::reason::{PickExplanation, balancer_name};
 use super::recent::RecentPicks;
 use crate::frame::{Frame, StageSide};
 use crate::numbers::{format_percent, format_seconds};
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
-use crate::wording::{fill_text, headline};
+use crate::wording::{event_headline, fill_text};
 use switchyard::progress::Cause;
 use switchyard::scenario::Binding;
-use switchyard::trace::{Event, EventKind, Incident, Part};
+use switchyard::trace::{Event, EventKind, ReconfiguredPart, ResilienceEvent};
 use switchyard::view::{Health, WorkerView};
 use switchyard_diagram::svg::Font;
 
@@ -23,7 +23,7 @@ const CAPTION_CHARS_MAX: usize = 125;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     if frame.view.over {
-        return result(frame, lang);
+        return final_caption(frame, lang);
     }
     let recent = RecentPicks::from_frame(frame);
     let is_fresh = |event: &&Event| {
@@ -32,23 +32,26 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let (summary, detail) =
         match (recent.last_event.as_ref().filter(is_fresh), recent.shown_pick(frame)) {
             (Some(event), Some(_)) => {
-                (event_caption(frame, lang, event), state(frame, lang, &recent))
+                (event_caption(frame, lang, event), worker_state_text(frame, lang, &recent))
             }
-            (None, Some(pick)) => {
-                (Reason::new(frame, lang, pick).sentence, state(frame, lang, &recent))
-            }
+            (None, Some(pick)) => (
+                PickExplanation::new(frame, lang, pick).sentence,
+                worker_state_text(frame, lang, &recent),
+            ),
             (_, None) if frame.view.tally.completed + frame.view.tally.running > 0 => {
-                (state(frame, lang, &recent), rule(frame, lang))
+                (worker_state_text(frame, lang, &recent), policy_text(frame, lang))
             }
-            (_, None) => (lang.translate(Text::BalanceStart).to_owned(), rule(frame, lang)),
+            (_, None) => (lang.translate(Text::BalanceStart).to_owned(), policy_text(frame, lang)),
         };
     StageCaption { text: truncate_caption(&summary), detail }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let recent = RecentPicks::from_frame(frame);
-    let mut lines = vec![rule(frame, lang), state(frame, lang, &recent)];
-    lines.extend(recent.shown_pick(frame).map(|pick| Reason::new(frame, lang, pick).sentence));
+    let mut lines = vec![policy_text(frame, lang), worker_state_text(frame, lang, &recent)];
+    lines.extend(
+        recent.shown_pick(frame).map(|pick| PickExplanation::new(frame, lang, pick).sentence),
+    );
     lines.extend((frame.view.metrics.all.tasks > 0).then(|| latency_text(frame, lang)));
     lines.extend(
         visible_workers(frame, 24, |_| false)
@@ -69,7 +72,7 @@ pub fn truncate_caption(sentence: &str) -> String {
 /// Returns a sentence about work left unfinished at the end of the run, unless it was merely in
 /// progress.
 pub fn unfinished_caption(frame: &Frame, lang: Lang) -> Option<String> {
-    let unfinished = (frame.side == StageSide::Shown)
+    let unfinished = (frame.side == StageSide::Current)
         .then(|| frame.session().world().progress().unfinished)??;
     (unfinished.stuck > 0 || unfinished.cause != Cause::InProgress)
         .then(|| unfinished_sentence(lang, &unfinished))
@@ -79,7 +82,7 @@ fn present_workers(frame: &Frame) -> impl Iterator<Item = &WorkerView> {
     frame.view.workers.iter().filter(|worker| worker.health != Health::Removed)
 }
 
-/*>>policy_text*/ fn rule(frame: &Frame, lang: Lang) -> String {
+fn policy_text(frame: &Frame, lang: Lang) -> String {
     fill_text(
         lang,
         Text::BalanceRule,
@@ -90,16 +93,16 @@ fn present_workers(frame: &Frame) -> impl Iterator<Item = &WorkerView> {
 fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
     match (&event.kind, &frame.view.metrics.resilience) {
         (EventKind::Resilience(incident), Some(resilience))
-            if **incident == (Incident::Reconfigured { part: Part::Errors }) =>
+            if **incident == (ResilienceEvent::Reconfigured { part: ReconfiguredPart::Errors }) =>
         {
-            lang.fill(Text::BalanceNowErrors, &[&format_percent(resilience.errors.rate)])
+            lang.translate_with(Text::BalanceNowErrors, &[&format_percent(resilience.errors.rate)])
         }
-        _ => headline(frame, lang, event),
+        _ => event_headline(frame, lang, event),
     }
 }
 
 /// Describes the most serious current condition of the workers.
-/*>>worker_state_text*/ fn state(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
+fn worker_state_text(frame: &Frame, lang: Lang, recent: &RecentPicks) -> String {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
     let names = |predicate: &dyn Fn(&WorkerView) -> bool| {
         let mut matching = present_workers(frame)
@@ -111,7 +114,7 @@ fn event_caption(frame: &Frame, lang: Lang, event: &Event) -> String {
                 .filter(|omitted| *omitted > 0)
                 .map(|omitted| fill(Text::PictureMore, &[&omitted])),
         );
-        Some(lang.list(&names)).filter(|list| !list.is_empty())
+        Some(lang.join_with_and(&names)).filter(|list| !list.is_empty())
     };
     let failed = recent.count(|pick| pick.has_failed);
     let pick_count = recent.picks.len();
@@ -149,7 +152,7 @@ pub fn latency_text(frame: &Frame, lang: Lang) -> String {
     let task_metrics = &frame.view.metrics.all;
     match task_metrics.tasks {
         0 => fill_text(lang, Text::BalanceEndNone, &[&frame.view.tally.arrived]),
-        _ => lang.fill(
+        _ => lang.translate_with(
             Text::BalanceEnd,
             &[
                 &format_seconds(task_metrics.turnaround.mean),
@@ -159,7 +162,7 @@ pub fn latency_text(frame: &Frame, lang: Lang) -> String {
     }
 }
 
-/*>>final_caption*/ fn result(frame: &Frame, lang: Lang) -> StageCaption {
+fn final_caption(frame: &Frame, lang: Lang) -> StageCaption {
     let metrics = &frame.view.metrics;
     let ejections =
         metrics.resilience.as_ref().and_then(|it| it.healing.as_ref()).map_or(0, |it| it.ejections);
@@ -180,7 +183,10 @@ pub fn latency_text(frame: &Frame, lang: Lang) -> String {
         .zip(present_workers(frame).min_by_key(busy))
         .map(|(busiest, idlest)| {
             let shares = [busiest, idlest].map(|worker| format_percent(worker.utilisation));
-            lang.fill(Text::BalanceEndBusy, &[&busiest.name, &shares[0], &idlest.name, &shares[1]])
+            lang.translate_with(
+                Text::BalanceEndBusy,
+                &[&busiest.name, &shares[0], &idlest.name, &shares[1]],
+            )
         });
     StageCaption {
         text: latency_text(frame, lang),

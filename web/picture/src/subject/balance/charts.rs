@@ -2,19 +2,19 @@
 //! of the central queue.
 
 use super::columns::visible_workers;
-use super::reason::{arm_of, arms};
+use super::reason::{bandit_arm_names, bandit_arm_of};
 use super::recent::{PICKS_MAX, Pick, RecentPicks};
+use crate::drawing::{draw_label, heading_style, name_style, small_style, text_width};
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_seconds};
-use crate::parts::{heading_style, label, name_style, small_style, text_width};
 use crate::subject::canvas::{baseline_style, keyed_group};
-use crate::subject::{Canvas, waiting};
+use crate::subject::{Canvas, waiting_chart};
 use crate::text::Text;
 use std::fmt::Write as _;
 use switchyard::balance::Balance;
 use switchyard::policy::Family as _;
 use switchyard::scenario::Binding;
-use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, number};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
 
 /// The maximum number of histogram bars. The simulator has two buckets per doubling of the latency.
 const BARS_MAX: f64 = 24.0;
@@ -40,7 +40,7 @@ pub fn draw_latency_summary(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
             canvas.translate(Text::BalanceLatency),
             canvas.translate(Text::ListComma)
         );
-        label(
+        draw_label(
             svg,
             (area.x, area.y + 12.0),
             TextStyle::new(12.0, Colour::Text).bold(),
@@ -57,34 +57,35 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
 }
 
 /// Draws a title, and a note at the right if it fits. Returns the area below.
-/*>>draw_title_row*/ pub fn title_row(
+pub fn draw_title_row(
     svg: &mut SvgBuilder,
     area: Area,
     style: TextStyle,
     title: &str,
     note: &str,
 ) -> Area {
-    label(svg, (area.x, area.y + 12.0), style, area.width, title);
+    draw_label(svg, (area.x, area.y + 12.0), style, area.width, title);
     if text_width(style, title) + text_width(small_style(), note) + 8.0 <= area.width {
-        svg.text(area.right(), area.y + 12.0, small_style().end(), note);
+        svg.text(area.right(), area.y + 12.0, small_style().right_aligned(), note);
     }
     area.split_top(20.0, 0.0).1
 }
 
 /// Draws the histogram of the latencies so far. The first bar includes all shorter latencies.
-/*>>draw_latency_histogram*/ pub fn latencies(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+pub fn draw_latency_histogram(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let metrics = &canvas.frame.view.metrics;
     let text = if canvas.frame.baseline.is_some() {
-        Text::BalanceLatencyGhost
+        Text::BalanceLatencyWithBaseline
     } else {
-        Text::BalanceLatencyOf
+        Text::BalanceLatencyNote
     };
     let note = canvas.fill(text, &[&metrics.all.tasks.to_string()]);
-    let area = title_row(svg, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
+    let area =
+        draw_title_row(svg, area, name_style(), canvas.translate(Text::BalanceLatency), &note);
     let bars = &metrics.series.latency.bars;
     let bucket = |seconds: f64| 2.0 * libm::log2((seconds * 1e6).max(1.0));
     let (Some(&(first_top, _)), Some(&(last_top, _))) = (bars.first(), bars.last()) else {
-        return label(
+        return draw_label(
             svg,
             (area.x, area.y + 16.0),
             small_style(),
@@ -94,7 +95,8 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
     };
     let baseline =
         canvas.frame.baseline.as_ref().map_or(&[][..], |it| &it.view.metrics.series.latency.bars);
-    let end_bucket = bucket(baseline.last().map_or(last_top, |&(top, _)| top.max(last_top))).round() + 1.0;
+    let end_bucket =
+        bucket(baseline.last().map_or(last_top, |&(top, _)| top.max(last_top))).round() + 1.0;
     let first_bucket =
         (bucket(first_top).round() - 1.0).clamp(end_bucket - BARS_MAX, end_bucket - BARS_MIN);
     // Use fractions rather than counts, because the baseline run is complete and the current one
@@ -114,14 +116,14 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
     let x = |seconds: f64| {
         chart.x + chart.width * ((bucket(seconds) - first_bucket) / (end_bucket - first_bucket))
     };
-    let mut outline = format!("M{} {}", number(chart.x), number(chart.bottom()));
+    let mut outline = format!("M{} {}", svg_number(chart.x), svg_number(chart.bottom()));
     for (index, (share, baseline_share)) in shares.iter().zip(&baseline).enumerate() {
         let cell = chart.cell(index, [shares.len(), 1], 1.5);
         let _ = write!(
             outline,
             "V{}H{}",
-            number(cell.bottom() - cell.height * baseline_share / max_share),
-            number(cell.right())
+            svg_number(cell.bottom() - cell.height * baseline_share / max_share),
+            svg_number(cell.right())
         );
         if *share > 0.0 {
             svg.rect(
@@ -149,7 +151,7 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
             svg.text(
                 x(tick),
                 chart.bottom() + 15.0,
-                TextStyle::new(11.0, Colour::Soft).middle(),
+                TextStyle::new(11.0, Colour::Soft).centred(),
                 &text,
             );
         }
@@ -174,24 +176,29 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
     }
 }
 
-/*>>draw_decision_history*/ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
+pub fn draw_decision_history(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    recent: &RecentPicks,
+    area: Area,
+) {
     let frame = canvas.frame;
     if frame.view.binding == Binding::Late {
-        waiting::chart(svg, canvas, Text::BalanceWaiting, area);
+        waiting_chart::draw_chart(svg, canvas, Text::BalanceWaiting, area);
         return;
     }
-    let arms = arms(frame, canvas.lang);
+    let arms = bandit_arm_names(frame, canvas.lang);
     let workers = visible_workers(frame, ((area.height - 20.0) / 7.0) as usize, |_| false);
     let (title, names) = if arms.is_empty() {
-        (Text::BalanceLast, workers.iter().map(|worker| worker.name.as_str()).collect())
+        (Text::BalanceRecentPicks, workers.iter().map(|worker| worker.name.as_str()).collect())
     } else {
-        (Text::BalanceLastArms, arms.clone())
+        (Text::BalanceRecentBanditArms, arms.clone())
     };
     let row_of = |pick: &Pick| {
         if arms.is_empty() {
             workers.iter().position(|worker| worker.id == pick.node)
         } else {
-            arm_of(frame, pick)
+            bandit_arm_of(frame, pick)
         }
     };
     let is_canary_run = has_canary(frame);
@@ -199,18 +206,22 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
         Balance::entry_at(index).is_some_and(|it| it.key != frame.view.balance_policy.key)
     };
     let is_highlighted = |pick: &Pick| {
-        if is_canary_run { pick.balancer.is_some_and(is_other_policy) } else { pick.from.is_some() }
+        if is_canary_run {
+            pick.balancer.is_some_and(is_other_policy)
+        } else {
+            pick.previous_node.is_some()
+        }
     };
     let note = if recent.count(|pick| pick.has_failed) > 0 {
         canvas.translate(Text::BalanceFailed)
     } else if recent.count(is_highlighted) == 0 {
         ""
     } else {
-        canvas.translate(if is_canary_run { Text::BalanceOnTrial } else { Text::BalanceMoved })
+        canvas.translate(if is_canary_run { Text::BalanceCanaryLegend } else { Text::BalanceMoved })
     };
-    let area = title_row(svg, area, heading_style(), canvas.translate(title), note);
+    let area = draw_title_row(svg, area, heading_style(), canvas.translate(title), note);
     let rows: Vec<_> = recent.picks.iter().map(row_of).collect();
-    let (track, row_height) = tracks(svg, canvas, area, &names, &rows);
+    let (track, row_height) = draw_history_rows(svg, canvas, area, &names, &rows);
     let pitch = track.width / PICKS_MAX as f64;
     for (age, (pick, row)) in recent.picks.iter().zip(rows).enumerate() {
         let Some(row) = row else { continue };
@@ -223,15 +234,15 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
             svg.line([x - 3.5, y + 4.0, x + 3.5, y - 4.0], cross_style);
         } else if is_highlighted(pick) {
             svg.rect(
-                Area::around((x, y), pitch + 0.5, mark_height * 1.8),
+                Area::centred_at((x, y), pitch + 0.5, mark_height * 1.8),
                 1.0,
                 Style::fill(Colour::Class1),
             );
         } else {
             svg.rect(
-                Area::around((x, y), pitch * 0.85, mark_height),
+                Area::centred_at((x, y), pitch * 0.85, mark_height),
                 1.0,
-                Style::fill(Colour::class(pick.class.0)),
+                Style::fill(Colour::for_class(pick.class.0)),
             );
         }
     }
@@ -239,7 +250,7 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
 
 /// Draws a row for each name, with its share of the decisions. Returns the plot area and the row
 /// height.
-/*>>draw_history_rows*/ fn tracks(
+fn draw_history_rows(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
     area: Area,
@@ -257,11 +268,11 @@ fn latency_labels(canvas: &Canvas) -> [String; 2] {
         if row_height >= 11.0 || row % 2 == 0 {
             let share = rows.iter().filter(|pick_row| **pick_row == Some(row)).count() as f64
                 / rows.len().max(1) as f64;
-            label(svg, (area.x, y + 4.0), style, left + 0.01, name);
+            draw_label(svg, (area.x, y + 4.0), style, left + 0.01, name);
             svg.text(
                 area.right(),
                 y + 4.0,
-                style.end(),
+                style.right_aligned(),
                 &canvas.fill(Text::BalancePercent, &[&format_percent(share)]),
             );
         }

@@ -1,12 +1,14 @@
 //! Draws the workers side by side, each below its queue, and the routes to those that the load
 //! balancer's last decision considered.
 
-use super::reason::Reason;
+use super::reason::PickExplanation;
 use super::recent::RecentPicks;
+use crate::drawing::{
+    draw_centred_label, draw_label, draw_pill, pending_style, small_style, text_width,
+};
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_trimmed};
-use crate::parts::{centred_label, label, pending_style, pill, small_style, text_width};
-use crate::subject::canvas::{button, keyed_group};
+use crate::subject::canvas::{clickable_group, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::{Lang, Text};
 use crate::ticks;
@@ -20,7 +22,7 @@ const COLUMN_WIDTH_MIN: f64 = 17.0;
 const LINE_HEIGHT: f64 = 14.0;
 
 /// The dimensions that all columns share. Vertical positions are measured from the top of a column.
-/*>>ColumnLayout*/ struct Shape {
+struct ColumnLayout {
     width: f64,
     /// The y at which the queue ends and the worker's box begins.
     queue_bottom: f64,
@@ -77,7 +79,7 @@ pub fn worker_label(frame: &Frame, lang: Lang, worker: &WorkerView) -> String {
     });
     let [running, waiting] =
         [worker.running.len(), worker.queue.length].map(|count| count.to_string());
-    lang.fill(
+    lang.translate_with(
         Text::WorkerLabel,
         &[
             &worker.name,
@@ -100,7 +102,8 @@ pub fn draw(
 ) {
     let frame = canvas.frame;
     let pick = recent.shown_pick(canvas.frame);
-    let labels = pick.map_or(Vec::new(), |pick| Reason::new(frame, canvas.lang, pick).labels);
+    let labels =
+        pick.map_or(Vec::new(), |pick| PickExplanation::new(frame, canvas.lang, pick).labels);
     let longest = frame
         .view
         .workers
@@ -119,14 +122,14 @@ pub fn draw(
     let routes_height =
         source.map_or(0.0, |_| if area.height < 200.0 { 12.0 } else { area.height * 0.19 });
     let (score_band, columns_area) = area.split_top(routes_height, 0.0).1.split_top(22.0, 3.0);
-    let columns_area = note_omitted(svg, canvas, columns_area, workers.len());
+    let columns_area = draw_omitted_count(svg, canvas, columns_area, workers.len());
     let cell = |index| columns_area.cell(index, [workers.len(), 1], 0.0);
     let body = Area {
-        height: columns_area.height - column_labels(svg, canvas, &workers, columns_area),
+        height: columns_area.height - draw_column_labels(svg, canvas, &workers, columns_area),
         ..columns_area
     };
     let shape =
-        Shape::new(frame, Area { width: cell(0).width, ..body }, pick.map(|pick| pick.task));
+        ColumnLayout::new(frame, Area { width: cell(0).width, ..body }, pick.map(|pick| pick.task));
     let mut occupied = Vec::new();
     for (index, worker) in workers.iter().enumerate() {
         let x = cell(index).middle().0;
@@ -137,7 +140,7 @@ pub fn draw(
             - 4.0;
         if rank.is_some() {
             let style = if rank == Some(0) {
-                Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5)
+                Style::fill(Colour::AccentWash).with_outline(Colour::Accent, 1.5)
             } else {
                 pending_style()
             };
@@ -152,42 +155,42 @@ pub fn draw(
                 style,
             );
         }
-        route(svg, source, [x, score_band.y, top.max(columns_area.y)], rank);
+        draw_route(svg, source, [x, score_band.y, top.max(columns_area.y)], rank);
         keyed_group(svg, &format!("worker-{}", worker.id.0), (x, columns_area.y), |svg| {
-            button(
+            clickable_group(
                 svg,
                 ClickAction::Worker(worker.id),
                 &worker_label(frame, canvas.lang, worker),
                 |svg| {
-                    shape.queue(svg, worker);
-                    shape.worker(svg, canvas, worker);
+                    shape.draw_queue(svg, worker);
+                    shape.draw_worker(svg, canvas, worker);
                 },
             );
         });
     }
     for (rank, (node, text)) in labels.iter().enumerate() {
         if let Some(index) = workers.iter().position(|worker| worker.id == *node) {
-            score(svg, score_band, cell(index).middle().0, (rank, text), &mut occupied);
+            draw_score(svg, score_band, cell(index).middle().0, (rank, text), &mut occupied);
         }
     }
 }
 
 /// Draws a line with the number of omitted workers, if any. Returns the area that remains for the
 /// columns.
-/*>>draw_omitted_count*/ fn note_omitted(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize) -> Area {
+fn draw_omitted_count(svg: &mut SvgBuilder, canvas: &Canvas, area: Area, drawn: usize) -> Area {
     let present =
         canvas.frame.view.workers.iter().filter(|worker| worker.health != Health::Removed).count();
     if present <= drawn {
         return area;
     }
     let text = canvas.fill(Text::PictureMore, &[&(present - drawn).to_string()]);
-    svg.text(area.right(), area.bottom() - 3.0, small_style().end(), &text);
+    svg.text(area.right(), area.bottom() - 3.0, small_style().right_aligned(), &text);
     Area { height: area.height - LINE_HEIGHT, ..area }
 }
 
 /// Draws the route from the balancer to the column at `x`. The route curves until the y `straight`,
 /// and then runs down to `end`.
-/*>>draw_route*/ fn route(
+fn draw_route(
     svg: &mut SvgBuilder,
     source: Option<(f64, f64)>,
     [x, straight, end]: [f64; 3],
@@ -220,7 +223,7 @@ pub fn draw(
 
 /// Draws a worker's score above its column. The runner-up's score moves aside to avoid an overlap;
 /// other scores are omitted if they do not fit.
-/*>>draw_score*/ fn score(
+fn draw_score(
     svg: &mut SvgBuilder,
     band: Area,
     x: f64,
@@ -252,14 +255,14 @@ pub fn draw(
     {
         let colour = if rank == 0 { Colour::Accent } else { Colour::Soft };
         keyed_group(svg, &format!("score-{rank}"), (0.0, 0.0), |svg| {
-            occupied.push(pill(svg, area.middle(), colour, &text))
+            occupied.push(draw_pill(svg, area.middle(), colour, &text))
         });
     }
 }
 
 /// Draws the names below the columns, in two rows if one is too tight, and notes on how workers
 /// differ. Returns their height.
-/*>>draw_column_labels*/ fn column_labels(
+fn draw_column_labels(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
     workers: &[&WorkerView],
@@ -267,7 +270,7 @@ pub fn draw(
 ) -> f64 {
     let column_width = area.width / workers.len().max(1) as f64;
     let text_style =
-        TextStyle::new(if column_width < 70.0 { 11.0 } else { 13.0 }, Colour::Text).middle();
+        TextStyle::new(if column_width < 70.0 { 11.0 } else { 13.0 }, Colour::Text).centred();
     let rows = 1 + usize::from(
         workers.iter().any(|worker| text_width(text_style, &worker.name) > column_width - 1.0),
     );
@@ -286,7 +289,7 @@ pub fn draw(
             x.min(right - half).max(left + half),
             top + (index % rows + 1) as f64 * LINE_HEIGHT - 1.0,
         );
-        label(svg, at, text_style, 2.0 * half + 0.01, &worker.name);
+        draw_label(svg, at, text_style, 2.0 * half + 0.01, &worker.name);
         for (line, (colour, [long, brief])) in notes.iter().take(lines).enumerate() {
             let label_area = Area::new(
                 x - column_width / 2.0 - 1.0,
@@ -294,7 +297,7 @@ pub fn draw(
                 column_width + 2.0,
                 LINE_HEIGHT,
             );
-            centred_label(
+            draw_centred_label(
                 svg,
                 label_area,
                 TextStyle::new(text_style.size.min(12.0), *colour),
@@ -341,7 +344,7 @@ fn notes(canvas: &Canvas, worker: &WorkerView) -> Vec<(Colour, [String; 2])> {
     notes
 }
 
-impl Shape {
+impl ColumnLayout {
     fn new(frame: &Frame, column: Area, marked: Option<TaskId>) -> Self {
         let width = (column.width * 0.8).min(column.width - 5.0).min(84.0);
         let worker_height = (column.height * 0.3).min(width.max(24.0)).min(64.0);
@@ -360,13 +363,13 @@ impl Shape {
         if self.marked == Some(task.id) {
             Style::fill(Colour::Accent)
         } else {
-            Style::fill(Colour::class(task.class.0)).fill_opacity(0.5)
+            Style::fill(Colour::for_class(task.class.0)).fill_opacity(0.5)
         }
     }
 
     /// Draws the queue length and a block for each waiting task, or a single bar if the blocks
     /// would be too thin.
-    /*>>draw_queue*/ fn queue(&self, svg: &mut SvgBuilder, worker: &WorkerView) {
+    fn draw_queue(&self, svg: &mut SvgBuilder, worker: &WorkerView) {
         let (Some(first), count) = (worker.queue.tasks.first(), worker.queue.length) else {
             return;
         };
@@ -376,7 +379,7 @@ impl Shape {
             svg.rect(
                 [-width / 2.0, top - 2.0, width, self.queue_bottom - top],
                 2.0,
-                Style::fill(Colour::class(first.class.0)).fill_opacity(0.5),
+                Style::fill(Colour::for_class(first.class.0)).fill_opacity(0.5),
             );
         } else {
             for (index, task) in worker.queue.tasks.iter().enumerate() {
@@ -389,8 +392,8 @@ impl Shape {
                 svg.rect(block, (self.task_height / 6.0).min(5.0), self.style(task));
             }
         }
-        let label_area = Area::around((0.0, top - 9.0), self.width + 8.0, LINE_HEIGHT);
-        centred_label(
+        let label_area = Area::centred_at((0.0, top - 9.0), self.width + 8.0, LINE_HEIGHT);
+        draw_centred_label(
             svg,
             label_area,
             TextStyle::new(if self.width < 30.0 { 11.0 } else { 13.0 }, Colour::Text).bold(),
@@ -399,13 +402,13 @@ impl Shape {
     }
 
     /// Draws the worker's box, with the remaining work of each running task.
-    /*>>draw_worker*/ fn worker(&self, svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView) {
+    fn draw_worker(&self, svg: &mut SvgBuilder, canvas: &Canvas, worker: &WorkerView) {
         let area = Area::new(-self.width / 2.0, self.queue_bottom, self.width, self.worker_height);
         let is_absent = unavailable_reason(canvas.frame, worker).is_some();
         let style = if is_absent || worker.health == Health::Slow {
-            Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5)
+            Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.5)
         } else {
-            Style::fill(Colour::Panel).edge(Colour::Strong, 1.0)
+            Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0)
         };
         let margin = self.width.min(self.worker_height) / 8.0;
         svg.rect(area, margin + 1.0, style);
@@ -417,7 +420,7 @@ impl Shape {
                 * (1.0 - task.remaining.0 as f64 / task.work.0.max(1) as f64).clamp(0.0, 1.0);
             svg.rect(slot, 3.0, self.style(task).opacity(0.35));
             svg.rect(slot.split_top(done, 0.0).1, 3.0, self.style(task));
-            let text_style = TextStyle::new(12.0, Colour::Text).bold().middle();
+            let text_style = TextStyle::new(12.0, Colour::Text).bold().centred();
             if text_width(text_style, &task.name) + 12.0 <= slot.width
                 && slot.height >= 20.0
                 && !is_absent
@@ -433,7 +436,7 @@ impl Shape {
         if is_absent {
             svg.hatch(area.inset(2.0, 2.0), 8.0, Style::line(Colour::Bad, 1.0));
         } else if running == 0 {
-            centred_label(
+            draw_centred_label(
                 svg,
                 area,
                 TextStyle::new(11.0, Colour::Soft),

@@ -3,11 +3,11 @@
 
 use super::reason::balancer_name;
 use crate::numbers::format_trimmed;
-use crate::subject::{Choice, Knob};
+use crate::subject::{Knob, KnobChoice};
 use crate::text::{Lang, Text};
 use switchyard::dist::Arrivals;
 use switchyard::policy::{Family, Policy, Value};
-use switchyard::scenario::{Binding, NODES, Scenario};
+use switchyard::scenario::{Binding, SCENARIO_NODES_MAX, Scenario};
 
 pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     heal_knob(scenario, lang)
@@ -36,7 +36,7 @@ const WEIGHTED: [&str; 5] = [
 ];
 
 pub fn balancer_knob(scenario: &Scenario, lang: Lang, label: Text, presets: &[&str]) -> Knob {
-    let choice = |key: &str| Choice::new(balancer_name(lang, key), "policies.balance", key);
+    let choice = |key: &str| KnobChoice::new(balancer_name(lang, key), "policies.balance", key);
     Knob::categorical(lang.translate(label), scenario.policies.balance.key(), presets, choice)
 }
 
@@ -51,7 +51,8 @@ pub fn balancer_param_knob(
     let policy = &scenario.policies.balance;
     let to_json =
         |value| serde_json::to_string(&with_param(policy, param, value)).unwrap_or_default();
-    let choice = |value| Choice::new(format_trimmed(value, 2), "policies.balance", to_json(value));
+    let choice =
+        |value| KnobChoice::new(format_trimmed(value, 2), "policies.balance", to_json(value));
     Some(Knob::numeric(label, value_of(policy, param)?, presets, choice))
 }
 
@@ -78,16 +79,23 @@ fn heal_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
     rules.0.iter().enumerate().find_map(|(index, rule)| {
         let (label, param, presets): (_, _, &[f64]) = match rule.key() {
             "migrate" => (Text::BalanceKnobGap, "gap", &[2.0, 4.0, 8.0, 16.0]),
-            "canary" => (Text::BalanceKnobTrial, "percent", &[5.0, 20.0, 50.0, 90.0]),
+            "canary" => (Text::BalanceKnobCanaryShare, "percent", &[5.0, 20.0, 50.0, 90.0]),
             _ => (Text::BalanceKnobEjected, "max_percent", &[0.0, 20.0, 50.0, 100.0]),
         };
         let choice = |value| {
             let mut rules = rules.clone();
             let number = format_trimmed(value, 1);
             rules.0[index] = with_param(rule, param, value);
-            let shown =
-                if param == "gap" { number } else { lang.fill(Text::BalancePercent, &[&number]) };
-            Choice::new(shown, "policies.heal", serde_json::to_string(&rules).unwrap_or_default())
+            let shown = if param == "gap" {
+                number
+            } else {
+                lang.translate_with(Text::BalancePercent, &[&number])
+            };
+            KnobChoice::new(
+                shown,
+                "policies.heal",
+                serde_json::to_string(&rules).unwrap_or_default(),
+            )
         };
         Some(Knob::numeric(lang.translate(label), value_of(rule, param)?, presets, choice))
     })
@@ -119,18 +127,18 @@ fn late_binding_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         .any(|it| matches!(it.arrivals, Some(Arrivals::Bursty { .. } | Arrivals::Diurnal { .. })));
     if load_fluctuates
         && let [nodes] = &scenario.nodes[..]
-        && (2..=NODES / 2).contains(&usize::from(nodes.count))
+        && (2..=SCENARIO_NODES_MAX / 2).contains(&usize::from(nodes.count))
     {
         let current = f64::from(nodes.count);
         let choice = |count| {
-            Choice::new(format_trimmed(count, 0), "nodes.0.count", format_trimmed(count, 0))
+            KnobChoice::new(format_trimmed(count, 0), "nodes.0.count", format_trimmed(count, 0))
         };
         let presets = [current + (current / 4.0).floor(), (current * 1.5).ceil(), current * 2.0];
         return Some(Knob::numeric(lang.translate(Text::Workers), current, &presets, choice));
     }
     let choice = |key: &str| {
         let label = if key == "late" { Text::BalanceKnobLate } else { Text::BalanceKnobEarly };
-        Choice::new(lang.translate(label), "policies.binding", key)
+        KnobChoice::new(lang.translate(label), "policies.binding", key)
     };
     (policies.place.key() == "balancer" && sources.iter().all(|source| source.keys.is_none())).then(
         || {

@@ -6,9 +6,9 @@
 
 use super::columns::unavailable_reason;
 use super::recent::RecentPicks;
+use crate::drawing::{draw_card_background, text_width};
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent};
-use crate::parts::{card, text_width};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
 use crate::text::Text;
@@ -23,7 +23,7 @@ const REGIONS_MAX: usize = 8;
 
 type Point = (f64, f64);
 
-/*>>RegionMap*/ pub struct Map<'a> {
+pub struct RegionMap<'a> {
     regions: Vec<Region<'a>>,
     /// The latency between each pair of regions, if the scenario gives one.
     latencies: Vec<Vec<Option<Duration>>>,
@@ -49,7 +49,7 @@ struct LabelRequest {
     region: Option<usize>,
 }
 
-impl<'a> Map<'a> {
+impl<'a> RegionMap<'a> {
     /// Builds the map. Returns `None` unless the workers are in several regions and there are at
     /// most `REGIONS_MAX`.
     pub fn from_frame(frame: &'a Frame) -> Option<Self> {
@@ -86,8 +86,9 @@ impl<'a> Map<'a> {
     }
 
     pub fn draw(&self, svg: &mut SvgBuilder, canvas: &Canvas, recent: &RecentPicks, area: Area) {
-        let inner = card(svg, area);
-        let points = self.on_globe(svg, inner).unwrap_or_else(|| self.on_ellipse(inner));
+        let inner = draw_card_background(svg, area);
+        let points =
+            self.draw_geographic_grid(svg, inner).unwrap_or_else(|| self.ellipse_positions(inner));
         let gaps = points
             .iter()
             .enumerate()
@@ -97,12 +98,12 @@ impl<'a> Map<'a> {
             .max(5.0);
         let mut labels = Vec::new();
         let mut occupied: Vec<_> =
-            points.iter().map(|at| Area::around(*at, 2.0 * radius, 2.0 * radius)).collect();
+            points.iter().map(|at| Area::centred_at(*at, 2.0 * radius, 2.0 * radius)).collect();
         for (from, region) in self.regions.iter().enumerate() {
             labels.push(LabelRequest {
                 anchor: points[from],
                 gap: radius + 5.0,
-                lines: self.lines(canvas, recent, from),
+                lines: self.label_lines(canvas, recent, from),
                 region: Some(from),
             });
             for (to, &end) in points.iter().enumerate().filter(|(to, _)| *to != from) {
@@ -113,9 +114,14 @@ impl<'a> Map<'a> {
                 let midpoint = toward(start, end, distance(start, end) / 2.0);
                 if share > 0.0 {
                     let colour = region.colour();
-                    flow(svg, [start, end], 2.0 + share * (radius / 2.0).min(10.0), colour);
+                    draw_flow_arrow(
+                        svg,
+                        [start, end],
+                        2.0 + share * (radius / 2.0).min(10.0),
+                        colour,
+                    );
                     occupied.extend((1..20).map(|n| {
-                        Area::around(
+                        Area::centred_at(
                             toward(start, end, distance(start, end) * f64::from(n) / 20.0),
                             2.0,
                             2.0,
@@ -154,9 +160,9 @@ impl<'a> Map<'a> {
 
         let regions = labels.iter().filter(|it| it.region.is_some());
         let links = labels.iter().filter(|it| it.region.is_none());
-        regions
-            .chain(links)
-            .for_each(|request| draw_label(svg, area.inset(3.0, 3.0), request, &mut occupied));
+        regions.chain(links).for_each(|request| {
+            draw_label_near_anchor(svg, area.inset(3.0, 3.0), request, &mut occupied)
+        });
     }
 
     /// Returns the fraction of the recent tasks from region `from` that went to region `to`.
@@ -169,7 +175,7 @@ impl<'a> Map<'a> {
         routed as f64 / recent.count(|pick| classes.contains(&pick.class)).max(1) as f64
     }
 
-    /*>>label_lines*/ fn lines(
+    fn label_lines(
         &self,
         canvas: &Canvas,
         recent: &RecentPicks,
@@ -187,7 +193,8 @@ impl<'a> Map<'a> {
             Font::bold(14.0).truncate(&region.name, 110.0),
         )];
         if !region.classes.is_empty() {
-            let text = if local_share > 0.0 { Text::BalanceStay } else { Text::BalanceClients };
+            let text =
+                if local_share > 0.0 { Text::BalanceLocalShare } else { Text::BalanceClients };
             lines.push((
                 TextStyle::new(11.0, region.colour()).bold(),
                 canvas.fill(text, &[&format_percent(local_share)]),
@@ -208,7 +215,7 @@ impl<'a> Map<'a> {
 
     /// Draws the geographic grid and returns the regions' positions, or returns `None` if a region
     /// has no coordinates.
-    /*>>draw_geographic_grid*/ fn on_globe(&self, svg: &mut SvgBuilder, area: Area) -> Option<Vec<Point>> {
+    fn draw_geographic_grid(&self, svg: &mut SvgBuilder, area: Area) -> Option<Vec<Point>> {
         let locations: Vec<Point> =
             self.regions.iter().map(|region| region.location).collect::<Option<_>>()?;
         let range = |coordinate: fn(&Point) -> f64| {
@@ -239,7 +246,7 @@ impl<'a> Map<'a> {
         Some(locations.into_iter().map(project).collect())
     }
 
-    /*>>ellipse_positions*/ fn on_ellipse(&self, area: Area) -> Vec<Point> {
+    fn ellipse_positions(&self, area: Area) -> Vec<Point> {
         let (x, y) = area.middle();
         let count = self.regions.len() as f64;
         let first = if count == 2.0 && area.width > area.height { 0.5 } else { 0.75 };
@@ -254,7 +261,7 @@ impl<'a> Map<'a> {
 
 impl Region<'_> {
     fn colour(&self) -> Colour {
-        self.classes.first().map_or(Colour::Strong, |class| Colour::class(class.0))
+        self.classes.first().map_or(Colour::Strong, |class| Colour::for_class(class.0))
     }
 
     /// Draws the region as a disc with its workers. The outline thickens with `local_share`, the
@@ -272,29 +279,29 @@ impl Region<'_> {
             x,
             y,
             radius,
-            Style::fill(fill).edge(self.colour(), 1.5 + local_share * radius / 7.0),
+            Style::fill(fill).with_outline(self.colour(), 1.5 + local_share * radius / 7.0),
         );
         let count = self.workers.len().min(16);
         let columns = (count as f64).sqrt().ceil().max(1.0) as usize;
         let rows = count.div_ceil(columns);
         let cell_size = radius * 1.25 / columns as f64;
-        let grid = Area::around((x, y), cell_size * columns as f64, cell_size * rows as f64);
+        let grid = Area::centred_at((x, y), cell_size * columns as f64, cell_size * rows as f64);
         for (index, worker) in
             self.workers.iter().take(count).enumerate().filter(|_| cell_size >= 5.0)
         {
             let cell = grid.cell(index, [columns, rows], cell_size / 6.0);
             if unavailable_reason(frame, worker).is_some() {
-                svg.rect(cell, 2.0, Style::fill(Colour::BadWash).edge(Colour::Bad, 1.0));
+                svg.rect(cell, 2.0, Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.0));
                 svg.hatch(cell, 5.0, Style::line(Colour::Bad, 1.0));
             } else {
                 let colour = worker
                     .running
                     .first()
-                    .map_or(Colour::Panel, |task| Colour::class(task.class.0));
+                    .map_or(Colour::Panel, |task| Colour::for_class(task.class.0));
                 svg.rect(
                     cell,
                     2.0,
-                    Style::fill(colour).fill_opacity(0.6).edge(Colour::Strong, 1.0),
+                    Style::fill(colour).fill_opacity(0.6).with_outline(Colour::Strong, 1.0),
                 );
             }
         }
@@ -323,7 +330,7 @@ fn toward(from: Point, to: Point, length: f64) -> Point {
     (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
 }
 
-/*>>draw_flow_arrow*/ fn flow(svg: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Colour) {
+fn draw_flow_arrow(svg: &mut SvgBuilder, [from, to]: [Point; 2], thickness: f64, colour: Colour) {
     let head_base = toward(to, from, (8.0 + thickness).min(distance(from, to)));
     let dx = (to.0 - head_base.0) * 0.6;
     let dy = (to.1 - head_base.1) * 0.6;
@@ -335,7 +342,7 @@ fn toward(from: Point, to: Point, length: f64) -> Point {
 }
 
 /// Draws as many lines of a label as fit, on the first free side of its anchor.
-/*>>draw_label_near_anchor*/ fn draw_label(
+fn draw_label_near_anchor(
     svg: &mut SvgBuilder,
     bounds: Area,
     request: &LabelRequest,
@@ -358,7 +365,7 @@ fn toward(from: Point, to: Point, length: f64) -> Point {
             lines.iter().map(|(style, text)| text_width(*style, text)).fold(0.0, f64::max) + 4.0;
         let height = lines.len() as f64 * 15.0;
         let area_on_side = |(across, down): Point| {
-            let area = Area::around(
+            let area = Area::centred_at(
                 (x + across * (gap + width / 2.0), y + down * (gap + height / 2.0)),
                 width,
                 height,
@@ -380,7 +387,7 @@ fn toward(from: Point, to: Point, length: f64) -> Point {
             for (line, (style, text)) in lines.iter().enumerate() {
                 svg.haloed_text(
                     (area.middle().0, area.y + 12.0 + 15.0 * line as f64),
-                    style.middle(),
+                    style.centred(),
                     Colour::Panel,
                     text,
                 );

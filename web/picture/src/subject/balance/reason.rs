@@ -4,15 +4,15 @@
 use super::recent::Pick;
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_trimmed};
-use crate::text::{Lang, Text, name_of_key, policy_name};
+use crate::text::{Lang, Text, policy_name, policy_name_by_key};
 use switchyard::balance::{Balance, BalancePolicy};
-use switchyard::clock::{Duration, LONGEST};
+use switchyard::clock::{Duration, LONGEST_MICROS};
 use switchyard::ids::NodeId;
 use switchyard::policy::{Family as _, ParamKind, Value};
 use switchyard::scenario::Binding;
 
 /// The explanation of one decision.
-/*>>PickExplanation*/ pub struct Reason {
+pub struct PickExplanation {
     /// The compared workers with their labels: first the chosen one, then the runner-up.
     pub labels: Vec<(NodeId, String)>,
     /// The deciding comparison, such as `1 < 4`. Empty if there was none.
@@ -24,7 +24,7 @@ use switchyard::scenario::Binding;
 /// worker's label, and the score formatter.
 type ComparisonTexts = (Text, Option<Text>, fn(Lang, i64) -> String);
 
-impl Reason {
+impl PickExplanation {
     pub fn new(frame: &Frame, lang: Lang, pick: &Pick) -> Self {
         let key = pick.balancer.and_then(Balance::entry_at).map_or("", |entry| entry.key);
         let candidates = pick.candidates(frame);
@@ -32,12 +32,13 @@ impl Reason {
         let simple_reason = |sentence, label: &str, detail: &str| Self {
             labels: vec![(pick.node, label.to_owned())],
             comparison: String::new(),
-            sentence: lang.fill(sentence, &[&names[0], &names[1], detail]),
+            sentence: lang.translate_with(sentence, &[&names[0], &names[1], detail]),
         };
-        if let Some(from) =
-            pick.from.filter(|from| *from != pick.node && frame.view.binding == Binding::Early)
+        if let Some(from) = pick
+            .previous_node
+            .filter(|from| *from != pick.node && frame.view.binding == Binding::Early)
         {
-            return simple_reason(Text::BalanceWentMoved, "", &frame.node_name(from));
+            return simple_reason(Text::BalanceRoutedMoved, "", &frame.node_name(from));
         }
         if let Some(compared) = comparison_texts(frame, key)
             .and_then(|texts| from_comparison(frame, lang, texts, &names, &candidates))
@@ -46,39 +47,45 @@ impl Reason {
         }
         match key {
             _ if frame.view.binding == Binding::Late => {
-                simple_reason(Text::BalanceWentFree, lang.translate(Text::BalanceFree), "")
+                simple_reason(Text::BalanceRoutedFree, lang.translate(Text::BalanceFree), "")
             }
             "round_robin" => {
-                simple_reason(Text::BalanceWentTurn, lang.translate(Text::BalanceTurn), "")
+                simple_reason(Text::BalanceRoutedTurn, lang.translate(Text::BalanceTurn), "")
             }
             "lvs_weighted_round_robin" | "weighted_least_request" => {
-                simple_reason(Text::BalanceWentWeighted, lang.translate(Text::BalanceTurn), "")
+                simple_reason(Text::BalanceRoutedWeighted, lang.translate(Text::BalanceTurn), "")
             }
-            "random" => {
-                simple_reason(Text::BalanceWentRandom, lang.translate(Text::BalanceDrawn), "")
-            }
-            "weighted_random" => {
-                simple_reason(Text::BalanceWentChance, lang.translate(Text::BalanceDrawn), "")
-            }
+            "random" => simple_reason(
+                Text::BalanceRoutedRandom,
+                lang.translate(Text::BalanceRandomPick),
+                "",
+            ),
+            "weighted_random" => simple_reason(
+                Text::BalanceRoutedWeightedRandom,
+                lang.translate(Text::BalanceRandomPick),
+                "",
+            ),
             "bandit" => {
-                match arm_of(frame, pick).and_then(|arm| arms(frame, lang).get(arm).copied()) {
-                    Some(arm) => simple_reason(Text::BalanceWentArm, arm, arm),
-                    None => simple_reason(Text::BalanceWent, "", ""),
+                match bandit_arm_of(frame, pick)
+                    .and_then(|arm| bandit_arm_names(frame, lang).get(arm).copied())
+                {
+                    Some(arm) => simple_reason(Text::BalanceRoutedByBandit, arm, arm),
+                    None => simple_reason(Text::BalanceRouted, "", ""),
                 }
             }
-            _ => simple_reason(Text::BalanceWent, "", ""),
+            _ => simple_reason(Text::BalanceRouted, "", ""),
         }
     }
 }
 
 /// Returns the display name of the balancer with this `key`.
 pub fn balancer_name(lang: Lang, key: &str) -> &'static str {
-    name_of_key::<Balance>(lang, key)
+    policy_name_by_key::<Balance>(lang, key)
 }
 
 /// Returns the names of the balancers among which the multi-armed bandit chooses. Empty for any
 /// other balancer.
-/*>>bandit_arm_names*/ pub fn arms(frame: &Frame, lang: Lang) -> Vec<&'static str> {
+pub fn bandit_arm_names(frame: &Frame, lang: Lang) -> Vec<&'static str> {
     let view = &frame.view.balance_policy;
     let params =
         Balance::TABLE.iter().filter(|entry| entry.key == view.key).flat_map(|entry| entry.params);
@@ -92,12 +99,12 @@ pub fn balancer_name(lang: Lang, key: &str) -> &'static str {
     chosen.map(|policy| policy_name::<Balance>(lang, policy.entry())).collect()
 }
 
-/// Returns the index in [`arms`] of the balancer that made `pick`.
-/*>>bandit_arm_of*/ pub fn arm_of(frame: &Frame, pick: &Pick) -> Option<usize> {
+/// Returns the index in [`bandit_arm_names`] of the balancer that made `pick`.
+pub fn bandit_arm_of(frame: &Frame, pick: &Pick) -> Option<usize> {
     Balance::TABLE.get(pick.balancer?).filter(|entry| entry.key == "bandit")?;
     // The bandit records the number of its arm, counted from 1, as the score.
-let (_, arm_number) = *pick.candidates(frame).first()?;
-usize::try_from(arm_number - 1).ok()
+    let (_, arm_number) = *pick.candidates(frame).first()?;
+    usize::try_from(arm_number - 1).ok()
 }
 
 fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
@@ -105,24 +112,24 @@ fn comparison_texts(frame: &Frame, key: &str) -> Option<ComparisonTexts> {
     // Peak EWMA gives a worker that has tasks but has never replied a penalty greater than any real
     // duration.
     let time = |lang: Lang, score: i64| match score.unsigned_abs() {
-        micros @ 0..LONGEST => format_duration(Duration(micros)),
+        micros @ 0..LONGEST_MICROS => format_duration(Duration(micros)),
         _ => lang.translate(Text::BalanceNoReply).to_owned(),
     };
     let is_weighted = || frame.view.workers.iter().any(|worker| worker.weight != 1);
     Some(match key {
         "power_of_d_choices" | "least_connections" | "locality_weighted" | "priority_failover" => {
             if is_weighted() {
-                (Text::BalanceWentLoad, Some(Text::BalancePerWeight), ratio)
+                (Text::BalanceRoutedLoad, Some(Text::BalancePerWeight), ratio)
             } else {
-                (Text::BalanceWentFewer, Some(Text::BalanceHeld), ratio)
+                (Text::BalanceRoutedFewer, Some(Text::BalanceActiveTasks), ratio)
             }
         }
-        "greedy" => (Text::BalanceWentSooner, None, time),
-        "peak_ewma" => (Text::BalanceWentQuicker, None, time),
-        "geo" => (Text::BalanceWentNearer, None, time),
-        "geoproximity" => (Text::BalanceWentNearer, None, |_, km| format!("{km} km")),
+        "greedy" => (Text::BalanceRoutedSooner, None, time),
+        "peak_ewma" => (Text::BalanceRoutedQuicker, None, time),
+        "geo" => (Text::BalanceRoutedNearer, None, time),
+        "geoproximity" => (Text::BalanceRoutedNearer, None, |_, km| format!("{km} km")),
         "smooth_weighted_round_robin" => {
-            (Text::BalanceWentCredit, Some(Text::BalanceCredit), |_, it| it.to_string())
+            (Text::BalanceRoutedCredit, Some(Text::BalanceCredit), |_, it| it.to_string())
         }
         _ => return None,
     })
@@ -136,36 +143,44 @@ fn from_comparison(
     texts: ComparisonTexts,
     names: &[String; 2],
     candidates: &[(NodeId, i64)],
-) -> Option<Reason> {
+) -> Option<PickExplanation> {
     let (sentence, label, score) = texts;
     let (chosen, others) = candidates.split_first()?;
-let (_, chosen_value) = *chosen;
+    let (_, chosen_value) = *chosen;
     // Prefer a candidate that lost to one that tied: the wrapping subtraction sorts ties last.
-    let runner_up = others.iter().min_by_key(|(_, value)| value.abs_diff(chosen_value).wrapping_sub(1))?;
-let (runner_up_node, runner_up_value) = *runner_up;
-    let [chosen_score, runner_up_score] = [chosen_value, runner_up_value].map(|value| score(lang, value));
+    let runner_up =
+        others.iter().min_by_key(|(_, value)| value.abs_diff(chosen_value).wrapping_sub(1))?;
+    let (runner_up_node, runner_up_value) = *runner_up;
+    let [chosen_score, runner_up_score] =
+        [chosen_value, runner_up_value].map(|value| score(lang, value));
     let sentence = match sentence {
-        _ if chosen_value == runner_up_value => Text::BalanceWentTie,
-        Text::BalanceWentNearer if chosen_value == 0 => Text::BalanceWentLocal,
+        _ if chosen_value == runner_up_value => Text::BalanceRoutedTie,
+        Text::BalanceRoutedNearer if chosen_value == 0 => Text::BalanceRoutedLocal,
         _ => sentence,
     };
     let sign = ["<", "=", ">"][(chosen_value.cmp(&runner_up_value) as i8 + 1) as usize];
     let labelled = |&(node, value): &(NodeId, i64)| {
         let value = score(lang, value);
-        (node, label.map_or_else(|| value.clone(), |label| lang.fill(label, &[&value])))
+        (node, label.map_or_else(|| value.clone(), |label| lang.translate_with(label, &[&value])))
     };
     let chosen_text =
-        if sentence == Text::BalanceWentTie { labelled(chosen).1 } else { chosen_score.clone() };
-    Some(Reason {
+        if sentence == Text::BalanceRoutedTie { labelled(chosen).1 } else { chosen_score.clone() };
+    Some(PickExplanation {
         labels: [chosen, runner_up]
             .into_iter()
             .chain(others.iter().filter(|(node, _)| *node != runner_up_node))
             .map(labelled)
             .collect(),
         comparison: format!("{chosen_score} {sign} {runner_up_score}"),
-        sentence: lang.fill(
+        sentence: lang.translate_with(
             sentence,
-            &[&names[0], &names[1], &chosen_text, &frame.node_name(runner_up_node), &runner_up_score],
+            &[
+                &names[0],
+                &names[1],
+                &chosen_text,
+                &frame.node_name(runner_up_node),
+                &runner_up_score,
+            ],
         ),
     })
 }

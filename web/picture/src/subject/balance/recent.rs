@@ -1,10 +1,10 @@
 //! The last decisions of the balancer, read backwards from the trace.
 
 use crate::frame::Frame;
-use crate::timeline::mark_of;
+use crate::timeline::timeline_mark_kind;
 use switchyard::clock::Time;
 use switchyard::ids::{ClassId, NodeId, Seq, TaskId};
-use switchyard::trace::{CandidateId, Event, EventKind, Incident, Rule, Verdict};
+use switchyard::trace::{CandidateId, CandidateVerdict, Event, EventKind, ResilienceEvent, Rule};
 
 /// The maximum number of decisions that are collected.
 pub const PICKS_MAX: usize = 100;
@@ -21,7 +21,7 @@ pub struct Pick {
     /// The index of the balancer in `Balance::TABLE`, or `None` if another kind of rule decided.
     pub balancer: Option<usize>,
     /// The worker that had the task before.
-    /*>>previous_node*/ pub from: Option<NodeId>,
+    pub previous_node: Option<NodeId>,
     pub has_failed: bool,
 }
 
@@ -30,9 +30,9 @@ impl Pick {
     /// comes first.
     pub fn candidates(&self, frame: &Frame) -> Vec<(NodeId, i64)> {
         let trace = frame.trace();
-        let eligible = trace
-            .candidates(self.seq)
-            .filter(|candidate| matches!(candidate.verdict, Verdict::Chosen | Verdict::Passed));
+        let eligible = trace.candidates(self.seq).filter(|candidate| {
+            matches!(candidate.verdict, CandidateVerdict::Chosen | CandidateVerdict::Passed)
+        });
         eligible
             .filter_map(|candidate| {
                 if let CandidateId::Node(node) = candidate.who {
@@ -65,7 +65,7 @@ impl RecentPicks {
         let mut first_arrival = frame.view.now;
         for event in trace.until(frame.view.next).rev().take(LOOK_BACK) {
             if recent.last_event.is_none()
-                && (mark_of(&event.kind).is_some()
+                && (timeline_mark_kind(&event.kind).is_some()
                     || matches!(event.kind, EventKind::NodeSlowed { .. }))
             {
                 recent.last_event = Some(event.clone());
@@ -75,7 +75,7 @@ impl RecentPicks {
                 EventKind::TaskAssigned { task, node, why: reason, .. } => {
                     recent
                         .picks_of_task(task)
-                        .for_each(|later| later.from = later.from.or(Some(node)));
+                        .for_each(|later| later.previous_node = later.previous_node.or(Some(node)));
                     let balancer = if let Rule::Balance(index) = reason.rule {
                         Some(index.into())
                     } else {
@@ -92,7 +92,7 @@ impl RecentPicks {
                         class,
                         node,
                         balancer,
-                        from: None,
+                        previous_node: None,
                         has_failed,
                     });
                 }
@@ -102,7 +102,7 @@ impl RecentPicks {
                     first_arrival = event.at;
                 }
                 EventKind::Resilience(ref incident) => {
-                    if let Incident::AttemptFailed { task, .. } = **incident {
+                    if let ResilienceEvent::AttemptFailed { task, .. } = **incident {
                         failed.extend(task);
                     }
                 }

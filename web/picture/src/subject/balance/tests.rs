@@ -1,16 +1,18 @@
 use super::PICTURE;
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
+use crate::subject::test_support::{
+    DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
+};
 use crate::text::Lang;
 use switchyard::builtin;
-use switchyard::clock::{SECOND, Time};
+use switchyard::clock::{MICROS_PER_SECOND, Time};
 use switchyard::subject::PictureKind;
 use switchyard::trace::EventKind;
 
 fn frame_at(scenario: &str, seconds: u64) -> Frame {
     let mut player = player(scenario);
-    player.seek(Time(seconds * SECOND));
+    player.seek(Time(seconds * MICROS_PER_SECOND));
     player.frame()
 }
 
@@ -31,7 +33,7 @@ fn picture_is_legible_for_every_scenario() {
              until: 3s\nversion: 1\n{tasks}"
         ),
     ];
-    assert_is_sound(PictureKind::Balance, &edge_cases.each_ref().map(String::as_str));
+    assert_picture_invariants(PictureKind::Balance, &edge_cases.each_ref().map(String::as_str));
 }
 
 #[test]
@@ -46,7 +48,7 @@ fn queue_lengths_match_the_trace() {
                 _ => {}
             }
         }
-        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
         assert!(drawn.items_with_prefix("worker-").is_sorted_by_key(|(_, at)| at.0));
         for (node, count) in waiting.into_iter().enumerate() {
             let shown =
@@ -76,7 +78,7 @@ fn two_choices_caption_reports_the_task_counts() {
             }
         }
         let Some((node, count)) = last.filter(|_| !frame.view.over) else { return };
-        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
         let caption = (PICTURE.caption)(frame, Lang::En).text;
         assert_eq!(drawn.texts_of("score-0"), vec![&*format!("held {count} ✓")]);
         assert_eq!(drawn.items_with_prefix("score-").len(), 2);
@@ -93,7 +95,10 @@ fn two_choices_caption_reports_the_task_counts() {
 fn central_queue_counts_all_waiting_tasks() {
     for_each_frame(&mut player("bursts"), 5, |frame| {
         let title = format!("Central queue: {}", frame.view.tally.waiting);
-        assert_eq!(Drawn::render(frame, Lang::En, DESKTOP_SIZE).texts_of("central"), [title]);
+        assert_eq!(
+            RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE).texts_of("central"),
+            [title]
+        );
     });
 }
 
@@ -106,7 +111,10 @@ fn worker_faults_appear_in_picture_and_caption() {
     ] {
         let frame = frame_at(scenario, seconds);
         assert!(
-            Drawn::render(&frame, Lang::En, DESKTOP_SIZE).texts.iter().any(|text| text.0 == drawn),
+            RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE)
+                .texts
+                .iter()
+                .any(|text| text.0 == drawn),
             "{scenario}"
         );
         assert!((PICTURE.caption)(&frame, Lang::En).detail.starts_with(caption), "{scenario}");

@@ -1,7 +1,7 @@
 //! The captions and the descriptions of detectors and of redundant services.
 
 use super::lanes::StateStyle;
-use super::model::{DetectorModel, Method, is_down};
+use super::model::{DetectionMethod, DetectorModel, is_down};
 use super::units::{self, DAY};
 use crate::frame::Frame;
 use crate::numbers::{format_decimal, format_duration, format_seconds, format_trimmed};
@@ -11,10 +11,10 @@ use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
 use crate::wording::sentence;
 use switchyard::clock::{Duration, Time};
-use switchyard::detect::Opinion;
+use switchyard::detect::MemberView;
 use switchyard::detect::swim::Status;
-use switchyard::trace::{Event, EventKind, Incident};
-use switchyard::view::{AvailabilityFigures, DetectorFigures};
+use switchyard::trace::{Event, EventKind, ResilienceEvent};
+use switchyard::view::{AvailabilityMetrics, DetectorMetrics};
 use switchyard::world::UnitState;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
@@ -23,7 +23,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         match (metrics.availability(), DetectorModel::from_frame(frame).zip(metrics.detector())) {
             (Some(metrics), _) => service_caption(frame, lang, metrics),
             (None, Some((model, metrics))) if frame.view.over => {
-                result(frame, lang, &model, metrics)
+                final_caption(frame, lang, &model, metrics)
             }
             (None, Some((model, metrics))) => detector_caption(frame, lang, &model, metrics),
             (None, None) => StageCaption {
@@ -32,7 +32,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
             },
         };
     let unfinished =
-        frame.view.over.then(|| recent_events::world(frame).progress().unfinished).flatten();
+        frame.view.over.then(|| recent_events::world_of(frame).progress().unfinished).flatten();
     match unfinished.filter(|it| it.stuck > 0) {
         Some(stuck) => StageCaption { detail: unfinished_sentence(lang, &stuck), ..caption },
         None => caption,
@@ -45,74 +45,79 @@ fn format_rounded(span: Duration) -> String {
     format_duration(if span.0 < 100_000 { span } else { Duration(span.0 - span.0 % 100_000) })
 }
 
-/*>>final_caption*/ fn result(
+fn final_caption(
     frame: &Frame,
     lang: Lang,
     model: &DetectorModel,
-    metrics: &DetectorFigures,
+    metrics: &DetectorMetrics,
 ) -> StageCaption {
     let [detected, false_alarms] =
         [metrics.detected, metrics.false_alarms].map(|count| count.to_string());
     let text = [Text::DetectorResultNone, Text::DetectorResultOne, Text::DetectorResult]
         [metrics.detected.min(2) as usize];
-    let summary =
-        lang.fill(text, &[&format_seconds(metrics.time_to_detect), &false_alarms, &detected]);
+    let summary = lang
+        .translate_with(text, &[&format_seconds(metrics.time_to_detect), &false_alarms, &detected]);
     let missed = frame
         .view
         .workers
         .iter()
-        .filter(|it| is_down(it) && !it.suspected && model.fault().is_some())
+        .filter(|it| is_down(it) && !it.suspected && model.focused_fault().is_some())
         .count();
     let detail = match missed {
-        0 => lang.fill(Text::DetectorCost, &[&format_trimmed(metrics.messages, 1)]),
-        count => lang.fill(Text::DetectorMissed, &[&count.to_string()]),
+        0 => lang.translate_with(Text::DetectorCost, &[&format_trimmed(metrics.messages, 1)]),
+        count => lang.translate_with(Text::DetectorMissed, &[&count.to_string()]),
     };
     StageCaption { text: summary, detail }
 }
 
 /// Returns the opinions of the monitor and the other live workers about the focused worker.
-fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<Opinion> {
-    let world = recent_events::world(frame);
+fn opinions(frame: &Frame, model: &DetectorModel) -> Vec<MemberView> {
+    let world = recent_events::world_of(frame);
     let others = frame
         .view
         .workers
         .iter()
-        .filter(|it| it.id != model.focus.id && !is_down(it))
+        .filter(|it| it.id != model.focused_worker.id && !is_down(it))
         .map(|it| Some(it.id));
     [None]
         .into_iter()
         .chain(others)
-        .filter_map(|member| world.opinion(member, model.focus.id))
+        .filter_map(|member| world.membership_opinion(member, model.focused_worker.id))
         .collect()
 }
 
 /// Describes how the members' opinions are divided or, for heartbeats, how long the monitor will
 /// wait.
-/*>>opinion_summary*/ fn beliefs(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
-    let name = truncate_name(&model.focus.name);
+fn opinion_summary(frame: &Frame, lang: Lang, model: &DetectorModel) -> String {
+    let name = truncate_name(&model.focused_worker.name);
     let opinions = opinions(frame, model);
     let count = |status| opinions.iter().filter(|it| it.status() == status).count().to_string();
     let total = opinions.len().to_string();
     let dead = count(Status::Confirm);
-    let world = recent_events::world(frame);
+    let world = recent_events::world_of(frame);
     let now = frame.view.now;
     match model.method {
-        Method::Swim => {
-            lang.fill(Text::DetectorCaptionSwim, &[&total, &count(Status::Suspect), &name, &dead])
+        DetectionMethod::Swim => lang.translate_with(
+            Text::DetectorCaptionSwim,
+            &[&total, &count(Status::Suspect), &name, &dead],
+        ),
+        DetectionMethod::Gossip => {
+            let highest = opinions.iter().filter_map(MemberView::counter).max().unwrap_or(0);
+            lang.translate_with(
+                Text::DetectorCaptionGossip,
+                &[&name, &highest.to_string(), &dead, &total],
+            )
         }
-        Method::Gossip => {
-            let highest = opinions.iter().filter_map(Opinion::counter).max().unwrap_or(0);
-            lang.fill(Text::DetectorCaptionGossip, &[&name, &highest.to_string(), &dead, &total])
-        }
-        Method::Heartbeats => {
+        DetectionMethod::Heartbeats => {
             // Each silence is a curve of (time, suspicion) that starts at a heartbeat.
-            let last_heartbeat = world.silences(model.focus.id).last().map(|silence| silence[0].0);
+            let last_heartbeat =
+                world.heartbeat_gaps(model.focused_worker.id).last().map(|silence| silence[0].0);
             let Some((last_heartbeat, deadline)) =
-                last_heartbeat.zip(world.heartbeat_deadline(model.focus.id))
+                last_heartbeat.zip(world.heartbeat_deadline(model.focused_worker.id))
             else {
                 return lang.translate(Text::DetectorNoMonitor).to_owned();
             };
-            lang.fill(
+            lang.translate_with(
                 Text::DetectorCaptionSilent,
                 &[
                     &name,
@@ -128,14 +133,14 @@ fn detector_caption(
     frame: &Frame,
     lang: Lang,
     model: &DetectorModel,
-    metrics: &DetectorFigures,
+    metrics: &DetectorMetrics,
 ) -> StageCaption {
     let now = frame.view.now;
-    let name = truncate_name(&model.focus.name);
-    let beliefs = beliefs(frame, lang, model);
+    let name = truncate_name(&model.focused_worker.name);
+    let beliefs = opinion_summary(frame, lang, model);
     let false_alarms_text =
-        lang.fill(Text::DetectorCaptionSoFar, &[&metrics.false_alarms.to_string()]);
-    let fault = model.fault().filter(|fault| fault.to.is_none());
+        lang.translate_with(Text::DetectorCaptionSoFar, &[&metrics.false_alarms.to_string()]);
+    let fault = model.focused_fault().filter(|fault| fault.to.is_none());
     let recent_from = model.periods_before(now, 2);
     let is_recent = |at: Time| at >= recent_from && fault.is_none_or(|fault| at > fault.from);
     if let Some(false_alarm) =
@@ -146,21 +151,21 @@ fn detector_caption(
             format_duration(false_alarm.silence),
         ];
         return StageCaption {
-            text: lang.fill(Text::DetectorCaptionFalse, &[&values[0], &values[1]]),
+            text: lang.translate_with(Text::DetectorCaptionFalse, &[&values[0], &values[1]]),
             detail: false_alarms_text,
         };
     }
     let verdict = model
-        .verdict()
+        .focused_verdict()
         .filter(|it| it.to.is_none())
         .and_then(|it| Some(it.from.since(it.failed_at?)));
     match (fault, verdict) {
         (Some(_), Some(after)) => StageCaption {
-            text: lang.fill(Text::DetectorCaptionDead, &[&name, &format_duration(after)]),
+            text: lang.translate_with(Text::DetectorCaptionDead, &[&name, &format_duration(after)]),
             detail: beliefs,
         },
-        (Some(fault), None) if !model.focus.suspected => {
-            let summary = lang.fill(
+        (Some(fault), None) if !model.focused_worker.suspected => {
+            let summary = lang.translate_with(
                 Text::DetectorCaptionUndetected,
                 &[&name, lang.translate(fault.kind), &format_rounded(now.since(fault.from))],
             );
@@ -170,45 +175,50 @@ fn detector_caption(
     }
 }
 
-fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityFigures) -> StageCaption {
+fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityMetrics) -> StageCaption {
     let [measured, formula] =
         [metrics.measured, metrics.formula].map(|share| format_decimal(share * 100.0, 3));
     if frame.view.over {
-        let summary =
-            lang.fill(Text::DetectorServiceResult, &[&measured, &metrics.outages.to_string()]);
+        let summary = lang.translate_with(
+            Text::DetectorServiceResult,
+            &[&measured, &metrics.outages.to_string()],
+        );
         return StageCaption {
             text: summary,
-            detail: lang.fill(
+            detail: lang.translate_with(
                 Text::DetectorServiceCosts,
                 &[&formula, &format_seconds(metrics.mttr), &format_seconds(metrics.rpo)],
             ),
         };
     }
-    let units = units::all(frame);
+    let units = units::all_units(frame);
     let [serving, needed] = units::serving_counts(frame, &units);
     let matching = |state| units.iter().filter(move |unit| unit.state == state);
     let [common_cause_failures, spares] =
         [UnitState::CommonCause, UnitState::Spare].map(|state| matching(state).count());
     let summary = match (metrics.up, matching(UnitState::TakingOver).next()) {
         (false, Some(unit)) => {
-            lang.fill(Text::DetectorCaptionTakeover, &[&truncate_name(&unit.worker.name)])
+            lang.translate_with(Text::DetectorCaptionTakeover, &[&truncate_name(&unit.worker.name)])
         }
-        (true, _) if common_cause_failures > 0 => lang.fill(
+        (true, _) if common_cause_failures > 0 => lang.translate_with(
             Text::DetectorCaptionSurvives,
             &[&common_cause_failures.to_string(), &serving, &needed],
         ),
         (false, _) if common_cause_failures > 0 => {
-            lang.fill(Text::DetectorCaptionCommon, &[&common_cause_failures.to_string()])
+            lang.translate_with(Text::DetectorCaptionCommon, &[&common_cause_failures.to_string()])
         }
-        (false, _) => lang.fill(Text::DetectorCaptionOutage, &[&serving, &needed]),
-        (true, _) if spares == 0 => lang.fill(Text::DetectorCaptionUp, &[&serving, &needed]),
-        (true, _) => {
-            lang.fill(Text::DetectorCaptionUpSpares, &[&serving, &needed, &spares.to_string()])
+        (false, _) => lang.translate_with(Text::DetectorCaptionOutage, &[&serving, &needed]),
+        (true, _) if spares == 0 => {
+            lang.translate_with(Text::DetectorCaptionUp, &[&serving, &needed])
         }
+        (true, _) => lang.translate_with(
+            Text::DetectorCaptionUpSpares,
+            &[&serving, &needed, &spares.to_string()],
+        ),
     };
     let is_notable = |event: &&Event| match &event.kind {
         EventKind::Resilience(it) => {
-            matches!(**it, Incident::TookOver { .. } | Incident::OutageEnded { .. })
+            matches!(**it, ResilienceEvent::TookOver { .. } | ResilienceEvent::OutageEnded { .. })
         }
         kind => matches!(kind, EventKind::NodeCrashed { .. } | EventKind::NodeRestarted { .. }),
     };
@@ -219,32 +229,34 @@ fn service_caption(frame: &Frame, lang: Lang, metrics: &AvailabilityFigures) -> 
         let ago = if ago.0 < 3 * DAY {
             format_duration(ago)
         } else {
-            lang.fill(Text::DetectorDays, &[&(ago.0 / DAY).to_string()])
+            lang.translate_with(Text::DetectorDays, &[&(ago.0 / DAY).to_string()])
         };
-        lang.fill(Text::DetectorCaptionAgo, &[&ago, &sentence(frame, lang, &event)])
+        lang.translate_with(Text::DetectorCaptionAgo, &[&ago, &sentence(frame, lang, &event)])
     });
     StageCaption { text: summary, detail: detail.unwrap_or_default() }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let describe_state = |name: &str, state: Text| {
-        lang.fill(Text::RequestsTellState, &[name, lang.translate(state)])
+        lang.translate_with(Text::RequestsDescribeState, &[name, lang.translate(state)])
     };
     let mut sentences = vec![caption(frame, lang).text];
     if frame.view.metrics.availability().is_some() {
         sentences.extend(
-            units::all(frame)
+            units::all_units(frame)
                 .iter()
                 .take(24)
                 .map(|unit| describe_state(&unit.worker.name, units::state_label(unit.state))),
         );
     } else if let Some(model) = DetectorModel::from_frame(frame) {
-        let method_text =
-            [Text::DetectorTellHeartbeats, Text::DetectorTellSwim, Text::DetectorTellGossip]
-                [model.method as usize];
+        let method_text = [
+            Text::DetectorDescribeHeartbeats,
+            Text::DetectorDescribeSwim,
+            Text::DetectorDescribeGossip,
+        ][model.method as usize];
         sentences.extend([
-            lang.fill(method_text, &[&format_duration(model.period)]),
-            beliefs(frame, lang, &model),
+            lang.translate_with(method_text, &[&format_duration(model.period)]),
+            opinion_summary(frame, lang, &model),
         ]);
         sentences.extend(model.drawn_workers.iter().map(|it| {
             describe_state(&it.name, StateStyle::of_verdict(is_down(it), it.suspected).label)

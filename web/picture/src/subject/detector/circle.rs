@@ -3,17 +3,17 @@
 //! timeout elapses.
 
 use super::lanes::{ALIVE, StateStyle};
-use super::model::{DetectorModel, Method, is_down};
+use super::model::{DetectionMethod, DetectorModel, is_down};
 use super::traffic::{self, Member, Message};
-use crate::parts::{centred_label, label, small_style, text_width};
-use crate::subject::canvas::{button, keyed_group};
+use crate::drawing::{draw_centred_label, draw_label, small_style, text_width};
+use crate::subject::canvas::{clickable_group, keyed_group};
 use crate::subject::recent_events;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use std::f64::consts::TAU;
 use switchyard::detect::swim::Status;
 use switchyard::view::{Health, WorkerView};
-use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, svg_number};
 
 type Point = (f64, f64);
 
@@ -23,7 +23,7 @@ struct Circle<'a> {
     /// The radius of a member's disc.
     radius: f64,
     /// Each member (`None` for the monitor) with its position.
-    /*>>members*/ seats: Vec<(Option<&'a WorkerView>, Point)>,
+    members: Vec<(Option<&'a WorkerView>, Point)>,
     /// The areas that are already occupied, which the labels of arrows must avoid.
     label_areas: Vec<Area>,
 }
@@ -35,7 +35,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     let (x, y) = inner.middle();
     let radius_x = (inner.width / 2.0).min(inner.height);
     let radius_y = inner.height / 2.0;
-    let has_hub = model.method == Method::Heartbeats;
+    let has_hub = model.method == DetectionMethod::Heartbeats;
     let count = (model.drawn_workers.len() + usize::from(!has_hub)) as f64;
     // Offset the members so that none starts directly above the central monitor, where the ellipse
     // is flattest.
@@ -52,24 +52,24 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         .map(|(id, at)| (canvas.frame.worker(id), at));
     let members =
         [(None, (x, if has_hub { y } else { y - radius_y }))].into_iter().chain(workers).collect();
-    let mut circle = Circle { canvas, model, radius, seats: members, label_areas: Vec::new() };
+    let mut circle = Circle { canvas, model, radius, members, label_areas: Vec::new() };
     if !has_hub {
         let [left, top, a, b, diameter] =
-            [x - radius_x, y, radius_x, radius_y, 2.0 * radius_x].map(number);
+            [x - radius_x, y, radius_x, radius_y, 2.0 * radius_x].map(svg_number);
         svg.path(
             &format!("M{left} {top}a{a} {b} 0 1 0 {diameter} 0a{a} {b} 0 1 0 -{diameter} 0"),
             Style::line(Colour::Line, 1.5),
         );
     }
-    let messages = traffic::recent(canvas.frame, model);
-    let probe = traffic::probe(&messages, model);
-    circle.traffic(svg, &messages);
-    circle.probe(svg, &probe);
-    (0..circle.seats.len()).for_each(|index| circle.member(svg, index));
-    circle.steps(svg, &probe);
+    let messages = traffic::recent_messages(canvas.frame, model);
+    let probe = traffic::latest_probe_steps(&messages, model);
+    circle.draw_traffic(svg, &messages);
+    circle.draw_probe(svg, &probe);
+    (0..circle.members.len()).for_each(|index| circle.draw_member(svg, index));
+    circle.label_probe_steps(svg, &probe);
     let omitted = canvas.frame.view.workers.len() - model.drawn_workers.len();
     if omitted > 0 {
-        label(
+        draw_label(
             svg,
             (area.x, area.y + 11.0),
             small_style(),
@@ -83,16 +83,16 @@ fn lerp(from: Point, to: Point, share: f64) -> Point {
     (from.0 + (to.0 - from.0) * share, from.1 + (to.1 - from.1) * share)
 }
 
-/*>>draw_heart*/ pub fn heart(svg: &mut SvgBuilder, (x, y): Point, style: Style) {
+pub fn draw_heart(svg: &mut SvgBuilder, (x, y): Point, style: Style) {
     svg.path(
-        &format!("M{} {}c-12 -8 -4 -14 0 -8c4 -6 12 0 0 8z", number(x), number(y + 5.0)),
+        &format!("M{} {}c-12 -8 -4 -14 0 -8c4 -6 12 0 0 8z", svg_number(x), svg_number(y + 5.0)),
         style,
     );
 }
 
-/*>>draw_cross*/ fn cross(svg: &mut SvgBuilder, (x, y): Point) {
+fn draw_cross(svg: &mut SvgBuilder, (x, y): Point) {
     svg.path(
-        &format!("M{} {}m-5 -5l10 10m0 -10l-10 10", number(x), number(y)),
+        &format!("M{} {}m-5 -5l10 10m0 -10l-10 10", svg_number(x), svg_number(y)),
         Style::line(Colour::Bad, 2.2),
     );
 }
@@ -101,7 +101,7 @@ impl Circle<'_> {
     /// Returns the line from the edge of one member's disc to the edge of another's.
     fn segment(&self, ends: [Member; 2]) -> [Point; 2] {
         let seat = |member| {
-            self.seats
+            self.members
                 .iter()
                 .find(|(worker, _)| worker.map(|it| it.id) == member)
                 .map_or((0.0, 0.0), |(_, position)| *position)
@@ -114,10 +114,12 @@ impl Circle<'_> {
 
     /// Draws an arrow for each contact between members in the current period, and the messages in
     /// flight.
-    /*>>draw_traffic*/ fn traffic(&self, svg: &mut SvgBuilder, messages: &[Message]) {
+    fn draw_traffic(&self, svg: &mut SvgBuilder, messages: &[Message]) {
         let now = self.canvas.frame.view.now;
         let method = self.model.method;
-        for worker in self.model.drawn_workers.iter().filter(|_| method == Method::Heartbeats) {
+        for worker in
+            self.model.drawn_workers.iter().filter(|_| method == DetectionMethod::Heartbeats)
+        {
             let [from, to] = self.segment([Some(worker.id), None]);
             let style = Style::line(Colour::Strong, 1.2);
             svg.line(
@@ -129,16 +131,17 @@ impl Circle<'_> {
         for message in messages.iter().rev().take(200) {
             let [from, to] = self.segment([message.from, message.to]);
             if message.is_periodic() && now < message.sent + self.model.period {
-                let colour = if method == Method::Gossip { Colour::Accent } else { Colour::Strong };
+                let colour =
+                    if method == DetectionMethod::Gossip { Colour::Accent } else { Colour::Strong };
                 svg.line(
                     [from.0, from.1, to.0, to.1],
-                    Style::line(colour, 1.5).opacity(if method == Method::Gossip {
+                    Style::line(colour, 1.5).opacity(if method == DetectionMethod::Gossip {
                         1.0
                     } else {
                         0.4
                     }),
                 );
-                if message.is_lost { cross(svg, to) } else { svg.arrowhead(from, to, colour) }
+                if message.is_lost { draw_cross(svg, to) } else { svg.arrowhead(from, to, colour) }
             }
             if now < message.due {
                 let at = lerp(
@@ -147,33 +150,34 @@ impl Circle<'_> {
                     now.since(message.sent).0 as f64 / message.due.since(message.sent).0 as f64,
                 );
                 match method {
-                    Method::Heartbeats => heart(svg, at, Style::fill(Colour::Term1)),
+                    DetectionMethod::Heartbeats => draw_heart(svg, at, Style::fill(Colour::Term1)),
                     _ => svg.circle(at.0, at.1, 4.5, Style::fill(Colour::Accent)),
                 }
             }
         }
     }
 
-    /*>>draw_probe*/ fn probe(&self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
+    fn draw_probe(&self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
         for (step, message) in steps
             .iter()
             .enumerate()
             .flat_map(|(step, messages)| messages.iter().map(move |it| (step, it)))
         {
             let [from, to] = self.segment([message.from, message.to]);
-            // Requests for indirect pings (step 1) mean that the direct ping (step 0) got no answer.
+            // Requests for indirect pings (step 1) mean that the direct ping (step 0) got no
+            // answer.
             let colour =
                 if step == 0 && !steps[1].is_empty() { Colour::Bad } else { Colour::Accent };
             svg.line(
                 [from.0, from.1, to.0, to.1],
                 Style::line(colour, 2.2).dash(if message.is_lost { "5 4" } else { "" }),
             );
-            if message.is_lost { cross(svg, to) } else { svg.arrowhead(from, to, colour) }
+            if message.is_lost { draw_cross(svg, to) } else { svg.arrowhead(from, to, colour) }
         }
     }
 
     /// Labels each step of a SWIM probe, at the first free position on one of its arrows.
-    /*>>label_probe_steps*/ fn steps(&mut self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
+    fn label_probe_steps(&mut self, svg: &mut SvgBuilder, steps: &[Vec<&Message>; 3]) {
         let is_small = self.radius < 24.0;
         let is_unanswered = !steps[1].is_empty();
         let first = if is_unanswered && !is_small {
@@ -183,8 +187,9 @@ impl Circle<'_> {
         };
         let second = if is_small { Text::DetectorStepAskShort } else { Text::DetectorStepAsk };
         for (step, text) in [first, second, Text::DetectorStepIndirect].into_iter().enumerate() {
-            let text =
-                self.canvas.fill(text, &[&Font::bold(12.0).truncate(&self.model.focus.name, 50.0)]);
+            let text = self
+                .canvas
+                .fill(text, &[&Font::bold(12.0).truncate(&self.model.focused_worker.name, 50.0)]);
             let colour = if step == 0 && is_unanswered { Colour::Bad } else { Colour::Accent };
             let text_style = TextStyle::new(12.0, colour).bold();
             let segments =
@@ -193,7 +198,7 @@ impl Circle<'_> {
                 [0.5, 0.35, 0.65, 0.2, 0.8].map(|share| lerp(from, to, share))
             });
             let mut candidates = points.map(|at| {
-                Area::around(
+                Area::centred_at(
                     at,
                     text_width(text_style, &text) + 14.0,
                     if is_small { 17.0 } else { 22.0 },
@@ -205,8 +210,12 @@ impl Circle<'_> {
                     && !self.label_areas.iter().any(|it| it.overlaps(*area))
             };
             if let Some(area) = candidates.find(is_free) {
-                svg.rect(area, area.height / 2.0, Style::fill(Colour::Panel).edge(colour, 1.3));
-                centred_label(svg, area, text_style, &[&text]);
+                svg.rect(
+                    area,
+                    area.height / 2.0,
+                    Style::fill(Colour::Panel).with_outline(colour, 1.3),
+                );
+                draw_centred_label(svg, area, text_style, &[&text]);
                 self.label_areas.push(area);
             }
         }
@@ -216,15 +225,15 @@ impl Circle<'_> {
     /// member's timeout.
     fn state(&self, member: Option<&WorkerView>) -> Option<(String, StateStyle, f64)> {
         let canvas = self.canvas;
-        let focus = self.model.focus;
-        let world = recent_events::world(self.canvas.frame);
+        let focus = self.model.focused_worker;
+        let world = recent_events::world_of(self.canvas.frame);
         let labelled = |state_style: StateStyle, elapsed| {
             Some((canvas.translate(state_style.label).to_owned(), state_style, elapsed))
         };
-        if self.model.method == Method::Heartbeats {
+        if self.model.method == DetectionMethod::Heartbeats {
             let worker = member?;
             // Each silence is a curve of (time, suspicion) that starts at a heartbeat.
-            let last_heartbeat = world.silences(worker.id).last().map(|silence| silence[0].0);
+            let last_heartbeat = world.heartbeat_gaps(worker.id).last().map(|silence| silence[0].0);
             let now = canvas.frame.view.now;
             let interval = last_heartbeat.zip(world.heartbeat_deadline(worker.id));
             let elapsed = interval.map_or(0.0, |(from, to)| {
@@ -247,7 +256,7 @@ impl Circle<'_> {
             );
         }
         let id = member.map(|worker| worker.id);
-        let opinion = world.opinion(id, focus.id).filter(|_| id != Some(focus.id))?;
+        let opinion = world.membership_opinion(id, focus.id).filter(|_| id != Some(focus.id))?;
         let (short_label, state_style) =
             match (opinion.counter(), StateStyle::from_status(opinion.status(), self.model.method))
             {
@@ -258,7 +267,7 @@ impl Circle<'_> {
                 (_, state_style) => (canvas.translate(state_style.label).to_owned(), state_style),
             };
         let long_label = canvas.fill(
-            Text::RequestsBecause,
+            Text::RequestsLabelAndValue,
             &[&Font::bold(12.0).truncate(&focus.name, 30.0), &short_label],
         );
         Some((
@@ -272,8 +281,8 @@ impl Circle<'_> {
         ))
     }
 
-    /*>>draw_member*/ fn member(&mut self, svg: &mut SvgBuilder, index: usize) {
-        let (member, at) = self.seats[index];
+    fn draw_member(&mut self, svg: &mut SvgBuilder, index: usize) {
+        let (member, at) = self.members[index];
         let radius = self.radius;
         let state = self.state(member);
         let name = member.map_or(self.canvas.translate(Text::DetectorMonitor), |it| &it.name);
@@ -282,20 +291,20 @@ impl Circle<'_> {
             Colour::Text,
         )
         .bold()
-        .middle();
+        .centred();
         let width = if member.is_some() {
             2.0 * radius
         } else {
             (text_width(text_style, name) + 10.0).max(2.0 * radius)
         };
         let tag = state.as_ref().map(|(text, state_style, _)| {
-            Area::around(
+            Area::centred_at(
                 (0.0, radius + 4.0),
                 text_width(state_style.text_style(), text) + 8.0,
                 if radius < 24.0 { 16.0 } else { 22.0 },
             )
         });
-        let disc = Area::around((0.0, 0.0), width, 2.0 * radius);
+        let disc = Area::centred_at((0.0, 0.0), width, 2.0 * radius);
         self.label_areas.extend([disc].into_iter().chain(tag).map(|it| Area {
             x: it.x + at.0,
             y: it.y + at.1,
@@ -303,25 +312,25 @@ impl Circle<'_> {
         }));
         let style = match member {
             Some(worker) if is_down(worker) => {
-                Style::fill(Colour::Line).edge(Colour::Bad, 1.5).dash("4 3")
+                Style::fill(Colour::Line).with_outline(Colour::Bad, 1.5).dash("4 3")
             }
-            Some(worker) if worker.id == self.model.focus.id => {
-                Style::fill(Colour::AccentWash).edge(Colour::Accent, 1.5)
+            Some(worker) if worker.id == self.model.focused_worker.id => {
+                Style::fill(Colour::AccentWash).with_outline(Colour::Accent, 1.5)
             }
-            _ => Style::fill(Colour::Panel).edge(Colour::Strong, 1.2),
+            _ => Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.2),
         };
         let draw = |svg: &mut SvgBuilder| {
             svg.rect(disc, radius, style);
-            label(svg, (0.0, 0.33 * text_style.size), text_style, width - 4.0, name);
+            draw_label(svg, (0.0, 0.33 * text_style.size), text_style, width - 4.0, name);
             if let Some(((text, state_style, elapsed), tag)) = state.as_ref().zip(tag) {
-                ring(svg, disc, *elapsed, state_style.colour);
+                draw_timeout_ring(svg, disc, *elapsed, state_style.colour);
                 svg.rect(tag, 6.0, Style::fill(Colour::Panel));
-                svg.rect(tag, 6.0, state_style.style().edge(state_style.colour, 1.0));
-                centred_label(svg, tag, state_style.text_style(), &[text]);
+                svg.rect(tag, 6.0, state_style.style().with_outline(state_style.colour, 1.0));
+                draw_centred_label(svg, tag, state_style.text_style(), &[text]);
             }
         };
         keyed_group(svg, &format!("member-{index}"), at, |svg| match member {
-            Some(worker) => button(svg, ClickAction::Worker(worker.id), name, draw),
+            Some(worker) => clickable_group(svg, ClickAction::Worker(worker.id), name, draw),
             None => draw(svg),
         });
     }
@@ -329,7 +338,7 @@ impl Circle<'_> {
 
 /// Draws the fraction `share` of the outline of a disc centred on the origin, clockwise from the
 /// top.
-/*>>draw_timeout_ring*/ fn ring(svg: &mut SvgBuilder, disc: Area, share: f64, colour: Colour) {
+fn draw_timeout_ring(svg: &mut SvgBuilder, disc: Area, share: f64, colour: Colour) {
     let radius_x = disc.width / 2.0;
     let radius_y = disc.height / 2.0;
     let angle = |step: u32| TAU * share.min(1.0) * f64::from(step) / 32.0;

@@ -1,12 +1,12 @@
 //! Plots the failure detector's suspicion of the focused worker between heartbeats, and the
 //! threshold at which the worker is declared dead.
 
-use super::circle::heart;
+use super::circle::draw_heart;
 use super::model::DetectorModel;
 use super::{draw_title, lanes};
 use crate::chart::Scale;
+use crate::drawing::{small_style, text_width};
 use crate::numbers::{format_seconds, format_trimmed};
-use crate::parts::{small_style, text_width};
 use crate::subject::Canvas;
 use crate::subject::recent_events;
 use crate::text::Text;
@@ -14,10 +14,10 @@ use switchyard::clock::{Duration, Time};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
 /// The top of the y axis, as a multiple of the threshold.
-/*>>Y_MAX*/ const TOP: f64 = 1.25;
+const Y_MAX: f64 = 1.25;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
-    let world = recent_events::world(canvas.frame);
+    let world = recent_events::world_of(canvas.frame);
     let now = canvas.frame.view.now;
     let values = model.policy.keyed_values();
     let (title, text, threshold) = match model.policy.key() {
@@ -40,12 +40,12 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     let body = draw_title(
         svg,
         area,
-        &canvas.fill(title, &[&Font::bold(13.0).truncate(&model.focus.name, 60.0)]),
+        &canvas.fill(title, &[&Font::bold(13.0).truncate(&model.focused_worker.name, 60.0)]),
     );
     // Each silence is a curve of (time, suspicion) that starts at a heartbeat.
-    let silences = world.silences(model.focus.id);
+    let silences = world.heartbeat_gaps(model.focused_worker.id);
     // Stop scrolling the axis soon after a missed deadline.
-    let deadline = world.heartbeat_deadline(model.focus.id).unwrap_or(now);
+    let deadline = world.heartbeat_deadline(model.focused_worker.id).unwrap_or(now);
     let end = now.min(deadline + model.periods(3)) + model.period;
     let last_heartbeat = silences.last().map_or(now, |silence| silence[0].0);
     let from = model.periods_before(end, 14).min(model.periods_before(last_heartbeat, 4));
@@ -53,16 +53,16 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     let inner =
         Area::new(body.x + left, body.y + 16.0, body.width - left, (body.height - 54.0).max(10.0));
     let scale =
-        Scale { area: inner, span: (from, end.max(from + model.periods(14))), range: (0.0, TOP) };
+        Scale { area: inner, span: (from, end.max(from + model.periods(14))), range: (0.0, Y_MAX) };
     let y = scale.y(1.0);
     svg.line(
         [inner.x, inner.bottom(), inner.right(), inner.bottom()],
         Style::line(Colour::Line, 1.0),
     );
-    svg.text(inner.x - 6.0, inner.bottom() + 3.0, small_style().end(), "0");
-    svg.text(inner.x - 6.0, y + 4.0, small_style().end(), &threshold);
+    svg.text(inner.x - 6.0, inner.bottom() + 3.0, small_style().right_aligned(), "0");
+    svg.text(inner.x - 6.0, y + 4.0, small_style().right_aligned(), &threshold);
     svg.line([inner.x, y, inner.right(), y], Style::line(Colour::Text, 1.3).dash("5 4"));
-    lanes::marks(svg, canvas, model, scale);
+    lanes::draw_failure_marks(svg, canvas, model, scale);
     let points = silences.iter().flatten().map(|(at, value)| (*at, f64::from(*value)));
     svg.polyline(&clip_curve(scale, &points.collect::<Vec<_>>()), Style::line(Colour::Accent, 2.2));
     svg.haloed_text(
@@ -75,7 +75,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
         .verdicts
         .iter()
         .rev()
-        .filter(|it| it.node == model.focus.id && it.from >= from)
+        .filter(|it| it.node == model.focused_worker.id && it.from >= from)
         .take(24)
     {
         svg.circle(
@@ -85,12 +85,18 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
             Style::fill(if verdict.failed_at.is_some() { Colour::Text } else { Colour::Bad }),
         );
     }
-    beats(svg, canvas, model, silences.iter().map(|silence| silence[0].0).collect(), scale);
+    draw_heartbeats(
+        svg,
+        canvas,
+        model,
+        silences.iter().map(|silence| silence[0].0).collect(),
+        scale,
+    );
 }
 
 /// Draws a heart below the plot for each heartbeat received and a hollow one for each that is
 /// overdue, and then the time axis.
-/*>>draw_heartbeats*/ fn beats(
+fn draw_heartbeats(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
     model: &DetectorModel,
@@ -101,15 +107,15 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: 
     let now = canvas.frame.view.now;
     let last = heartbeats.last().copied().unwrap_or(now);
     for at in heartbeats.into_iter().filter(|at| *at > scale.span.0) {
-        heart(svg, (scale.x(at), y), Style::fill(Colour::Term1));
+        draw_heart(svg, (scale.x(at), y), Style::fill(Colour::Term1));
     }
     let missed = (1..40).map(|count| last + model.periods(count));
     for at in missed.take_while(|at| *at + Duration(model.period.0 / 2) < now && *at < scale.span.1)
     {
-        heart(svg, (scale.x(at), y), Style::line(Colour::Strong, 1.0));
+        draw_heart(svg, (scale.x(at), y), Style::line(Colour::Strong, 1.0));
     }
     Scale { area: Area { height: scale.area.height + 18.0, ..scale.area }, ..scale }
-        .draw_round_axis(svg);
+        .draw_default_axis(svg);
 }
 
 /// Converts `points` to pixels. Parts of the curve that exceed the y axis's range run along the top
@@ -120,11 +126,11 @@ fn clip_curve(scale: Scale, points: &[(Time, f64)]) -> Vec<(f64, f64)> {
         let (from, start_value) = pair[0];
         let (to, end_value) = pair[1];
         line.push((scale.x(from), scale.y(start_value)));
-        if start_value < TOP && end_value > TOP {
-            let share = (TOP - start_value) / (end_value.min(1e9) - start_value);
+        if start_value < Y_MAX && end_value > Y_MAX {
+            let share = (Y_MAX - start_value) / (end_value.min(1e9) - start_value);
             line.push((
                 scale.x(from + Duration((to.since(from).0 as f64 * share) as u64)),
-                scale.y(TOP),
+                scale.y(Y_MAX),
             ));
         }
     }

@@ -2,10 +2,10 @@
 //! all workers.
 
 use super::draw_title;
-use super::model::{DetectorModel, Method};
+use super::model::{DetectionMethod, DetectorModel};
 use crate::chart::Scale;
+use crate::drawing::{draw_label, heading_style, small_style, text_width};
 use crate::numbers::format_duration;
-use crate::parts::{heading_style, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
 use crate::subject::recent_events;
@@ -40,10 +40,10 @@ const FALSE_ALARM: StateStyle =
     StateStyle { label: Text::DetectorFalseAlarm, colour: Colour::Bad, is_solid: true };
 
 impl StateStyle {
-    pub fn from_status(status: Status, method: Method) -> Self {
+    pub fn from_status(status: Status, method: DetectionMethod) -> Self {
         match status {
             Status::Alive => ALIVE,
-            Status::Suspect if method == Method::Gossip => NO_NEWS,
+            Status::Suspect if method == DetectionMethod::Gossip => NO_NEWS,
             Status::Suspect => SUSPECT,
             Status::Confirm => DEAD,
         }
@@ -94,7 +94,7 @@ pub fn draw(
     for (index, lane) in lanes.iter().enumerate() {
         let row = scale.area.cell(index, [1, lanes.len()], 0.0);
         let row = row.inset(0.0, (row.height / 12.0).max((row.height - 34.0) / 2.0));
-        label(svg, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &lane.name);
+        draw_label(svg, (area.x, row.middle().1 + 4.0), bold, left - 4.0, &lane.name);
         svg.rect(row, 2.0, Style::fill(Colour::Line).fill_opacity(0.3));
         keyed_group(svg, &format!("{key}-{index}"), (0.0, 0.0), |svg| {
             draw_intervals(svg, canvas, lane, scale, row)
@@ -158,11 +158,16 @@ pub fn draw_legend(
 
 /// Marks the times at which the focused worker failed and was declared dead, with labels in the 16
 /// pixels above the plot.
-/*>>draw_failure_marks*/ pub fn marks(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, scale: Scale) {
+pub fn draw_failure_marks(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    model: &DetectorModel,
+    scale: Scale,
+) {
     let failed = model
-        .fault()
+        .focused_fault()
         .map(|fault| (fault.from, Colour::Bad, canvas.translate(fault.kind).to_owned()));
-    let declared = model.verdict().map(|verdict| match verdict.failed_at {
+    let declared = model.focused_verdict().map(|verdict| match verdict.failed_at {
         Some(at) => (
             verdict.from,
             Colour::Text,
@@ -202,12 +207,13 @@ pub fn draw_legend(
 
 /// Draws each member's opinion of the focused worker over time. The axis stops scrolling once all
 /// consider it dead.
-/*>>draw_opinions*/ pub fn opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
-    let world = recent_events::world(canvas.frame);
+pub fn draw_opinions(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
+    let world = recent_events::world_of(canvas.frame);
     let now = canvas.frame.view.now;
     let lane = |member: Option<&WorkerView>| {
-        let opinion =
-            world.opinion(member.map(|worker| worker.id), model.focus.id).unwrap_or_default();
+        let opinion = world
+            .membership_opinion(member.map(|worker| worker.id), model.focused_worker.id)
+            .unwrap_or_default();
         let changes = opinion
             .changes()
             .iter()
@@ -220,7 +226,7 @@ pub fn draw_legend(
     let others = model
         .drawn_workers
         .iter()
-        .filter(|worker| worker.id != model.focus.id)
+        .filter(|worker| worker.id != model.focused_worker.id)
         .map(|worker| Some(*worker));
     let lanes: Vec<_> = [None].into_iter().chain(others).map(lane).collect();
     let last = lanes
@@ -228,20 +234,21 @@ pub fn draw_legend(
         .filter_map(|lane| lane.changes.last())
         .map(|&(at, state_style)| if state_style == DEAD { at } else { now });
     let end = (last.max().unwrap_or(now) + model.periods(3)).min(now) + model.period;
-    let fault =
-        model.fault().filter(|fault| fault.to.is_none_or(|to| to >= model.periods_before(now, 20)));
+    let fault = model
+        .focused_fault()
+        .filter(|fault| fault.to.is_none_or(|to| to >= model.periods_before(now, 20)));
     let from =
         fault.map_or(model.periods_before(end, 14), |fault| model.periods_before(fault.from, 4));
-    let name = Font::bold(13.0).truncate(&model.focus.name, 80.0);
+    let name = Font::bold(13.0).truncate(&model.focused_worker.name, 80.0);
     let body = draw_title(svg, area, &canvas.fill(Text::DetectorOpinions, &[&name]));
     let span = (from, end.max(from + model.periods(14)));
     let scale = draw(svg, canvas, ("opinions", &lanes), span, body.split_top(16.0, 0.0).1);
-    scale.draw_round_axis(svg);
-    marks(svg, canvas, model, scale);
+    scale.draw_default_axis(svg);
+    draw_failure_marks(svg, canvas, model, scale);
 }
 
 /// Draws the verdicts of the whole run, compared with the workers' actual states.
-/*>>draw_verdicts*/ pub fn verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
+pub fn draw_verdicts(svg: &mut SvgBuilder, canvas: &Canvas, model: &DetectorModel, area: Area) {
     // The kinds of transition, which also index `state` below.
     const IS_DOWN: usize = 0;
     const IS_DECLARED_DEAD: usize = 1;
@@ -265,8 +272,7 @@ pub fn draw_legend(
         // A verdict that is older than the retained trace still applies.
         let mut state = [
             false,
-            worker.suspected
-                && !transitions.iter().any(|(_, kind, _)| *kind == IS_DECLARED_DEAD),
+            worker.suspected && !transitions.iter().any(|(_, kind, _)| *kind == IS_DECLARED_DEAD),
         ];
         switchyard::order::sort_by_key(&mut transitions, |(at, ..)| (at.0, 0));
         let mut changes =
@@ -299,5 +305,5 @@ pub fn draw_legend(
             frame.view.until
         },
     );
-    draw(svg, canvas, ("verdicts", &lanes), span, body).draw_round_axis(svg);
+    draw(svg, canvas, ("verdicts", &lanes), span, body).draw_default_axis(svg);
 }

@@ -16,7 +16,7 @@ const DRAWN_MAX: usize = 7;
 const LOOK_BACK: usize = 256;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-/*>>DetectionMethod*/ pub enum Method {
+pub enum DetectionMethod {
     Heartbeats,
     Swim,
     Gossip,
@@ -24,11 +24,11 @@ const LOOK_BACK: usize = 256;
 
 pub struct DetectorModel<'a> {
     pub policy: &'a DetectPolicy,
-    pub method: Method,
+    pub method: DetectionMethod,
     pub period: Duration,
     /// The worker that the picture focuses on: the most recently failed worker that is still down;
     /// otherwise the one that last failed or was declared dead; otherwise the first.
-    /*>>focused_worker*/ pub focus: &'a WorkerView,
+    pub focused_worker: &'a WorkerView,
     /// The first few workers, always including the focused one.
     pub drawn_workers: Vec<&'a WorkerView>,
     /// Crashes and pauses.
@@ -72,23 +72,31 @@ impl<'a> DetectorModel<'a> {
             drawn_workers[DRAWN_MAX - 1] = focus;
         }
         let method = match policy.key() {
-            "swim" => Method::Swim,
-            "gossip" => Method::Gossip,
-            _ => Method::Heartbeats,
+            "swim" => DetectionMethod::Swim,
+            "gossip" => DetectionMethod::Gossip,
+            _ => DetectionMethod::Heartbeats,
         };
-        let period_key = if method == Method::Heartbeats { "heartbeat" } else { "period" };
+        let period_key = if method == DetectionMethod::Heartbeats { "heartbeat" } else { "period" };
         let period = policy.keyed_values().duration(period_key);
-        Some(Self { policy, method, period, focus, drawn_workers, faults, verdicts })
+        Some(Self {
+            policy,
+            method,
+            period,
+            focused_worker: focus,
+            drawn_workers,
+            faults,
+            verdicts,
+        })
     }
 
     /// Returns the latest failure of the focused worker.
-    /*>>focused_fault*/ pub fn fault(&self) -> Option<&Fault> {
-        self.faults.iter().rfind(|fault| fault.node == Some(self.focus.id))
+    pub fn focused_fault(&self) -> Option<&Fault> {
+        self.faults.iter().rfind(|fault| fault.node == Some(self.focused_worker.id))
     }
 
     /// Returns the latest verdict on the focused worker.
-    /*>>focused_verdict*/ pub fn verdict(&self) -> Option<&Verdict> {
-        self.verdicts.iter().rfind(|verdict| verdict.node == self.focus.id)
+    pub fn focused_verdict(&self) -> Option<&Verdict> {
+        self.verdicts.iter().rfind(|verdict| verdict.node == self.focused_worker.id)
     }
 
     pub fn periods(&self, count: u64) -> Duration {

@@ -2,8 +2,10 @@ use super::PICTURE;
 use super::model::DetectorModel;
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
-use crate::subject::{Choice, recent_events};
+use crate::subject::test_support::{
+    DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
+};
+use crate::subject::{KnobChoice, recent_events};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -36,7 +38,7 @@ fn frame_at(player: &mut Player, millis: u64) -> Frame {
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
-    assert_is_sound(PictureKind::Detector, &[MANY_MEMBERS, SINGLE_WORKER, FLEET]);
+    assert_picture_invariants(PictureKind::Detector, &[MANY_MEMBERS, SINGLE_WORKER, FLEET]);
 }
 
 #[test]
@@ -53,7 +55,7 @@ fn verdicts_match_the_detector_metrics() {
                 "{key}"
             );
             let caption = (PICTURE.caption)(frame, Lang::En).text;
-            let focus = model.focus;
+            let focus = model.focused_worker;
             assert!(
                 !caption.contains("has not declared")
                     || focus.health == Health::Crashed && !focus.suspected
@@ -72,7 +74,7 @@ fn monitor_label_matches_the_workers_suspected_flag() {
         let mut player = player(key);
         for millis in [44_000, 30_000, 24_000, 20_500] {
             let frame = frame_at(&mut player, millis);
-            let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
+            let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
             assert_eq!(
                 drawn.texts_of("member-0")[1] == "w3: dead",
                 frame.view.workers[2].suspected,
@@ -85,8 +87,11 @@ fn monitor_label_matches_the_workers_suspected_flag() {
 
 #[test]
 fn an_unanswered_ping_is_drawn_with_its_three_steps() {
-    let drawn =
-        Drawn::render(&frame_at(&mut player("detect-swim"), 21_990), Lang::En, DESKTOP_SIZE);
+    let drawn = RenderedPicture::render(
+        &frame_at(&mut player("detect-swim"), 21_990),
+        Lang::En,
+        DESKTOP_SIZE,
+    );
     let steps: Vec<_> =
         drawn.texts_of("").into_iter().filter(|text| text.contains("ping")).collect();
     assert_eq!(steps, ["1. ping: no answer", "2. “ping w3 for me”", "3. ping"]);
@@ -96,8 +101,8 @@ fn an_unanswered_ping_is_drawn_with_its_three_steps() {
 fn the_curve_meets_the_threshold_at_the_verdict() {
     for key in ["detect-timeout", "detect-phi", "detect-chen"] {
         let frame = frame_at(&mut player(key), 30_000);
-        let verdict = DetectorModel::from_frame(&frame).unwrap().verdict().unwrap().from;
-        let silences = recent_events::world(&frame).silences(NodeId(2));
+        let verdict = DetectorModel::from_frame(&frame).unwrap().focused_verdict().unwrap().from;
+        let silences = recent_events::world_of(&frame).heartbeat_gaps(NodeId(2));
         let (_, suspicion) =
             silences.last().unwrap().iter().find(|point| point.0 == verdict).unwrap();
         assert!((suspicion - 1.0).abs() < 1e-3, "{key}: {suspicion}");
@@ -108,7 +113,7 @@ fn the_curve_meets_the_threshold_at_the_verdict() {
 fn unit_labels_match_the_view() {
     for key in ["cold-standby", "common-cause", "shared-spares", "three-zones"] {
         for_each_frame(&mut player(key), 24, |frame| {
-            let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+            let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
             let view = frame.view.metrics.resilience.as_ref().unwrap();
             for worker in &frame.view.workers {
                 let serves = worker.health == Health::Up && !view.spares.contains(&worker.id);
@@ -135,7 +140,7 @@ fn each_knob_changes_the_result() {
     for (key, scenario) in
         scenarios.filter(|(_, it)| PictureKind::from_scenario(it) == PictureKind::Detector)
     {
-        let result = |choice: &Choice| {
+        let result = |choice: &KnobChoice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)

@@ -36,7 +36,7 @@ impl Message {
 }
 
 /// Returns the recent messages between the members that are drawn, oldest first.
-/*>>recent_messages*/ pub fn recent(frame: &Frame, model: &DetectorModel) -> Vec<Message> {
+pub fn recent_messages(frame: &Frame, model: &DetectorModel) -> Vec<Message> {
     let member = |site| match site {
         Site::Worker(node) => {
             model.drawn_workers.iter().any(|worker| worker.id == node).then_some(Some(node))
@@ -87,7 +87,10 @@ impl Message {
 /// Returns the three steps of the latest SWIM probe of the focused worker: the direct ping, the
 /// requests to other members, and their indirect pings. A probe whose direct ping went unanswered
 /// is preferred.
-/*>>latest_probe_steps*/ pub fn probe<'a>(messages: &'a [Message], model: &DetectorModel) -> [Vec<&'a Message>; 3] {
+pub fn latest_probe_steps<'a>(
+    messages: &'a [Message],
+    model: &DetectorModel,
+) -> [Vec<&'a Message>; 3] {
     let requests = |ping: &Message| {
         let period = ping.sent..ping.sent + model.period;
         let is_follow_up = |candidate: &&Message| {
@@ -101,7 +104,7 @@ impl Message {
         messages.iter().rev().filter(|candidate| {
             candidate.kind == PING
                 && candidate.is_periodic()
-                && candidate.to == Some(model.focus.id)
+                && candidate.to == Some(model.focused_worker.id)
         })
     };
     let Some(ping) = pings().find(|ping| !requests(ping).is_empty()).or(pings().next()) else {

@@ -4,20 +4,20 @@
 use super::draw_title;
 use super::lanes::{self, Lane, StateStyle};
 use crate::chart::Scale;
+use crate::drawing::{draw_centred_label, draw_label, name_style, small_style, text_width};
 use crate::frame::Frame;
 use crate::numbers::format_trimmed;
-use crate::parts::{centred_label, label, name_style, small_style, text_width};
-use crate::subject::canvas::{button, keyed_group};
+use crate::subject::canvas::{clickable_group, keyed_group};
 use crate::subject::recent_events;
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
-use switchyard::clock::{SECOND, Time};
-use switchyard::trace::{EventKind, Incident};
-use switchyard::view::{AvailabilityFigures, WorkerView};
+use switchyard::clock::{MICROS_PER_SECOND, Time};
+use switchyard::trace::{EventKind, ResilienceEvent};
+use switchyard::view::{AvailabilityMetrics, WorkerView};
 use switchyard::world::UnitState;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
-pub const DAY: u64 = 86_400 * SECOND;
+pub const DAY: u64 = 86_400 * MICROS_PER_SECOND;
 const SERVING: StateStyle =
     StateStyle { label: Text::Serving, colour: Colour::Good, is_solid: false };
 const SPARE: StateStyle = StateStyle { label: Text::Spare, colour: Colour::Line, is_solid: false };
@@ -33,10 +33,13 @@ pub struct Unit<'a> {
     zone: String,
 }
 
-/*>>all_units*/ pub fn all(frame: &Frame) -> Vec<Unit<'_>> {
-    let world = recent_events::world(frame);
-    let with_state =
-        frame.view.workers.iter().filter_map(|worker| Some((worker, world.unit(worker.id)?)));
+pub fn all_units(frame: &Frame) -> Vec<Unit<'_>> {
+    let world = recent_events::world_of(frame);
+    let with_state = frame
+        .view
+        .workers
+        .iter()
+        .filter_map(|worker| Some((worker, world.redundant_unit_state(worker.id)?)));
     with_state
         .map(|(worker, (state, zone))| Unit {
             worker,
@@ -69,13 +72,13 @@ pub fn state_label(state: UnitState) -> Text {
 
 /// Draws the service above its units, with a line to each unit that is serving or taking over.
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    let units = all(canvas.frame);
+    let units = all_units(canvas.frame);
     let is_small = area.height < 250.0;
     let is_up = canvas.frame.view.metrics.availability().is_some_and(|metrics| metrics.up);
     let (top, below) =
         area.split_top(if is_small { 38.0 } else { 56.0 }, if is_small { 18.0 } else { 44.0 });
-    let service = Area::around(top.middle(), top.width.min(300.0) - 2.0, top.height - 2.0);
-    let tiles = zones(svg, canvas, &units, below);
+    let service = Area::centred_at(top.middle(), top.width.min(300.0) - 2.0, top.height - 2.0);
+    let tiles = draw_zones(svg, canvas, &units, below);
     for (unit, tile) in tiles
         .iter()
         .filter(|(it, _)| matches!(it.state, UnitState::Serving | UnitState::TakingOver))
@@ -92,8 +95,8 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     }
     for (unit, area) in &tiles {
         let draw = |svg: &mut SvgBuilder| {
-            button(svg, ClickAction::Worker(unit.worker.id), &unit.worker.name, |svg| {
-                tile(svg, canvas, unit, *area)
+            clickable_group(svg, ClickAction::Worker(unit.worker.id), &unit.worker.name, |svg| {
+                draw_unit(svg, canvas, unit, *area)
             })
         };
         keyed_group(svg, &format!("unit-{}", unit.worker.id.0), (0.0, 0.0), draw);
@@ -109,14 +112,19 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     svg.rect(
         service,
         10.0,
-        Style::fill(if is_up { Colour::Panel } else { Colour::BadWash }).edge(colour, 2.0),
+        Style::fill(if is_up { Colour::Panel } else { Colour::BadWash }).with_outline(colour, 2.0),
     );
     let (upper, lower) = service
         .inset(0.0, if is_small { 2.0 } else { 7.0 })
         .split_top(if is_small { 17.0 } else { 22.0 }, 0.0);
     keyed_group(svg, "service", (0.0, 0.0), |svg| {
-        centred_label(svg, upper, TextStyle { colour, ..name_style() }, &[canvas.translate(text)]);
-        centred_label(
+        draw_centred_label(
+            svg,
+            upper,
+            TextStyle { colour, ..name_style() },
+            &[canvas.translate(text)],
+        );
+        draw_centred_label(
             svg,
             lower,
             small_style(),
@@ -126,7 +134,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 }
 
 /// Draws the zones side by side. Returns the area of each unit that fits.
-/*>>draw_zones*/ fn zones<'a>(
+fn draw_zones<'a>(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
     units: &'a [Unit<'a>],
@@ -152,9 +160,11 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
             zone_units.len().div_ceil(columns).min((body.height / 38.0) as usize).clamp(1, 2);
         let columns = zone_units.len().div_ceil(rows).min(columns).min(12 / zones.len()).max(1);
         let cells = (0..columns * rows).map(|index| body.cell(index, [columns, rows], 6.0));
-        tiles.extend(zone_units.into_iter().zip(
-            cells.map(|it| Area::around(it.middle(), it.width.min(170.0), it.height.min(150.0))),
-        ));
+        tiles.extend(
+            zone_units.into_iter().zip(cells.map(|it| {
+                Area::centred_at(it.middle(), it.width.min(170.0), it.height.min(150.0))
+            })),
+        );
     }
     tiles
 }
@@ -167,30 +177,32 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
     svg.rect(
         area.inset(0.5, 0.5),
         10.0,
-        Style::fill(Colour::Line).fill_opacity(0.4).edge(Colour::Strong, 1.0),
+        Style::fill(Colour::Line).fill_opacity(0.4).with_outline(Colour::Strong, 1.0),
     );
     let inner = area.inset(if area.width < 140.0 { 4.0 } else { 8.0 }, 6.0);
     let title = canvas.fill(Text::DetectorZone, &[zone]);
-    label(
+    draw_label(
         svg,
         (area.middle().0, inner.bottom() - 1.0),
-        small_style().bold().middle(),
+        small_style().bold().centred(),
         inner.width,
         &title,
     );
     inner.split_top(inner.height - 16.0, 0.0).0
 }
 
-/*>>draw_unit*/ fn tile(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
+fn draw_unit(svg: &mut SvgBuilder, canvas: &Canvas, unit: &Unit, area: Area) {
     let (colour, style) = match unit.state {
-        UnitState::Serving => (Colour::Good, Style::fill(Colour::Panel).edge(Colour::Good, 2.0)),
+        UnitState::Serving => {
+            (Colour::Good, Style::fill(Colour::Panel).with_outline(Colour::Good, 2.0))
+        }
         UnitState::TakingOver => {
-            (Colour::Term3, Style::fill(Colour::Panel).edge(Colour::Term3, 2.0).dash("5 4"))
+            (Colour::Term3, Style::fill(Colour::Panel).with_outline(Colour::Term3, 2.0).dash("5 4"))
         }
         UnitState::Spare => {
-            (Colour::Soft, Style::fill(Colour::Stage).edge(Colour::Strong, 1.0).dash("4 3"))
+            (Colour::Soft, Style::fill(Colour::Stage).with_outline(Colour::Strong, 1.0).dash("4 3"))
         }
-        _ => (Colour::Bad, Style::fill(Colour::BadWash).edge(Colour::Bad, 1.5)),
+        _ => (Colour::Bad, Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.5)),
     };
     svg.rect(area.inset(1.0, 1.0), 8.0, style);
     // Draw a server rack with as many shelves as fit. Its lamps are lit while the unit serves.
@@ -201,7 +213,7 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
         svg.rect(
             [x - 28.0, y, 56.0, 17.0],
             3.0,
-            Style::fill(colour).fill_opacity(0.12).edge(colour, 1.2),
+            Style::fill(colour).fill_opacity(0.12).with_outline(colour, 1.2),
         );
         svg.circle(
             x + 18.0,
@@ -211,12 +223,12 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
         );
         y += 22.0;
     }
-    let bold = TextStyle::new(if shelves > 0 { 15.0 } else { 13.0 }, Colour::Text).bold().middle();
-    label(svg, (x, y + 14.0), bold, area.width - 6.0, &unit.worker.name);
-    label(
+    let bold = TextStyle::new(if shelves > 0 { 15.0 } else { 13.0 }, Colour::Text).bold().centred();
+    draw_label(svg, (x, y + 14.0), bold, area.width - 6.0, &unit.worker.name);
+    draw_label(
         svg,
         (x, y + 29.0),
-        TextStyle::new(12.0, colour).middle(),
+        TextStyle::new(12.0, colour).centred(),
         area.width - 4.0,
         canvas.translate(state_label(unit.state)),
     );
@@ -224,9 +236,9 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
 
 /// Draws the state timelines of the service and its first units, over a period in which a few dozen
 /// failures are expected.
-/*>>draw_history*/ pub fn history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
+pub fn draw_history(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
     let frame = canvas.frame;
-    let units = all(canvas.frame);
+    let units = all_units(canvas.frame);
     let Some(redundancy) = frame.session().scenario().redundancy else { return };
     let standby =
         frame.view.metrics.resilience.as_ref().and_then(|view| view.policies.standby.as_ref());
@@ -253,9 +265,9 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
                 (node.index() + 1, idle)
             }
             EventKind::Resilience(ref incident) => match **incident {
-                Incident::TookOver { node, .. } => (node.index() + 1, SERVING),
-                Incident::OutageBegan { .. } => (0, OUTAGE),
-                Incident::OutageEnded { .. } => (0, UP),
+                ResilienceEvent::TookOver { node, .. } => (node.index() + 1, SERVING),
+                ResilienceEvent::OutageBegan { .. } => (0, OUTAGE),
+                ResilienceEvent::OutageEnded { .. } => (0, UP),
                 _ => continue,
             },
             _ => continue,
@@ -279,13 +291,13 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
     );
     let scale = lanes::draw(svg, canvas, ("history", &lanes), span, body);
     if span.1.since(span.0).0 < 3 * DAY {
-        scale.draw_round_axis(svg)
+        scale.draw_default_axis(svg)
     } else {
-        day_axis(svg, canvas, scale)
+        draw_day_axis(svg, canvas, scale)
     }
 }
 
-/*>>draw_day_axis*/ fn day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
+fn draw_day_axis(svg: &mut SvgBuilder, canvas: &Canvas, scale: Scale) {
     let area = scale.area;
     let (from, to) = scale.span;
     let step =
@@ -295,7 +307,7 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
         let text = canvas.fill(Text::DetectorDay, &[&day.to_string()]);
         svg.line([x, area.bottom(), x, area.bottom() + 4.0], Style::line(Colour::Strong, 1.0));
         if x + text_width(small_style(), &text) / 2.0 <= area.right() + 10.0 {
-            svg.text(x, area.bottom() + 17.0, small_style().middle(), &text);
+            svg.text(x, area.bottom() + 17.0, small_style().centred(), &text);
         }
     }
 }
@@ -305,25 +317,25 @@ fn zone_box(svg: &mut SvgBuilder, canvas: &Canvas, zone: &str, area: Area) -> Ar
 pub fn draw_spare_options(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
-    metrics: &AvailabilityFigures,
+    metrics: &AvailabilityMetrics,
     area: Area,
 ) {
     let body = draw_title(svg, area, canvas.translate(Text::DetectorOptions));
     let max_nines = metrics.options.iter().map(|option| option.nines).fold(1.0, f64::max);
     let needed = canvas.frame.session().scenario().redundancy.map_or(0, |it| it.needed);
-    let current_spares = all(canvas.frame).len().saturating_sub(needed as usize);
+    let current_spares = all_units(canvas.frame).len().saturating_sub(needed as usize);
     for (index, option) in metrics.options.iter().enumerate() {
         let row = body.cell(index, [1, metrics.options.len()], 0.0);
         let is_current = option.spares as usize == current_spares;
         let y = row.middle().1 + 4.0;
         let text_style =
             if is_current { TextStyle::new(12.0, Colour::Text).bold() } else { small_style() };
-        let spares = canvas.lang.count(
+        let spares = canvas.lang.translate_count(
             option.spares.into(),
             Text::DetectorOneSpare,
             Text::DetectorManySpares,
         );
-        label(svg, (row.x, y), text_style, 70.0, &spares);
+        draw_label(svg, (row.x, y), text_style, 70.0, &spares);
         let bar =
             Area::new(row.x + 74.0, y - 14.0, (row.width - 304.0) * option.nines / max_nines, 20.0);
         svg.rect(
@@ -336,6 +348,6 @@ pub fn draw_spare_options(
             format_trimmed(option.downtime, u32::from(option.downtime < 100.0)),
         ];
         let text = canvas.fill(Text::DetectorOption, &[&values[0], &values[1]]);
-        label(svg, (bar.right() + 8.0, y), text_style, row.right() - bar.right() - 8.0, &text);
+        draw_label(svg, (bar.right() + 8.0, y), text_style, row.right() - bar.right() - 8.0, &text);
     }
 }

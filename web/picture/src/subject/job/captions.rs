@@ -1,75 +1,83 @@
 //! The caption and the description of a job.
 
-use super::model::{Model, Shape, Straggler};
-use super::tile::State;
+use super::model::{JobModel, JobStructure, Straggler};
+use super::tile::TileState;
 use crate::frame::Frame;
 use crate::numbers::{format_percent, format_trimmed};
-use crate::subject::lanes::{
+use crate::subject::gantt_helpers::{
     RecentBars, duration_label, latest_ranked_event, result_caption, seconds_label, truncate_name,
 };
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
-use crate::wording::headline;
+use crate::wording::event_headline;
 use switchyard::clock::Time;
 use switchyard::ids::TaskId;
-use switchyard::trace::{Event, EventKind, Incident, JobEvent};
+use switchyard::trace::{Event, EventKind, JobEvent, ResilienceEvent};
 
 /// The maximum number of stages, tasks or workers that get a sentence each.
 const SENTENCES_MAX: usize = 16;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
-    let model = Model::new(frame, lang);
+    let model = JobModel::new(frame, lang);
     let [done, total] = [model.done, model.total].map(|count| count.to_string());
     if frame.view.over {
         let summary = if model.done == model.total {
-            lang.fill(Text::JobAllDone, &[&total, &seconds_label(frame.view.metrics.makespan)])
+            lang.translate_with(
+                Text::JobAllDone,
+                &[&total, &seconds_label(frame.view.metrics.makespan)],
+            )
         } else {
-            lang.fill(Text::JobSomeDone, &[&done, &total])
+            lang.translate_with(Text::JobSomeDone, &[&done, &total])
         };
-        return result_caption(frame, lang, summary, verdict(&model));
+        return result_caption(frame, lang, summary, explain_makespan(&model));
     }
     let [idle, processors] = model.idle_counts();
-    let summary = match (model.stragglers.first(), latest_ranked_event(frame, rank)) {
-        (Some(straggler), _) => describe_race(&model, straggler),
+    let summary = match (model.stragglers.first(), latest_ranked_event(frame, caption_priority)) {
+        (Some(straggler), _) => describe_straggler(&model, straggler),
         (None, Some(event)) => describe_event(&model, &event),
         (None, None) => lang.translate(Text::JobNotYet).to_owned(),
     };
     StageCaption {
         text: summary,
-        detail: lang.fill(Text::JobCounts, &[&done, &total, &idle, &processors]),
+        detail: lang.translate_with(Text::JobCounts, &[&done, &total, &idle, &processors]),
     }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let model = Model::new(frame, lang);
+    let model = JobModel::new(frame, lang);
     let StageCaption { text: summary, detail } = caption(frame, lang);
     let line = |name: &str, state: &str| {
-        lang.fill(Text::GraphLabel, &[&truncate_name(name), state]) + lang.translate(Text::FullStop)
+        lang.translate_with(Text::GraphLabel, &[&truncate_name(name), state])
+            + lang.translate(Text::FullStop)
     };
     let mut sentences = vec![summary, detail];
-    match &model.shape {
-        Shape::Graph(vertices) => {
+    match &model.structure {
+        JobStructure::Graph(vertices) => {
             let path = vertices.iter().filter(|(vertex, _)| vertex.critical).take(SENTENCES_MAX);
-            sentences.push(
-                lang.fill(Text::JobPathIs, &[&duration_label(Model::critical_work(vertices))]),
-            );
+            sentences.push(lang.translate_with(
+                Text::JobCriticalPathSentence,
+                &[&duration_label(JobModel::critical_path_work(vertices))],
+            ));
             sentences.extend(path.map(|(vertex, progress)| {
                 line(
                     &vertex.name,
                     lang.translate(
-                        State::from_status(progress.status, progress.running, progress.free).text(),
+                        TileState::from_status(progress.status, progress.running, progress.free)
+                            .text(),
                     ),
                 )
             }));
         }
-        Shape::Stages(batch) => sentences.extend(
+        JobStructure::Stages(batch) => sentences.extend(
             batch.jobs.iter().flat_map(|job| &job.stages).take(SENTENCES_MAX).map(|stage| {
-                let done = lang
-                    .fill(Text::StageDone, &[&stage.done.to_string(), &stage.tasks.to_string()]);
+                let done = lang.translate_with(
+                    Text::StageDone,
+                    &[&stage.done.to_string(), &stage.tasks.to_string()],
+                );
                 line(&frame.class_name(lang, stage.class), &done)
             }),
         ),
-        Shape::Bag => {
+        JobStructure::Independent => {
             sentences.extend(frame.view.workers.iter().take(SENTENCES_MAX).map(|worker| {
                 line(
                     &worker.name,
@@ -85,12 +93,12 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
 }
 
 /// Returns the priority of an event for the caption. Higher wins, and 0 is never shown.
-/*>>caption_priority*/ fn rank(kind: &EventKind) -> u8 {
+fn caption_priority(kind: &EventKind) -> u8 {
     match kind {
         EventKind::Resilience(incident) => match **incident {
-            Incident::Batch(JobEvent::JobEnded { .. }) => 7,
-            Incident::Batch(JobEvent::TaskCancelled { .. }) => 6,
-            Incident::Batch(JobEvent::StageBegan { .. }) => 5,
+            ResilienceEvent::Batch(JobEvent::JobEnded { .. }) => 7,
+            ResilienceEvent::Batch(JobEvent::TaskCancelled { .. }) => 6,
+            ResilienceEvent::Batch(JobEvent::StageBegan { .. }) => 5,
             _ => 0,
         },
         EventKind::TaskStarted { .. } => 3,
@@ -100,7 +108,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     }
 }
 
-fn describe_event(model: &Model, event: &Event) -> String {
+fn describe_event(model: &JobModel, event: &Event) -> String {
     let frame = model.frame;
     let lang = model.lang;
     let name = |task: TaskId| truncate_name(&frame.task_name(task));
@@ -111,28 +119,27 @@ fn describe_event(model: &Model, event: &Event) -> String {
             } else {
                 Text::JobStarts
             };
-            lang.fill(
+            lang.translate_with(
                 text,
                 &[&name(task), &truncate_name(&frame.node_name(node)), &duration_label(remaining)],
             )
         }
-        EventKind::TaskCompleted { task, node, .. } => {
-            lang.fill(Text::JobEnds, &[&name(task), &truncate_name(&frame.node_name(node))])
-        }
+        EventKind::TaskCompleted { task, node, .. } => lang
+            .translate_with(Text::JobEnds, &[&name(task), &truncate_name(&frame.node_name(node))]),
         EventKind::TaskArrived { task, work, .. } => {
-            lang.fill(Text::QueueArrives, &[&name(task), &duration_label(work)])
+            lang.translate_with(Text::QueueArrives, &[&name(task), &duration_label(work)])
         }
-        _ => headline(frame, lang, event),
+        _ => event_headline(frame, lang, event),
     }
 }
 
-/*>>describe_straggler*/ fn describe_race(model: &Model, Straggler { original, copy }: &Straggler) -> String {
+fn describe_straggler(model: &JobModel, Straggler { original, copy }: &Straggler) -> String {
     let name = truncate_name(&original.task.name);
     let original_progress = format_percent(original.progress());
     let Some(copy) = copy else {
-        return model.lang.fill(
+        return model.lang.translate_with(
             Text::JobStraggles,
-            &[&name, &original_progress, &format_trimmed(original.member.slowdown(), 1)],
+            &[&name, &original_progress, &format_trimmed(original.job_task.slowdown(), 1)],
         );
     };
     let text = if copy.progress() > original.progress() {
@@ -140,17 +147,19 @@ fn describe_event(model: &Model, event: &Event) -> String {
     } else {
         Text::JobCopyBehind
     };
-    model.lang.fill(text, &[&name, &format_percent(copy.progress()), &original_progress])
+    model.lang.translate_with(text, &[&name, &format_percent(copy.progress()), &original_progress])
 }
 
 /// Returns a sentence that explains the makespan.
-/*>>explain_makespan*/ fn verdict(model: &Model) -> String {
+fn explain_makespan(model: &JobModel) -> String {
     let frame = model.frame;
     let lang = model.lang;
-    if let Shape::Stages(batch) = model.shape {
+    if let JobStructure::Stages(batch) = model.structure {
         let counts = [batch.copies_won, batch.copies].map(|count| count.to_string());
-        return lang
-            .fill(Text::JobCopiesCost, &[&counts[0], &counts[1], &seconds_label(batch.wasted)]);
+        return lang.translate_with(
+            Text::JobCopiesCost,
+            &[&counts[0], &counts[1], &seconds_label(batch.wasted)],
+        );
     }
     let recent = RecentBars::collect(frame, usize::MAX, 1_000);
     let Some(last) =
@@ -159,7 +168,7 @@ fn describe_event(model: &Model, event: &Event) -> String {
         return String::new();
     };
     let duration = duration_label(last.end.unwrap_or(Time::ZERO).since(last.start));
-    lang.fill(
+    lang.translate_with(
         Text::JobLast,
         &[
             &truncate_name(&frame.task_name(last.task)),

@@ -1,18 +1,19 @@
 //! The Gantt chart of a job, with a lane for each processor. The job's key metric and its
 //! stragglers (slow tasks, which may race a speculative copy) are drawn beside or below it.
 
-use super::model::{Model, RunningTask, Shape};
+use super::model::{JobModel, JobStructure, RunningTask};
 use super::straggler;
 use super::tile::stage_colour;
 use crate::chart::Scale;
-use crate::chart::bars::{Bars, caption_bar};
-use crate::numbers::format_trimmed;
-use crate::parts::{
-    card, centred_label, heading_style, headline_metric, label, small_style, text_width,
+use crate::chart::bars::{BarRenderer, caption_bar};
+use crate::drawing::{
+    draw_card_background, draw_centred_label, draw_headline_metric, draw_label, heading_style,
+    small_style, text_width,
 };
+use crate::numbers::format_trimmed;
 use crate::subject::canvas::{Canvas, keyed_group};
-use crate::subject::lanes::{
-    RecentBars, duration_label, metric_line, round_times, seconds_label, time_labels,
+use crate::subject::gantt_helpers::{
+    RecentBars, axis_ticks, draw_metric_line, draw_time_labels, duration_label, seconds_label,
 };
 use crate::text::Text;
 use switchyard::clock::{Duration, Time};
@@ -29,8 +30,8 @@ const LANE_HEIGHT_MIN: f64 = 3.5;
 const SIDEBAR_WIDTH: f64 = 260.0;
 const STRAGGLER_HEIGHT: f64 = 68.0;
 
-pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
-    let inner = card(svg, area);
+pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &JobModel, area: Area) {
+    let inner = draw_card_background(svg, area);
     let inner =
         draw_metrics(svg, model, if area.height < 260.0 { area.inset(10.0, 7.0) } else { inner });
     let workers = &canvas.frame.view.workers;
@@ -51,10 +52,10 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         .map(|name| text_width(heading_style(), name) + 8.0)
         .fold(min_label_width, f64::max)
         .min(0.32 * body.width);
-    label(svg, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &omitted_label);
+    draw_label(svg, (body.x, body.bottom() + 16.0), small_style(), left - 10.0, &omitted_label);
     let recent = RecentBars::collect(canvas.frame, shown.len(), BARS_MAX);
     let scale =
-        Scale::new(body.split_left(left, 0.0).1, recent.window(canvas.frame, horizon(model)));
+        Scale::new(body.split_left(left, 0.0).1, recent.window(canvas.frame, expected_end(model)));
     let lane = |node: usize, lane: usize| {
         let y = body.y + pitch * (offsets[node] + lane).min(offsets[node + 1] - 1) as f64;
         Area { y, height: pitch, ..scale.area }.inset(0.0, (0.07 * pitch).max((pitch - 44.0) / 2.0))
@@ -65,7 +66,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
         svg.line([body.x, bottom, body.right(), bottom], Style::line(Colour::Line, 1.0));
         let colour = if matches!(worker.health, Health::Up) { Colour::Soft } else { Colour::Bad };
         let text_style = TextStyle::new((bottom - top).clamp(11.0, 13.0), colour).bold();
-        label(
+        draw_label(
             svg,
             (body.x, (top + bottom) / 2.0 + 4.0),
             text_style,
@@ -73,12 +74,12 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
             if bottom - top >= 10.0 { name } else { "" },
         );
     }
-    bars(svg, model, &recent, scale, lane);
+    draw_bars(svg, model, &recent, scale, lane);
     svg.line(
         [scale.x(recent.now), body.y - 3.0, scale.x(recent.now), body.bottom()],
         Style::line(Colour::Accent, 1.5),
     );
-    time_labels(svg, scale, body.bottom(), recent.now, &round_times(scale));
+    draw_time_labels(svg, scale, body.bottom(), recent.now, &axis_ticks(scale));
 }
 
 /// Returns the index of the first lane of each node that fits within `max_lanes`, followed by the
@@ -101,8 +102,10 @@ fn node_label(worker: &WorkerView) -> String {
     }
 }
 
-/// Returns the time that the axis should reach, rounded up: the projected end of the running tasks, and at least the earliest possible end of the job. For batch jobs with a time limit, the minimum is half of that limit instead.
-/*>>expected_end*/ fn horizon(model: &Model) -> Time {
+/// Returns the time that the axis should reach, rounded up: the projected end of the running tasks,
+/// and at least the earliest possible end of the job. For batch jobs with a time limit, the minimum
+/// is half of that limit instead.
+fn expected_end(model: &JobModel) -> Time {
     let session = model.frame.session();
     let view = &model.frame.view;
     let running = view
@@ -111,8 +114,8 @@ fn node_label(worker: &WorkerView) -> String {
         .take(LANES_MAX)
         .flat_map(|it| it.running.iter().map(|task| (it.id, task.id)));
     let ends = running.filter_map(|(node, task)| session.world().projected_end(node, task));
-    let min_end = match model.shape {
-        Shape::Stages(_) if view.until != Time::NEVER => Time(view.until.0 / 2),
+    let min_end = match model.structure {
+        JobStructure::Stages(_) if view.until != Time::NEVER => Time(view.until.0 / 2),
         _ => model.earliest_end,
     };
     let last = ends.fold(min_end, Time::max).0.max(1);
@@ -121,7 +124,7 @@ fn node_label(worker: &WorkerView) -> String {
 }
 
 /// Draws the key metric and the stragglers. Returns the remaining area.
-fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
+fn draw_metrics(svg: &mut SvgBuilder, model: &JobModel, area: Area) -> Area {
     let lang = model.lang;
     let view = &model.frame.view;
     let [idle, total] = model.idle_counts();
@@ -130,7 +133,7 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
     } else {
         (lang.translate(Text::JobIdle), format!("{idle} / {total}"))
     };
-    let is_batch = matches!(model.shape, Shape::Stages(_));
+    let is_batch = matches!(model.structure, JobStructure::Stages(_));
     if area.width < 800.0 || is_batch && area.height < 108.0 + STRAGGLER_HEIGHT {
         let height = if !is_batch {
             18.0
@@ -144,9 +147,9 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
             Some(first) => straggler::draw(svg, model, first, below),
             None => {
                 keyed_group(svg, "figure", (0.0, 0.0), |svg| {
-                    metric_line(svg, below, Colour::Text, [name, &value])
+                    draw_metric_line(svg, below, Colour::Text, [name, &value])
                 });
-                notes(svg, model, below.split_top(18.0, 0.0).1);
+                draw_notes(svg, model, below.split_top(18.0, 0.0).1);
             }
         }
         return rest;
@@ -155,10 +158,10 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
         area.split_left(area.width - 24.0 - if is_batch { SIDEBAR_WIDTH } else { 190.0 }, 24.0);
     svg.line([side.x - 12.0, side.y, side.x - 12.0, side.bottom()], Style::line(Colour::Line, 1.0));
     keyed_group(svg, "figure", (0.0, 0.0), |svg| {
-        headline_metric(svg, side, Colour::Text, [name, &value, ""])
+        draw_headline_metric(svg, side, Colour::Text, [name, &value, ""])
     });
     let mut below = side.split_top(62.0, 0.0).1;
-    below = below.split_top(notes(svg, model, below), 12.0).1;
+    below = below.split_top(draw_notes(svg, model, below), 12.0).1;
     let count =
         model.stragglers.len().min(((below.height + 12.0) / (STRAGGLER_HEIGHT + 12.0)) as usize);
     for (index, straggler) in model.stragglers.iter().enumerate().take(count) {
@@ -174,40 +177,52 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
 }
 
 /// Draws further metrics or the legend, as many lines as fit. Returns their height.
-/*>>draw_notes*/ fn notes(svg: &mut SvgBuilder, model: &Model, area: Area) -> f64 {
+fn draw_notes(svg: &mut SvgBuilder, model: &JobModel, area: Area) -> f64 {
     let lang = model.lang;
     let metrics = &model.frame.view.metrics;
-    let lines = match model.shape {
-        Shape::Stages(batch) => [
-            lang.fill(
+    let lines = match model.structure {
+        JobStructure::Stages(batch) => [
+            lang.translate_with(
                 Text::JobCopiesWon,
                 &[&batch.copies_won.to_string(), &batch.copies.to_string()],
             ),
-            lang.fill(Text::JobWasted, &[&seconds_label(batch.wasted)]),
+            lang.translate_with(Text::JobWasted, &[&seconds_label(batch.wasted)]),
         ],
-        Shape::Graph(_) => [Text::JobLegendCritical, Text::JobLegendFetch]
+        JobStructure::Graph(_) => [Text::JobLegendCritical, Text::JobLegendFetch]
             .map(|text| lang.translate(text).to_owned()),
-        Shape::Bag => [
-            lang.fill(Text::JobMeanTurnaround, &[&seconds_label(metrics.all.turnaround.mean)]),
-            lang.fill(Text::JobLongestTurnaround, &[&seconds_label(metrics.all.turnaround.max)]),
+        JobStructure::Independent => [
+            lang.translate_with(
+                Text::JobMeanTurnaround,
+                &[&seconds_label(metrics.all.turnaround.mean)],
+            ),
+            lang.translate_with(
+                Text::JobLongestTurnaround,
+                &[&seconds_label(metrics.all.turnaround.max)],
+            ),
         ],
     };
     let count = lines.len().min((area.height / 16.0) as usize);
     for (index, line) in lines.iter().enumerate().take(count) {
-        label(svg, (area.x, area.y + 13.0 + 17.0 * index as f64), small_style(), area.width, line);
+        draw_label(
+            svg,
+            (area.x, area.y + 13.0 + 17.0 * index as f64),
+            small_style(),
+            area.width,
+            line,
+        );
     }
     17.0 * count as f64
 }
 
-/*>>draw_bars*/ fn bars(
+fn draw_bars(
     svg: &mut SvgBuilder,
-    model: &Model,
+    model: &JobModel,
     recent: &RecentBars,
     scale: Scale,
     lane: impl Fn(usize, usize) -> Area,
 ) {
     let session = model.frame.session();
-    let mut bars = Bars::default();
+    let mut bars = BarRenderer::default();
     let mut labelled = Vec::<Area>::new();
     for bar in recent.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run) {
         let lane = lane(bar.node.index(), bar.lane.into());
@@ -215,7 +230,7 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
         let fetch =
             scale.x(bar.start + session.world().fetch_time(bar.node, bar.task)) - full_bar.x;
         let (fetching, area) = full_bar.split_left(fetch.min(full_bar.width), 0.0);
-        let (colour, texts) = style(model, bar);
+        let (colour, texts) = bar_colour_and_labels(model, bar);
         let is_running = bar.end.is_none();
         let is_wasted = bar.outcome == Outcome::Lost
             || bar.outcome == Outcome::Preempted && session.world().job_task(bar.task).is_some();
@@ -244,16 +259,16 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
             svg.rect(
                 ahead.inset(0.0, 0.5),
                 2.0,
-                Style::fill(colour).fill_opacity(0.07).edge(colour, 1.0).dash("4 3"),
+                Style::fill(colour).fill_opacity(0.07).with_outline(colour, 1.0).dash("4 3"),
             );
-            forecast(svg, model, bar, ahead, colour);
+            draw_projected_end(svg, model, bar, ahead, colour);
         }
     }
     bars.finish(svg);
 }
 
 /// Returns the colour of `bar` and its candidate labels.
-/*>>bar_colour_and_labels*/ fn style(model: &Model, bar: &Span) -> (Colour, [String; 2]) {
+fn bar_colour_and_labels(model: &JobModel, bar: &Span) -> (Colour, [String; 2]) {
     let session = model.frame.session();
     let name = session.task_name(bar.task);
     if let Some(member) = session.world().job_task(bar.task) {
@@ -263,14 +278,17 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
             _ if member.is_copy() => (
                 Colour::Good,
                 [
-                    model.lang.fill(Text::JobCopyOf, &[name.trim_end_matches('\'')]),
+                    model.lang.translate_with(Text::JobCopyOf, &[name.trim_end_matches('\'')]),
                     model.lang.translate(Text::JobCopy).to_owned(),
                 ],
             ),
             slowdown if slowdown > 1.0 => (
                 Colour::Bad,
                 [
-                    model.lang.fill(Text::JobTimesSlower, &[&name, &format_trimmed(slowdown, 1)]),
+                    model.lang.translate_with(
+                        Text::JobTimesSlower,
+                        &[&name, &format_trimmed(slowdown, 1)],
+                    ),
                     name,
                 ],
             ),
@@ -289,7 +307,13 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
 }
 
 /// Draws the projected end time of a straggler or its copy on `ahead`, the future part of its bar.
-/*>>draw_projected_end*/ fn forecast(svg: &mut SvgBuilder, model: &Model, bar: &Span, ahead: Area, colour: Colour) {
+fn draw_projected_end(
+    svg: &mut SvgBuilder,
+    model: &JobModel,
+    bar: &Span,
+    ahead: Area,
+    colour: Colour,
+) {
     let mut runners = model
         .stragglers
         .iter()
@@ -299,10 +323,10 @@ fn draw_metrics(svg: &mut SvgBuilder, model: &Model, area: Area) -> Area {
         return;
     };
     let end = duration_label(end.since(Time::ZERO));
-    centred_label(
+    draw_centred_label(
         svg,
         ahead,
         TextStyle::new(11.0, colour).bold(),
-        &[&model.lang.fill(Text::JobWouldEnd, &[&end]), &end],
+        &[&model.lang.translate_with(Text::JobWouldEnd, &[&end]), &end],
     );
 }

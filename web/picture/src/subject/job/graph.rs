@@ -1,13 +1,13 @@
 //! Draws a task graph from left to right, with its critical path. A graph that is too large for its
 //! area is summarised as a column for each level.
 
-use super::model::{Model, Vertex};
-use super::tile::{State, draw_title};
+use super::model::{JobModel, Vertex};
+use super::tile::{TileState, draw_title};
 use crate::chart::bars::caption_bar;
-use crate::layout::layers::{Item, Layers, Sizes};
-use crate::parts::centred_label;
-use crate::subject::canvas::{ClickAction, button, keyed_group};
-use crate::subject::lanes::duration_label;
+use crate::drawing::draw_centred_label;
+use crate::layout::layers::{GraphItem, LayerSizes, LayeredLayout};
+use crate::subject::canvas::{ClickAction, clickable_group, keyed_group};
+use crate::subject::gantt_helpers::duration_label;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 
@@ -16,30 +16,38 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 const PARTS_MAX: usize = 400;
 /// The number of boxes up to which they are clickable.
 const CLICKABLE_MAX: usize = 24;
-/// The sum of the two margins that [`Layers`] adds.
+/// The sum of the two margins that [`LayeredLayout`] adds.
 const MARGINS: f64 = 16.0;
 /// The space reserved for an edge that crosses a level.
-/*>>LANE_HEIGHT*/ const LANE: u32 = 6;
+const LANE_HEIGHT: u32 = 6;
 
-pub fn draw(svg: &mut SvgBuilder, model: &Model, vertices: &[Vertex], area: Area) {
-    let critical =
-        model.lang.fill(Text::JobCritical, &[&duration_label(Model::critical_work(vertices))]);
-    let done =
-        model.lang.fill(Text::StageDone, &[&model.done.to_string(), &model.total.to_string()]);
+pub fn draw(svg: &mut SvgBuilder, model: &JobModel, vertices: &[Vertex], area: Area) {
+    let critical = model.lang.translate_with(
+        Text::JobCritical,
+        &[&duration_label(JobModel::critical_path_work(vertices))],
+    );
+    let done = model
+        .lang
+        .translate_with(Text::StageDone, &[&model.done.to_string(), &model.total.to_string()]);
     let area = draw_title(svg, area, &done, (&critical, Colour::Bad));
     let Some((layers, cell)) = fit_layout(vertices, area) else {
-        return levels(svg, vertices, area);
+        return draw_level_summary(svg, vertices, area);
     };
     let x = area.middle().0 - f64::from(layers.width) / 2.0;
     let y = area.middle().1 - f64::from(layers.height) / 2.0;
     svg.transformed(x, y, 1.0, |svg| {
         let task_at = |index: usize| {
-let (task, _) = &vertices[index];
-task
-};
-for line in layers.lines() {
-let on_path = task_at(line.to).after.iter().map(|dependency| *dependency as usize).filter(|dependency| task_at(*dependency).critical);
-let is_critical = task_at(line.to).critical && on_path.max_by_key(|dependency| task_at(*dependency).level) == Some(line.from);
+            let (task, _) = &vertices[index];
+            task
+        };
+        for line in layers.edges() {
+            let on_path = task_at(line.to)
+                .after
+                .iter()
+                .map(|dependency| *dependency as usize)
+                .filter(|dependency| task_at(*dependency).critical);
+            let is_critical = task_at(line.to).critical
+                && on_path.max_by_key(|dependency| task_at(*dependency).level) == Some(line.from);
             let style = if is_critical {
                 Style::line(Colour::Bad, 2.5)
             } else {
@@ -47,26 +55,32 @@ let is_critical = task_at(line.to).critical && on_path.max_by_key(|dependency| t
             };
             svg.path(
                 &line.path,
-                if state(&vertices[line.from]) == State::Done { style } else { style.dash("5 3") },
+                if state(&vertices[line.from]) == TileState::Done {
+                    style
+                } else {
+                    style.dash("5 3")
+                },
             );
         }
         for (index, vertex) in vertices.iter().enumerate() {
             let (task, progress) = vertex;
-let corner = layers.position(index).unwrap_or_default();
+            let corner = layers.position(index).unwrap_or_default();
             keyed_group(
                 svg,
                 &format!("vertex-{index}"),
                 (corner.x.into(), corner.y.into()),
                 |svg| {
-                    let label = model.lang.fill(
+                    let label = model.lang.translate_with(
                         Text::GraphLabel,
                         &[&task.name, model.lang.translate(state(vertex).text())],
                     );
                     match progress.task.filter(|_| vertices.len() <= CLICKABLE_MAX) {
-                        Some(task) => button(svg, ClickAction::Task(task), &label, |svg| {
-                            task_box(svg, model, vertex, cell)
-                        }),
-                        None => task_box(svg, model, vertex, cell),
+                        Some(task) => {
+                            clickable_group(svg, ClickAction::Task(task), &label, |svg| {
+                                draw_task_box(svg, model, vertex, cell)
+                            })
+                        }
+                        None => draw_task_box(svg, model, vertex, cell),
                     }
                 },
             );
@@ -74,33 +88,37 @@ let corner = layers.position(index).unwrap_or_default();
     });
 }
 
-fn state((_, progress): &Vertex) -> State {
-    State::from_status(progress.status, progress.running, progress.free)
+fn state((_, progress): &Vertex) -> TileState {
+    TileState::from_status(progress.status, progress.running, progress.free)
 }
 
 /// Returns a layout that fills `area` and the size of one box, or `None` if the graph is too large
 /// or its boxes would be too small.
-fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
+fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(LayeredLayout, Area)> {
     let dependencies =
         |(vertex, _): &Vertex| vertex.after.iter().map(|index| *index as usize).collect();
     let items: Vec<_> = vertices
         .iter()
-        .map(|vertex| Item { layer: vertex.0.level as usize, dependencies: dependencies(vertex) })
+        .map(|vertex| GraphItem {
+            layer: vertex.0.level as usize,
+            dependencies: dependencies(vertex),
+        })
         .collect();
-    if Layers::slot_count(&items) + items.iter().map(|item| item.dependencies.len()).sum::<usize>()
+    if LayeredLayout::slot_count(&items)
+        + items.iter().map(|item| item.dependencies.len()).sum::<usize>()
         > PARTS_MAX
     {
         return None;
     }
     let count = items.iter().map(|item| item.layer + 1).max()?;
     let row_height = |layer: usize| {
-        let crossing_edges = |item: &Item| {
+        let crossing_edges = |item: &GraphItem| {
             item.dependencies
                 .iter()
                 .filter(|dependency| items[**dependency].layer < layer && layer < item.layer)
                 .count()
         };
-        let lanes = f64::from(LANE) * items.iter().map(crossing_edges).sum::<usize>() as f64;
+        let lanes = f64::from(LANE_HEIGHT) * items.iter().map(crossing_edges).sum::<usize>() as f64;
         (area.height - lanes)
             / items.iter().filter(|item| item.layer == layer).count().max(1) as f64
     };
@@ -111,27 +129,27 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
         ((area.width - box_width * count as f64) / (count - 1).max(1) as f64).min(260.0);
     let gap = (0.14 * pitch) as u32;
     let cell = Area::new(0.0, 0.0, box_width, (0.86 * pitch).floor());
-    let sizes = Sizes {
+    let sizes = LayerSizes {
         cell: (box_width as u32, cell.height as u32),
         layer_gap: layer_gap as u32,
         gap,
-        lane: LANE,
+        lane: LANE_HEIGHT,
         rows: 1,
         is_vertical: false,
     };
-    (box_width >= 14.0 && cell.height >= 8.0).then(|| (Layers::new(&items, sizes), cell))
+    (box_width >= 14.0 && cell.height >= 8.0).then(|| (LayeredLayout::new(&items, sizes), cell))
 }
 
-/*>>draw_task_box*/ fn task_box(svg: &mut SvgBuilder, model: &Model, vertex: &Vertex, area: Area) {
+fn draw_task_box(svg: &mut SvgBuilder, model: &JobModel, vertex: &Vertex, area: Area) {
     let state = state(vertex);
     let (task, progress) = vertex;
     let colour = state.draw(svg, area, if task.critical { Colour::Bad } else { Colour::Accent });
     let name = Font::bold(14.0).truncate(&task.name, area.width - 4.0);
-    let marked = if state == State::Done { format!("✓ {name}") } else { name.clone() };
+    let marked = if state == TileState::Done { format!("✓ {name}") } else { name.clone() };
     if area.height < 32.0 {
         let full_label = format!("{marked} · {}", duration_label(task.work));
         let texts = [&full_label, &marked, &task.name, &name].map(String::as_str);
-        return centred_label(
+        return draw_centred_label(
             svg,
             area,
             TextStyle::new(if area.width < 100.0 { 11.0 } else { 12.0 }, colour).bold(),
@@ -143,18 +161,25 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
     let work = duration_label(task.work);
     let node = progress.node.map(|node| model.frame.node_name(node));
     let node = node.unwrap_or_else(|| model.lang.translate(state.text()).to_owned());
-    centred_label(svg, below, TextStyle::new(12.0, colour), &[&format!("{work} · {node}"), &work]);
+    draw_centred_label(
+        svg,
+        below,
+        TextStyle::new(12.0, colour),
+        &[&format!("{work} · {node}"), &work],
+    );
 }
 
 /// Draws a column for each level or group of levels, with a height proportional to its number of
 /// tasks. Finished tasks are stacked below running ones.
-/*>>draw_level_summary*/ fn levels(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
+fn draw_level_summary(svg: &mut SvgBuilder, vertices: &[Vertex], area: Area) {
     let count = vertices.iter().map(|(vertex, _)| vertex.level as usize + 1).max().unwrap_or(1);
     let columns = count.min((area.width / 12.0) as usize).max(1);
     let mut counts = vec![[0_usize; 3]; columns];
     for vertex in vertices {
-        let part =
-            [State::Done, State::Running].iter().position(|it| *it == state(vertex)).unwrap_or(2);
+        let part = [TileState::Done, TileState::Running]
+            .iter()
+            .position(|it| *it == state(vertex))
+            .unwrap_or(2);
         counts[vertex.0.level as usize * columns / count][part] += 1;
     }
     let max_tasks =
@@ -162,13 +187,15 @@ fn fit_layout(vertices: &[Vertex], area: Area) -> Option<(Layers, Area)> {
     for (column, parts) in counts.iter().enumerate() {
         let cell = area.cell(column, [columns, 1], 3.0);
         let mut y = area.bottom();
-        for (tasks, state) in
-            parts.iter().zip([State::Done, State::Running, State::Held]).filter(|(tasks, _)| **tasks > 0)
+        for (tasks, state) in parts
+            .iter()
+            .zip([TileState::Done, TileState::Running, TileState::Held])
+            .filter(|(tasks, _)| **tasks > 0)
         {
             let height = area.height * *tasks as f64 / max_tasks as f64;
             y -= height;
             let colour = state.draw(svg, Area { y, height, ..cell }, Colour::Accent);
-            centred_label(
+            draw_centred_label(
                 svg,
                 Area { y, height, ..cell },
                 TextStyle::new(12.0, colour),

@@ -2,8 +2,8 @@
 //! speculation, placement, the order of tasks, or the speed of a node.
 
 use crate::numbers::format_trimmed;
-use crate::subject::knob::{Choice, Knob};
-use crate::subject::lanes::{policy_knob, truncate_name};
+use crate::subject::gantt_helpers::{policy_knob, truncate_name};
+use crate::subject::knob::{Knob, KnobChoice};
 use crate::text::{Lang, Text};
 use switchyard::place::Place;
 use switchyard::queue::Queue;
@@ -15,7 +15,7 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         let choice_label = |key: &str| {
             lang.translate(if key == "true" { Text::JobKnobSpeculate } else { Text::JobKnobNever })
         };
-        let choice = |key: &str| Choice::new(choice_label(key), "batch.speculate", key);
+        let choice = |key: &str| KnobChoice::new(choice_label(key), "batch.speculate", key);
         return Some(Knob::categorical(
             lang.translate(Text::JobKnobCopies),
             &batch.speculate.to_string(),
@@ -31,10 +31,12 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         policy_knob::<Place>(lang, Text::PlacementRule, policies.place.key(), presets)
     };
     Some(if policies.binding != Binding::Late || tasks().nth(nodes).is_none() {
-        let label =
-            lang.fill(Text::JobKnobSpeed, &[&truncate_name(first.name.as_deref().unwrap_or("w1"))]);
+        let label = lang.translate_with(
+            Text::JobKnobSpeed,
+            &[&truncate_name(first.name.as_deref().unwrap_or("w1"))],
+        );
         let choice = |speed: f64| {
-            Choice::new(
+            KnobChoice::new(
                 format!("×{}", format_trimmed(speed, 3)),
                 "nodes.0.speed",
                 format_trimmed(speed, 3),

@@ -1,7 +1,7 @@
 //! A snapshot of a job: its structure, and the stragglers that delay it.
 
 use crate::frame::Frame;
-use crate::subject::lanes::listed_tasks;
+use crate::subject::gantt_helpers::listed_tasks;
 use crate::text::Lang;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{NodeId, TaskId};
@@ -16,18 +16,18 @@ const STRAGGLERS_MAX: usize = 8;
 
 pub type Vertex = (VertexView, VertexProgress);
 
-/*>>JobStructure*/ pub enum Shape<'a> {
+pub enum JobStructure<'a> {
     Graph(Vec<Vertex>),
     Stages(&'a BatchView),
     /// Independent tasks.
-    /*>>Independent*/ Bag,
+    Independent,
 }
 
 /// A task of a batch job while it runs.
 #[derive(Clone, Copy)]
 pub struct RunningTask<'a> {
     pub task: &'a TaskView,
-    /*>>job_task*/ pub member: JobTask,
+    pub job_task: JobTask,
     pub node: NodeId,
     /// The projected end time, if nothing changes.
     pub end: Time,
@@ -39,10 +39,10 @@ pub struct Straggler<'a> {
     pub copy: Option<RunningTask<'a>>,
 }
 
-/*>>JobModel*/ pub struct Model<'a> {
+pub struct JobModel<'a> {
     pub frame: &'a Frame,
     pub lang: Lang,
-    /*>>structure*/ pub shape: Shape<'a>,
+    pub structure: JobStructure<'a>,
     /// The stragglers: first those with a copy, and within each group the latest projected end
     /// first.
     pub stragglers: Vec<Straggler<'a>>,
@@ -55,17 +55,17 @@ pub struct Straggler<'a> {
     pub earliest_end: Time,
 }
 
-impl<'a> Model<'a> {
+impl<'a> JobModel<'a> {
     pub fn new(frame: &'a Frame, lang: Lang) -> Self {
         let session = frame.session();
         let view = &frame.view;
         let tasks = listed_tasks(session.scenario(), VERTICES_MAX).unwrap_or_default();
         let structure = match view.metrics.batch.as_deref() {
-            Some(batch) => Shape::Stages(batch),
-            None if session.has_graph() && !tasks.is_empty() => {
-                Shape::Graph(session.graph().into_iter().zip(session.graph_progress()).collect())
-            }
-            None => Shape::Bag,
+            Some(batch) => JobStructure::Stages(batch),
+            None if session.has_graph() && !tasks.is_empty() => JobStructure::Graph(
+                session.graph().into_iter().zip(session.graph_progress()).collect(),
+            ),
+            None => JobStructure::Independent,
         };
         // Resource 0 is the CPU.
         let speeds =
@@ -85,15 +85,16 @@ impl<'a> Model<'a> {
             session.scenario().workload.iter().map(|source| source.tasks.len()).sum();
         let mut total = view.tally.arrived.max(listed as u64);
         let mut done = view.tally.completed;
-        if let Shape::Stages(batch) = structure {
+        if let JobStructure::Stages(batch) = structure {
             let stages = batch.jobs.iter().flat_map(|job| &job.stages);
-            (total, done) = stages
-                .fold((0, 0), |(total, done), stage| (total + u64::from(stage.tasks), done + u64::from(stage.done)));
+            (total, done) = stages.fold((0, 0), |(total, done), stage| {
+                (total + u64::from(stage.tasks), done + u64::from(stage.done))
+            });
         }
         Self {
             frame,
             lang,
-            shape: structure,
+            structure,
             stragglers: stragglers(frame),
             total,
             done,
@@ -103,12 +104,12 @@ impl<'a> Model<'a> {
     }
 
     pub fn vertex(&self, task: TaskId) -> Option<&VertexView> {
-        let Shape::Graph(vertices) = &self.shape else { return None };
+        let JobStructure::Graph(vertices) = &self.structure else { return None };
         vertices.iter().find(|(_, progress)| progress.task == Some(task)).map(|(vertex, _)| vertex)
     }
 
     /// Returns the total work on the graph's critical path.
-    /*>>critical_path_work*/ pub fn critical_work(vertices: &[Vertex]) -> Duration {
+    pub fn critical_path_work(vertices: &[Vertex]) -> Duration {
         vertices.iter().filter(|(vertex, _)| vertex.critical).map(|(vertex, _)| vertex.work).sum()
     }
 
@@ -120,8 +121,9 @@ impl<'a> Model<'a> {
             .workers
             .iter()
             .filter(|it| !matches!(it.health, Health::Crashed | Health::Removed));
-        let (used, capacity) =
-            up.fold((0.0, 0.0), |(used, capacity), worker| (used + worker.used[0], capacity + worker.capacity[0]));
+        let (used, capacity) = up.fold((0.0, 0.0), |(used, capacity), worker| {
+            (used + worker.used[0], capacity + worker.capacity[0])
+        });
         [capacity - used, capacity].map(|count| crate::numbers::format_trimmed(count, 1))
     }
 }
@@ -140,19 +142,21 @@ fn stragglers(frame: &Frame) -> Vec<Straggler<'_>> {
         running.extend(worker.running.iter().filter_map(|task| {
             let job_task = session.world().job_task(task.id)?;
             let end = session.world().projected_end(worker.id, task.id)?;
-            Some(RunningTask { task, member: job_task, node: worker.id, end })
+            Some(RunningTask { task, job_task, node: worker.id, end })
         }));
     }
     let copies: Vec<_> =
-        running.iter().filter(|it| it.member.is_copy()).take(STRAGGLERS_MAX).copied().collect();
+        running.iter().filter(|it| it.job_task.is_copy()).take(STRAGGLERS_MAX).copied().collect();
     let copy_index = |original: &RunningTask<'_>| {
-        copies.iter().position(|copy| copy.member.indices() == original.member.indices())
+        copies.iter().position(|copy| copy.job_task.indices() == original.job_task.indices())
     };
-    let originals = running.iter().filter(|it| !it.member.is_copy());
+    let originals = running.iter().filter(|it| !it.job_task.is_copy());
     let candidates = originals
         .map(|it| Straggler { original: *it, copy: copy_index(it).map(|index| copies[index]) });
     let mut stragglers: Vec<_> = candidates
-        .filter(|straggler| straggler.copy.is_some() || straggler.original.member.slowdown() > 1.0)
+        .filter(|straggler| {
+            straggler.copy.is_some() || straggler.original.job_task.slowdown() > 1.0
+        })
         .collect();
     // The top bit puts tasks with a copy first; the other bits sort by descending end time.
     let order = |straggler: &Straggler| {

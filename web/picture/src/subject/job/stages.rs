@@ -1,11 +1,13 @@
 //! The stages of batch jobs: a tile for each task and a barrier between stages, or a bar for each
 //! stage.
 
-use super::model::Model;
-use super::tile::{State, draw_title, meter, stage_colour};
-use crate::parts::{centred_label, heading_style, label, name_style, small_style, text_width};
-use crate::subject::canvas::{ClickAction, button, keyed_group};
-use crate::subject::lanes::truncate_name;
+use super::model::JobModel;
+use super::tile::{TileState, draw_progress_bar, draw_title, stage_colour};
+use crate::drawing::{
+    draw_centred_label, draw_label, heading_style, name_style, small_style, text_width,
+};
+use crate::subject::canvas::{ClickAction, clickable_group, keyed_group};
+use crate::subject::gantt_helpers::truncate_name;
 use crate::text::{Text, class_name};
 use switchyard::view::{BatchJobView, BatchStageView, BatchStatus, BatchView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -17,21 +19,21 @@ const STAGE_INDEX: usize = 1;
 /// The position of the task index in the result of `JobTask::indices`.
 const TASK_INDEX: usize = 2;
 
-pub fn draw(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
+pub fn draw(svg: &mut SvgBuilder, model: &JobModel, batch: &BatchView, area: Area) {
     let has_tiles = |job: &BatchJobView| {
         job.stages.len() <= 3 && job.stages.iter().all(|it| it.tasks <= TILES_MAX)
     };
     match &batch.jobs[..] {
-        [job] if has_tiles(job) && area.width >= 600.0 => flow(svg, model, job, area),
+        [job] if has_tiles(job) && area.width >= 600.0 => draw_pipeline(svg, model, job, area),
         [job] if has_tiles(job) && area.height >= 70.0 * job.stages.len() as f64 => {
             let mut rest = area;
             for (stage_index, share) in shares(job).into_iter().enumerate() {
                 let (stage_area, below) = rest.split_top(share * (area.height + 8.0) - 8.0, 8.0);
-                tiles(svg, model, (stage_index, &job.stages[stage_index]), stage_area);
+                draw_tiles(svg, model, (stage_index, &job.stages[stage_index]), stage_area);
                 rest = below;
             }
         }
-        _ => bars(svg, model, batch, area),
+        _ => draw_stage_bars(svg, model, batch, area),
     }
 }
 
@@ -44,7 +46,7 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
 }
 
 /// Draws the stages from left to right, each followed by the barrier that waits for all its tasks.
-/*>>draw_pipeline*/ fn flow(svg: &mut SvgBuilder, model: &Model, job: &BatchJobView, area: Area) {
+fn draw_pipeline(svg: &mut SvgBuilder, model: &JobModel, job: &BatchJobView, area: Area) {
     let count = job.stages.len();
     let mut rest = area;
     let link_width = 0.035 * area.width;
@@ -52,7 +54,7 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
     let stages_width = area.width + link_width - (barrier_width + 2.0 * link_width) * count as f64;
     for (stage_index, (stage, share)) in job.stages.iter().zip(shares(job)).enumerate() {
         let (stage_area, after) = rest.split_left(share * stages_width, link_width);
-        let grid = tiles(svg, model, (stage_index, stage), stage_area);
+        let grid = draw_tiles(svg, model, (stage_index, stage), stage_area);
         let is_last = stage_index + 1 == count;
         let y = grid.middle().1;
         let is_done = stage.done == stage.tasks;
@@ -71,7 +73,7 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
                 fan(stage_area.x - 2.0, stage_area.x - link_width);
             }
         }
-        let colour = if is_done { State::Done } else { State::Held }.draw(
+        let colour = if is_done { TileState::Done } else { TileState::Held }.draw(
             svg,
             barrier,
             if is_done { Colour::Good } else { Colour::Text },
@@ -91,23 +93,24 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
         } else {
             Text::JobBarrier
         };
-        centred_label(
+        draw_centred_label(
             svg,
             above,
             TextStyle { colour, ..name_style() },
             &[model.lang.translate(title)],
         );
-        let barrier_note = model.lang.fill(Text::JobNeedsAll, &[&stage.tasks.to_string()]);
-        centred_label(svg, below, small_style(), &[if is_done { "✓" } else { &barrier_note }]);
+        let barrier_note =
+            model.lang.translate_with(Text::JobNeedsAll, &[&stage.tasks.to_string()]);
+        draw_centred_label(svg, below, small_style(), &[if is_done { "✓" } else { &barrier_note }]);
         rest = after.split_left(barrier_width, link_width).1;
     }
 }
 
 /// Draws the title and task tiles of a stage, in a run with a single job. Returns the area of the
 /// tiles.
-/*>>draw_tiles*/ fn tiles(
+fn draw_tiles(
     svg: &mut SvgBuilder,
-    model: &Model,
+    model: &JobModel,
     (stage_index, stage): (usize, &BatchStageView),
     area: Area,
 ) -> Area {
@@ -117,16 +120,16 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
         model
             .stragglers
             .iter()
-            .filter(|straggler| straggler.original.member.indices()[STAGE_INDEX] == stage_index)
+            .filter(|straggler| straggler.original.job_task.indices()[STAGE_INDEX] == stage_index)
     };
     let is_slow = |index: &usize| {
-        stragglers().any(|straggler| straggler.original.member.indices()[TASK_INDEX] == *index)
+        stragglers().any(|straggler| straggler.original.job_task.indices()[TASK_INDEX] == *index)
     };
     let slow: Vec<_> = (0..count).filter(is_slow).map(|index| (index + 1).to_string()).collect();
     let note = if slow.is_empty() {
         String::new()
     } else {
-        model.lang.fill(Text::JobSlow, &[&slow.join(", ")])
+        model.lang.translate_with(Text::JobSlow, &[&slow.join(", ")])
     };
     let grid = draw_title(
         svg,
@@ -134,7 +137,7 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
         &title(model, &model.frame.class_name(model.lang, stage.class), stage),
         (&note, Colour::Bad),
     );
-    let mut states = vec![State::Held; count];
+    let mut states = vec![TileState::Held; count];
     for member in
         session.world().job_tasks().filter(|member| member.indices()[STAGE_INDEX] == stage_index)
     {
@@ -146,11 +149,11 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
             .flat_map(|it| &it.running)
             .any(|task| task.id == member.id());
         // The simulator discards a task some time after it has ended.
-        let task_state = session
-            .task(member.id())
-            .map_or(State::Done, |it| State::from_status(Some(it.status), is_running, true));
+        let task_state = session.task(member.id()).map_or(TileState::Done, |it| {
+            TileState::from_status(Some(it.status), is_running, true)
+        });
         let state = &mut states[member.indices()[TASK_INDEX]];
-        if !member.is_copy() || task_state == State::Done {
+        if !member.is_copy() || task_state == TileState::Done {
             *state = task_state;
         }
     }
@@ -162,8 +165,8 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
             [count.div_ceil(rows), rows],
             if grid.width < 300.0 { 2.0 } else { 4.0 },
         );
-        let straggler =
-            stragglers().find(|straggler| straggler.original.member.indices()[TASK_INDEX] == index);
+        let straggler = stragglers()
+            .find(|straggler| straggler.original.job_task.indices()[TASK_INDEX] == index);
         let draw = |svg: &mut SvgBuilder| {
             let tile_area = Area { x: 0.0, y: 0.0, ..cell };
             let colour = state.draw(
@@ -171,7 +174,7 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
                 tile_area,
                 if straggler.is_some() { Colour::Bad } else { stage_colour(stage.class) },
             );
-            centred_label(
+            draw_centred_label(
                 svg,
                 tile_area,
                 TextStyle::new(11.0, colour),
@@ -183,7 +186,7 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
             &format!("tile-{state:?}-{stage_index}-{index}"),
             (cell.x, cell.y),
             |svg| match straggler {
-                Some(straggler) => button(
+                Some(straggler) => clickable_group(
                     svg,
                     ClickAction::Task(straggler.original.task.id),
                     &straggler.original.task.name,
@@ -196,8 +199,9 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
     grid
 }
 
-/// Draws a progress bar for as many stages as fit. Finished stages at the start are skipped if there are too many.
-/*>>draw_stage_bars*/ fn bars(svg: &mut SvgBuilder, model: &Model, batch: &BatchView, area: Area) {
+/// Draws a progress bar for as many stages as fit. Finished stages at the start are skipped if
+/// there are too many.
+fn draw_stage_bars(svg: &mut SvgBuilder, model: &JobModel, batch: &BatchView, area: Area) {
     let session = model.frame.session();
     let max_rows = ((area.height / 20.0) as usize).max(1);
     let stages =
@@ -231,11 +235,11 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
         .min(0.62 * area.width);
     for (stage_index, ((_, stage), title)) in shown.iter().zip(&titles).enumerate() {
         let row = area.cell(stage_index, [1, shown.len()], 0.0);
-        label(svg, (row.x, row.middle().1 + 4.0), heading_style(), left - 6.0, title);
+        draw_label(svg, (row.x, row.middle().1 + 4.0), heading_style(), left - 6.0, title);
         let bar = row.split_left(left, 0.0).1.inset(0.0, (row.height / 2.0 - 11.0).max(3.0));
         let colour = stage_colour(stage.class);
         let share = |tasks: u32| f64::from(tasks) / f64::from(stage.tasks.max(1));
-        let done = meter(svg, bar, colour, share(stage.done));
+        let done = draw_progress_bar(svg, bar, colour, share(stage.done));
         let running = Area {
             x: done.right(),
             width: bar.width * share(stage.running + stage.fetching),
@@ -255,8 +259,9 @@ fn shares(job: &BatchJobView) -> Vec<f64> {
     }
 }
 
-fn title(model: &Model, name: &str, stage: &BatchStageView) -> String {
-    let done =
-        model.lang.fill(Text::StageDone, &[&stage.done.to_string(), &stage.tasks.to_string()]);
-    model.lang.fill(Text::GraphLabel, &[&truncate_name(name), &done])
+fn title(model: &JobModel, name: &str, stage: &BatchStageView) -> String {
+    let done = model
+        .lang
+        .translate_with(Text::StageDone, &[&stage.done.to_string(), &stage.tasks.to_string()]);
+    model.lang.translate_with(Text::GraphLabel, &[&truncate_name(name), &done])
 }

@@ -1,24 +1,24 @@
 //! Draws the progress of a slow task beside that of its speculative copy.
 
-use super::model::{Model, RunningTask, Straggler};
-use super::tile::meter;
+use super::model::{JobModel, RunningTask, Straggler};
+use super::tile::draw_progress_bar;
 use crate::chart::bars::caption_bar;
+use crate::drawing::{draw_label, heading_style};
 use crate::numbers::format_percent;
-use crate::parts::{heading_style, label};
 use crate::subject::canvas::keyed_group;
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, SvgBuilder, TextStyle};
 
 /// Draws both progress bars. `area` must be at least 34 pixels high, and a title is added if it is
 /// at least 54.
-pub fn draw(svg: &mut SvgBuilder, model: &Model, straggler: &Straggler, mut area: Area) {
+pub fn draw(svg: &mut SvgBuilder, model: &JobModel, straggler: &Straggler, mut area: Area) {
     let lang = model.lang;
     if area.height >= 54.0 {
-        let title = lang.fill(
+        let title = lang.translate_with(
             if straggler.copy.is_some() { Text::JobRace } else { Text::JobStraggler },
             &[&straggler.original.task.name],
         );
-        label(
+        draw_label(
             svg,
             (area.x, area.y + 12.0),
             TextStyle { colour: Colour::Text, ..heading_style() },
@@ -35,7 +35,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, straggler: &Straggler, mut area
         let (left, bar) = area.cell(row, [1, 2], 4.0).split_left(108.0, 4.0);
         let position = (left.x, left.middle().1 + 4.0);
         let Some(runner @ RunningTask { node, .. }) = runner else {
-            label(
+            draw_label(
                 svg,
                 position,
                 TextStyle::new(12.0, Colour::Soft),
@@ -44,15 +44,15 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, straggler: &Straggler, mut area
             );
             continue;
         };
-        label(
+        draw_label(
             svg,
             position,
             TextStyle::new(12.0, colour).bold(),
             left.width,
-            &lang.fill(text, &[&model.frame.node_name(node)]),
+            &lang.translate_with(text, &[&model.frame.node_name(node)]),
         );
         keyed_group(svg, &format!("runner-{}", runner.task.id.0), (0.0, 0.0), |svg| {
-            let filled = meter(svg, bar, colour, runner.progress());
+            let filled = draw_progress_bar(svg, bar, colour, runner.progress());
             let text = format!("{} %", format_percent(runner.progress()));
             let (label_area, colour) = if runner.progress() >= 0.5 {
                 (filled, Colour::OnClass)

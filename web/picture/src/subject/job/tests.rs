@@ -1,7 +1,9 @@
 use super::PICTURE;
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
+use crate::subject::test_support::{
+    DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
+};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -34,14 +36,14 @@ fn picture_is_legible_for_every_scenario() {
          script: [{at: 4s, crash: nnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnnn}]\nworkload: [{class: a, tasks: [{name: a, work: 1us}, \
          {name: '<b>WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW', work: 100h, after: [a]}]}]",
     ];
-    assert_is_sound(PictureKind::Job, &edge_cases);
+    assert_picture_invariants(PictureKind::Job, &edge_cases);
 }
 
 #[test]
 fn tiles_are_the_tasks_of_the_run() {
     for key in ["mapreduce", "bags-min-min", "longest-first"] {
         for_each_frame(&mut player(key), 12, |frame| {
-            let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+            let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
             let view = &frame.view;
             let stages = view.metrics.batch.iter().flat_map(|batch| &batch.jobs[0].stages);
             let copies: u32 = stages.map(|stage| stage.copies).sum();
@@ -62,7 +64,7 @@ fn tiles_are_the_tasks_of_the_run() {
 #[test]
 fn task_is_drawn_right_of_its_dependencies_and_ticked_when_done() {
     for_each_frame(&mut player("graph-heft"), 6, |frame| {
-        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
         let boxes = drawn.items_with_prefix("vertex-");
         for (vertex, (_, position)) in frame.session().graph().iter().zip(&boxes) {
             assert!(
@@ -81,7 +83,7 @@ fn task_is_drawn_right_of_its_dependencies_and_ticked_when_done() {
 #[test]
 fn the_copy_races_the_straggler() {
     let frame = frame_at("mapreduce", 138);
-    let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
+    let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
     assert_eq!([drawn.texts_of("runner-49"), drawn.texts_of("runner-64")], [["23 %"], ["71 %"]]);
     assert!(drawn.texts.iter().any(|(text, ..)| text == "would end at 302 s"));
     assert_eq!(
@@ -99,8 +101,8 @@ fn picture_is_the_same_after_rewinding() {
     let mut forward = player("mapreduce");
     forward.seek(Time(100_000_000));
     assert_eq!(
-        Drawn::render(&forward.frame(), Lang::En, DESKTOP_SIZE),
-        Drawn::render(&frame_at("mapreduce", 100), Lang::En, DESKTOP_SIZE)
+        RenderedPicture::render(&forward.frame(), Lang::En, DESKTOP_SIZE),
+        RenderedPicture::render(&frame_at("mapreduce", 100), Lang::En, DESKTOP_SIZE)
     );
 }
 
@@ -108,7 +110,7 @@ fn picture_is_the_same_after_rewinding() {
 fn the_knob_changes_the_makespan() {
     for key in ["mapreduce", "graph-heft", "bags-balancer", "longest-first", "three-nodes-fcfs"] {
         let scenario = builtin::scenario(key).unwrap();
-        let result = |choice: &crate::subject::Choice| {
+        let result = |choice: &crate::subject::KnobChoice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             caption_text(&player.frame())

@@ -1,7 +1,7 @@
 //! Draws a task as a tile, which looks the same in task graphs, stages and bags of independent
 //! tasks.
 
-use crate::parts::{heading_style, label, small_style, text_width};
+use crate::drawing::{draw_label, heading_style, small_style, text_width};
 use crate::text::Text;
 use switchyard::ids::ClassId;
 use switchyard::view::TaskStatus;
@@ -9,7 +9,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The progress state of a task.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>TileState*/ pub enum State {
+pub enum TileState {
     /// The task has not arrived, or is waiting for its dependencies.
     Held,
     Ready,
@@ -18,7 +18,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
     Rejected,
 }
 
-impl State {
+impl TileState {
     pub fn from_status(status: Option<TaskStatus>, is_running: bool, is_unblocked: bool) -> Self {
         match status {
             Some(TaskStatus::Completed) => Self::Done,
@@ -31,7 +31,7 @@ impl State {
 
     pub fn text(self) -> Text {
         match self {
-            Self::Held => Text::GraphHeld,
+            Self::Held => Text::GraphAwaitingDependencies,
             Self::Ready => Text::GraphReady,
             Self::Running => Text::GraphRuns,
             Self::Done => Text::GraphDone,
@@ -43,8 +43,10 @@ impl State {
     pub fn draw(self, svg: &mut SvgBuilder, area: Area, colour: Colour) -> Colour {
         let radius = (area.width.min(area.height) / 5.0).min(6.0);
         let style = match self {
-            Self::Held | Self::Rejected => Style::fill(Colour::Panel).edge(colour, 1.0).dash("4 3"),
-            Self::Ready => Style::fill(Colour::Panel).edge(colour, 1.5),
+            Self::Held | Self::Rejected => {
+                Style::fill(Colour::Panel).with_outline(colour, 1.0).dash("4 3")
+            }
+            Self::Ready => Style::fill(Colour::Panel).with_outline(colour, 1.5),
             Self::Running => Style::fill(colour),
             Self::Done => Style::fill(colour).fill_opacity(0.24),
         };
@@ -68,14 +70,14 @@ pub fn draw_title(
     title: &str,
     (note, colour): (&str, Colour),
 ) -> Area {
-    label(svg, (area.x, area.y + 13.0), heading_style(), area.width, title);
+    draw_label(svg, (area.x, area.y + 13.0), heading_style(), area.width, title);
     if text_width(heading_style(), title) + text_width(small_style().bold(), note) + 12.0
         <= area.width
     {
         svg.text(
             area.right(),
             area.y + 13.0,
-            TextStyle { colour, ..small_style().bold().end() },
+            TextStyle { colour, ..small_style().bold().right_aligned() },
             note,
         );
     }
@@ -83,7 +85,7 @@ pub fn draw_title(
 }
 
 /// Draws a progress bar filled to the fraction `share`, and returns the filled area.
-/*>>draw_progress_bar*/ pub fn meter(svg: &mut SvgBuilder, area: Area, colour: Colour, share: f64) -> Area {
+pub fn draw_progress_bar(svg: &mut SvgBuilder, area: Area, colour: Colour, share: f64) -> Area {
     let filled = Area { width: area.width * share.clamp(0.0, 1.0), ..area };
     svg.rect(area, 3.0, Style::fill(colour).fill_opacity(0.16));
     svg.rect(filled, 3.0, Style::fill(colour));

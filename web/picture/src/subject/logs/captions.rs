@@ -1,15 +1,15 @@
 //! The caption and the text description of the picture of replicated logs.
 
-use super::model::{LOOK_BACK, Logs, Row};
+use super::model::{Logs, RECENT_EVENTS_MAX, Row};
 use crate::frame::{Frame, StageSide};
 use crate::numbers::format_bytes;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
 use crate::wording::vocabulary::Vocabulary;
-use crate::wording::{broken_assumptions, describe_violation, headline, invariant_text};
+use crate::wording::{describe_disk_faults, describe_violation, event_headline, invariant_text};
 use switchyard::clock::Duration;
 use switchyard::consensus::raft::Why;
-use switchyard::consensus::{Flow, Index, Milestone, Role};
+use switchyard::consensus::{DecisionKind, Flow, Index, Role};
 use switchyard::trace::{Event, EventKind, Site};
 use switchyard::view::Health;
 use switchyard_diagram::svg::Colour;
@@ -22,31 +22,35 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let session = frame.session();
     let view = &frame.view;
     let logs = Logs::new(frame, &session);
-    if let Some(caption) = violation(frame, lang, &logs) {
+    if let Some(caption) = violation_caption(frame, lang, &logs) {
         return caption;
     }
-    let commit = logs.rows.iter().map(|row| row.commit).fold(view.control_tally.entries, u64::max);
-    let has_committed_entries =
-        |row: &&Row| row.last >= commit && row.conflict.is_none_or(|first| first > commit);
+    let commit =
+        logs.rows.iter().map(|row| row.commit_index).fold(view.control_tally.entries, u64::max);
+    let has_committed_entries = |row: &&Row| {
+        row.last_index >= commit && row.first_conflict.is_none_or(|first| first > commit)
+    };
     let counts = [
         logs.rows.iter().filter(has_committed_entries).count() as u64,
         logs.rows.len() as u64,
         commit,
     ]
     .map(|it| it.to_string());
-    let with_counts = |text| lang.fill(text, &[&counts[0], &counts[1], &counts[2]]);
+    let with_counts = |text| lang.translate_with(text, &[&counts[0], &counts[1], &counts[2]]);
     let first_note_in = |target_colour: Colour| {
-        let notes = logs.rows.iter().map(|row| (row, note(frame, lang, &logs, row)));
+        let notes = logs.rows.iter().map(|row| (row, log_status_note(frame, lang, &logs, row)));
         notes
             .filter(|(_, (colour, _))| *colour == target_colour)
-            .map(|(row, (_, note))| lang.fill(Text::LogsOf, &[&row.node.name, &note]))
+            .map(|(row, (_, note))| {
+                lang.translate_with(Text::LogsNodeStatus, &[&row.node.name, &note])
+            })
             .next()
     };
     let detail = first_note_in(Colour::Bad)
         .or_else(|| first_note_in(Colour::Good))
         .or_else(|| first_note_in(Colour::Text));
     if view.over {
-        let unfinished = (frame.side == StageSide::Shown)
+        let unfinished = (frame.side == StageSide::Current)
             .then(|| session.world().progress().unfinished)
             .flatten();
         let detail = unfinished.map(|unfinished| unfinished_sentence(lang, &unfinished)).or(detail);
@@ -56,16 +60,17 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         };
     }
     let summary = event_caption(frame, lang).unwrap_or_else(|| match logs.leader() {
-        Some(leader) => {
-            lang.fill(Text::LogsCaptionCommitted, &[&leader.node.name, &leader.commit.to_string()])
-        }
+        Some(leader) => lang.translate_with(
+            Text::LogsCaptionCommitted,
+            &[&leader.node.name, &leader.commit_index.to_string()],
+        ),
         None if commit == 0 => lang.translate(Text::LogsCaptionStart).to_owned(),
-        None => lang.fill(Text::LogsCaptionLeaderless, &[&counts[2]]),
+        None => lang.translate_with(Text::LogsCaptionLeaderless, &[&counts[2]]),
     });
     StageCaption {
         text: summary,
         detail: detail.unwrap_or_else(|| {
-            with_counts(if commit == 0 { Text::LogsRule } else { Text::LogsHeld })
+            with_counts(if commit == 0 { Text::LogsRule } else { Text::LogsReplicatedCount })
         }),
     }
 }
@@ -76,25 +81,25 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let logs = Logs::new(frame, &session);
     let row = |row: &Row| {
         let [last, durable, commit] =
-            [row.last, row.durable, row.commit].map(|index| index.to_string());
-        let note = note(frame, lang, &logs, row).1;
-        lang.fill(
+            [row.last_index, row.durable, row.commit_index].map(|index| index.to_string());
+        let note = log_status_note(frame, lang, &logs, row).1;
+        lang.translate_with(
             Text::LogsRow,
             &[&row.node.name, role_label(vocabulary, row), &last, &durable, &commit, &note],
         )
     };
-    violation(frame, lang, &logs)
+    violation_caption(frame, lang, &logs)
         .map(|caption| caption.text)
         .into_iter()
         .chain(logs.rows.iter().map(row))
         .collect()
 }
 
-/*>>violation_caption*/ fn violation(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
+fn violation_caption(frame: &Frame, lang: Lang, logs: &Logs) -> Option<StageCaption> {
     let violation = frame.view.broken?;
     let vocabulary = Vocabulary::from_view(&frame.view, lang);
     let description = match logs.violation_range {
-        Some((first, last)) if logs.is_lost && first < last => {
+        Some((first, last)) if logs.has_lost_commits && first < last => {
             let values = [
                 frame.replica_name(violation.replica),
                 vocabulary.term_label(violation.term),
@@ -104,10 +109,17 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         }
         _ => describe_violation(frame, lang, &violation),
     };
-    let property =
-        || lang.fill(Text::LogsProperty, &[lang.translate(invariant_text(violation.invariant))]);
-    let detail = broken_assumptions(frame, lang).into_iter().next().unwrap_or_else(property);
-    Some(StageCaption { text: lang.fill(Text::LogsCaptionViolated, &[&description]), detail })
+    let property = || {
+        lang.translate_with(
+            Text::LogsProperty,
+            &[lang.translate(invariant_text(violation.invariant))],
+        )
+    };
+    let detail = describe_disk_faults(frame, lang).into_iter().next().unwrap_or_else(property);
+    Some(StageCaption {
+        text: lang.translate_with(Text::LogsCaptionViolated, &[&description]),
+        detail,
+    })
 }
 
 /// Describes the most important recent event. In a run without a workload little else happens, so
@@ -121,28 +133,29 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
         trace
             .until(view.next)
             .rev()
-            .take(LOOK_BACK)
-            .filter(|event| weight(event) > u8::from(!is_quiet))
+            .take(RECENT_EVENTS_MAX)
+            .filter(|event| caption_priority(event) > u8::from(!is_quiet))
     };
     let recent = past().take_while(|event| view.now.since(event.at) <= max_age);
     let event = recent
-        .min_by_key(|event| u8::MAX - weight(event))
+        .min_by_key(|event| u8::MAX - caption_priority(event))
         .or_else(|| past().next().filter(|_| is_quiet))?;
     if let (EventKind::Consensus { note }, Site::Control(id)) = (&event.kind, event.site)
         && let Why::CommitHeldBack { quorum_index, entry_term, term } = **note
     {
         let [index, old, current] =
             [quorum_index.0, entry_term.0, term.0].map(|number| number.to_string());
-        return Some(
-            lang.fill(Text::LogsCaptionHeld, &[&frame.replica_name(id), &index, &old, &current]),
-        );
+        return Some(lang.translate_with(
+            Text::LogsCaptionCommitDeferred,
+            &[&frame.replica_name(id), &index, &old, &current],
+        ));
     }
-    Some(headline(frame, lang, event))
+    Some(event_headline(frame, lang, event))
 }
 
 /// Returns the importance of `event` for the caption: 0 if it does not concern logs, 1 if a
 /// workload causes it constantly, and more for rarer events.
-/*>>caption_priority*/ fn weight(event: &Event) -> u8 {
+fn caption_priority(event: &Event) -> u8 {
     match &event.kind {
         EventKind::Disk(_)
         | EventKind::DiskLies { .. }
@@ -163,7 +176,7 @@ fn event_caption(frame: &Frame, lang: Lang) -> Option<String> {
             _ => 0,
         },
         other => match other.milestone() {
-            Some(Milestone::Became(Role::Leader, _)) => 2,
+            Some(DecisionKind::Became(Role::Leader, _)) => 2,
             _ => 0,
         },
     }
@@ -179,7 +192,7 @@ pub fn role_label(vocabulary: Vocabulary, row: &Row) -> &'static str {
 
 pub fn range_label(lang: Lang, first: u64, last: u64) -> String {
     if first < last {
-        lang.fill(Text::LogsRange, &[&first.to_string(), &last.to_string()])
+        lang.translate_with(Text::LogsRange, &[&first.to_string(), &last.to_string()])
     } else {
         last.to_string()
     }
@@ -187,20 +200,21 @@ pub fn range_label(lang: Lang, first: u64, last: u64) -> String {
 
 /// Returns the most important note about a log. The colour distinguishes damage, repair, a
 /// difference from the leader, and the normal state.
-/*>>log_status_note*/ pub fn note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, String) {
+pub fn log_status_note(frame: &Frame, lang: Lang, logs: &Logs, row: &Row) -> (Colour, String) {
     let node = row.node;
-    let with_number = |text, number: u64| lang.fill(text, &[&number.to_string()]);
+    let with_number = |text, number: u64| lang.translate_with(text, &[&number.to_string()]);
     let damage = match node.disk_corrupted.first() {
         Some(index) => Some(with_number(
             if node.repairing { Text::LogsRepairing } else { Text::LogsCorrupt },
             index.0,
         )),
         None if node.disk_forgot > 0 => {
-            Some(with_number(Text::LogsForgot, node.disk_forgot.into()))
+            Some(with_number(Text::LogsDiskLostWrites, node.disk_forgot.into()))
         }
-        None if row.durable < row.confirmed => {
-            Some(lang.fill(Text::LogsCached, &[&range_label(lang, row.durable + 1, row.confirmed)]))
-        }
+        None if row.durable < row.reported_durable => Some(lang.translate_with(
+            Text::LogsCached,
+            &[&range_label(lang, row.durable + 1, row.reported_durable)],
+        )),
         None if node.disk_misread > 0 => Some(with_number(Text::LogsMisread, 0)),
         None if node.disk_truncated > 0 => {
             Some(with_number(Text::LogsTruncated, node.disk_truncated))
@@ -208,36 +222,42 @@ pub fn range_label(lang: Lang, first: u64, last: u64) -> String {
         None => node.disk_full.then(|| with_number(Text::LogsFull, 0)),
     };
     // The view service and the spares of primary-backup keep no log.
-    let leader = logs.leader_of(row).filter(|_| node.details.is_none() || row.last > 0);
+    let leader = logs.leader_of(row).filter(|_| node.details.is_none() || row.last_index > 0);
     let allowed_lag = if frame.view.classes.is_empty() || row.is_down() { 0 } else { NORMAL_LAG };
-    match (damage, logs.peer(row).map(|peer| peer.flow), row.conflict, leader, row.repaired) {
+    match (damage, logs.peer(row).map(|peer| peer.flow), row.first_conflict, leader, row.repaired) {
         (Some(damage), ..) => (Colour::Bad, damage),
         (_, Some(Flow::Snapshot { received, bytes: total }), .., Some(leader), _)
-            if !row.is_down() && row.last < leader.snapshot_index =>
+            if !row.is_down() && row.last_index < leader.snapshot_index =>
         {
             (
                 Colour::Good,
-                lang.fill(
+                lang.translate_with(
                     Text::LogsReceiving,
                     &[&format_bytes(received as usize), &format_bytes(total as usize)],
                 ),
             )
         }
         (_, _, Some(first), ..) => (Colour::Text, with_number(Text::LogsConflict, first)),
-        (.., Some(leader), _) if row.last + allowed_lag < leader.snapshot_index => {
-            (Colour::Text, with_number(Text::LogsNeedsSnapshot, row.last + 1))
+        (.., Some(leader), _) if row.last_index + allowed_lag < leader.snapshot_index => {
+            (Colour::Text, with_number(Text::LogsNeedsSnapshot, row.last_index + 1))
         }
-        (.., Some(leader), _) if row.last + allowed_lag < leader.last => {
-            (Colour::Text, with_number(Text::LogsBehind, row.last + 1))
+        (.., Some(leader), _) if row.last_index + allowed_lag < leader.last_index => {
+            (Colour::Text, with_number(Text::LogsBehind, row.last_index + 1))
         }
         (.., Some((index, from))) => (
             Colour::Good,
-            lang.fill(Text::LogsRepaired, &[&index.to_string(), &frame.replica_name(from)]),
+            lang.translate_with(
+                Text::LogsRepaired,
+                &[&index.to_string(), &frame.replica_name(from)],
+            ),
         ),
         (.., Some(_), _) if !row.is_down() => (Colour::Soft, with_number(Text::LogsFollows, 0)),
         _ => (
             Colour::Soft,
-            with_number(if row.last == 0 { Text::LogsEmpty } else { Text::LogsEnds }, row.last),
+            with_number(
+                if row.last_index == 0 { Text::LogsEmpty } else { Text::LogsEnds },
+                row.last_index,
+            ),
         ),
     }
 }

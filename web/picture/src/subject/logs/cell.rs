@@ -2,14 +2,14 @@
 
 use super::grid::Table;
 use super::model::Row;
-use crate::parts::{centred_label, pending_style, small_style};
+use crate::drawing::{draw_centred_label, pending_style, small_style};
 use crate::text::Text;
 use switchyard::consensus::{Index, Term};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The storage that a strip shows.
 #[derive(Clone, Copy, PartialEq, Eq)]
-/*>>StorageKind*/ pub enum Store {
+pub enum StorageKind {
     Memory,
     Disk,
     /// The disk, plus the entries that are so far only in memory.
@@ -18,7 +18,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The state of the log entry at one index.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>EntryState*/ pub enum Cell {
+pub enum EntryState {
     InMemory(Term),
     /// An entry that is in memory but not yet on disk.
     Unsynced(Term),
@@ -32,47 +32,51 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
     Forgotten,
 }
 
-impl Cell {
-    pub fn at(row: &Row, store: Store, index: u64) -> Option<Self> {
+impl EntryState {
+    pub fn at(row: &Row, store: StorageKind, index: u64) -> Option<Self> {
         let in_memory = row.term(index).filter(|_| !row.is_down());
         let on_disk = row.term_on_disk(index);
         let unsynced = in_memory.filter(|_| in_memory != on_disk).map(Self::Unsynced);
         let stored = match on_disk {
             Some(_) if row.node.disk_corrupted.contains(&Index(index)) => Some(Self::Corrupt),
-            Some(term) if row.conflict.is_some_and(|first| index >= first) => {
+            Some(term) if row.first_conflict.is_some_and(|first| index >= first) => {
                 Some(Self::Conflicting(term))
             }
             Some(term) if index > row.durable => Some(Self::Cached(term)),
             Some(term) => Some(Self::Stored(term)),
-            None => {
-                (index > row.confirmed && index <= row.once_confirmed).then_some(Self::Forgotten)
-            }
+            None => (index > row.reported_durable && index <= row.reported_before_loss)
+                .then_some(Self::Forgotten),
         };
         match store {
-            Store::Memory => unsynced.or(in_memory.map(Self::InMemory)),
-            Store::Disk => stored,
-            Store::Both => unsynced.or(stored),
+            StorageKind::Memory => unsynced.or(in_memory.map(Self::InMemory)),
+            StorageKind::Disk => stored,
+            StorageKind::Both => unsynced.or(stored),
         }
     }
 }
 
-/*>>draw_strip*/ pub fn strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
+pub fn draw_strip(svg: &mut SvgBuilder, table: &Table, row: &Row, store: StorageKind, area: Area) {
     let canvas = table.canvas;
     let node = row.node;
     draw_background(svg, table, row, store, area);
     let margin =
         (0.09 * area.height).min(0.05 * area.width / table.columns.len() as f64).clamp(1.0, 4.0);
-    if store == Store::Memory && row.is_down() {
+    if store == StorageKind::Memory && row.is_down() {
         svg.rect(area.inset(margin, margin), 5.0, pending_style());
-        return centred_label(svg, area, small_style(), &[canvas.translate(Text::LogsGone)]);
+        return draw_centred_label(
+            svg,
+            area,
+            small_style(),
+            &[canvas.translate(Text::LogsMemoryLost)],
+        );
     }
-    let snapshot_end = if store == Store::Disk {
-        row.snapshot_index.min(row.confirmed)
+    let snapshot_end = if store == StorageKind::Disk {
+        row.snapshot_index.min(row.reported_durable)
     } else {
         row.snapshot_index
     };
     if table.x_after(snapshot_end) > area.x {
-        snapshot(
+        draw_snapshot(
             svg,
             table,
             row,
@@ -91,18 +95,18 @@ impl Cell {
             cell_area = cell_area.cell(1, [2, 1], 0.0);
         }
         let (Some(cell), cell_area) =
-            (Cell::at(row, store, index), cell_area.inset(margin, margin))
+            (EntryState::at(row, store, index), cell_area.inset(margin, margin))
         else {
             continue;
         };
         let symbol =
             node.log.iter().find(|entry| entry.index.0 == index).and_then(|entry| entry.letter);
         if first < last {
-            dots(svg, table, cell, cell_area)
+            draw_ellipsis(svg, table, cell, cell_area)
         } else {
-            entry(svg, table, cell, symbol, cell_area)
+            draw_entry(svg, table, cell, symbol, cell_area)
         }
-        if store != Store::Memory
+        if store != StorageKind::Memory
             && first == last
             && row.repaired.is_some_and(|(repaired, _)| repaired == index)
         {
@@ -112,14 +116,14 @@ impl Cell {
 }
 
 /// Draws the background of a disk strip, and the strip's label.
-fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, area: Area) {
+fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: StorageKind, area: Area) {
     let canvas = table.canvas;
     let node = row.node;
-    if store != Store::Memory {
+    if store != StorageKind::Memory {
         svg.rect(area, 7.0, Style::fill(Colour::Strong).fill_opacity(0.14));
     }
-    if store != Store::Both {
-        let is_faulty = store == Store::Disk
+    if store != StorageKind::Both {
+        let is_faulty = store == StorageKind::Disk
             && (node.disk_lies > 0 || node.disk_full || !node.disk_corrupted.is_empty());
         let text_style =
             if is_faulty { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
@@ -127,19 +131,23 @@ fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store,
         svg.text(
             area.x - 6.0,
             y,
-            text_style.end(),
-            canvas.translate(if store == Store::Disk { Text::LogsDisk } else { Text::LogsMemory }),
+            text_style.right_aligned(),
+            canvas.translate(if store == StorageKind::Disk {
+                Text::LogsDisk
+            } else {
+                Text::LogsMemory
+            }),
         );
     }
 }
 
-/*>>draw_snapshot*/ fn snapshot(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store, block: Area) {
+fn draw_snapshot(svg: &mut SvgBuilder, table: &Table, row: &Row, store: StorageKind, block: Area) {
     let Some((last, _)) = row.node.replica.snapshot else { return };
     let (opacity, foreground) =
-        if store == Store::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
+        if store == StorageKind::Memory { (0.16, Colour::Text) } else { (1.0, Colour::OnClass) };
     svg.rect(block, 5.0, Style::fill(Colour::Class7).fill_opacity(opacity));
     let long_label = table.canvas.fill(Text::LogsSnapshotTo, &[&last.to_string()]);
-    centred_label(
+    draw_centred_label(
         svg,
         block,
         TextStyle::new(12.0, foreground).bold(),
@@ -147,17 +155,17 @@ fn draw_background(svg: &mut SvgBuilder, table: &Table, row: &Row, store: Store,
     );
 }
 
-fn colour(table: &Table, cell: Cell) -> Colour {
+fn colour(table: &Table, cell: EntryState) -> Colour {
     match cell {
-        Cell::InMemory(term)
-        | Cell::Unsynced(term)
-        | Cell::Stored(term)
-        | Cell::Conflicting(term) => Colour::term(table.vocabulary.ordinal(term)),
-        Cell::Cached(_) | Cell::Corrupt | Cell::Forgotten => Colour::Bad,
+        EntryState::InMemory(term)
+        | EntryState::Unsynced(term)
+        | EntryState::Stored(term)
+        | EntryState::Conflicting(term) => Colour::for_term(table.vocabulary.term_ordinal(term)),
+        EntryState::Cached(_) | EntryState::Corrupt | EntryState::Forgotten => Colour::Bad,
     }
 }
 
-/*>>draw_ellipsis*/ fn dots(svg: &mut SvgBuilder, table: &Table, cell: Cell, cell_area: Area) {
+fn draw_ellipsis(svg: &mut SvgBuilder, table: &Table, cell: EntryState, cell_area: Area) {
     let (x, y) = cell_area.middle();
     let step = (cell_area.width / 4.0).min(8.0);
     for offset in [-1.0, 0.0, 1.0] {
@@ -165,21 +173,29 @@ fn colour(table: &Table, cell: Cell) -> Colour {
     }
 }
 
-/*>>draw_entry*/ fn entry(svg: &mut SvgBuilder, table: &Table, cell: Cell, symbol: Option<char>, cell_area: Area) {
+fn draw_entry(
+    svg: &mut SvgBuilder,
+    table: &Table,
+    cell: EntryState,
+    symbol: Option<char>,
+    cell_area: Area,
+) {
     let colour = colour(table, cell);
     let (x, y) = cell_area.middle();
     let mark_radius = (0.22 * cell_area.height).min(0.25 * cell_area.width);
     let (style, foreground, term) = match cell {
-        Cell::InMemory(term) => (Style::fill(colour).fill_opacity(0.18), Colour::Text, term),
-        Cell::Stored(term) => (Style::fill(colour), Colour::OnTerm, term),
-        Cell::Unsynced(term) | Cell::Cached(term) => {
-            (Style::fill(Colour::Panel).edge(colour, 1.5).dash("4 3"), colour, term)
+        EntryState::InMemory(term) => (Style::fill(colour).fill_opacity(0.18), Colour::Text, term),
+        EntryState::Stored(term) => (Style::fill(colour), Colour::OnTerm, term),
+        EntryState::Unsynced(term) | EntryState::Cached(term) => {
+            (Style::fill(Colour::Panel).with_outline(colour, 1.5).dash("4 3"), colour, term)
         }
-        Cell::Conflicting(term) => {
-            (Style::fill(colour).fill_opacity(0.2).edge(Colour::Bad, 1.5), Colour::Text, term)
-        }
-        Cell::Corrupt => {
-            svg.rect(cell_area, 5.0, Style::fill(Colour::BadWash).edge(colour, 2.0));
+        EntryState::Conflicting(term) => (
+            Style::fill(colour).fill_opacity(0.2).with_outline(Colour::Bad, 1.5),
+            Colour::Text,
+            term,
+        ),
+        EntryState::Corrupt => {
+            svg.rect(cell_area, 5.0, Style::fill(Colour::BadWash).with_outline(colour, 2.0));
             let crack = [
                 (x + mark_radius, cell_area.y),
                 (x - mark_radius, y - mark_radius / 2.0),
@@ -188,8 +204,12 @@ fn colour(table: &Table, cell: Cell) -> Colour {
             ];
             return svg.polyline(&crack, Style::line(colour, 2.0));
         }
-        Cell::Forgotten => {
-            svg.rect(cell_area, 5.0, Style::fill(Colour::BadWash).edge(colour, 1.5).dash("4 3"));
+        EntryState::Forgotten => {
+            svg.rect(
+                cell_area,
+                5.0,
+                Style::fill(Colour::BadWash).with_outline(colour, 1.5).dash("4 3"),
+            );
             let cross = [
                 (x - mark_radius, y - mark_radius),
                 (x + mark_radius, y + mark_radius),
@@ -201,11 +221,11 @@ fn colour(table: &Table, cell: Cell) -> Colour {
         }
     };
     svg.rect(cell_area, 5.0, style);
-    if matches!(cell, Cell::Conflicting(_)) {
+    if matches!(cell, EntryState::Conflicting(_)) {
         svg.hatch(cell_area.inset(1.0, 1.0), 8.0, Style::line(colour, 1.2).opacity(0.5));
     }
     let size = (0.45 * cell_area.height).min(0.45 * cell_area.width).clamp(11.0, 20.0).floor();
-    centred_label(
+    draw_centred_label(
         svg,
         cell_area,
         TextStyle::new(size, foreground).bold(),

@@ -28,12 +28,13 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
                 .map(|index| index.0)
                 .or(row.repaired.map(|(index, _)| index)),
         );
-        anchors.extend((row.durable < row.confirmed).then_some(row.durable + 1));
+        anchors.extend((row.durable < row.reported_durable).then_some(row.durable + 1));
     }
     // Always show the last few indexes. Up-to-date logs end there, so the columns do not change
     // with every message.
     anchors.extend((0..(max_columns as u64 / 4).max(1)).map(|back| last_index - back));
-    anchors.extend(logs.rows.iter().flat_map(|row| [row.last, row.conflict.unwrap_or(0)]));
+    anchors
+        .extend(logs.rows.iter().flat_map(|row| [row.last_index, row.first_conflict.unwrap_or(0)]));
     anchors.extend(logs.leader().map(|leader| leader.snapshot_index));
     let early_anchors = || {
         anchors.iter().filter(|index| **index > 0 && **index + max_columns as u64 / 4 < last_index)
@@ -50,14 +51,14 @@ pub fn choose(logs: &Logs, max_columns: usize) -> Vec<Column> {
     {
         let Err(position) = shown.binary_search(&index) else { continue };
         shown.insert(position, index);
-        if folded(&shown).count() > max_columns {
+        if fold_gaps(&shown).count() > max_columns {
             shown.remove(position);
         }
     }
-    folded(&shown).collect()
+    fold_gaps(&shown).collect()
 }
 
-/*>>fold_gaps*/ fn folded(shown: &[u64]) -> impl Iterator<Item = Column> {
+fn fold_gaps(shown: &[u64]) -> impl Iterator<Item = Column> {
     let before = std::iter::once(&0).chain(shown);
     before
         .zip(shown)

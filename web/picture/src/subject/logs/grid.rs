@@ -19,7 +19,7 @@ pub struct Table<'a> {
 }
 
 impl Table<'_> {
-    /*>>row_area*/ pub fn row(&self, index: usize) -> Area {
+    pub fn row_area(&self, index: usize) -> Area {
         self.cells.cell(index, [1, self.logs.rows.len()], 0.0)
     }
 

@@ -11,7 +11,7 @@ use switchyard::view::{ControlView, Health};
 use switchyard::world::ReplicaLog;
 
 /// The maximum number of recent events that are read.
-/*>>RECENT_EVENTS_MAX*/ pub const LOOK_BACK: usize = 8_000;
+pub const RECENT_EVENTS_MAX: usize = 8_000;
 /// The maximum number of entries that are compared between two logs.
 const COMPARED_MAX: usize = 256;
 
@@ -26,7 +26,7 @@ pub struct Logs<'a> {
     pub violation_range: Option<(u64, u64)>,
     /// Whether the entries in `violation_range` were committed and a leader was then elected
     /// without them.
-    /*>>has_lost_commits*/ pub is_lost: bool,
+    pub has_lost_commits: bool,
 }
 
 /// The log of one control node. Invariant: `durable <= reported_durable`.
@@ -37,16 +37,17 @@ pub struct Row<'a> {
     log: Option<ReplicaLog<'a>>,
     /// The last index that exists only in the snapshot.
     pub snapshot_index: u64,
-    /*>>last_index*/ pub last: u64,
-    /*>>commit_index*/ pub commit: u64,
+    pub last_index: u64,
+    pub commit_index: u64,
     /// The last index that the disk reports as durable.
-    /*>>reported_durable*/ pub confirmed: u64,
+    pub reported_durable: u64,
     /// The last index that is actually durable.
     pub durable: u64,
-    /// The last index that the disk had reported as durable before it lost entries, or 0 if it lost none.
-    /*>>reported_before_loss*/ pub once_confirmed: u64,
+    /// The last index that the disk had reported as durable before it lost entries, or 0 if it lost
+    /// none.
+    pub reported_before_loss: u64,
     /// The first entry that the leader will replace.
-    /*>>first_conflict*/ pub conflict: Option<u64>,
+    pub first_conflict: Option<u64>,
     /// The index of the last repaired entry, and the replica that supplied the copy.
     pub repaired: Option<(u64, ReplicaId)>,
 }
@@ -55,30 +56,34 @@ impl<'a> Logs<'a> {
     pub fn new(frame: &'a Frame, session: &'a Session) -> Self {
         let view = &frame.view;
         let world = session.world();
-        let is_shown = frame.side == StageSide::Shown && world.next_seq() == view.next;
+        let is_shown = frame.side == StageSide::Current && world.next_seq() == view.next;
         let row = |node: &'a ControlView| {
             Row::new(node, is_shown.then(|| world.replica_log(node.id)).flatten())
         };
         let rows: Vec<_> = view.control.iter().map(row).collect();
         let mut logs = Self {
             leader: frame.leader().map(|leader| leader.id.index()),
-            last_index: rows.iter().map(|row| row.last.max(row.confirmed)).max().unwrap_or(0),
+            last_index: rows
+                .iter()
+                .map(|row| row.last_index.max(row.reported_durable))
+                .max()
+                .unwrap_or(0),
             violation_range: violation_range(frame),
-            is_lost: view
+            has_lost_commits: view
                 .broken
                 .is_some_and(|violation| violation.invariant == Invariant::LeaderCompleteness),
             rows,
         };
         for row_index in 0..logs.rows.len() {
-            logs.rows[row_index].conflict = logs.conflict(row_index);
-            logs.rows[row_index].once_confirmed = logs.once_confirmed(row_index);
+            logs.rows[row_index].first_conflict = logs.conflict(row_index);
+            logs.rows[row_index].reported_before_loss = logs.reported_before_loss(row_index);
         }
         frame
             .trace()
             .until(view.next)
             .rev()
-            .take(LOOK_BACK)
-            .for_each(|event| logs.note_repair(event));
+            .take(RECENT_EVENTS_MAX)
+            .for_each(|event| logs.record_repair(event));
         logs
     }
 
@@ -114,13 +119,15 @@ impl<'a> Logs<'a> {
         let leader = self.leader_of(row)?;
         let differs = |index: &u64| match (row.term(*index), leader.term(*index)) {
             (Some(term), Some(leader_term)) => term != leader_term,
-            (Some(term), None) => *index > leader.last && term < leader.node.replica.current_term,
+            (Some(term), None) => {
+                *index > leader.last_index && term < leader.node.replica.current_term
+            }
             (None, _) => false,
         };
-        (1..=row.last).rev().take(COMPARED_MAX).take_while(differs).last()
+        (1..=row.last_index).rev().take(COMPARED_MAX).take_while(differs).last()
     }
 
-    /*>>reported_before_loss*/ fn once_confirmed(&self, row_index: usize) -> u64 {
+    fn reported_before_loss(&self, row_index: usize) -> u64 {
         let node = self.rows[row_index].node;
         if node.disk_forgot == 0 && node.disk_truncated == 0 {
             return 0;
@@ -130,11 +137,12 @@ impl<'a> Logs<'a> {
             .iter()
             .flat_map(|row| &row.node.replica.peers)
             .filter(|peer| peer.id == node.id);
-        let lost = self.violation_range.filter(|_| self.is_lost).map_or(0, |(_, last)| last);
+        let lost =
+            self.violation_range.filter(|_| self.has_lost_commits).map_or(0, |(_, last)| last);
         peers.map(|peer| peer.match_index.0).fold(lost, u64::max)
     }
 
-    /*>>record_repair*/ fn note_repair(&mut self, event: &Event) {
+    fn record_repair(&mut self, event: &Event) {
         if let (EventKind::Disk(DiskEvent::EntryRepaired { index, from }), Site::Control(id)) =
             (&event.kind, event.site)
             && let Some(row) = self.rows.get_mut(id.index())
@@ -148,8 +156,9 @@ impl<'a> Row<'a> {
     fn new(node: &'a ControlView, log: Option<ReplicaLog<'a>>) -> Self {
         let replica = &node.replica;
         let last = node.replica.last_index.0;
-        let (confirmed, durable) =
-            log.as_ref().map_or((last, last), |log| (log.confirmed().0, log.durable().0));
+        let (confirmed, durable) = log
+            .as_ref()
+            .map_or((last, last), |log| (log.last_confirmed_index().0, log.last_durable_index().0));
         let snapshot_index = replica.first_index.0.saturating_sub(1);
         let commit = replica.commit_index.0;
         let durable = durable.min(confirmed);
@@ -157,12 +166,12 @@ impl<'a> Row<'a> {
             node,
             log,
             snapshot_index,
-            last,
-            commit,
-            confirmed,
+            last_index: last,
+            commit_index: commit,
+            reported_durable: confirmed,
             durable,
-            once_confirmed: 0,
-            conflict: None,
+            reported_before_loss: 0,
+            first_conflict: None,
             repaired: None,
         }
     }
@@ -174,12 +183,17 @@ impl<'a> Row<'a> {
     /// Returns the term of an entry in memory, or on disk while the node is down.
     pub fn term(&self, index: u64) -> Option<Term> {
         let term = match &self.log {
-            _ if index <= self.snapshot_index || index > self.last => None,
+            _ if index <= self.snapshot_index || index > self.last_index => None,
             Some(log) if self.is_down() => log.term_on_disk(Index(index)),
             Some(log) => log.term_in_memory(Index(index)),
-            None => {
-                self.node.replica.log_terms.iter().rev().nth((self.last - index) as usize).copied()
-            }
+            None => self
+                .node
+                .replica
+                .log_terms
+                .iter()
+                .rev()
+                .nth((self.last_index - index) as usize)
+                .copied(),
         };
         term.filter(|term| *term != Term(0))
     }
@@ -209,6 +223,6 @@ fn violation_range(frame: &Frame) -> Option<(u64, u64)> {
         _ => None,
     };
     let at = frame.view.broken_at.filter(|_| violation.invariant == Invariant::LeaderCompleteness);
-    let end = at.and_then(|at| trace.until(at).rev().take(LOOK_BACK).find_map(end_of_log));
+    let end = at.and_then(|at| trace.until(at).rev().take(RECENT_EVENTS_MAX).find_map(end_of_log));
     Some((end.map_or(violation.index.0, |end| violation.index.0.min(end + 1)), violation.index.0))
 }

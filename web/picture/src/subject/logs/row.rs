@@ -2,12 +2,12 @@
 //! mark and a note.
 
 use super::captions;
-use super::cell::{self, Store};
+use super::cell::{self, StorageKind};
 use super::grid::Table;
 use super::model::Row;
-use crate::parts::{centred_label, label, name_style, small_style, text_width};
+use crate::drawing::{draw_centred_label, draw_label, name_style, small_style, text_width};
 use crate::subject::ClickAction;
-use crate::subject::canvas::{button, keyed_group};
+use crate::subject::canvas::{clickable_group, keyed_group};
 use crate::text::Text;
 use switchyard::consensus::{Flow, Role};
 use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
@@ -30,24 +30,27 @@ pub fn draw(svg: &mut SvgBuilder, table: &Table, row: &Row, area: Area) {
         + (area.height - height - LINE_HEIGHT * lines) / 2.0
         + if has_title { LINE_HEIGHT + 2.0 } else { 0.0 };
     let strips = Area { y, height, ..area };
-    let stores: &[Store] =
-        if table.is_split { &[Store::Memory, Store::Disk] } else { &[Store::Both] };
+    let stores: &[StorageKind] = if table.is_split {
+        &[StorageKind::Memory, StorageKind::Disk]
+    } else {
+        &[StorageKind::Both]
+    };
     for (index, store) in stores.iter().enumerate() {
-        cell::strip(svg, table, row, *store, strips.cell(index, [1, stores.len()], 2.0));
+        cell::draw_strip(svg, table, row, *store, strips.cell(index, [1, stores.len()], 2.0));
     }
     let label_area = if has_title {
         Area::new(0.0, y - LINE_HEIGHT - 2.0, area.right(), LINE_HEIGHT)
     } else {
         Area { x: 0.0, width: area.x, ..strips }
     };
-    button(svg, ClickAction::Replica(row.node.id), &row.node.name, |svg| {
+    clickable_group(svg, ClickAction::Replica(row.node.id), &row.node.name, |svg| {
         draw_node_label(svg, table, row, label_area)
     });
-    marks(svg, table, row, strips, if has_marks { LINE_HEIGHT } else { 0.0 });
-    let (colour, note) = captions::note(canvas.frame, canvas.lang, table.logs, row);
+    draw_index_marks(svg, table, row, strips, if has_marks { LINE_HEIGHT } else { 0.0 });
+    let (colour, note) = captions::log_status_note(canvas.frame, canvas.lang, table.logs, row);
     if has_note {
         let x = if canvas.is_narrow() { 0.0 } else { area.x };
-        label(
+        draw_label(
             svg,
             (x, strips.bottom() + 2.0 * LINE_HEIGHT - 5.0),
             TextStyle::new(12.0, colour),
@@ -73,7 +76,7 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     let node = row.node;
     let canvas = table.canvas;
     let vocabulary = table.vocabulary;
-    let colour = Colour::term(vocabulary.ordinal(node.replica.current_term));
+    let colour = Colour::for_term(vocabulary.term_ordinal(node.replica.current_term));
     let y = label_area.middle().1;
     let radius =
         if canvas.is_narrow() { 10.0_f64 } else { 26.0 }.min(0.42 * label_area.height + 2.0);
@@ -95,16 +98,16 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     }
     let term = vocabulary.term_label(node.replica.current_term);
     let term_style = TextStyle::new(if is_large { 17.0 } else { 12.0 }, Colour::OnTerm).bold();
-    centred_label(
+    draw_centred_label(
         svg,
-        Area::around((x, y + if is_large { 7.0 } else { 0.0 }), 2.0 * radius + 2.0, 20.0),
+        Area::centred_at((x, y + if is_large { 7.0 } else { 0.0 }), 2.0 * radius + 2.0, 20.0),
         term_style,
         &[&term],
     );
     if is_large {
-        centred_label(
+        draw_centred_label(
             svg,
-            Area::around((x, y - 10.0), 48.0, 12.0),
+            Area::centred_at((x, y - 10.0), 48.0, 12.0),
             TextStyle::new(11.0, Colour::OnTerm),
             &[&vocabulary.translate(Text::LogsTerm)],
         );
@@ -116,8 +119,8 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
     if canvas.is_narrow() || label_area.height < 28.0 {
         let compact_name_style =
             TextStyle::new(13.0, if row.is_down() { Colour::Bad } else { Colour::Text }).bold();
-        label(svg, (left, y + 4.5), compact_name_style, 28.0, &node.name);
-        label(
+        draw_label(svg, (left, y + 4.5), compact_name_style, 28.0, &node.name);
+        draw_label(
             svg,
             (left + 28.0, y + 4.5),
             text_style,
@@ -125,21 +128,27 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
             role,
         );
     } else {
-        label(svg, (left, y - 2.0), name_style(), 88.0, &node.name);
-        label(svg, (left, y + 13.0), text_style, 92.0, role);
+        draw_label(svg, (left, y - 2.0), name_style(), 88.0, &node.name);
+        draw_label(svg, (left, y + 13.0), text_style, 92.0, role);
     }
 }
 
 /// Marks the commit index, and the index at which the leader probes for the last common entry.
 /// `label_height` is the space for their labels below the strips.
-/*>>draw_index_marks*/ fn marks(svg: &mut SvgBuilder, table: &Table, row: &Row, strips: Area, label_height: f64) {
+fn draw_index_marks(
+    svg: &mut SvgBuilder,
+    table: &Table,
+    row: &Row,
+    strips: Area,
+    label_height: f64,
+) {
     let canvas = table.canvas;
     let y = strips.bottom() + 13.0;
     let mut commit_label = Area::default();
     if !row.is_down() {
-        let x = table.x_after(row.commit);
+        let x = table.x_after(row.commit_index);
         let text_style = TextStyle::new(12.0, Colour::Text).bold();
-        let text = canvas.fill(Text::LogsCommit, &[&row.commit.to_string()]);
+        let text = canvas.fill(Text::LogsCommit, &[&row.commit_index.to_string()]);
         let label_width = text_width(text_style, &text);
         let left = if x - label_width - 5.0 >= strips.x { -label_width - 5.0 } else { 5.0 };
         commit_label = Area::new(x + left, y, label_width, 1.0);
@@ -148,7 +157,7 @@ fn draw_node_label(svg: &mut SvgBuilder, table: &Table, row: &Row, label_area: A
                 [0.0, -1.0, 0.0, strips.height + (label_height - 2.0).max(0.0)],
                 Style::line(Colour::Text, 2.5),
             );
-            label(
+            draw_label(
                 svg,
                 (left, y - strips.y),
                 text_style,

@@ -5,7 +5,7 @@ use super::columns;
 use super::grid::Table;
 use super::model::Logs;
 use super::{captions, row};
-use crate::parts::{centred_label, label, small_style, text_width};
+use crate::drawing::{draw_centred_label, draw_label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::text::Text;
 use crate::wording::vocabulary::Vocabulary;
@@ -56,21 +56,21 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas) -> f64 {
         cells,
         is_split,
     };
-    table.head(svg);
+    table.draw_header(svg);
     for (row_index, log_row) in logs.rows.iter().enumerate() {
-        row::draw(svg, &table, log_row, table.row(row_index));
+        row::draw(svg, &table, log_row, table.row_area(row_index));
     }
     table.draw_partitions(svg);
-    table.transfers(svg);
+    table.draw_transfers(svg);
     if footer_height > 0.0 {
-        table.copies(svg);
+        table.draw_copy_counts(svg);
     }
     (cells.bottom() + footer_height).max(area.height)
 }
 
 impl Table<'_> {
     /// Draws the log indexes, and above them the safety violation or a hint on how to read a cell.
-    /*>>draw_header*/ fn head(&self, svg: &mut SvgBuilder) {
+    fn draw_header(&self, svg: &mut SvgBuilder) {
         let canvas = self.canvas;
         let mut hint_end = self.canvas.area.width;
         if let Some((first, last)) = self.logs.violation_range {
@@ -81,27 +81,32 @@ impl Table<'_> {
                 8.0,
                 Style::fill(Colour::Bad).fill_opacity(0.11),
             );
-            let text = if self.logs.is_lost { Text::LogsLost } else { Text::LogsViolated };
+            let text = if self.logs.has_lost_commits { Text::LogsLost } else { Text::LogsViolated };
             let text = canvas.fill(text, &[&captions::range_label(canvas.lang, first, last)]);
             let style = TextStyle::new(13.0, Colour::Bad).bold();
             let label_width = text_width(style, &text);
             hint_end =
                 ((from + to - label_width) / 2.0).min(canvas.area.width - label_width).max(0.0);
-            label(svg, (hint_end, 14.0), style, canvas.area.width, &text);
+            draw_label(svg, (hint_end, 14.0), style, canvas.area.width, &text);
         }
         let hint = self.vocabulary.translate(Text::LogsHint);
         let x = if canvas.is_narrow() { 0.0 } else { self.cells.x + 2.0 };
         if x + text_width(small_style(), &hint) + 8.0 < hint_end {
             svg.text(x, 13.0, small_style(), &hint);
         }
-        svg.text(self.cells.x - 8.0, 31.0, small_style().end(), canvas.translate(Text::LogsIndex));
+        svg.text(
+            self.cells.x - 8.0,
+            31.0,
+            small_style().right_aligned(),
+            canvas.translate(Text::LogsIndex),
+        );
         for (column, (first, last)) in self.columns.iter().enumerate() {
             let is_violated =
                 self.logs.violation_range.is_some_and(|(from, to)| (from..=to).contains(first));
             let style =
                 if is_violated { TextStyle::new(12.0, Colour::Bad).bold() } else { small_style() };
             let cell_area = self.cell_area(Area { y: 18.0, height: 18.0, ..self.cells }, column);
-            centred_label(
+            draw_centred_label(
                 svg,
                 cell_area,
                 style,
@@ -111,13 +116,13 @@ impl Table<'_> {
     }
 
     /// Draws the number of logs that have each entry, in bold if it is a majority.
-    /*>>draw_copy_counts*/ fn copies(&self, svg: &mut SvgBuilder) {
+    fn draw_copy_counts(&self, svg: &mut SvgBuilder) {
         let strip = Area { y: self.cells.bottom() + 2.0, height: 22.0, ..self.cells };
         let total = self.logs.rows.len();
         svg.text(
             strip.x - 8.0,
             strip.y + 15.0,
-            small_style().end(),
+            small_style().right_aligned(),
             self.canvas.translate(Text::LogsCopies),
         );
         for (column, (index, _)) in
@@ -125,11 +130,11 @@ impl Table<'_> {
         {
             let Some((term, count)) = self.logs.copies(*index) else { continue };
             let style = if 2 * count > total {
-                TextStyle::new(13.0, Colour::term(self.vocabulary.ordinal(term))).bold()
+                TextStyle::new(13.0, Colour::for_term(self.vocabulary.term_ordinal(term))).bold()
             } else {
                 small_style()
             };
-            centred_label(
+            draw_centred_label(
                 svg,
                 self.cell_area(strip, column),
                 style,
@@ -138,7 +143,8 @@ impl Table<'_> {
         }
     }
 
-    /// Draws a line between adjacent rows if the link between their nodes is cut in either direction.
+    /// Draws a line between adjacent rows if the link between their nodes is cut in either
+    /// direction.
     fn draw_partitions(&self, svg: &mut SvgBuilder) {
         let canvas = self.canvas;
         let style = TextStyle::new(12.0, Colour::Bad).bold();
@@ -153,11 +159,11 @@ impl Table<'_> {
             {
                 continue;
             }
-            let row = self.row(row_index);
+            let row = self.row_area(row_index);
             let text = canvas.translate(Text::LogsCut);
             let mut end = canvas.area.width;
             if end >= 900.0 && row.height > 70.0 {
-                svg.text(end, row.bottom() + 4.0, style.end(), text);
+                svg.text(end, row.bottom() + 4.0, style.right_aligned(), text);
                 end -= text_width(style, text) + 8.0;
             }
             svg.line(
@@ -169,7 +175,7 @@ impl Table<'_> {
 
     /// Draws the snapshots and repair copies in flight. Appends are drawn only in runs without a
     /// workload, because they would otherwise flicker.
-    /*>>draw_transfers*/ fn transfers(&self, svg: &mut SvgBuilder) {
+    fn draw_transfers(&self, svg: &mut SvgBuilder) {
         let view = &self.canvas.frame.view;
         for message in view.messages.iter().filter(|message| !message.lost) {
             let (Site::Control(from), Site::Control(to)) = (message.from, message.to) else {
@@ -179,9 +185,9 @@ impl Table<'_> {
             let (colour, index) = match message.what {
                 MessageKind::Append if view.classes.is_empty() => (
                     Colour::Accent,
-                    self.logs.peer(row).map(|peer| peer.next_index.0.min(row.last + 1)),
+                    self.logs.peer(row).map(|peer| peer.next_index.0.min(row.last_index + 1)),
                 ),
-                MessageKind::Snapshot => (Colour::Good, Some(row.last + 1)),
+                MessageKind::Snapshot => (Colour::Good, Some(row.last_index + 1)),
                 MessageKind::Repair(RepairMessage::RepairReply) => {
                     (Colour::Good, row.node.disk_corrupted.first().map(|it| it.0))
                 }
@@ -192,10 +198,10 @@ impl Table<'_> {
             };
             let progress = view.now.since(message.sent).0 as f64
                 / message.due.since(message.sent).0.max(1) as f64;
-            let [start, end] = [from, to].map(|id| self.row(id.index()).middle().1);
+            let [start, end] = [from, to].map(|id| self.row_area(id.index()).middle().1);
             let y = start + (end - start) * progress.clamp(0.05, 1.0);
             svg.line([x, start, x, y], Style::line(colour, 2.0));
-            svg.circle(x, y, 9.0, Style::fill(colour).edge(Colour::Stage, 1.5));
+            svg.circle(x, y, 9.0, Style::fill(colour).with_outline(Colour::Stage, 1.5));
             svg.arrowhead((x, start), (x, y + 5.0 * (end - start).signum()), Colour::OnTerm);
         }
     }

@@ -1,9 +1,9 @@
-use super::cell::{Cell, Store};
+use super::cell::{EntryState, StorageKind};
 use super::model::Logs;
 use super::{PICTURE, columns, knob};
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{self, DESKTOP_SIZE, Drawn};
+use crate::subject::test_support::{self, DESKTOP_SIZE, RenderedPicture};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -21,7 +21,7 @@ script: [{{at: 500ms, lying_disk: {{node: n1, writes: 4}}}}, {{at: 1s, crash: n1
 }
 
 fn frame_at(key: &str, millis: u64) -> Frame {
-    let mut player = check::player(key);
+    let mut player = test_support::player(key);
     player.seek(Time(millis * 1_000));
     player.frame()
 }
@@ -31,11 +31,13 @@ fn caption_text(frame: &Frame) -> String {
 }
 
 /// Returns the log indexes at which the disk cell of `node` satisfies `predicate`.
-/*>>disk_indexes_where*/ fn on_disk(frame: &Frame, node: usize, predicate: fn(Cell) -> bool) -> Vec<u64> {
+fn disk_indexes_where(frame: &Frame, node: usize, predicate: fn(EntryState) -> bool) -> Vec<u64> {
     let session = frame.session();
     let logs = Logs::new(frame, &session);
     (1..=logs.last_index)
-        .filter(|index| Cell::at(&logs.rows[node], Store::Disk, *index).is_some_and(predicate))
+        .filter(|index| {
+            EntryState::at(&logs.rows[node], StorageKind::Disk, *index).is_some_and(predicate)
+        })
         .collect()
 }
 
@@ -49,7 +51,7 @@ fn picture_is_legible_under_every_protocol_with_a_log() {
         "{raft: {nodes: 1}}",
         "{raft: {nodes: 9, sync: 5ms}}",
     ];
-    check::assert_is_sound(
+    test_support::assert_picture_invariants(
         PictureKind::Logs,
         &controls.map(scenario_with_control).each_ref().map(String::as_str),
     );
@@ -58,9 +60,9 @@ fn picture_is_legible_under_every_protocol_with_a_log() {
 #[test]
 fn cells_and_commit_marks_match_the_view() {
     for key in ["log-repair", "snapshot"] {
-        check::for_each_frame(&mut check::player(key), 7, |frame| {
+        test_support::for_each_frame(&mut test_support::player(key), 7, |frame| {
             let session = frame.session();
-            let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+            let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
             let logs = Logs::new(frame, &session);
             let columns = columns::choose(&logs, 9);
             assert!(columns.len() <= 9);
@@ -69,8 +71,8 @@ fn cells_and_commit_marks_match_the_view() {
             for row in logs.rows.iter().filter(|row| !row.is_down()) {
                 for entry in &row.node.log {
                     assert_eq!(
-                        Cell::at(row, Store::Memory, entry.index.0),
-                        Some(Cell::InMemory(entry.term))
+                        EntryState::at(row, StorageKind::Memory, entry.index.0),
+                        Some(EntryState::InMemory(entry.term))
                     );
                 }
                 let (commit, key) =
@@ -94,27 +96,38 @@ fn cells_and_commit_marks_match_the_view() {
 fn new_leader_lacks_the_entries_that_its_disk_only_cached() {
     let lost: Vec<_> = (112..=175).collect();
     assert_eq!(
-        on_disk(&frame_at("lying-disk", 5_999), 1, |cell| matches!(cell, Cell::Cached(_))),
+        disk_indexes_where(&frame_at("lying-disk", 5_999), 1, |cell| matches!(
+            cell,
+            EntryState::Cached(_)
+        )),
         lost
     );
-    assert_eq!(on_disk(&frame_at("lying-disk", 6_050), 1, |cell| cell == Cell::Forgotten), lost);
+    assert_eq!(
+        disk_indexes_where(&frame_at("lying-disk", 6_050), 1, |cell| cell == EntryState::Forgotten),
+        lost
+    );
     let frame = frame_at("lying-disk", 6_304);
     assert_eq!(
         caption_text(&frame),
         "Safety violated: n2 won term 2 without the committed entries 112 to 175."
     );
-    let drawn = Drawn::render(&frame, Lang::En, [334.0, 230.0]);
+    let drawn = RenderedPicture::render(&frame, Lang::En, [334.0, 230.0]);
     assert!(drawn.texts.iter().any(|(text, ..)| text == "112 to 175: committed, then lost"));
 }
 
 #[test]
 fn damage_and_conflicts_are_drawn_until_they_are_repaired() {
-    assert_eq!(on_disk(&frame_at("corrupt-disk", 7_000), 1, |cell| cell == Cell::Corrupt), [51]);
+    assert_eq!(
+        disk_indexes_where(&frame_at("corrupt-disk", 7_000), 1, |cell| cell == EntryState::Corrupt),
+        [51]
+    );
     let repaired = frame_at("corrupt-disk", 8_200);
-    assert_eq!(on_disk(&repaired, 1, |cell| cell == Cell::Corrupt), [0; 0]);
+    assert_eq!(disk_indexes_where(&repaired, 1, |cell| cell == EntryState::Corrupt), [0; 0]);
     assert_eq!(caption_text(&repaired), "n2 repairs entry 51 with the copy of n1.");
     let conflicts = |millis| {
-        on_disk(&frame_at("log-repair", millis), 6, |cell| matches!(cell, Cell::Conflicting(_)))
+        disk_indexes_where(&frame_at("log-repair", millis), 6, |cell| {
+            matches!(cell, EntryState::Conflicting(_))
+        })
     };
     assert_eq!(conflicts(35), (4..=11).collect::<Vec<_>>());
     assert!(conflicts(500).is_empty());

@@ -1,8 +1,11 @@
-//! A bar chart with a row for each class, job, tenant or team. A row shows a waiting time, or a share of the cluster compared with the equal or guaranteed share.
+//! A bar chart with a row for each class, job, tenant or team. A row shows a waiting time, or a
+//! share of the cluster compared with the equal or guaranteed share.
 
 use super::model::{CPU, EPSILON, MEMORY, Model, Topic, job_colour, tenant_colour};
+use crate::drawing::{
+    draw_card_background, draw_headline_metric, draw_label, heading_style, small_style, text_width,
+};
 use crate::numbers::{format_percent, format_seconds, format_trimmed};
-use crate::parts::{card, heading_style, headline_metric, label, small_style, text_width};
 use crate::subject::canvas::keyed_group;
 use crate::text::{Lang, Text};
 use switchyard::view::{BatchJobView, BatchQueueView, BatchStatus, ClassView};
@@ -36,7 +39,7 @@ pub fn build(model: &Model) -> Bars {
     let lang = model.lang;
     let (title, legend, mut rows) = match model.topic {
         Topic::Placement | Topic::Backfilling => (Text::PackingWaits, None, class_rows(model)),
-        Topic::Gangs | Topic::Holding => (Text::PackingJobWaits, None, job_rows(model)),
+        Topic::Gangs | Topic::GangHoldAndWait => (Text::PackingJobWaits, None, job_rows(model)),
         Topic::Tenants => (Text::PackingShares, Some(Text::PackingEqualMark), tenant_rows(model)),
         Topic::Teams => (Text::PackingShares, Some(Text::PackingGuaranteeMark), team_rows(model)),
     };
@@ -61,10 +64,11 @@ fn class_rows(model: &Model) -> Vec<Row> {
         let wait = if done > 0 { Some(class.metrics.wait.mean) } else { wait_so_far(model, class) };
         let source = sources.iter().find(|source| source.class == class.name);
         let note = match source.and_then(|source| source.weight.zip(source.cpu)) {
-            Some((weight, cpu)) => {
-                lang.fill(Text::PackingWorth, &[&weight.to_string(), &format_trimmed(cpu, 1)])
-            }
-            None => lang.fill(Text::PackingDone, &[&done.to_string()]),
+            Some((weight, cpu)) => lang.translate_with(
+                Text::PackingWeightAndCpu,
+                &[&weight.to_string(), &format_trimmed(cpu, 1)],
+            ),
+            None => lang.translate_with(Text::PackingDone, &[&done.to_string()]),
         };
         let name = model.translate_name(&class.name);
         let value = wait.map_or_else(|| "–".to_owned(), format_seconds);
@@ -72,7 +76,7 @@ fn class_rows(model: &Model) -> Vec<Row> {
             name,
             value,
             note,
-            colour: Colour::class(class.id.0),
+            colour: Colour::for_class(class.id.0),
             fraction: wait.unwrap_or_default(),
             mark: None,
         }
@@ -85,7 +89,7 @@ fn class_rows(model: &Model) -> Vec<Row> {
 fn wait_so_far(model: &Model, class: &ClassView) -> Option<f64> {
     let view = &model.frame.view;
     let waiting = view.central.tasks.iter().map(|task| (task, view.now));
-    let present = waiting.chain(model.running().map(|(_, task)| (task, task.since)));
+    let present = waiting.chain(model.running_tasks().map(|(_, task)| (task, task.since)));
     let waits = present
         .filter(|(task, _)| task.class == class.id)
         .map(|(task, until)| until.since(task.arrival));
@@ -102,7 +106,7 @@ fn job_rows(model: &Model) -> Vec<Row> {
         } else {
             format_seconds(job.wait)
         },
-        note: status(model.lang, job),
+        note: job_status_label(model.lang, job),
         colour: job_colour(index),
         fraction: job.wait,
         mark: None,
@@ -110,15 +114,15 @@ fn job_rows(model: &Model) -> Vec<Row> {
     model.jobs().iter().enumerate().take(ROWS_MAX).map(row).collect()
 }
 
-/*>>job_status_label*/ pub fn status(lang: Lang, job: &BatchJobView) -> String {
+pub fn job_status_label(lang: Lang, job: &BatchJobView) -> String {
     let text = match job.status {
-        BatchStatus::Expected => Text::JobExpected,
+        BatchStatus::Expected => Text::JobNotSubmitted,
         BatchStatus::Waiting => Text::JobWaits,
         BatchStatus::Running => Text::JobRuns,
         BatchStatus::Done => Text::JobDone,
         BatchStatus::Failed => Text::JobFailed,
     };
-    lang.fill(text, &[&format_seconds(job.turnaround.unwrap_or_default())])
+    lang.translate_with(text, &[&format_seconds(job.turnaround.unwrap_or_default())])
 }
 
 /// Returns a row for each tenant. The bar is always the tenant's dominant (largest) share, which
@@ -128,13 +132,13 @@ fn tenant_rows(model: &Model) -> Vec<Row> {
     let holdings = model.world.tenant_holdings();
     // Entry 0 holds the resources of the tasks that have no tenant.
     let named_tenants = holdings.len().saturating_sub(1);
-    let total = [0, 1, 2].map(|resource| model.capacity(resource).max(EPSILON));
+    let total = [0, 1, 2].map(|resource| model.total_capacity(resource).max(EPSILON));
     let row = |(index, (name, held)): (usize, &(&str, [f64; 3]))| {
         let shares = [0, 1, 2].map(|resource| held[resource] / total[resource]);
         let fraction = shares.into_iter().fold(0.0, f64::max);
         let note = if model.has_memory {
-            lang.fill(
-                Text::PackingBoth,
+            lang.translate_with(
+                Text::PackingCpuAndMemoryShares,
                 &[&format_percent(shares[CPU]), &format_percent(shares[MEMORY])],
             )
         } else {
@@ -145,7 +149,7 @@ fn tenant_rows(model: &Model) -> Vec<Row> {
         } else {
             model.translate_name(name)
         };
-        let value = lang.fill(Text::PackingPercent, &[&format_percent(fraction)]);
+        let value = lang.translate_with(Text::PackingPercent, &[&format_percent(fraction)]);
         Row {
             name,
             value,
@@ -167,8 +171,8 @@ fn team_rows(model: &Model) -> Vec<Row> {
     let specs = model.session.scenario().batch.as_ref().map_or(&[][..], |batch| &batch.jobs);
     let row = |queue: &BatchQueueView| Row {
         name: "› ".repeat(queue.depth.min(3) as usize) + &model.translate_name(&queue.name),
-        value: lang.fill(Text::PackingPercent, &[&format_percent(queue.share)]),
-        note: lang.fill(Text::PackingGuaranteed, &[&format_percent(queue.guaranteed)]),
+        value: lang.translate_with(Text::PackingPercent, &[&format_percent(queue.share)]),
+        note: lang.translate_with(Text::PackingGuaranteed, &[&format_percent(queue.guaranteed)]),
         colour: specs
             .iter()
             .position(|job| job.queue.as_ref() == Some(&queue.name))
@@ -189,22 +193,24 @@ fn team_rows(model: &Model) -> Vec<Row> {
 }
 
 pub fn draw(svg: &mut SvgBuilder, bars: &Bars, area: Area) {
-    let (head, body) = card(svg, area).inset(0.0, -4.0).split_top(18.0, 2.0);
+    let (head, body) = draw_card_background(svg, area).inset(0.0, -4.0).split_top(18.0, 2.0);
     let shown_count = bars.rows.len().min(((body.height + 1.0) / 16.0) as usize);
-    let overflow_note =
-        bars.lang.fill(Text::PictureMore, &[&(bars.rows.len() - shown_count).to_string()]);
+    let overflow_note = bars
+        .lang
+        .translate_with(Text::PictureMore, &[&(bars.rows.len() - shown_count).to_string()]);
     let legend = if shown_count < bars.rows.len() { &overflow_note } else { bars.legend };
-    label(svg, (head.x, head.y + 12.0), heading_style(), head.width, bars.title);
+    draw_label(svg, (head.x, head.y + 12.0), heading_style(), head.width, bars.title);
     if text_width(heading_style(), bars.title) + text_width(small_style(), legend) + 6.0
         <= head.width
     {
-        svg.text(head.right(), head.y + 12.0, small_style().end(), legend);
+        svg.text(head.right(), head.y + 12.0, small_style().right_aligned(), legend);
     }
     let row_height = (body.height / shown_count.max(1) as f64).min(90.0);
     let rest = body.split_top(row_height * shown_count as f64, 8.0).1;
     if rest.height >= 56.0 {
-        let busy = bars.lang.fill(Text::PackingPercent, &[&format_percent(bars.utilisation)]);
-        headline_metric(
+        let busy =
+            bars.lang.translate_with(Text::PackingPercent, &[&format_percent(bars.utilisation)]);
+        draw_headline_metric(
             svg,
             Area { y: rest.bottom() - 56.0, ..rest },
             Colour::Text,
@@ -233,23 +239,29 @@ fn draw_compact_row(svg: &mut SvgBuilder, row: &Row, cell: Area) {
     let y = cell.height / 2.0;
     let style = TextStyle::new(12.0, Colour::Text);
     let name_width = (0.36 * cell.width).min(110.0);
-    label(svg, (0.0, y + 4.0), style, name_width - 4.0, &row.name);
+    draw_label(svg, (0.0, y + 4.0), style, name_width - 4.0, &row.name);
     let value_width = if row.mark.is_some() { 46.0 } else { 72.0 };
     draw_bar(svg, row, Area::new(name_width, y - 5.0, cell.width - name_width - value_width, 10.0));
-    label(svg, (cell.width, y + 4.0), style.bold().end(), value_width - 2.0, &row.value);
+    draw_label(
+        svg,
+        (cell.width, y + 4.0),
+        style.bold().right_aligned(),
+        value_width - 2.0,
+        &row.value,
+    );
 }
 
 /// Draws a row's name and value above its bar, and its note below if there is space.
 fn draw_row(svg: &mut SvgBuilder, row: &Row, cell: Area) {
     let (size, thickness) = if cell.height >= 74.0 { (22.0, 16.0) } else { (14.0, 9.0) };
-    let value_style = TextStyle::new(size, Colour::Text).bold().end();
+    let value_style = TextStyle::new(size, Colour::Text).bold().right_aligned();
     let y = size + 3.0;
-    label(svg, (cell.width, y), value_style, 0.6 * cell.width, &row.value);
+    draw_label(svg, (cell.width, y), value_style, 0.6 * cell.width, &row.value);
     let name_width = cell.width - text_width(value_style, &row.value).min(0.6 * cell.width) - 6.0;
-    label(svg, (0.0, y), TextStyle::new(14.0, Colour::Text).bold(), name_width, &row.name);
+    draw_label(svg, (0.0, y), TextStyle::new(14.0, Colour::Text).bold(), name_width, &row.name);
     draw_bar(svg, row, Area::new(0.0, y + 7.0, cell.width, thickness));
     if cell.height >= 52.0 {
-        label(svg, (0.0, y + thickness + 23.0), small_style(), cell.width, &row.note);
+        draw_label(svg, (0.0, y + thickness + 23.0), small_style(), cell.width, &row.note);
     }
 }
 
@@ -263,7 +275,7 @@ fn draw_bar(svg: &mut SvgBuilder, row: &Row, area: Area) {
     );
     if let Some(mark) = row.mark {
         let mark =
-            Area::around((area.x + area.width * mark, area.middle().1), 4.0, area.height + 7.0);
-        svg.rect(mark, 1.0, Style::fill(Colour::Text).edge(Colour::Panel, 1.0));
+            Area::centred_at((area.x + area.width * mark, area.middle().1), 4.0, area.height + 7.0);
+        svg.rect(mark, 1.0, Style::fill(Colour::Text).with_outline(Colour::Panel, 1.0));
     }
 }

@@ -5,9 +5,11 @@
 //! fits into that rectangle.
 
 use super::model::{CPU, EPSILON, MEMORY, Model, fits, job_colour};
+use crate::drawing::{
+    draw_centred_label, draw_label, heading_style, pending_style, small_style, text_width,
+};
 use crate::numbers::{format_percent, format_trimmed};
-use crate::parts::{centred_label, heading_style, label, pending_style, small_style, text_width};
-use crate::subject::canvas::{ClickAction, button, keyed_group};
+use crate::subject::canvas::{ClickAction, clickable_group, keyed_group};
 use crate::text::Text;
 use switchyard::view::{Health, TaskView, WorkerView};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -57,7 +59,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         let inner =
             Area::new(x + (slot - bin_width) / 2.0, bins_area.bottom() - height, bin_width, height);
         let bin = Bin { model, node, area: inner };
-        button(svg, ClickAction::Worker(node.id), &node.name, |svg| {
+        clickable_group(svg, ClickAction::Worker(node.id), &node.name, |svg| {
             bin.draw_walls(svg);
             bin.draw_name(
                 svg,
@@ -91,11 +93,11 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
 
 fn draw_heading(svg: &mut SvgBuilder, model: &Model, area: Area, omitted: usize) {
     let overflow_note = if omitted > 0 {
-        model.lang.fill(Text::PictureMore, &[&omitted.to_string()])
+        model.lang.translate_with(Text::PictureMore, &[&omitted.to_string()])
     } else {
         String::new()
     };
-    svg.text(area.right(), area.y + 12.0, small_style().end(), &overflow_note);
+    svg.text(area.right(), area.y + 12.0, small_style().right_aligned(), &overflow_note);
     let max_width = area.width - text_width(small_style(), &overflow_note) - 4.0;
     let axes = model.lang.translate(Text::PackingAxes);
     let axes = if text_width(heading_style(), axes) <= max_width {
@@ -105,7 +107,7 @@ fn draw_heading(svg: &mut SvgBuilder, model: &Model, area: Area, omitted: usize)
     };
 
     let title = if model.has_memory { axes } else { model.lang.translate(Text::PackingProcessors) };
-    label(svg, (area.x, area.y + 12.0), heading_style(), max_width, title);
+    draw_label(svg, (area.x, area.y + 12.0), heading_style(), max_width, title);
 }
 
 fn draw_axis(svg: &mut SvgBuilder, max_processors: f64, area: Area) {
@@ -118,10 +120,10 @@ fn draw_axis(svg: &mut SvgBuilder, max_processors: f64, area: Area) {
         let right = area.right();
         let y = area.bottom() - area.height * fraction;
         svg.line([right - 5.0, y, right - 1.0, y], Style::line(Colour::Strong, 1.0));
-        label(
+        draw_label(
             svg,
             (right - 8.0, y + 3.0),
-            small_style().end(),
+            small_style().right_aligned(),
             area.width - 8.0,
             &format_trimmed(max_processors * fraction, 1),
         );
@@ -181,7 +183,8 @@ impl Bin<'_> {
         svg.polyline(&[(left, walls.y), (left, bottom), (right, bottom), (right, walls.y)], style);
     }
 
-    /// Draws the node's name and, below it, its utilisation and one detail: its fault, else its speed if the nodes' speeds differ, else its price if the scenario sets prices.
+    /// Draws the node's name and, below it, its utilisation and one detail: its fault, else its
+    /// speed if the nodes' speeds differ, else its price if the scenario sets prices.
     fn draw_name(&self, svg: &mut SvgBuilder, area: Area) {
         let lang = self.model.lang;
         let node = self.node;
@@ -190,31 +193,44 @@ impl Bin<'_> {
         let free = format!(
             "{} · {}",
             node.name,
-            lang.fill(Text::PackingFree, &[&format_trimmed(self.free()[CPU], 1)])
+            lang.translate_with(Text::PackingFree, &[&format_trimmed(self.free()[CPU], 1)])
         );
         let style =
             TextStyle::new(if area.width < 60.0 { 11.0 } else { 13.0 }, Colour::Text).bold();
         if text_width(style, &free) + 8.0 <= area.width {
-            centred_label(svg, first, style, &[&free])
+            draw_centred_label(svg, first, style, &[&free])
         } else {
-            label(svg, (first.middle().0, first.y + 12.0), style.middle(), area.width, &node.name)
+            draw_label(
+                svg,
+                (first.middle().0, first.y + 12.0),
+                style.centred(),
+                area.width,
+                &node.name,
+            )
         }
         let is_priced = self.model.session.scenario().nodes.iter().any(|spec| spec.price.is_some());
         let detail = match node.health {
             Health::Crashed => lang.translate(Text::Crashed).to_owned(),
             Health::Paused => lang.translate(Text::Paused).to_owned(),
             _ if nodes.iter().any(|other| other.speed != node.speed) => {
-                lang.fill(Text::PackingSpeed, &[&format_trimmed(node.speed, 2)])
+                lang.translate_with(Text::PackingSpeed, &[&format_trimmed(node.speed, 2)])
             }
-            _ if is_priced => lang.fill(Text::PackingPrice, &[&format_trimmed(node.price, 2)]),
+            _ if is_priced => {
+                lang.translate_with(Text::PackingPrice, &[&format_trimmed(node.price, 2)])
+            }
             _ => String::new(),
         };
         let [busy, percent_only] = [Text::PackingBusy, Text::PackingPercent]
-            .map(|template| lang.fill(template, &[&format_percent(node.utilisation)]));
+            .map(|template| lang.translate_with(template, &[&format_percent(node.utilisation)]));
         if detail.is_empty() {
-            centred_label(svg, second, small_style(), &[&busy, &percent_only])
+            draw_centred_label(svg, second, small_style(), &[&busy, &percent_only])
         } else {
-            centred_label(svg, second, small_style(), &[&format!("{detail} · {busy}"), &detail])
+            draw_centred_label(
+                svg,
+                second,
+                small_style(),
+                &[&format!("{detail} · {busy}"), &detail],
+            )
         }
     }
 
@@ -224,7 +240,8 @@ impl Bin<'_> {
         let model = self.model;
         let mut below = [0.0; 3];
         let held = model.gangs.iter().flat_map(|gang| {
-            let members = gang.holds().iter().zip(1..).filter(|(node, _)| **node == self.node.id);
+            let members =
+                gang.held_nodes().iter().zip(1..).filter(|(node, _)| **node == self.node.id);
             members.map(move |(_, member)| {
                 let name = format!("{} {member}", model.job_name(gang.job()));
                 (
@@ -241,7 +258,7 @@ impl Bin<'_> {
             (
                 format!("task-{}{attempt_suffix}", task.id.0),
                 task.name.clone(),
-                model.colour(task.id, task.class),
+                model.task_colour(task.id, task.class),
                 task.demand,
             )
         });
@@ -282,7 +299,7 @@ impl Bin<'_> {
         svg.rect(block.inset(margin, margin), 3.0, Style::fill(colour));
         let large = TextStyle::new(14.0, Colour::OnClass).bold();
         let is_large = block.height >= 40.0 && text_width(large, name) + 16.0 <= block.width;
-        centred_label(
+        draw_centred_label(
             svg,
             block,
             if is_large { large } else { TextStyle { size: 11.0, ..large } },
@@ -294,7 +311,7 @@ impl Bin<'_> {
         svg.rect(
             block.inset(2.0, 2.0),
             5.0,
-            Style::fill(colour).fill_opacity(0.18).edge(colour, 2.0),
+            Style::fill(colour).fill_opacity(0.18).with_outline(colour, 2.0),
         );
         draw_name_and_note(
             svg,
@@ -322,17 +339,17 @@ impl Bin<'_> {
         let free = self.draw_hatching(svg);
         let amount = format_trimmed(self.free()[CPU], 1);
         let style = TextStyle::new(12.0, Colour::Text).bold();
-        let texts = [self.model.lang.fill(Text::PackingStranded, &[&amount]), amount];
+        let texts = [self.model.lang.translate_with(Text::PackingStranded, &[&amount]), amount];
         if let Some(text) = texts
             .iter()
             .find(|text| text_width(style, text) + 8.0 <= free.width && free.height >= 15.0)
         {
             svg.rect(
-                Area::around(free.middle(), text_width(style, text) + 8.0, 15.0),
+                Area::centred_at(free.middle(), text_width(style, text) + 8.0, 15.0),
                 3.0,
                 Style::fill(Colour::Panel),
             );
-            centred_label(svg, free, style, &[text]);
+            draw_centred_label(svg, free, style, &[text]);
         }
     }
 
@@ -346,21 +363,21 @@ impl Bin<'_> {
         let block = Area::new(0.0, 0.0, right - unclipped.x, unclipped.bottom() - top);
         let lang = self.model.lang;
         keyed_group(svg, &format!("misfit-{}", task.id.0), (unclipped.x, top), |svg| {
-            button(svg, ClickAction::Task(task.id), &task.name, |svg| {
+            clickable_group(svg, ClickAction::Task(task.id), &task.name, |svg| {
                 svg.rect(
                     block.inset(1.0, 1.0),
                     4.0,
                     Style::fill(Colour::BadWash)
                         .fill_opacity(0.8)
-                        .edge(Colour::Bad, 2.0)
+                        .with_outline(Colour::Bad, 2.0)
                         .dash("5 3"),
                 );
                 let texts = [
-                    &lang.fill(Text::PackingNoFit, &[&task.name]),
+                    &lang.translate_with(Text::PackingNoFit, &[&task.name]),
                     lang.translate(Text::PackingNoFitShort),
                     "×",
                 ];
-                centred_label(svg, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
+                draw_centred_label(svg, block, TextStyle::new(12.0, Colour::Bad).bold(), &texts);
             });
         });
     }
@@ -377,11 +394,11 @@ pub fn draw_name_and_note(
     let is_large = area.height >= 60.0 && text_width(large, name) + 32.0 <= area.width;
     let style = if is_large { large } else { TextStyle { size: 11.0, ..large } };
     if area.height < 44.0 || text_width(small_style(), note) + 4.0 > area.width {
-        return centred_label(svg, area, style, &[name]);
+        return draw_centred_label(svg, area, style, &[name]);
     }
     let (x, y) = area.middle();
-    label(svg, (x, y - 2.0), style.middle(), area.width - 4.0, name);
-    svg.text(x, y + 14.0, TextStyle::new(12.0, Colour::Text).middle(), note);
+    draw_label(svg, (x, y - 2.0), style.centred(), area.width - 4.0, name);
+    svg.text(x, y + 14.0, TextStyle::new(12.0, Colour::Text).centred(), note);
 }
 
 /// Draws the waiting tasks in columns, each as tall as it would be in a bin. The head of the queue
@@ -389,13 +406,13 @@ pub fn draw_name_and_note(
 pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
     let queue = &model.frame.view.central;
     let queue_area = blocks_area(area);
-    let title = model.lang.fill(Text::PackingWaiting, &[&queue.length.to_string()]);
+    let title = model.lang.translate_with(Text::PackingWaiting, &[&queue.length.to_string()]);
     let style = if text_width(heading_style(), &title) <= area.width {
         heading_style()
     } else {
         TextStyle::new(11.0, Colour::Soft)
     };
-    label(svg, (area.x, area.y + 12.0), style, area.width, &title);
+    draw_label(svg, (area.x, area.y + 12.0), style, area.width, &title);
     svg.line(
         [
             queue_area.x,
@@ -411,11 +428,11 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
             6.0,
             pending_style().opacity(0.5),
         );
-        return centred_label(
+        return draw_centred_label(
             svg,
             queue_area,
             small_style(),
-            &[model.lang.translate(Text::PackingNobody)],
+            &[model.lang.translate(Text::PackingQueueEmpty)],
         );
     }
     let columns = ((queue_area.width / 70.0) as usize).clamp(1, 6);
@@ -439,7 +456,7 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
             [columns, 1],
             4.0,
         );
-        let colour = model.colour(task.id, task.class);
+        let colour = model.task_colour(task.id, task.class);
         let block = Area::new(0.0, 0.0, cell.width, height);
         keyed_group(
             svg,
@@ -449,17 +466,24 @@ pub fn draw_queue(svg: &mut SvgBuilder, model: &Model, area: Area) {
                 svg.rect(
                     block.inset(1.0, (height / 8.0).min(1.5)),
                     3.0,
-                    Style::fill(colour).fill_opacity(0.1).edge(colour, 1.5).dash("4 3"),
+                    Style::fill(colour).fill_opacity(0.1).with_outline(colour, 1.5).dash("4 3"),
                 );
-                let needs =
-                    model.lang.fill(Text::PackingNeeds, &[&format_trimmed(task.demand[CPU], 1)]);
+                let needs = model
+                    .lang
+                    .translate_with(Text::PackingNeeds, &[&format_trimmed(task.demand[CPU], 1)]);
                 draw_name_and_note(svg, block, colour, [&task.name, &needs]);
             },
         );
     }
     if drawn < queue.length {
         let overflow_note =
-            model.lang.fill(Text::PictureMore, &[&(queue.length - drawn).to_string()]);
-        label(svg, (area.x, queue_area.bottom() + 15.0), small_style(), area.width, &overflow_note);
+            model.lang.translate_with(Text::PictureMore, &[&(queue.length - drawn).to_string()]);
+        draw_label(
+            svg,
+            (area.x, queue_area.bottom() + 15.0),
+            small_style(),
+            area.width,
+            &overflow_note,
+        );
     }
 }

@@ -7,12 +7,12 @@ use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
-use crate::wording::headline;
-use switchyard::clock::{SECOND, Time};
+use crate::wording::event_headline;
+use switchyard::clock::{MICROS_PER_SECOND, Time};
 use switchyard::order::Sort as _;
 use switchyard::progress::Cause;
-use switchyard::trace::{Event, EventKind, Incident, JobEvent};
-use switchyard::view::{BatchQueueView, GangView, Summary, TaskView};
+use switchyard::trace::{Event, EventKind, JobEvent, ResilienceEvent};
+use switchyard::view::{BatchQueueView, GangView, TaskSummary, TaskView};
 use switchyard_diagram::svg::Font;
 
 /// The maximum age, in microseconds, of a preemption that the caption reports.
@@ -25,23 +25,25 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let model = Model::new(frame, &session, lang);
     let final_caption =
         stuck_caption(&model).or_else(|| frame.view.over.then(|| result_caption(&model)));
-    final_caption.or_else(|| holding_caption(&model)).or_else(|| preemption(&model)).unwrap_or_else(
-        || {
-            let sentence =
-                reservation(&model).or_else(|| shares(&model)).or_else(|| blocked_task(&model));
+    final_caption
+        .or_else(|| holding_caption(&model))
+        .or_else(|| preemption_caption(&model))
+        .unwrap_or_else(|| {
+            let sentence = describe_reservation(&model)
+                .or_else(|| describe_shares(&model))
+                .or_else(|| describe_blocked_task(&model));
             StageCaption {
-                text: sentence.unwrap_or_else(|| placement(&model)),
+                text: sentence.unwrap_or_else(|| describe_placement(&model)),
                 detail: state_summary(&model),
             }
-        },
-    )
+        })
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let session = frame.session();
     let model = Model::new(frame, &session, lang);
     let nodes = model.nodes.iter().take(12).map(|node| {
-        lang.fill(
+        lang.translate_with(
             Text::PackingNode,
             &[
                 &node.name,
@@ -55,10 +57,10 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         .rows
         .iter()
         .take(12)
-        .map(|row| lang.fill(Text::PackingRow, &[bars.title, &row.name, &row.value]));
-    let waits = blocked_task(&model)
+        .map(|row| lang.translate_with(Text::PackingRow, &[bars.title, &row.name, &row.value]));
+    let waits = describe_blocked_task(&model)
         .into_iter()
-        .chain(reservation(&model))
+        .chain(describe_reservation(&model))
         .chain(holding_caption(&model).map(|caption| caption.text));
     [state_summary(&model)].into_iter().chain(nodes).chain(waits).chain(rows).collect()
 }
@@ -69,7 +71,7 @@ fn truncate_name(name: &str) -> String {
 }
 
 fn time_text(at: Time) -> String {
-    if at.0 < 60 * SECOND {
+    if at.0 < 60 * MICROS_PER_SECOND {
         format_duration(at.since(Time::ZERO))
     } else {
         format!("{} s", format_trimmed(at.as_secs_f64(), 1))
@@ -79,24 +81,27 @@ fn time_text(at: Time) -> String {
 fn state_summary(model: &Model) -> String {
     let free = model.nodes.iter().map(|node| model.free(node)[CPU]).sum();
     let waiting = model.frame.view.central.length.to_string();
-    model.lang.fill(
+    model.lang.translate_with(
         Text::PackingState,
-        &[&format_trimmed(free, 1), &format_trimmed(model.capacity(CPU), 1), &waiting],
+        &[&format_trimmed(free, 1), &format_trimmed(model.total_capacity(CPU), 1), &waiting],
     )
 }
 
 fn holding_gangs<'a>(model: &'a Model) -> impl Iterator<Item = &'a GangView> {
-    model.gangs.iter().filter(|gang| !gang.holds().is_empty())
+    model.gangs.iter().filter(|gang| !gang.held_nodes().is_empty())
 }
 
 fn describe_holds(model: &Model, gang: &GangView) -> String {
-    let [held, members] = [gang.holds().len(), gang.members()].map(|count| count.to_string());
-    model
-        .lang
-        .fill(Text::PackingHolding, &[&truncate_name(&model.job_name(gang.job())), &held, &members])
+    let [held, members] = [gang.held_nodes().len(), gang.members()].map(|count| count.to_string());
+    model.lang.translate_with(
+        Text::PackingHolding,
+        &[&truncate_name(&model.job_name(gang.job())), &held, &members],
+    )
 }
 
-/// Returns a caption if gangs are deadlocked, or if the run ended with stuck tasks. `World::progress` scans all tasks, so it is called only when the run is over or may be deadlocked.
+/// Returns a caption if gangs are deadlocked, or if the run ended with stuck tasks.
+/// `World::progress` scans all tasks, so it is called only when the run is over or may be
+/// deadlocked.
 fn stuck_caption(model: &Model) -> Option<StageCaption> {
     let lang = model.lang;
     let view = &model.frame.view;
@@ -105,7 +110,7 @@ fn stuck_caption(model: &Model) -> Option<StageCaption> {
         .then(|| model.world.progress().unfinished)?
         .filter(|unfinished| unfinished.stuck > 0)?;
     if unfinished.cause != Cause::GangDeadlock {
-        let sentence = lang.fill(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
+        let sentence = lang.translate_with(Text::PackingStuck, &[&unfinished.stuck.to_string()]);
         return view.over.then(|| StageCaption {
             text: sentence,
             detail: unfinished_sentence(lang, &unfinished),
@@ -116,22 +121,22 @@ fn stuck_caption(model: &Model) -> Option<StageCaption> {
     let names: Vec<_> =
         jobs.iter().take(2).map(|job| truncate_name(&model.job_name(*job))).collect();
     let names = if jobs.len() > 2 {
-        lang.fill(Text::PackingJobs, &[&jobs.len().to_string()])
+        lang.translate_with(Text::PackingJobs, &[&jobs.len().to_string()])
     } else {
-        lang.list(&names)
+        lang.join_with_and(&names)
     };
     let held =
-        holding_gangs(model).map(|gang| gang.holds().len() as f64 * gang.demand()[CPU]).sum();
+        holding_gangs(model).map(|gang| gang.held_nodes().len() as f64 * gang.demand()[CPU]).sum();
     let values = [
         time_text(unfinished.since),
         names,
         format_trimmed(held, 1),
-        format_trimmed(model.capacity(CPU), 1),
+        format_trimmed(model.total_capacity(CPU), 1),
     ];
     let details: Vec<_> =
         holding_gangs(model).take(3).map(|gang| describe_holds(model, gang)).collect();
     Some(StageCaption {
-        text: lang.fill(Text::PackingDeadlock, &values.each_ref().map(String::as_str)),
+        text: lang.translate_with(Text::PackingDeadlock, &values.each_ref().map(String::as_str)),
         detail: details.join(" "),
     })
 }
@@ -144,12 +149,12 @@ fn result_caption(model: &Model) -> StageCaption {
     if model.topic == Topic::Teams {
         let starved =
             format_seconds(batch.queues.iter().map(|queue| queue.starved).fold(0.0, f64::max));
-        let detail = lang.fill(
+        let detail = lang.translate_with(
             Text::PackingWasted,
             &[&batch.preempted.to_string(), &format_seconds(batch.wasted)],
         );
         return StageCaption {
-            text: lang.fill(Text::PackingResultTeams, &[&done, &jobs, &starved]),
+            text: lang.translate_with(Text::PackingResultTeams, &[&done, &jobs, &starved]),
             detail,
         };
     }
@@ -161,7 +166,7 @@ fn result_caption(model: &Model) -> StageCaption {
         (truncate_name(&model.translate_name(&job.name)), format_seconds(job.wait))
     });
     StageCaption {
-        text: lang.fill(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]),
+        text: lang.translate_with(Text::PackingResultJobs, &[&done, &jobs, &name, &wait]),
         detail: state_summary(model),
     }
 }
@@ -172,11 +177,11 @@ fn task_result_caption(model: &Model) -> StageCaption {
     let overall = &view.metrics.all;
     let busy = format_percent(view.metrics.utilisation);
     let classes = || view.classes.iter().filter(|class| class.metrics.tasks > 0).take(5);
-    let list_by_class = |text, value: fn(&Summary) -> String| {
+    let list_by_class = |text, value: fn(&TaskSummary) -> String| {
         let entries: Vec<_> = classes()
             .map(|class| format!("{} {}", model.translate_name(&class.name), value(&class.metrics)))
             .collect();
-        lang.fill(text, &[&entries.join(lang.translate(Text::ListComma))])
+        lang.translate_with(text, &[&entries.join(lang.translate(Text::ListComma))])
     };
     let mut details = Vec::new();
     if classes().count() > 1 {
@@ -187,12 +192,13 @@ fn task_result_caption(model: &Model) -> StageCaption {
             .push(list_by_class(Text::PackingResultWaits, |class| format_seconds(class.wait.mean)));
     }
     if model.session.scenario().nodes.iter().any(|node| node.price.is_some()) {
-        details.push(
-            lang.fill(Text::PackingResultCost, &[&format_trimmed(view.metrics.cost_used, 3)]),
-        );
+        details.push(lang.translate_with(
+            Text::PackingResultCost,
+            &[&format_trimmed(view.metrics.cost_used, 3)],
+        ));
     }
     details.extend((view.central.length > 0).then(|| state_summary(model)));
-    let sentence = lang.fill(
+    let sentence = lang.translate_with(
         Text::PackingResult,
         &[&overall.tasks.to_string(), &format_seconds(overall.wait.mean), &busy],
     );
@@ -208,19 +214,19 @@ fn holding_caption(model: &Model) -> Option<StageCaption> {
     })
 }
 
-/*>>preemption_caption*/ fn preemption(model: &Model) -> Option<StageCaption> {
+fn preemption_caption(model: &Model) -> Option<StageCaption> {
     let frame = model.frame;
     let lang = model.lang;
     let trace = model.frame.trace();
     let describe_event = |event: &Event| match &event.kind {
         EventKind::Resilience(incident)
-            if matches!(**incident, Incident::Batch(JobEvent::ShareReclaimed { .. })) =>
+            if matches!(**incident, ResilienceEvent::Batch(JobEvent::ShareReclaimed { .. })) =>
         {
-            Some(headline(frame, lang, event))
+            Some(event_headline(frame, lang, event))
         }
         EventKind::TaskPreempted { task, node, .. } if model.topic == Topic::Tenants => {
-            Some(lang.fill(
-                Text::PackingTakenBack,
+            Some(lang.translate_with(
+                Text::PackingPreemptedForTenant,
                 &[&truncate_name(&frame.task_name(*task)), &truncate_name(&frame.node_name(*node))],
             ))
         }
@@ -232,21 +238,24 @@ fn holding_caption(model: &Model) -> Option<StageCaption> {
         .find_map(describe_event)?;
     Some(StageCaption {
         text: sentence,
-        detail: lang.fill(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]),
+        detail: lang
+            .translate_with(Text::PackingPreempted, &[&frame.view.tally.preempted.to_string()]),
     })
 }
 
-/*>>describe_reservation*/ fn reservation(model: &Model) -> Option<String> {
+fn describe_reservation(model: &Model) -> Option<String> {
     let lang = model.lang;
     let first = model.reservations().into_iter().next()?;
     let name = truncate_name(&first.name);
     let start = time_text(first.start);
     let is_late = |task: &TaskView| task.work.saturating_sub(task.remaining) > task.predicted;
-    if first.start <= model.frame.view.now && model.running().any(|(_, task)| is_late(task)) {
-        return Some(lang.fill(Text::PackingOverdue, &[&name]));
+    if first.start <= model.frame.view.now && model.running_tasks().any(|(_, task)| is_late(task)) {
+        return Some(lang.translate_with(Text::PackingOverdue, &[&name]));
     }
-    let backfilled =
-        model.running().map(|(_, task)| task).filter(|task| task.arrival > first.task.arrival);
+    let backfilled = model
+        .running_tasks()
+        .map(|(_, task)| task)
+        .filter(|task| task.arrival > first.task.arrival);
     Some(match backfilled.max_by_key(|task| task.since) {
         Some(task) => {
             let backfilled_name = model
@@ -254,16 +263,19 @@ fn holding_caption(model: &Model) -> Option<StageCaption> {
                 .job_task(task.id)
                 .map(|task| task.indices())
                 .map_or_else(|| task.name.clone(), |[job, ..]| model.job_name(job));
-            lang.fill(Text::PackingBackfilled, &[&truncate_name(&backfilled_name), &name, &start])
+            lang.translate_with(
+                Text::PackingBackfilled,
+                &[&truncate_name(&backfilled_name), &name, &start],
+            )
         }
-        None => lang.fill(
+        None => lang.translate_with(
             Text::PackingReservation,
             &[&name, &format_processors(lang, first.processors), &start],
         ),
     })
 }
 
-/*>>describe_shares*/ fn shares(model: &Model) -> Option<String> {
+fn describe_shares(model: &Model) -> Option<String> {
     if !model.is_multi_tenant() || model.frame.view.tally.running == 0 {
         return None;
     }
@@ -274,14 +286,17 @@ fn holding_caption(model: &Model) -> Option<StageCaption> {
         .take(4)
         .map(|row| format!("{} {}", truncate_name(row.name.trim_start_matches("› ")), row.value));
     let text = if model.has_memory { Text::PackingDominantNow } else { Text::PackingSharesNow };
-    guarantee(model).or_else(|| {
-        Some(lang.fill(text, &[&entries.collect::<Vec<_>>().join(lang.translate(Text::ListComma))]))
+    describe_guarantee(model).or_else(|| {
+        Some(lang.translate_with(
+            text,
+            &[&entries.collect::<Vec<_>>().join(lang.translate(Text::ListComma))],
+        ))
     })
 }
 
 /// Describes a team that is waiting while below its guaranteed share, or else the most deeply
 /// nested team that is above its guaranteed share.
-/*>>describe_guarantee*/ fn guarantee(model: &Model) -> Option<String> {
+fn describe_guarantee(model: &Model) -> Option<String> {
     let queues = &model.frame.view.metrics.batch.as_ref()?.queues;
     let specs = &model.session.scenario().batch.as_ref()?.jobs;
     let waits = |queue: &BatchQueueView| {
@@ -296,7 +311,7 @@ fn holding_caption(model: &Model) -> Option<StageCaption> {
     let (text, queue) = starving
         .map(|queue| (Text::PackingStarves, queue))
         .or(borrowing.map(|queue| (Text::PackingBorrows, queue)))?;
-    Some(model.lang.fill(
+    Some(model.lang.translate_with(
         text,
         &[
             &truncate_name(&model.translate_name(&queue.name)),
@@ -306,20 +321,25 @@ fn holding_caption(model: &Model) -> Option<StageCaption> {
     ))
 }
 
-/*>>describe_blocked_task*/ fn blocked_task(model: &Model) -> Option<String> {
+fn describe_blocked_task(model: &Model) -> Option<String> {
     let lang = model.lang;
     let task = model.blocked_task()?;
     let mut needs = format_processors(lang, task.demand[CPU]);
     if task.demand[MEMORY] > 0.0 {
-        needs =
-            lang.fill(Text::PackingAmountBoth, &[&needs, &format_trimmed(task.demand[MEMORY], 1)]);
+        needs = lang.translate_with(
+            Text::PackingCpuAndMemory,
+            &[&needs, &format_trimmed(task.demand[MEMORY], 1)],
+        );
     }
-    Some(lang.fill(Text::PackingFitsNowhere, &[&truncate_name(&task.name), &needs]))
+    Some(lang.translate_with(Text::PackingFitsNowhere, &[&truncate_name(&task.name), &needs]))
 }
 
-/*>>describe_placement*/ fn placement(model: &Model) -> String {
-    let Some((node, task)) = model.running().max_by_key(|(_, task)| (task.since, task.id)) else {
-        return model.lang.fill(Text::PackingIdle, &[&format_trimmed(model.capacity(CPU), 1)]);
+fn describe_placement(model: &Model) -> String {
+    let Some((node, task)) = model.running_tasks().max_by_key(|(_, task)| (task.since, task.id))
+    else {
+        return model
+            .lang
+            .translate_with(Text::PackingIdle, &[&format_trimmed(model.total_capacity(CPU), 1)]);
     };
     let values = [
         truncate_name(&task.name),
@@ -327,5 +347,5 @@ fn holding_caption(model: &Model) -> Option<StageCaption> {
         format_trimmed(model.free(node)[CPU], 1),
         format_trimmed(node.capacity[CPU], 1),
     ];
-    model.lang.fill(Text::PackingPlaced, &values.each_ref().map(String::as_str))
+    model.lang.translate_with(Text::PackingPlaced, &values.each_ref().map(String::as_str))
 }

@@ -3,8 +3,11 @@
 
 use super::model::{CPU, Model, job_colour};
 use super::{bars, bins};
+use crate::drawing::{
+    GAP, draw_centred_label, draw_label, draw_pill, draw_straight_arrow, name_style, small_style,
+    text_width,
+};
 use crate::numbers::format_trimmed;
-use crate::parts::{GAP, arrow, centred_label, label, name_style, pill, small_style, text_width};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
 use crate::text::Text;
@@ -59,7 +62,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, canvas: &Canvas) {
             } else if canvas.is_narrow() {
                 let ends = [cards[0].right() + 2.0, cards[1].x - 2.0];
                 let y = y + height / 2.0 + 20.0 * index as f64;
-                arrow(
+                draw_straight_arrow(
                     svg,
                     (ends[index], y - 10.0),
                     (ends[1 - index], y - 10.0),
@@ -79,7 +82,7 @@ fn shown_gangs(model: &Model) -> Vec<Gang> {
         let waiting_gang = model.gangs.iter().find(|gang| gang.job() == job && gang.members() > 1);
         let (members, held, processors) = waiting_gang
             .map_or((stage.gang as usize, 0, stage.cpu), |view| {
-                (view.members(), view.holds().len(), view.demand()[CPU])
+                (view.members(), view.held_nodes().len(), view.demand()[CPU])
             });
         Some(Gang { job, members, held, processors, is_waiting: waiting_gang.is_some() })
     };
@@ -112,11 +115,11 @@ fn draw_arc(svg: &mut SvgBuilder, model: &Model, [gang, other]: [&Gang; 2], [fro
     );
     let [waiter, holder] =
         [gang, other].map(|gang| Font::bold(12.0).truncate(&model.job_name(gang.job), 100.0));
-    pill(
+    draw_pill(
         svg,
         ((start + end) / 2.0, y),
         colour,
-        &model.lang.fill(Text::PackingWaitsFor, &[&waiter, &holder]),
+        &model.lang.translate_with(Text::PackingWaitsFor, &[&waiter, &holder]),
     );
 }
 
@@ -130,7 +133,7 @@ fn draw_card(
     let lang = model.lang;
     let colour = job_colour(gang.job);
     let job = &model.jobs()[gang.job];
-    svg.rect(area.inset(1.0, 1.0), 10.0, Style::fill(Colour::Panel).edge(colour, 2.0));
+    svg.rect(area.inset(1.0, 1.0), 10.0, Style::fill(Colour::Panel).with_outline(colour, 2.0));
     let is_large = area.width >= 220.0 && area.height >= 200.0;
     let (head, mut rest) = area
         .inset(if is_large { 18.0 } else { 9.0 }, if is_large { 16.0 } else { 7.0 })
@@ -138,26 +141,26 @@ fn draw_card(
     let (status, style) = if gang.is_waiting {
         (
             lang.translate(Text::PackingBlocked).to_owned(),
-            TextStyle::new(12.0, Colour::Bad).bold().end(),
+            TextStyle::new(12.0, Colour::Bad).bold().right_aligned(),
         )
     } else {
         (
-            Font::plain(12.0).truncate(&bars::status(lang, job), 0.6 * head.width),
-            small_style().end(),
+            Font::plain(12.0).truncate(&bars::job_status_label(lang, job), 0.6 * head.width),
+            small_style().right_aligned(),
         )
     };
     svg.text(head.right(), head.y + 15.0, style, &status);
     let title = TextStyle { colour, size: if is_large { 20.0 } else { 14.0 }, ..name_style() };
     let title_width = head.width - text_width(style, &status) - 4.0;
-    label(
+    draw_label(
         svg,
         (head.x, head.y + 15.0),
         title,
         title_width,
-        &lang.fill(Text::PackingJob, &[&model.job_name(gang.job)]),
+        &lang.translate_with(Text::PackingJob, &[&model.job_name(gang.job)]),
     );
     if area.height >= 130.0 {
-        let rule = lang.fill(Text::PackingRule, &[&gang.members.to_string()]);
+        let rule = lang.translate_with(Text::PackingGangRule, &[&gang.members.to_string()]);
         let style = TextStyle::new(if is_large { 14.0 } else { 12.0 }, Colour::Soft);
         for line in Font::plain(style.size).wrap(&rule, rest.width, 3) {
             svg.text(rest.x, rest.y + style.size, style, &line);
@@ -181,14 +184,14 @@ fn draw_tiles(svg: &mut SvgBuilder, gang: &Gang, status: BatchStatus, area: Area
                 (Style::fill(colour), Colour::OnClass)
             }
             _ if (index + 1) * gang.members <= gang.held * tiles => {
-                (Style::fill(colour).fill_opacity(0.18).edge(colour, 1.5), colour)
+                (Style::fill(colour).fill_opacity(0.18).with_outline(colour, 1.5), colour)
             }
             _ => (Style::line(colour, 1.2).dash("3 3"), colour),
         };
         let tile = area.cell(index, [tiles, 1], 3.0);
         svg.rect(tile, 4.0, style);
         if tiles == gang.members {
-            centred_label(
+            draw_centred_label(
                 svg,
                 tile,
                 TextStyle::new(12.0, text_colour).bold(),
@@ -212,18 +215,18 @@ fn draw_shortfall(
     let missing = gang.members.saturating_sub(gang.held);
     let style = TextStyle::new(if area.width >= 180.0 { 15.0 } else { 12.0 }, Colour::Text).bold();
     let y = area.y + 14.0;
-    label(
+    draw_label(
         svg,
         (area.x, y),
         style,
         area.width / 2.0,
-        &lang.fill(Text::PackingHolds, &[&gang.held.to_string()]),
+        &lang.translate_with(Text::PackingHolds, &[&gang.held.to_string()]),
     );
-    let missing_label = lang.fill(Text::PackingLacks, &[&missing.to_string()]);
-    label(
+    let missing_label = lang.translate_with(Text::PackingLacks, &[&missing.to_string()]);
+    draw_label(
         svg,
         (area.right(), y),
-        TextStyle { colour: Colour::Bad, ..style.end() },
+        TextStyle { colour: Colour::Bad, ..style.right_aligned() },
         area.width / 2.0,
         &missing_label,
     );
@@ -241,7 +244,10 @@ fn draw_shortfall(
             svg,
             block,
             colour,
-            [&member, &lang.fill(Text::PackingNeeds, &[&format_trimmed(gang.processors, 1)])],
+            [
+                &member,
+                &lang.translate_with(Text::PackingNeeds, &[&format_trimmed(gang.processors, 1)]),
+            ],
         );
     }
 }

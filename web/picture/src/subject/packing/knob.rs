@@ -1,8 +1,8 @@
 //! The packing picture's knob, a control that lets the user choose the policy that allocates
 //! capacity.
 
-use crate::subject::{Choice, Knob};
-use crate::text::{Lang, Text, name_of_key};
+use crate::subject::{Knob, KnobChoice};
+use crate::text::{Lang, Text, policy_name_by_key};
 use switchyard::place::Place;
 use switchyard::queue::{Queue, QueuePolicy};
 use switchyard::scenario::{Batch, GangAdmission, Scenario, Source};
@@ -28,7 +28,7 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
                 &presets,
                 |percent| {
                     let percent = (percent as u32).to_string();
-                    Choice::new(percent.clone(), "policies.predict.percentile.percent", percent)
+                    KnobChoice::new(percent.clone(), "policies.predict.percentile.percent", percent)
                 },
             )
         }
@@ -40,8 +40,9 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             };
             let presets = &["fcfs", "easy", "conservative"]
                 [usize::from(!scenario.workload.iter().any(has_cpu_demand))..];
-            let choice =
-                |key: &str| Choice::new(name_of_key::<Queue>(lang, key), "policies.queue", key);
+            let choice = |key: &str| {
+                KnobChoice::new(policy_name_by_key::<Queue>(lang, key), "policies.queue", key)
+            };
             Knob::categorical(lang.translate(Text::QueueDiscipline), current, presets, choice)
         }
         (None, _) => {
@@ -51,8 +52,8 @@ pub fn for_scenario(scenario: &Scenario, lang: Lang) -> Option<Knob> {
                 policies.place.key(),
                 &presets,
                 |key| {
-                    let name = name_of_key::<Place>(lang, key);
-                    Choice::new(name, "policies.place", key)
+                    let name = policy_name_by_key::<Place>(lang, key);
+                    KnobChoice::new(name, "policies.place", key)
                 },
             )
         }
@@ -67,11 +68,11 @@ fn batch_knob(batch: &Batch, lang: Lang) -> Knob {
             current,
             &["false", "true"],
             |key| {
-                Choice::new(
+                KnobChoice::new(
                     lang.translate(if key == "true" {
                         Text::PackingReclaimed
                     } else {
-                        Text::PackingKept
+                        Text::PackingNotReclaimed
                     }),
                     "batch.reclaim",
                     key,
@@ -92,7 +93,7 @@ fn batch_knob(batch: &Batch, lang: Lang) -> Knob {
                 .iter()
                 .find(|(other, ..)| *other == key)
                 .map_or("", |(.., text)| lang.translate(*text));
-            Choice::new(name, "batch.gangs", key)
+            KnobChoice::new(name, "batch.gangs", key)
         },
     )
 }
@@ -110,13 +111,13 @@ fn tenant_knob(queue: &QueuePolicy, lang: Lang) -> Knob {
         |choice_key| {
             let key = choice_key.trim_end_matches('+');
             let reclaim = choice_key.ends_with('+');
-            let name = name_of_key::<Queue>(lang, key);
+            let name = policy_name_by_key::<Queue>(lang, key);
             let name = if reclaim {
-                lang.fill(Text::PackingWithReclaim, &[name])
+                lang.translate_with(Text::PackingWithReclaim, &[name])
             } else {
                 name.to_owned()
             };
-            Choice::new(
+            KnobChoice::new(
                 name,
                 "policies.queue",
                 format!("{{{key}: {{weighted: {weighted}, reclaim: {reclaim}}}}}"),

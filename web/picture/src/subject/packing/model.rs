@@ -7,7 +7,7 @@ use switchyard::clock::Time;
 use switchyard::ids::{ClassId, TaskId};
 use switchyard::scenario::{GangAdmission, Scenario};
 use switchyard::session::Session;
-use switchyard::view::{BatchJobView, GangView, Health, SHOWN, TaskView, WorkerView};
+use switchyard::view::{BatchJobView, GangView, Health, MAX_ITEMS_SHOWN, TaskView, WorkerView};
 use switchyard::world::World;
 use switchyard_diagram::svg::Colour;
 
@@ -30,7 +30,7 @@ pub enum Topic {
     /// Gangs whose members are admitted all at once or not at all.
     Gangs,
     /// Gangs that acquire and hold capacity one member at a time.
-    /*>>GangHoldAndWait*/ Holding,
+    GangHoldAndWait,
 }
 
 pub struct Model<'a> {
@@ -68,7 +68,7 @@ impl<'a> Model<'a> {
         let mut free: Vec<_> =
             workers.iter().map(|node| subtract(node.capacity, node.used)).collect();
         for gang in &gangs {
-            for node in gang.holds() {
+            for node in gang.held_nodes() {
                 free.get_mut(node.index())
                     .into_iter()
                     .for_each(|free| *free = subtract(*free, gang.demand()));
@@ -94,7 +94,7 @@ impl<'a> Model<'a> {
         if node.health == Health::Crashed { [0.0; 3] } else { self.free[node.id.index()] }
     }
 
-    /*>>total_capacity*/ pub fn capacity(&self, resource: usize) -> f64 {
+    pub fn total_capacity(&self, resource: usize) -> f64 {
         self.nodes.iter().map(|node| node.capacity[resource]).sum()
     }
 
@@ -118,11 +118,15 @@ impl<'a> Model<'a> {
 
     /// Returns a task's colour: that of its job, else of its tenant if the topic is `Tenants`, else
     /// of its class. In a scenario with jobs, tasks outside any job get a neutral colour.
-    /*>>task_colour*/ pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
-        let tenant = || self.world.width_and_tenant(task).filter(|_| self.topic == Topic::Tenants);
-        match self.world.job_task(task).map(|task| task.indices()) { Some([job, ..]) => job_colour(job),
+    pub fn task_colour(&self, task: TaskId, class: ClassId) -> Colour {
+        let tenant =
+            || self.world.cpu_demand_and_tenant(task).filter(|_| self.topic == Topic::Tenants);
+        match self.world.job_task(task).map(|task| task.indices()) {
+            Some([job, ..]) => job_colour(job),
             None if !self.jobs().is_empty() => Colour::Strong,
-            None => tenant().map_or(Colour::class(class.0), |(_, tenant)| tenant_colour(tenant)),
+            None => {
+                tenant().map_or(Colour::for_class(class.0), |(_, tenant)| tenant_colour(tenant))
+            }
         }
     }
 
@@ -132,7 +136,8 @@ impl<'a> Model<'a> {
         (!self.nodes.iter().any(|node| fits(first.demand, self.free(node)))).then_some(first)
     }
 
-    /// Returns the reservations of single tasks, earliest first, followed by those of gangs. Gangs' reservations are included only if [`Self::prefers_schedule`] is true.
+    /// Returns the reservations of single tasks, earliest first, followed by those of gangs. Gangs'
+    /// reservations are included only if [`Self::prefers_schedule`] is true.
     pub fn reservations(&self) -> Vec<Reservation<'a>> {
         let waiting = || self.frame.view.central.tasks.iter();
         let task_reservation = |(id, start)| {
@@ -142,7 +147,10 @@ impl<'a> Model<'a> {
         let gang_reservation = |gang: &GangView| {
             let start = gang.reservation().filter(|_| self.prefers_schedule())?;
             let task = waiting().find(|task| {
-                self.world.job_task(task.id).map(|task| task.indices()).is_some_and(|[job, ..]| job == gang.job())
+                self.world
+                    .job_task(task.id)
+                    .map(|task| task.indices())
+                    .is_some_and(|[job, ..]| job == gang.job())
             })?;
             let processors = gang.members() as f64 * gang.demand()[CPU];
             Some(Reservation { name: self.job_name(gang.job()), task, processors, start })
@@ -155,18 +163,18 @@ impl<'a> Model<'a> {
             .collect()
     }
 
-    /*>>running_tasks*/ pub fn running(&self) -> impl Iterator<Item = (&'a WorkerView, &'a TaskView)> {
+    pub fn running_tasks(&self) -> impl Iterator<Item = (&'a WorkerView, &'a TaskView)> {
         self.nodes.iter().flat_map(|node| node.running.iter().map(move |task| (*node, task)))
     }
 }
 
 pub fn job_colour(job: usize) -> Colour {
-    Colour::class(job as u16)
+    Colour::for_class(job as u16)
 }
 
 /// Returns a tenant's colour. Index 0 means "no tenant" and gets a neutral colour.
 pub fn tenant_colour(tenant: usize) -> Colour {
-    tenant.checked_sub(1).map_or(Colour::Strong, |index| Colour::class(index as u16))
+    tenant.checked_sub(1).map_or(Colour::Strong, |index| Colour::for_class(index as u16))
 }
 
 pub fn fits(demand: [f64; 3], capacity: [f64; 3]) -> bool {
@@ -180,7 +188,7 @@ fn subtract(capacity: [f64; 3], taken: [f64; 3]) -> [f64; 3] {
 fn topic(frame: &Frame, scenario: &Scenario) -> Topic {
     match (&scenario.batch, frame.view.queue_policy.key) {
         (Some(batch), _) if !batch.queues.is_empty() => Topic::Teams,
-        (Some(batch), _) if batch.gangs == GangAdmission::OneByOne => Topic::Holding,
+        (Some(batch), _) if batch.gangs == GangAdmission::OneByOne => Topic::GangHoldAndWait,
         (Some(_), _) => Topic::Gangs,
         (None, "easy" | "conservative") => Topic::Backfilling,
         (None, "drf" | "max_min") => Topic::Tenants,
@@ -188,12 +196,13 @@ fn topic(frame: &Frame, scenario: &Scenario) -> Topic {
     }
 }
 
-/// Returns whether any task requests memory, checking only the first listed tasks of each source. This reads the scenario, not the current tasks, so that bins keep their shape during a run.
+/// Returns whether any task requests memory, checking only the first listed tasks of each source.
+/// This reads the scenario, not the current tasks, so that bins keep their shape during a run.
 fn asks_for_memory(scenario: &Scenario) -> bool {
     let listed = scenario
         .workload
         .iter()
-        .flat_map(|source| source.tasks.iter().take(SHOWN))
+        .flat_map(|source| source.tasks.iter().take(MAX_ITEMS_SHOWN))
         .map(|task| task.memory);
     let stages = scenario.batch.iter().flat_map(|batch| &batch.jobs).flat_map(|job| &job.stages);
     let requested = scenario.workload.iter().map(|source| source.memory).chain(listed).flatten();
@@ -201,8 +210,8 @@ fn asks_for_memory(scenario: &Scenario) -> bool {
 }
 
 pub fn format_processors(lang: Lang, amount: f64) -> String {
-    lang.fill(
-        if amount == 1.0 { Text::PackingAmountOne } else { Text::PackingAmount },
+    lang.translate_with(
+        if amount == 1.0 { Text::PackingProcessorCountOne } else { Text::PackingProcessorCount },
         &[&format_trimmed(amount, 2)],
     )
 }

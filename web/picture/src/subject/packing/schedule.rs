@@ -7,9 +7,11 @@
 
 use super::model::{CPU, EPSILON, Model};
 use crate::chart::Scale;
+use crate::drawing::{
+    draw_card_background, draw_centred_label, draw_label, heading_style, small_style, text_width,
+};
 use crate::frame::StageSide;
 use crate::numbers::format_trimmed;
-use crate::parts::{card, centred_label, heading_style, label, small_style, text_width};
 use crate::text::Text;
 use crate::ticks;
 use switchyard::clock::{Duration, Time};
@@ -44,7 +46,7 @@ pub fn is_readable(model: &Model) -> bool {
 }
 
 pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
-    let inner = card(svg, area).inset(-4.0, -4.0);
+    let inner = draw_card_background(svg, area).inset(-4.0, -4.0);
     let now = model.frame.view.now;
     let bars = bars(model);
     let workers = &model.frame.view.workers;
@@ -73,7 +75,7 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         range: (0.0, total_processors.max(EPSILON)),
     };
     draw_axes(svg, model, scale, left_margin);
-    scale.draw_round_axis(svg);
+    scale.draw_default_axis(svg);
     let visible: Vec<_> =
         bars.iter().filter(|bar| bar.end > scale.span.0 && bar.start < scale.span.1).collect();
     let pieces =
@@ -89,25 +91,26 @@ pub fn draw(svg: &mut SvgBuilder, model: &Model, area: Area) {
         svg.text(
             x.min(inner.right() - text_width(small_style(), now_label) / 2.0),
             plot.y - 8.0,
-            small_style().middle(),
+            small_style().centred(),
             now_label,
         );
     }
     let title = model.lang.translate(Text::PackingOverTime);
-    label(svg, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
+    draw_label(svg, (inner.x, inner.y + 12.0), heading_style(), inner.width, title);
     let legend = if model.prefers_schedule() {
-        model.lang.translate(Text::PackingPlanKey)
+        model.lang.translate(Text::PackingPlanLegend)
     } else if visible.iter().any(|bar| bar.was_preempted) {
-        model.lang.translate(Text::PackingPreemptedKey)
+        model.lang.translate(Text::PackingPreemptedLegend)
     } else {
         ""
     };
     if text_width(heading_style(), title) + text_width(small_style(), legend) + 12.0 < inner.width {
-        svg.text(inner.right(), inner.y + 12.0, small_style().end(), legend);
+        svg.text(inner.right(), inner.y + 12.0, small_style().right_aligned(), legend);
     }
 }
 
-/// Returns the laid-out bars: those of past and running tasks in order of start time, followed by the reservations.
+/// Returns the laid-out bars: those of past and running tasks in order of start time, followed by
+/// the reservations.
 pub fn bars(model: &Model) -> Vec<Bar> {
     let view = &model.frame.view;
     let mut offsets = vec![0.0];
@@ -115,7 +118,7 @@ pub fn bars(model: &Model) -> Vec<Bar> {
         .iter()
         .for_each(|node| offsets.push(offsets[offsets.len() - 1] + node.capacity[CPU]));
     let bar = |task, class, node: usize, (start, end), processors| {
-        let colour = model.colour(task, class);
+        let colour = model.task_colour(task, class);
         let pieces = vec![(*offsets.get(node)?, *offsets.get(node + 1)?)];
         Some(Bar {
             task,
@@ -146,12 +149,12 @@ pub fn bars(model: &Model) -> Vec<Bar> {
         else {
             continue;
         };
-        let Some((processors, _)) = model.world.width_and_tenant(span.task) else { continue };
+        let Some((processors, _)) = model.world.cpu_demand_and_tenant(span.task) else { continue };
         let was_preempted = span.outcome == Outcome::Preempted;
         let past = bar(span.task, span.class, span.node.index(), (span.start, end), processors);
         bars.extend(past.map(|past| Bar { was_preempted, ..past }));
     }
-    for (node, task) in model.running() {
+    for (node, task) in model.running_tasks() {
         let end = if model.prefers_schedule() {
             predicted_end(task, view.now, node.speed)
         } else {
@@ -185,7 +188,8 @@ pub fn bars(model: &Model) -> Vec<Bar> {
 /// Returns the spans that have started by this frame. The result is empty for the compared branch,
 /// whose spans the session does not record.
 fn spans<'a>(model: &Model<'a>) -> &'a [Span] {
-    let all_spans = if model.frame.side == StageSide::Shown { model.session.spans() } else { &[] };
+    let all_spans =
+        if model.frame.side == StageSide::Current { model.session.spans() } else { &[] };
     &all_spans[..all_spans.partition_point(|span| span.started < model.frame.view.next)]
 }
 
@@ -266,13 +270,18 @@ fn draw_axes(svg: &mut SvgBuilder, model: &Model, scale: Scale, left_margin: f64
         below += node.capacity[CPU];
         svg.line([plot.x, top, plot.right(), top], Style::line(Colour::Strong, 1.0).opacity(0.5));
         if workers.len() == 1 {
-            svg.text(plot.x - 6.0, top + 8.0, small_style().end(), &format_trimmed(below, 1));
-            svg.text(plot.x - 6.0, bottom, small_style().end(), "0");
+            svg.text(
+                plot.x - 6.0,
+                top + 8.0,
+                small_style().right_aligned(),
+                &format_trimmed(below, 1),
+            );
+            svg.text(plot.x - 6.0, bottom, small_style().right_aligned(), "0");
         } else if bottom - top >= 11.0 {
-            label(
+            draw_label(
                 svg,
                 (plot.x - 6.0, (top + bottom) / 2.0 + 4.0),
-                small_style().end(),
+                small_style().right_aligned(),
                 left_margin - 5.0,
                 &node.name,
             );
@@ -298,7 +307,7 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
         svg.rect(
             future,
             3.0,
-            Style::fill(bar.colour).fill_opacity(0.06).edge(bar.colour, 1.5).dash("5 3"),
+            Style::fill(bar.colour).fill_opacity(0.06).with_outline(bar.colour, 1.5).dash("5 3"),
         );
         return super::bins::draw_name_and_note(
             svg,
@@ -315,7 +324,7 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
         svg.rect(
             Area { x: past.right() - 4.0, width: 4.0, ..past },
             0.0,
-            Style::fill(Colour::Bad).edge(Colour::Panel, 1.0),
+            Style::fill(Colour::Bad).with_outline(Colour::Panel, 1.0),
         );
     }
     let (area, colour) =
@@ -326,6 +335,6 @@ fn draw_piece(svg: &mut SvgBuilder, model: &Model, scale: Scale, bar: &Bar, piec
             colour,
         )
         .bold();
-        centred_label(svg, area, style, &[&model.world.task_name(bar.task)]);
+        draw_centred_label(svg, area, style, &[&model.world.task_name(bar.task)]);
     }
 }

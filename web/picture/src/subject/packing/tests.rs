@@ -2,7 +2,7 @@ use super::model::Model;
 use super::{PICTURE, schedule};
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{self, DESKTOP_SIZE, Drawn};
+use crate::subject::test_support::{self, DESKTOP_SIZE, RenderedPicture};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -10,7 +10,7 @@ use switchyard::subject::PictureKind;
 use switchyard::view::Span;
 
 fn frame_at(key: &str, seconds: f64) -> Frame {
-    let mut player = check::player(key);
+    let mut player = test_support::player(key);
     player.seek(Time::NEVER);
     player.seek(Time((seconds * 1e6) as u64));
     player.frame()
@@ -31,14 +31,14 @@ fn picture_is_legible_for_every_scenario() {
         "{version: 1, until: 5s, nodes: [{count: 45, cpu: 2}], policies: {binding: late}, script: [{at: 0s, remove_node: w1}],
           batch: {gangs: one_by_one, jobs: [{name: too large for this cluster, arrival: 1s, stages: [{tasks: 90, gang: 90, service: {fixed: 1s}}]}]}}",
     ];
-    check::assert_is_sound(PictureKind::Packing, &edge_cases);
+    test_support::assert_picture_invariants(PictureKind::Packing, &edge_cases);
 }
 
 #[test]
 fn blocks_are_the_running_tasks_in_the_bins_of_their_nodes() {
     let mut seen = 0;
-    check::for_each_frame(&mut check::player("packing-worst-fit"), 7, |frame| {
-        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+    test_support::for_each_frame(&mut test_support::player("packing-worst-fit"), 7, |frame| {
+        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
         let session = frame.session();
         let now = frame.view.now;
         let is_running =
@@ -94,7 +94,7 @@ fn reservations_match_the_later_start_and_end_times() {
 #[test]
 fn deadlocked_gangs_are_reported_as_stuck() {
     let frame = frame_at("gang-deadlock", 120.0);
-    let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
+    let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
     assert_eq!(
         [drawn.items_with_prefix("held-0-").len(), drawn.items_with_prefix("held-1-").len()],
         [4, 4]
@@ -145,7 +145,7 @@ fn the_knob_changes_the_result() {
     ] {
         let scenario = builtin::scenario(key).unwrap();
         let knob = (PICTURE.knob)(&scenario, Lang::En).unwrap();
-        let result = |choice: &crate::subject::Choice| {
+        let result = |choice: &crate::subject::KnobChoice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)

@@ -1,12 +1,14 @@
-//! Draws the verdict (whether a value is chosen) and a list with one row for each Paxos ballot, the latest on top.
+//! Draws the verdict (whether a value is chosen) and a list with one row for each Paxos ballot, the
+//! latest on top.
 
 use super::captions;
-use super::decree::{Attempt, Decree};
-use super::nodes::{FIELDS, colour};
-use crate::parts::{
-    GAP, card, centred_label, heading_style, label, pending_style, small_style, text_width,
+use super::decree::{BallotAttempt, DecreeHistory};
+use super::nodes::{ACCEPTOR_FIELD_LABELS, proposer_colour};
+use crate::drawing::{
+    GAP, draw_card_background, draw_centred_label, draw_label, heading_style, pending_style,
+    small_style, text_width,
 };
-use crate::subject::canvas::{button, keyed_group};
+use crate::subject::canvas::{clickable_group, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
@@ -16,26 +18,32 @@ const BADGE_WIDTH: f64 = 58.0;
 const ROWS_MAX: usize = 8;
 
 /// Draws the verdict and the list of ballots in one card.
-pub fn draw_with_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
-    let (top, rest) = card(svg, area).split_top(if area.height > 400.0 { 76.0 } else { 48.0 }, GAP);
+pub fn draw_with_verdict(
+    svg: &mut SvgBuilder,
+    canvas: &Canvas,
+    decree: &DecreeHistory,
+    area: Area,
+) {
+    let (top, rest) = draw_card_background(svg, area)
+        .split_top(if area.height > 400.0 { 76.0 } else { 48.0 }, GAP);
     draw_verdict(svg, canvas, decree, top);
     draw_ballot_rows(svg, canvas, decree, rest);
 }
 
 /// Draws the list of ballots in its own card.
-pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
-    card(svg, area);
+pub fn draw_alone(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area: Area) {
+    draw_card_background(svg, area);
     draw_ballot_rows(svg, canvas, decree, area.inset(GAP, 5.0));
 }
 
-pub fn draw_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
+pub fn draw_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area: Area) {
     let (colour, [text, note]) = captions::verdict(canvas.frame, canvas.lang, decree);
     let local_area = Area { x: 0.0, y: 0.0, ..area };
     keyed_group(svg, "verdict", (area.x, area.y), |svg| {
         let style = if colour == Colour::Text {
             pending_style()
         } else {
-            Style::fill(colour).fill_opacity(0.12).edge(colour, 1.5)
+            Style::fill(colour).fill_opacity(0.12).with_outline(colour, 1.5)
         };
         svg.rect(local_area.inset(1.0, 1.0), 8.0, style);
         let has_note = local_area.height > 40.0;
@@ -44,33 +52,38 @@ pub fn draw_verdict(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area
             .split_top(if has_note { 0.48 } else { 0.8 } * local_area.height, 0.0);
         let max_font_size =
             12.0 * (local_area.width - 16.0) / text_width(small_style().bold(), &text);
-        centred_label(
+        draw_centred_label(
             svg,
             top,
             TextStyle::new((0.62 * top.height).min(max_font_size).max(12.0).floor(), colour).bold(),
             &[&text],
         );
-        centred_label(svg, below, small_style(), &[&note]);
+        draw_centred_label(svg, below, small_style(), &[&note]);
     });
 }
 
-fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area: Area) {
+fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &DecreeHistory, area: Area) {
     let nodes = &canvas.frame.view.control;
     let marks = area.split_left(BADGE_WIDTH, 0.0).1;
-    label(
+    draw_label(
         svg,
         (area.x, area.y + 12.0),
         heading_style(),
         BADGE_WIDTH,
         canvas.translate(Text::PaxosBallots),
     );
-    for (phase, text) in FIELDS.into_iter().enumerate() {
+    for (phase, text) in ACCEPTOR_FIELD_LABELS.into_iter().enumerate() {
         let group = marks.cell(phase, [2, 1], GAP);
-        svg.text(group.middle().0, area.y + 12.0, heading_style().middle(), canvas.translate(text));
+        svg.text(
+            group.middle().0,
+            area.y + 12.0,
+            heading_style().centred(),
+            canvas.translate(text),
+        );
         for (index, node) in nodes.iter().enumerate() {
             let cell =
                 Area { y: area.y + 16.0, height: 14.0, ..group.cell(index, [nodes.len(), 1], 0.0) };
-            centred_label(
+            draw_centred_label(
                 svg,
                 cell,
                 TextStyle::new(11.0, Colour::Soft),
@@ -80,10 +93,10 @@ fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area
     }
     let mut rest = area.split_top(32.0, 0.0).1;
     if rest.height > 200.0 {
-        label(
+        draw_label(
             svg,
             (area.middle().0, area.bottom()),
-            small_style().middle(),
+            small_style().centred(),
             area.width,
             canvas.translate(Text::PaxosNumbering),
         );
@@ -97,7 +110,7 @@ fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area
         svg.line([row.x, row.y, row.right(), row.y], Style::line(Colour::Line, 1.0));
         let Some(attempt) = ballots.next() else { continue };
         let description = captions::describe_attempt(canvas.frame, canvas.lang, decree, attempt);
-        button(svg, ClickAction::Seek(attempt.at), &description, |svg| {
+        clickable_group(svg, ClickAction::Seek(attempt.at), &description, |svg| {
             let draw = |svg: &mut SvgBuilder| {
                 draw_ballot_row(svg, canvas, decree, attempt, Area { x: 0.0, y: 0.0, ..row })
             };
@@ -109,11 +122,11 @@ fn draw_ballot_rows(svg: &mut SvgBuilder, canvas: &Canvas, decree: &Decree, area
 fn draw_ballot_row(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
-    decree: &Decree,
-    attempt: &Attempt,
+    decree: &DecreeHistory,
+    attempt: &BallotAttempt,
     row: Area,
 ) {
-    let colour = colour(attempt.proposer);
+    let colour = proposer_colour(attempt.proposer);
     let nodes = &canvas.frame.view.control;
     let is_chosen = attempt.chosen_at.is_some();
     svg.rect(
@@ -123,7 +136,7 @@ fn draw_ballot_row(
     );
     let badge = Area::new(2.0, row.height / 2.0 - 15.0, BADGE_WIDTH - 10.0, 30.0);
     svg.rect(badge, 15.0, Style::fill(colour));
-    centred_label(
+    draw_centred_label(
         svg,
         badge,
         TextStyle::new(14.0, Colour::OnTerm).bold(),
@@ -153,5 +166,5 @@ fn draw_ballot_row(
     }
     let style = if is_chosen { TextStyle::new(12.0, Colour::Good).bold() } else { small_style() };
     let outcome = captions::outcome_text(canvas.frame, canvas.lang, decree, attempt);
-    label(svg, (BADGE_WIDTH + 4.0, marks.bottom() + 13.0), style, marks.width - 4.0, &outcome);
+    draw_label(svg, (BADGE_WIDTH + 4.0, marks.bottom() + 13.0), style, marks.width - 4.0, &outcome);
 }

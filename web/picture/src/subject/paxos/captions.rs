@@ -1,27 +1,32 @@
 //! The caption, the labels and the text description of the Paxos picture.
 
-use super::decree::{ACCEPT_PHASE, PREPARE_PHASE, Attempt, BallotEvent, Decree, LastEvent, Value};
+use super::decree::{
+    ACCEPT_PHASE, BallotAttempt, BallotEvent, DecreeHistory, LastEvent, PREPARE_PHASE,
+    ProposedValue,
+};
 use crate::frame::{Frame, StageSide};
 use crate::numbers::format_duration;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
-use crate::wording::{headline, vocabulary};
+use crate::wording::{event_headline, vocabulary};
 use switchyard::clock::Time;
 use switchyard::consensus::{Ballot, Datum};
 use switchyard_diagram::svg::Colour;
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
-    let decree = Decree::from_frame(frame);
+    let decree = DecreeHistory::from_frame(frame);
     if let Some(text) = violation(frame, lang, &decree) {
         return StageCaption {
             text,
-            detail: vocabulary::mistake_question(&frame.view, lang).unwrap_or_default().to_owned(),
+            detail: vocabulary::broken_rule_question(&frame.view, lang)
+                .unwrap_or_default()
+                .to_owned(),
         };
     }
     let count = decree.ballots().count().to_string() + if decree.is_truncated { "+" } else { "" };
     let since_start = |at: Time| format_duration(at.since(Time::ZERO));
     let holder = lock_holder(frame).map(|(name, count)| {
-        lang.fill(Text::PaxosCaptionHolder, &[&value_label(frame, lang, name), &count])
+        lang.translate_with(Text::PaxosCaptionHolder, &[&value_label(frame, lang, name), &count])
     });
     let text = match (decree.chosen(), holder) {
         (_, Some(text))
@@ -33,27 +38,27 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         (Some(chosen), _) if frame.view.over => {
             let ballot = chosen.ballot.to_string();
             let at = since_start(chosen.chosen_at.unwrap_or_default());
-            lang.fill(
+            lang.translate_with(
                 Text::PaxosEndChosen,
                 &[&value_label(frame, lang, chosen.value), &ballot, &at, &count],
             )
         }
         (_, Some(text)) if frame.view.over => text,
         _ if frame.view.over => {
-            lang.fill(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count])
+            lang.translate_with(Text::PaxosEndNothing, &[&since_start(frame.view.now), &count])
         }
         _ => event_caption(frame, lang, &decree)
             .unwrap_or_else(|| lang.translate(Text::PaxosCaptionIdle).to_owned()),
     };
     let node_count = frame.view.control.len().to_string();
     let outbid = decree.ballots().filter(|attempt| attempt.outbid_by.is_some()).count();
-    let unfinished = (frame.view.over && frame.side == StageSide::Shown)
+    let unfinished = (frame.view.over && frame.side == StageSide::Current)
         .then(|| frame.session().world().progress().unfinished)
         .flatten();
     let detail = match (unfinished, decree.chosen()) {
         (Some(unfinished), _) => unfinished_sentence(lang, &unfinished),
-        (_, Some(chosen)) if vocabulary::mistake_question(&frame.view, lang).is_none() => lang
-            .fill(
+        (_, Some(chosen)) if vocabulary::broken_rule_question(&frame.view, lang).is_none() => lang
+            .translate_with(
                 Text::PaxosSettled,
                 &[
                     &learned_count(frame, &decree),
@@ -61,14 +66,15 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
                     &value_label(frame, lang, chosen.value),
                 ],
             ),
-        (_, None) if outbid > 2 => lang.fill(Text::PaxosLivelock, &[&outbid.to_string()]),
-        _ => lang.fill(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &node_count]),
+        (_, None) if outbid > 2 => lang.translate_with(Text::PaxosLivelock, &[&outbid.to_string()]),
+        _ => lang
+            .translate_with(Text::PaxosSoFar, &[&count, &decree.majority.to_string(), &node_count]),
     };
     StageCaption { text, detail }
 }
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
-    let decree = Decree::from_frame(frame);
+    let decree = DecreeHistory::from_frame(frame);
     let mut sentences = Vec::from(
         verdict(frame, lang, &decree).1.map(|text| text + lang.translate(Text::FullStop)),
     );
@@ -78,7 +84,9 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
         let accepted =
             accepted.map_or_else(nothing, |ballot| proposal_label(frame, lang, &decree, ballot));
         let promised = promised.map_or_else(nothing, |ballot| ballot.to_string());
-        sentences.push(lang.fill(Text::PaxosHolds, &[&node.name, &promised, &accepted]));
+        sentences.push(
+            lang.translate_with(Text::PaxosAcceptorState, &[&node.name, &promised, &accepted]),
+        );
     }
     sentences.extend(
         decree
@@ -90,19 +98,20 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     sentences
 }
 
-fn violation(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
+fn violation(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> Option<String> {
     if let Some((first, second)) = decree.chosen().zip(decree.conflicting_choice()) {
         let [[first_value, first_ballot], [second_value, second_ballot]] = [first, second]
             .map(|attempt| [value_label(frame, lang, attempt.value), attempt.ballot.to_string()]);
-        return Some(
-            lang.fill(Text::PaxosCaptionTwo, &[&first_value, &first_ballot, &second_value, &second_ballot]),
-        );
+        return Some(lang.translate_with(
+            Text::PaxosCaptionTwoChosen,
+            &[&first_value, &first_ballot, &second_value, &second_ballot],
+        ));
     }
     let name = frame.replica_name(frame.view.broken?.replica);
-    Some(lang.fill(Text::PaxosCaptionBroken, &[&name]))
+    Some(lang.translate_with(Text::PaxosCaptionViolation, &[&name]))
 }
 
-fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
+fn event_caption(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> Option<String> {
     let attempt_details = |index: usize| {
         let attempt = &decree.attempts[index];
         (
@@ -114,9 +123,9 @@ fn event_caption(frame: &Frame, lang: Lang, decree: &Decree) -> Option<String> {
     };
     Some(match decree.last_event? {
         LastEvent::Prepared(index) => {
-let (_, proposer, ballot, _) = attempt_details(index);
-lang.fill(Text::PaxosCaptionPrepared, &[&proposer, &ballot])
-}
+            let (_, proposer, ballot, _) = attempt_details(index);
+            lang.translate_with(Text::PaxosCaptionPrepared, &[&proposer, &ballot])
+        }
         LastEvent::Proposed(index) => {
             let (attempt, proposer, ballot, value) = attempt_details(index);
             let text = if attempt.adopted.is_some() {
@@ -124,104 +133,139 @@ lang.fill(Text::PaxosCaptionPrepared, &[&proposer, &ballot])
             } else {
                 Text::PaxosCaptionProposed
             };
-            lang.fill(
+            lang.translate_with(
                 text,
                 &[&proposer, &ballot, &value, &attempt.adopted.unwrap_or_default().to_string()],
             )
         }
         LastEvent::Refused(index, node, promised) => {
-let acceptor = frame.replica_name(node);
-let (_, _, ballot, _) = attempt_details(index);
-lang.fill(Text::PaxosCaptionRefused, &[&acceptor, &ballot, &promised.to_string()])
-}
+            let acceptor = frame.replica_name(node);
+            let (_, _, ballot, _) = attempt_details(index);
+            lang.translate_with(
+                Text::PaxosCaptionRefused,
+                &[&acceptor, &ballot, &promised.to_string()],
+            )
+        }
         LastEvent::Chosen(index) => {
             let (attempt, _, ballot, value) = attempt_details(index);
-            let acceptors =
-                vocabulary::format_datum(frame, lang, &Datum::Replicas(attempt.agreed[ACCEPT_PHASE]));
-            lang.fill(Text::PaxosCaptionChosen, &[&value, &acceptors, &ballot])
+            let acceptors = vocabulary::format_datum(
+                frame,
+                lang,
+                &Datum::Replicas(attempt.agreed[ACCEPT_PHASE]),
+            );
+            lang.translate_with(Text::PaxosCaptionChosen, &[&value, &acceptors, &ballot])
         }
         LastEvent::Learned(node) => {
             let chosen = decree.ballots().rfind(|attempt| attempt.chosen_at.is_some())?;
-            lang.fill(
+            lang.translate_with(
                 Text::PaxosCaptionLearned,
                 &[&frame.replica_name(node), &value_label(frame, lang, chosen.value)],
             )
         }
-        LastEvent::Fault(seq) => headline(frame, lang, frame.trace().get(seq)?),
+        LastEvent::Fault(seq) => event_headline(frame, lang, frame.trace().get(seq)?),
     })
 }
 
 /// Returns the latest lock that any node knows of, and the formatted number of chosen entries.
-fn lock_holder(frame: &Frame) -> Option<(Value, String)> {
+fn lock_holder(frame: &Frame) -> Option<(ProposedValue, String)> {
     let lock = Ballot(frame.view.control.iter().map(|node| node.replica.current_term).max()?);
     (lock != Ballot::NONE)
-        .then(|| (Value::Lock(lock.owner()), frame.view.control_tally.entries.to_string()))
+        .then(|| (ProposedValue::Lock(lock.owner()), frame.view.control_tally.entries.to_string()))
 }
 
-fn learned_count(frame: &Frame, decree: &Decree) -> String {
+fn learned_count(frame: &Frame, decree: &DecreeHistory) -> String {
     frame.view.control.iter().filter(|node| decree.is_learned_by(node.id)).count().to_string()
 }
 
 /// Returns the colour, headline and note of the banner that shows which value, if any, is chosen.
-pub fn verdict(frame: &Frame, lang: Lang, decree: &Decree) -> (Colour, [String; 2]) {
+pub fn verdict(frame: &Frame, lang: Lang, decree: &DecreeHistory) -> (Colour, [String; 2]) {
     let node_count = frame.view.control.len().to_string();
-    let value_of = |attempt: &Attempt| value_label(frame, lang, attempt.value);
-    let rule = lang.fill(Text::PaxosRule, &[&decree.majority.to_string(), &node_count]);
+    let value_of = |attempt: &BallotAttempt| value_label(frame, lang, attempt.value);
+    let rule = lang.translate_with(Text::PaxosRule, &[&decree.majority.to_string(), &node_count]);
     match (decree.chosen(), decree.conflicting_choice(), lock_holder(frame)) {
         (Some(first), Some(second), _) => (
             Colour::Bad,
-            [lang.fill(Text::PaxosTwoChosen, &[&value_of(first), &value_of(second)]), rule],
+            [
+                lang.translate_with(Text::PaxosTwoChosen, &[&value_of(first), &value_of(second)]),
+                rule,
+            ],
         ),
         _ if frame.view.broken.is_some() => {
             (Colour::Bad, [lang.translate(Text::PaxosViolated).to_owned(), rule])
         }
         (Some(chosen), ..) => {
-            let learned_note =
-                lang.fill(Text::PaxosKnownTo, &[&learned_count(frame, decree), &node_count]);
-            (Colour::Good, [lang.fill(Text::PaxosChosen, &[&value_of(chosen)]), learned_note])
+            let learned_note = lang
+                .translate_with(Text::PaxosKnownTo, &[&learned_count(frame, decree), &node_count]);
+            (
+                Colour::Good,
+                [lang.translate_with(Text::PaxosChosen, &[&value_of(chosen)]), learned_note],
+            )
         }
-        (.., Some((lock, _))) if decree.attempts.is_empty() => {
-            (Colour::Good, [lang.fill(Text::PaxosChosen, &[&value_label(frame, lang, lock)]), rule])
+        (.., Some((lock, _))) if decree.attempts.is_empty() => (
+            Colour::Good,
+            [lang.translate_with(Text::PaxosChosen, &[&value_label(frame, lang, lock)]), rule],
+        ),
+        (.., Some(_)) => {
+            (Colour::Text, [lang.translate(Text::PaxosNextUndecided).to_owned(), rule])
         }
-        (.., Some(_)) => (Colour::Text, [lang.translate(Text::PaxosNext).to_owned(), rule]),
         _ => (Colour::Text, [lang.translate(Text::PaxosUndecided).to_owned(), rule]),
     }
 }
 
-pub fn value_label(frame: &Frame, lang: Lang, value: Value) -> String {
+pub fn value_label(frame: &Frame, lang: Lang, value: ProposedValue) -> String {
     match value {
-        Value::Lock(node) => format!("“{}”", frame.replica_name(node)),
-        Value::Commands(_) => format!("“{}”", lang.translate(Text::PaxosCommands)),
-        Value::Unknown => "“…”".to_owned(),
+        ProposedValue::Lock(node) => format!("“{}”", frame.replica_name(node)),
+        ProposedValue::Commands(_) => format!("“{}”", lang.translate(Text::PaxosCommands)),
+        ProposedValue::Unknown => "“…”".to_owned(),
     }
 }
 
 /// Formats a ballot with its value.
-pub fn proposal_label(frame: &Frame, lang: Lang, decree: &Decree, ballot: Ballot) -> String {
+pub fn proposal_label(frame: &Frame, lang: Lang, decree: &DecreeHistory, ballot: Ballot) -> String {
     format!("{ballot} {}", value_label(frame, lang, decree.value_of(ballot)))
 }
 
 /// Returns a short description of a ballot's outcome so far.
-pub fn outcome_text(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
+pub fn outcome_text(
+    frame: &Frame,
+    lang: Lang,
+    decree: &DecreeHistory,
+    attempt: &BallotAttempt,
+) -> String {
     let subject = if attempt.phase == PREPARE_PHASE {
         frame.replica_name(attempt.proposer)
     } else {
         value_label(frame, lang, attempt.value)
     };
-    let [accepted, needed] = [attempt.agreed[ACCEPT_PHASE].len(), decree.majority].map(|count| count.to_string());
+    let [accepted, needed] =
+        [attempt.agreed[ACCEPT_PHASE].len(), decree.majority].map(|count| count.to_string());
     match attempt.outbid_by {
-        _ if attempt.chosen_at.is_some() => lang.fill(Text::PaxosRungChosen, &[&subject]),
-        Some(higher) => lang.fill(Text::PaxosRungOutbid, &[&subject, &higher.to_string()]),
-        None if attempt.is_late => lang.translate(Text::PaxosRungLate).to_owned(),
-        None if attempt.phase == PREPARE_PHASE => lang.fill(Text::PaxosRungAsks, &[&subject]),
-        None => lang.fill(Text::PaxosRungProposes, &[&subject, &accepted, &needed]),
+        _ if attempt.chosen_at.is_some() => {
+            lang.translate_with(Text::PaxosBallotRowChosen, &[&subject])
+        }
+        Some(higher) => {
+            lang.translate_with(Text::PaxosBallotRowOutbid, &[&subject, &higher.to_string()])
+        }
+        None if attempt.is_late => lang.translate(Text::PaxosBallotRowLate).to_owned(),
+        None if attempt.phase == PREPARE_PHASE => {
+            lang.translate_with(Text::PaxosBallotRowAsks, &[&subject])
+        }
+        None => lang.translate_with(Text::PaxosBallotRowProposes, &[&subject, &accepted, &needed]),
     }
 }
 
-pub fn describe_attempt(frame: &Frame, lang: Lang, decree: &Decree, attempt: &Attempt) -> String {
+pub fn describe_attempt(
+    frame: &Frame,
+    lang: Lang,
+    decree: &DecreeHistory,
+    attempt: &BallotAttempt,
+) -> String {
     let ballot = attempt.ballot.to_string();
     let proposer = frame.replica_name(attempt.proposer);
-    lang.fill(Text::PaxosRung, &[&ballot, &proposer, &outcome_text(frame, lang, decree, attempt)])
+    lang.translate_with(
+        Text::PaxosBallotRow,
+        &[&ballot, &proposer, &outcome_text(frame, lang, decree, attempt)],
+    )
 }
 
 /// Returns three texts for a message: its label with the value, its label without it, and a note on
@@ -229,7 +273,7 @@ pub fn describe_attempt(frame: &Frame, lang: Lang, decree: &Decree, attempt: &At
 pub fn message_labels(
     frame: &Frame,
     lang: Lang,
-    decree: &Decree,
+    decree: &DecreeHistory,
     ballot_event: BallotEvent,
     name: &str,
 ) -> [String; 3] {
@@ -243,17 +287,18 @@ pub fn message_labels(
             return [
                 name.to_owned(),
                 name.to_owned(),
-                lang.translate(Text::PaxosRungLate).to_owned(),
+                lang.translate(Text::PaxosBallotRowLate).to_owned(),
             ];
         }
-        ("Nack", Some(promised)) => {
-            (format!("× {short}"), lang.fill(Text::PaxosHas, &[&promised.to_string()]))
-        }
+        ("Nack", Some(promised)) => (
+            format!("× {short}"),
+            lang.translate_with(Text::PaxosHasPromised, &[&promised.to_string()]),
+        ),
         ("Promise", accepted) => {
             let nothing = || lang.translate(Text::PaxosNothing).to_owned();
             let accepted =
                 accepted.map_or_else(nothing, |ballot| proposal_label(frame, lang, decree, ballot));
-            (short.clone(), lang.fill(Text::PaxosHad, &[&accepted]))
+            (short.clone(), lang.translate_with(Text::PaxosHadAccepted, &[&accepted]))
         }
         _ => (short.clone(), String::new()),
     };

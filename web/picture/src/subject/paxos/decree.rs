@@ -24,7 +24,7 @@ pub const ACCEPT_PHASE: usize = 1;
 
 /// A proposed value.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-/*>>ProposedValue*/ pub enum Value {
+pub enum ProposedValue {
     /// A proposal that the given node gets the lock.
     Lock(ReplicaId),
     /// Commands proposed by the given lock holder.
@@ -35,13 +35,13 @@ pub const ACCEPT_PHASE: usize = 1;
 
 /// The progress of one ballot. The arrays are indexed by [`PREPARE_PHASE`] and [`ACCEPT_PHASE`].
 #[derive(Clone, Copy, Debug)]
-/*>>BallotAttempt*/ pub struct Attempt {
+pub struct BallotAttempt {
     pub seq: Seq,
     pub at: Time,
     pub ballot: Ballot,
     pub proposer: ReplicaId,
     /// The proposer's own value, or the value that it adopted instead.
-    pub value: Value,
+    pub value: ProposedValue,
     /// The earlier ballot whose value the proposer had to adopt.
     pub adopted: Option<Ballot>,
     pub phase: usize,
@@ -62,14 +62,14 @@ pub const ACCEPT_PHASE: usize = 1;
 #[derive(Clone, Copy)]
 pub struct BallotEvent {
     seq: Seq,
-    /// The ballot's index in [`Decree::attempts`].
+    /// The ballot's index in [`DecreeHistory::attempts`].
     pub attempt: usize,
     phase: usize,
     /// The ballot that a `Promise` reports as accepted, or that a `Nack` reports as promised.
     pub reported_ballot: Option<Ballot>,
 }
 
-/// The most recent notable event. Each `usize` is an index into [`Decree::attempts`].
+/// The most recent notable event. Each `usize` is an index into [`DecreeHistory::attempts`].
 #[derive(Clone, Copy)]
 pub enum LastEvent {
     Prepared(usize),
@@ -82,9 +82,9 @@ pub enum LastEvent {
 
 /// The ballots of the last few decrees.
 #[derive(Default)]
-/*>>DecreeHistory*/ pub struct Decree {
+pub struct DecreeHistory {
     /// The ballots in the order in which they were started.
-    pub attempts: Vec<Attempt>,
+    pub attempts: Vec<BallotAttempt>,
     pub last_event: Option<LastEvent>,
     pub majority: usize,
     /// Whether earlier ballots of the latest decree may lie outside [`EVENT_WINDOW`].
@@ -97,7 +97,7 @@ pub enum LastEvent {
     ballot_events: Vec<BallotEvent>,
 }
 
-impl Decree {
+impl DecreeHistory {
     pub fn from_frame(frame: &Frame) -> Self {
         let trace = frame.trace();
         let mut chosen_count = 0;
@@ -120,20 +120,20 @@ impl Decree {
     }
 
     /// Returns the ballots of the latest decree, oldest first.
-    pub fn ballots(&self) -> impl DoubleEndedIterator<Item = &Attempt> {
+    pub fn ballots(&self) -> impl DoubleEndedIterator<Item = &BallotAttempt> {
         self.attempts.iter().filter(|attempt| attempt.decree == self.latest)
     }
 
     /// Returns the latest decree's first ballot that a majority accepted.
-    pub fn chosen(&self) -> Option<&Attempt> {
+    pub fn chosen(&self) -> Option<&BallotAttempt> {
         self.ballots().find(|attempt| attempt.chosen_at.is_some())
     }
 
     /// Returns a ballot in which a second, different value was chosen, which violates safety.
-    pub fn conflicting_choice(&self) -> Option<&Attempt> {
+    pub fn conflicting_choice(&self) -> Option<&BallotAttempt> {
         let first = self.chosen()?.value;
         self.ballots().find(|other| {
-            other.chosen_at.is_some() && ![first, Value::Unknown].contains(&other.value)
+            other.chosen_at.is_some() && ![first, ProposedValue::Unknown].contains(&other.value)
         })
     }
 
@@ -149,10 +149,11 @@ impl Decree {
             .map(|index| self.ballot_events[index])
     }
 
-    pub fn value_of(&self, ballot: Ballot) -> Value {
-        let proposal =
-            self.ballots().rfind(|attempt| attempt.ballot == ballot && attempt.phase == ACCEPT_PHASE);
-        proposal.map_or(Value::Unknown, |attempt| attempt.value)
+    pub fn value_of(&self, ballot: Ballot) -> ProposedValue {
+        let proposal = self
+            .ballots()
+            .rfind(|attempt| attempt.ballot == ballot && attempt.phase == ACCEPT_PHASE);
+        proposal.map_or(ProposedValue::Unknown, |attempt| attempt.value)
     }
 
     /// Returns the ballots that `node` has promised and accepted, in that order. They come from its
@@ -161,20 +162,21 @@ impl Decree {
         [PREPARE_PHASE, ACCEPT_PHASE].map(|phase| match &node.details {
             Some(details) if self.first_unlearned[node.id.index()] == self.latest => {
                 let (_, stored) = details.durable.get(phase)?;
-parse_ballot(stored)
+                parse_ballot(stored)
             }
             _ => self.highest_agreed_ballot(node.id, phase, self.latest),
         })
     }
 
-    /// Returns the highest of the last eight ballots of `decree` that `node` has agreed to in `phase` or a later phase.
+    /// Returns the highest of the last eight ballots of `decree` that `node` has agreed to in
+    /// `phase` or a later phase.
     fn highest_agreed_ballot(
         &self,
         node: ReplicaId,
         phase: usize,
         decree: usize,
     ) -> Option<Ballot> {
-        let agreed = |attempt: &&Attempt| {
+        let agreed = |attempt: &&BallotAttempt| {
             attempt.decree == decree
                 && attempt.agreed[phase].union(attempt.agreed[ACCEPT_PHASE]).contains(node)
         };
@@ -184,7 +186,9 @@ parse_ballot(stored)
     fn apply_event(&mut self, event: &Event, lock_index: Option<Index>) {
         let node = if let Site::Control(node) = event.site { Some(node) } else { None };
         let ballot_event = match (&event.kind, node) {
-            (EventKind::Protocol { .. }, Some(node)) => self.on_reason(event, node, lock_index),
+            (EventKind::Protocol { .. }, Some(node)) => {
+                self.on_protocol_note(event, node, lock_index)
+            }
             (EventKind::MessageSent { what: MessageKind::Protocol(name), .. }, Some(node)) => {
                 self.on_sent(event, node, name.name())
             }
@@ -214,7 +218,7 @@ parse_ballot(stored)
         );
     }
 
-    /*>>on_protocol_note*/ fn on_reason(
+    fn on_protocol_note(
         &mut self,
         event: &Event,
         node: ReplicaId,
@@ -222,7 +226,9 @@ parse_ballot(stored)
     ) -> Option<BallotEvent> {
         let cause = event.cause.and_then(|cause| self.ballot_event(cause));
         match paxos_reason(event)? {
-            Why::Prepared { ballot } => return Some(self.start(event, node, ballot, lock_index)),
+            Why::Prepared { ballot } => {
+                return Some(self.start_ballot(event, node, ballot, lock_index));
+            }
             Why::Learned { from, .. } => self.learn(node, self.first_unlearned[from.index()]),
             Why::Promised { .. } => self.agree(cause?.attempt, PREPARE_PHASE, node, event.at),
             Why::Adopted { ballot } => {
@@ -237,7 +243,8 @@ parse_ballot(stored)
                     self.chosen().is_some_and(|attempt| attempt.chosen_at == Some(event.at));
                 let attempt = &mut self.attempts[ballot_event.attempt];
                 // A proposer refuses its own ballot only in phase 2, before it sends `Accept`.
-                let phase = if node == attempt.proposer { ACCEPT_PHASE } else { ballot_event.phase };
+                let phase =
+                    if node == attempt.proposer { ACCEPT_PHASE } else { ballot_event.phase };
                 attempt.refused[phase] = attempt.refused[phase].with(node);
                 attempt.outbid_by.get_or_insert(promised);
                 if attempt.decree == self.latest && !was_just_chosen {
@@ -249,9 +256,9 @@ parse_ballot(stored)
             Why::Chosen { acceptors, .. } => {
                 let attempt_index = cause?.attempt;
                 self.attempts[attempt_index].phase = ACCEPT_PHASE;
-                acceptors
-                    .iter()
-                    .for_each(|acceptor| self.agree(attempt_index, ACCEPT_PHASE, acceptor, event.at));
+                acceptors.iter().for_each(|acceptor| {
+                    self.agree(attempt_index, ACCEPT_PHASE, acceptor, event.at)
+                });
                 self.learn(node, self.attempts[attempt_index].decree + 1);
             }
             _ => {}
@@ -259,7 +266,7 @@ parse_ballot(stored)
         cause
     }
 
-    /*>>start_ballot*/ fn start(
+    fn start_ballot(
         &mut self,
         event: &Event,
         proposer: ReplicaId,
@@ -275,12 +282,16 @@ parse_ballot(stored)
         self.first_unlearned[proposer.index()] = decree;
         let empty = [ReplicaSet::EMPTY; 2];
         let attempt_index = self.attempts.len();
-        self.attempts.push(Attempt {
+        self.attempts.push(BallotAttempt {
             seq: event.seq,
             at: event.at,
             ballot,
             proposer,
-            value: if index.is_some() { Value::Lock(proposer) } else { Value::Commands(proposer) },
+            value: if index.is_some() {
+                ProposedValue::Lock(proposer)
+            } else {
+                ProposedValue::Commands(proposer)
+            },
             adopted: None,
             phase: PREPARE_PHASE,
             agreed: empty,
@@ -295,14 +306,19 @@ parse_ballot(stored)
             self.latest = decree;
             self.last_event = Some(LastEvent::Prepared(attempt_index));
         }
-        BallotEvent { seq: event.seq, attempt: attempt_index, phase: PREPARE_PHASE, reported_ballot: None }
+        BallotEvent {
+            seq: event.seq,
+            attempt: attempt_index,
+            phase: PREPARE_PHASE,
+            reported_ballot: None,
+        }
     }
 
     fn on_sent(&mut self, event: &Event, node: ReplicaId, name: &str) -> Option<BallotEvent> {
         let cause = event.cause.and_then(|cause| self.ballot_event(cause));
         // A retransmission has no causing event, and the cause of `Chosen` may already belong to
         // the next ballot.
-        let latest_from_sender = |predicate: fn(&Attempt) -> bool| {
+        let latest_from_sender = |predicate: fn(&BallotAttempt) -> bool| {
             self.attempts.iter().rposition(|attempt| attempt.proposer == node && predicate(attempt))
         };
         let attempt_index = match name {
@@ -333,7 +349,8 @@ parse_ballot(stored)
 
     /// Records the start of phase 2. The proposer's own acceptor replies without a message.
     fn propose(&mut self, attempt_index: usize, at: Time) {
-        let Attempt { proposer, phase: PREPARE_PHASE, refused, decree, .. } = self.attempts[attempt_index]
+        let BallotAttempt { proposer, phase: PREPARE_PHASE, refused, decree, .. } =
+            self.attempts[attempt_index]
         else {
             return;
         };

@@ -2,12 +2,13 @@
 //! ballot and phase.
 
 use super::captions;
-use super::decree::{PREPARE_PHASE, Attempt, Decree};
-use crate::numbers::format_duration;
-use crate::parts::{
-    centred_label, heading_style, label, name_style, pending_style, small_style, text_width,
+use super::decree::{BallotAttempt, DecreeHistory, PREPARE_PHASE};
+use crate::drawing::{
+    draw_centred_label, draw_label, heading_style, name_style, pending_style, small_style,
+    text_width,
 };
-use crate::subject::canvas::{button, keyed_group};
+use crate::numbers::format_duration;
+use crate::subject::canvas::{clickable_group, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::consensus::Role;
@@ -16,21 +17,21 @@ use switchyard::view::{ControlView, Health};
 use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 
 /// The names of an acceptor's fields.
-/*>>ACCEPTOR_FIELD_LABELS*/ pub const FIELDS: [Text; 2] = [Text::PaxosPromised, Text::PaxosAccepted];
+pub const ACCEPTOR_FIELD_LABELS: [Text; 2] = [Text::PaxosPromised, Text::PaxosAccepted];
 
 /// Returns the colour of a proposer and of its ballots.
-/*>>proposer_colour*/ pub fn colour(proposer: ReplicaId) -> Colour {
-    Colour::term(u64::from(proposer.0) + 1)
+pub fn proposer_colour(proposer: ReplicaId) -> Colour {
+    Colour::for_term(u64::from(proposer.0) + 1)
 }
 
 /// Returns whether `card` is so short that its fields go next to the name instead of below it.
-/*>>has_inline_fields*/ pub fn is_flat(card: Area) -> bool {
+pub fn has_inline_fields(card: Area) -> bool {
     card.height < 68.0
 }
 
 /// Returns the areas of the "promised" and "accepted" fields of `card`.
-/*>>field_areas*/ pub fn fields(card: Area) -> [Area; 2] {
-    if is_flat(card) {
+pub fn field_areas(card: Area) -> [Area; 2] {
+    if has_inline_fields(card) {
         let (promised, accepted) = card
             .inset(5.0, (0.12 * card.height).floor())
             .split_left(26.0, 0.0)
@@ -47,7 +48,7 @@ use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle};
 pub fn draw_acceptor(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
-    decree: &Decree,
+    decree: &DecreeHistory,
     node: &ControlView,
     card: Area,
 ) {
@@ -56,31 +57,31 @@ pub fn draw_acceptor(
     let draw = |svg: &mut SvgBuilder| {
         let style = Style::fill(if is_down { Colour::BadWash } else { Colour::Panel });
         let edge = if decree.is_learned_by(node.id) {
-            style.edge(Colour::Good, 1.5)
+            style.with_outline(Colour::Good, 1.5)
         } else {
-            style.edge(Colour::Line, 1.0)
+            style.with_outline(Colour::Line, 1.0)
         };
         svg.rect(
             local_area.inset(0.5, 0.5),
             8.0,
-            if is_down { style.edge(Colour::Bad, 1.5).dash("5 4") } else { edge },
+            if is_down { style.with_outline(Colour::Bad, 1.5).dash("5 4") } else { edge },
         );
         draw_title(svg, canvas, decree, node, local_area);
         for (phase, (field, ballot)) in
-            fields(local_area).into_iter().zip(decree.acceptor_ballots(node)).enumerate()
+            field_areas(local_area).into_iter().zip(decree.acceptor_ballots(node)).enumerate()
         {
-            if field.x > 78.0 && !is_flat(local_area) {
-                label(
+            if field.x > 78.0 && !has_inline_fields(local_area) {
+                draw_label(
                     svg,
                     (12.0, field.middle().1 + 4.5),
                     TextStyle::new(14.0, Colour::Soft),
                     72.0,
-                    canvas.translate(FIELDS[phase]),
+                    canvas.translate(ACCEPTOR_FIELD_LABELS[phase]),
                 );
             }
             let Some(ballot) = ballot else {
                 svg.rect(field, 5.0, pending_style());
-                centred_label(
+                draw_centred_label(
                     svg,
                     field,
                     small_style(),
@@ -91,7 +92,11 @@ pub fn draw_acceptor(
             svg.rect(
                 field,
                 5.0,
-                Style::fill(colour(ballot.owner())).opacity(if is_down { 0.6 } else { 1.0 }),
+                Style::fill(proposer_colour(ballot.owner())).opacity(if is_down {
+                    0.6
+                } else {
+                    1.0
+                }),
             );
             let short = ballot.to_string();
             let long = if phase == PREPARE_PHASE {
@@ -101,7 +106,7 @@ pub fn draw_acceptor(
             };
             let unquoted = long.replace(['“', '”'], "");
             let size = (0.5 * field.height).min(field.width / 5.8).clamp(11.0, 20.0).floor();
-            centred_label(
+            draw_centred_label(
                 svg,
                 field,
                 TextStyle::new(size, Colour::OnTerm).bold(),
@@ -109,7 +114,7 @@ pub fn draw_acceptor(
             );
         }
     };
-    button(
+    clickable_group(
         svg,
         ClickAction::Replica(node.id),
         &canvas.fill(Text::PaxosAcceptor, &[&node.name]),
@@ -119,24 +124,25 @@ pub fn draw_acceptor(
     );
 }
 
-/// Draws an acceptor's name and, if there is space, whether it is down, is paused or has learned the value.
+/// Draws an acceptor's name and, if there is space, whether it is down, is paused or has learned
+/// the value.
 fn draw_title(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
-    decree: &Decree,
+    decree: &DecreeHistory,
     node: &ControlView,
     card: Area,
 ) {
     let style = TextStyle::new(13.0, Colour::Text).bold();
-    if is_flat(card) {
-        return centred_label(svg, Area { width: 32.0, ..card }, style, &[&node.name]);
+    if has_inline_fields(card) {
+        return draw_centred_label(svg, Area { width: 32.0, ..card }, style, &[&node.name]);
     }
-    let top = Area { height: fields(card)[0].y, ..card };
+    let top = Area { height: field_areas(card)[0].y, ..card };
     if card.width <= 150.0 {
-        return centred_label(svg, top, style, &[&node.name]);
+        return draw_centred_label(svg, top, style, &[&node.name]);
     }
     let y = top.middle().1 + 5.5;
-    label(svg, (12.0, y), name_style(), 40.0, &node.name);
+    draw_label(svg, (12.0, y), name_style(), 40.0, &node.name);
     let (colour, text) = match (node.health, decree.chosen()) {
         (Health::Crashed, _) => (Colour::Bad, canvas.translate(Text::Crashed).to_owned()),
         (Health::Paused, _) => (Colour::Bad, canvas.translate(Text::Paused).to_owned()),
@@ -153,17 +159,17 @@ fn draw_title(
         }
         _ => return,
     };
-    label(
+    draw_label(
         svg,
         (card.width - 10.0, y),
-        TextStyle::new(12.0, colour).bold().end(),
+        TextStyle::new(12.0, colour).bold().right_aligned(),
         card.width - 66.0,
         &text,
     );
 }
 
 /// Returns the centre and radius of the disc that shows a proposer's ballot.
-/*>>ballot_disc*/ pub fn disc(area: Area) -> ((f64, f64), f64) {
+pub fn ballot_disc(area: Area) -> ((f64, f64), f64) {
     match area.height {
         ..=60.0 => ((area.x + 21.0, area.middle().1), 18.0),
         _ => (area.middle(), ((area.height - 130.0) / 2.0).min(0.33 * area.width).max(20.0)),
@@ -174,11 +180,11 @@ fn draw_title(
 pub fn draw_proposer(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
-    decree: &Decree,
-    attempt: Option<&Attempt>,
+    decree: &DecreeHistory,
+    attempt: Option<&BallotAttempt>,
     area: Area,
 ) {
-    let ((x, y), radius) = disc(area);
+    let ((x, y), radius) = ballot_disc(area);
     let Some((attempt, node)) =
         attempt.and_then(|attempt| Some((attempt, canvas.frame.replica(attempt.proposer)?)))
     else {
@@ -189,14 +195,14 @@ pub fn draw_proposer(
         ];
         return draw_disc_labels(svg, area, &lines[..1], &lines[1..]);
     };
-    let colour = colour(node.id);
+    let colour = proposer_colour(node.id);
     let ballot = attempt.ballot.to_string();
     let opacity = if node.health == Health::Crashed { 0.45 } else { 1.0 };
     svg.circle(
         x,
         y,
         radius + 0.1 * radius + 1.0,
-        Style::fill(Colour::Panel).edge(colour, 1.0 + radius / 20.0).opacity(opacity),
+        Style::fill(Colour::Panel).with_outline(colour, 1.0 + radius / 20.0).opacity(opacity),
     );
     svg.circle(x, y, radius - 1.0, Style::fill(colour).opacity(opacity));
     let size = (0.62 * radius)
@@ -204,9 +210,9 @@ pub fn draw_proposer(
         .max(11.0)
         .floor();
     let y_offset = if radius > 36.0 { 0.2 * radius } else { 0.0 };
-    centred_label(
+    draw_centred_label(
         svg,
-        Area::around((x, y + y_offset), 2.0 * radius + 4.0, 40.0),
+        Area::centred_at((x, y + y_offset), 2.0 * radius + 4.0, 40.0),
         TextStyle::new(size, Colour::OnTerm).bold(),
         &[&ballot],
     );
@@ -214,15 +220,15 @@ pub fn draw_proposer(
         svg.text(
             x,
             y - 0.3 * radius,
-            TextStyle::new(12.0, Colour::OnTerm).middle(),
+            TextStyle::new(12.0, Colour::OnTerm).centred(),
             canvas.translate(Text::PaxosBallot),
         );
     }
-    let proposal = if attempt.adopted.is_some() { Text::PaxosMust } else { Text::PaxosWants };
+    let proposal = if attempt.adopted.is_some() { Text::PaxosAdopts } else { Text::PaxosWants };
     let proposal =
         canvas.fill(proposal, &[&captions::value_label(canvas.frame, canvas.lang, attempt.value)]);
     let title = format!("{} {}", canvas.translate(Text::PaxosProposer), node.name);
-    let [phase, quorum_status, retry] = progress(canvas, decree, attempt, node);
+    let [phase, quorum_status, retry] = progress_labels(canvas, decree, attempt, node);
     let is_large = area.width > 135.0 && radius > 30.0;
     let size = if is_large { 15.0 } else { 12.0 };
     let title = if text_width(TextStyle::new(size, colour).bold(), &title) + 48.0 > area.width
@@ -252,10 +258,10 @@ pub fn draw_proposer(
 
 /// Returns labels for a proposer's phase, its progress towards a majority, and the time until its
 /// next ballot.
-/*>>progress_labels*/ fn progress(
+fn progress_labels(
     canvas: &Canvas,
-    decree: &Decree,
-    attempt: &Attempt,
+    decree: &DecreeHistory,
+    attempt: &BallotAttempt,
     node: &ControlView,
 ) -> [String; 3] {
     if node.health == Health::Crashed || decree.is_learned_by(node.id) {
@@ -298,10 +304,10 @@ fn draw_disc_labels(
     above: &[(TextStyle, &str)],
     below: &[(TextStyle, &str)],
 ) {
-    let ((x, y), radius) = disc(area);
+    let ((x, y), radius) = ballot_disc(area);
     if area.height <= 60.0 {
         for (row, (style, text)) in above.iter().chain(below).take(3).enumerate() {
-            label(
+            draw_label(
                 svg,
                 (area.x + 47.0, area.y + 14.0 + 15.0 * row as f64),
                 *style,
@@ -315,19 +321,19 @@ fn draw_disc_labels(
     let outer_radius = 1.1 * radius + 3.0;
     let max_lines = ((area.height / 2.0 - outer_radius) / step) as usize;
     for (row, (style, text)) in above.iter().take(max_lines).rev().enumerate() {
-        label(
+        draw_label(
             svg,
             (x, y - outer_radius - 5.0 - step * row as f64),
-            style.middle(),
+            style.centred(),
             area.width,
             text,
         );
     }
     for (row, (style, text)) in below.iter().take(max_lines).enumerate() {
-        label(
+        draw_label(
             svg,
             (x, y + outer_radius + step * (row + 1) as f64 - 2.0),
-            style.middle(),
+            style.centred(),
             area.width,
             text,
         );

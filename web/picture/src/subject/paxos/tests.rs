@@ -1,7 +1,7 @@
-use super::decree::Decree;
+use super::decree::DecreeHistory;
 use super::{PICTURE, knob};
 use crate::player::Player;
-use crate::subject::check::{self, DESKTOP_SIZE, Drawn};
+use crate::subject::test_support::{self, DESKTOP_SIZE, RenderedPicture};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -35,14 +35,14 @@ fn outcome(scenario: Scenario) -> (usize, bool) {
     player.seek(Time::NEVER);
     let frame = player.frame();
     let has_entries = player.view().control_tally.entries > 0;
-    let decree = Decree::from_frame(&frame);
+    let decree = DecreeHistory::from_frame(&frame);
     assert_eq!(decree.chosen().is_some(), has_entries);
     (decree.ballots().count(), has_entries)
 }
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
-    check::assert_is_sound(
+    test_support::assert_picture_invariants(
         PictureKind::Paxos,
         &[MANY_DECREES, NINE_NODES, SINGLE_NODE, paxos::PROFILE.mistakes[1].example],
     );
@@ -50,9 +50,9 @@ fn picture_is_legible_for_every_scenario() {
 
 #[test]
 fn ballots_match_the_durable_state_of_the_acceptors() {
-    check::for_each_frame(&mut check::player("paxos-duel"), 23, |frame| {
-        let decree = Decree::from_frame(frame);
-        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+    test_support::for_each_frame(&mut test_support::player("paxos-duel"), 23, |frame| {
+        let decree = DecreeHistory::from_frame(frame);
+        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
         for node in &frame.view.control {
             for (phase, (_, stored)) in node.details.as_ref().unwrap().durable.iter().enumerate() {
                 let agreed =
@@ -89,7 +89,7 @@ fn ballots_match_the_durable_state_of_the_acceptors() {
 
 #[test]
 fn a_value_is_chosen_before_anybody_knows_and_binds_the_next_proposer() {
-    let mut player = check::player("paxos-lock");
+    let mut player = test_support::player("paxos-lock");
     for (millis, caption) in [
         (1_000, "“n1” was chosen in ballot 1.1, after 40 ms. Ballots started: 2."),
         (56, "n3 must propose “n1” in ballot 2.3: an acceptor had accepted it in ballot 1.1."),
@@ -141,7 +141,7 @@ fn the_duel_is_a_livelock_that_a_random_wait_ends() {
 #[test]
 fn caption_reports_a_violation_for_every_deliberate_bug() {
     for mistake in paxos::PROFILE.mistakes {
-        let caption = caption_at(&mut check::player(mistake.example), Time::NEVER);
+        let caption = caption_at(&mut test_support::player(mistake.example), Time::NEVER);
         assert!(caption.starts_with("Safety violated"), "{}: {caption}", mistake.key);
     }
 }
@@ -149,6 +149,6 @@ fn caption_reports_a_violation_for_every_deliberate_bug() {
 #[test]
 fn playback_speed_is_one_hundredth() {
     for key in ["paxos-lock", "paxos-duel"] {
-        assert_eq!(check::player(key).frame().speed.label(), "1/100×");
+        assert_eq!(test_support::player(key).frame().speed.label(), "1/100×");
     }
 }

@@ -1,15 +1,17 @@
 //! The caption and the text description of the queue picture.
 
-use super::model::{Entry, Model};
-use super::score::{metric, rows};
+use super::metrics::{metric_rows, run_metric};
+use super::model::{KeyedTask, Model};
 use crate::frame::Frame;
-use crate::subject::lanes::{duration_label, latest_ranked_event, result_caption, truncate_name};
+use crate::subject::gantt_helpers::{
+    duration_label, latest_ranked_event, result_caption, truncate_name,
+};
 use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
-use crate::wording::headline;
+use crate::wording::event_headline;
 use switchyard::clock::Time;
 use switchyard::ids::TaskId;
-use switchyard::policy::Measure;
+use switchyard::policy::ScoreUnit;
 use switchyard::trace::{Event, EventKind, Rule};
 
 /// The maximum number of tasks that a sentence names.
@@ -20,26 +22,26 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     let tally = &frame.view.tally;
     if frame.view.over {
         let [done, arrived] = [tally.completed, tally.arrived].map(|count| count.to_string());
-        let sentence = lang.fill(
+        let sentence = lang.translate_with(
             Text::QueueResult,
             &[
                 &done,
                 &arrived,
                 &duration_label(model.recent_bars.now.since(Time::ZERO)),
-                &result(&model),
+                &describe_run_metric(&model),
             ],
         );
         return result_caption(frame, lang, sentence, row_metrics(&model));
     }
-    let sentence = latest_ranked_event(frame, rank).map_or_else(
-        || lang.translate(Text::QueueNobodyYet).to_owned(),
+    let sentence = latest_ranked_event(frame, caption_priority).map_or_else(
+        || lang.translate(Text::QueueNoTaskYet).to_owned(),
         |event| describe_event(&model, &event),
     );
     let detail = match &model.running[..] {
-        [] => lang.fill(Text::QueueNoneRuns, &[&model.waiting_count.to_string()]),
+        [] => lang.translate_with(Text::QueueNoneRuns, &[&model.waiting_count.to_string()]),
         running => {
             let text = if running.len() == 1 { Text::QueueOneRuns } else { Text::QueueSomeRun };
-            lang.fill(
+            lang.translate_with(
                 text,
                 &[
                     &names(&model, running),
@@ -54,25 +56,25 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
 
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let model = Model::from_frame(frame, lang);
-    let queue = lang.fill(Text::QueueInOrder, &[&names(&model, &model.waiting)]);
-    let io = lang.fill(Text::QueueInIo, &[&names(&model, &model.blocked)]);
+    let queue = lang.translate_with(Text::QueueInOrder, &[&names(&model, &model.waiting)]);
+    let io = lang.translate_with(Text::QueueInIo, &[&names(&model, &model.blocked)]);
     let StageCaption { text: sentence, detail } = caption(frame, lang);
     let mut sentences = vec![
-        lang.fill(Text::QueueReady, &[lang.translate(model.order.rule)])
+        lang.translate_with(Text::QueueReady, &[lang.translate(model.order.rule)])
             + lang.translate(Text::FullStop),
     ];
     sentences.extend([sentence, detail]);
     sentences.extend((!model.waiting.is_empty()).then_some(queue));
     sentences.extend((!model.blocked.is_empty()).then_some(io));
     if !frame.view.over {
-        sentences.extend([result(&model), row_metrics(&model)]);
+        sentences.extend([describe_run_metric(&model), row_metrics(&model)]);
     }
     sentences.retain(|sentence| !sentence.is_empty());
     sentences
 }
 
 /// Returns the priority of an event for the caption. Higher values are preferred.
-/*>>caption_priority*/ fn rank(kind: &EventKind) -> u8 {
+fn caption_priority(kind: &EventKind) -> u8 {
     match kind {
         EventKind::QueueBoosted => 7,
         EventKind::TaskCompleted { .. } | EventKind::TaskRejected { .. } => 6,
@@ -93,73 +95,78 @@ fn describe_event(model: &Model, event: &Event) -> String {
     match event.kind {
         EventKind::QueueBoosted => lang.translate(Text::QueueBoost).to_owned(),
         EventKind::TaskCompleted { task, turnaround, late, .. } => {
-            match model.detail(task).map(|detail| &detail.task) {
-                Some(done) if late => lang.fill(
+            match model.task_detail(task).map(|detail| &detail.task) {
+                Some(done) if late => lang.translate_with(
                     Text::QueueEndsLate,
                     &[&name(task), &duration_label(event.at.since(done.deadline))],
                 ),
-                Some(done) if done.predicted != done.work => lang.fill(
+                Some(done) if done.predicted != done.work => lang.translate_with(
                     Text::QueueEndsEstimated,
                     &[&name(task), &duration_label(done.work), &duration_label(done.predicted)],
                 ),
-                _ => lang.fill(
+                _ => lang.translate_with(
                     Text::QueueEnds,
                     &[&name(task), &duration_label(turnaround), &waited(task)],
                 ),
             }
         }
-        EventKind::TaskPreempted { task, by: Some(by), remaining, .. } => {
-            lang.fill(Text::QueuePreempts, &[&name(by), &name(task), &duration_label(remaining)])
-        }
+        EventKind::TaskPreempted { task, by: Some(by), remaining, .. } => lang.translate_with(
+            Text::QueuePreempts,
+            &[&name(by), &name(task), &duration_label(remaining)],
+        ),
         EventKind::TaskPreempted { task, why, remaining, .. } if why.rule == Rule::Slice => {
             let entry = model
                 .waiting_entry(task)
                 .or_else(|| model.running.iter().find(|entry| entry.task.id == task));
-            match entry.filter(|_| model.order.measure == Measure::Level) {
-                Some(entry) => lang.fill(
-                    Text::QueueSinks,
+            match entry.filter(|_| model.order.measure == ScoreUnit::Level) {
+                Some(entry) => lang.translate_with(
+                    Text::QueueDemoted,
                     &[&name(task), &(model.order.level(entry.key) + 1).to_string()],
                 ),
-                None => lang.fill(Text::QueueSliceOver, &[&name(task), &duration_label(remaining)]),
+                None => lang.translate_with(
+                    Text::QueueSliceOver,
+                    &[&name(task), &duration_label(remaining)],
+                ),
             }
         }
-        EventKind::TaskBlocked { task, until, .. } => {
-            lang.fill(Text::QueueBlocks, &[&name(task), &duration_label(until.since(event.at))])
-        }
+        EventKind::TaskBlocked { task, until, .. } => lang.translate_with(
+            Text::QueueBlocks,
+            &[&name(task), &duration_label(until.since(event.at))],
+        ),
         EventKind::TaskStarted { task, .. }
-            if model.detail(task).is_some_and(|detail| detail.task.arrival == event.at) =>
+            if model.task_detail(task).is_some_and(|detail| detail.task.arrival == event.at) =>
         {
-            lang.fill(Text::QueueStartsAtOnce, &[&name(task)])
+            lang.translate_with(Text::QueueStartsAtOnce, &[&name(task)])
         }
         EventKind::TaskStarted { task, .. } => {
-            lang.fill(Text::QueueStarts, &[&name(task), &waited(task)])
+            lang.translate_with(Text::QueueStarts, &[&name(task), &waited(task)])
         }
         EventKind::TaskArrived { task, work, .. } => {
-            lang.fill(Text::QueueArrives, &[&name(task), &duration_label(work)])
+            lang.translate_with(Text::QueueArrives, &[&name(task), &duration_label(work)])
         }
-        _ => headline(frame, lang, event),
+        _ => event_headline(frame, lang, event),
     }
 }
 
-/*>>describe_run_metric*/ fn result(model: &Model) -> String {
-    let run_metric = metric(model);
-    model.lang.fill(Text::QueueFigure, &[run_metric.name, &run_metric.value])
+fn describe_run_metric(model: &Model) -> String {
+    let run_metric = run_metric(model);
+    model.lang.translate_with(Text::QueueMetricSentence, &[run_metric.name, &run_metric.value])
 }
 
 fn row_metrics(model: &Model) -> String {
-    let (title, rows) = rows(model);
+    let (title, rows) = metric_rows(model);
     let entries: Vec<_> =
         rows.iter().map(|row| format!("{} {}", truncate_name(&row.name), row.text)).collect();
     if entries.len() < 2 {
         return String::new();
     }
-    model.lang.fill(
-        Text::QueueFigure,
+    model.lang.translate_with(
+        Text::QueueMetricSentence,
         &[model.lang.translate(title), &entries.join(model.lang.translate(Text::ListComma))],
     )
 }
 
-fn names(model: &Model, entries: &[Entry]) -> String {
+fn names(model: &Model, entries: &[KeyedTask]) -> String {
     let mut names: Vec<_> =
         entries.iter().take(NAMED_MAX).map(|entry| truncate_name(&entry.task.name)).collect();
     names.extend((entries.len() > NAMED_MAX).then(|| "…".to_owned()));

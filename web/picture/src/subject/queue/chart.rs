@@ -1,24 +1,27 @@
 //! The Gantt chart of the processor, a row for each task or class below it, and the metrics next to
 //! them.
 
-use super::model::{Model, NODE};
-use super::score::{self, Row};
+use super::metrics::{self, Row};
+use super::model::{DRAWN_NODE, Model};
 use crate::chart::Scale;
-use crate::chart::bars::{Bars, caption_bar};
-use crate::numbers::format_trimmed;
-use crate::parts::{
-    card, heading_style, headline_metric, label, pending_style, small_style, text_width,
+use crate::chart::bars::{BarRenderer, caption_bar};
+use crate::drawing::{
+    draw_card_background, draw_headline_metric, draw_label, heading_style, pending_style,
+    small_style, text_width,
 };
+use crate::numbers::format_trimmed;
 use crate::subject::canvas::{Canvas, keyed_group};
-use crate::subject::lanes::{duration_label, metric_line, round_times, time_labels};
-use crate::subject::waiting;
+use crate::subject::gantt_helpers::{
+    axis_ticks, draw_metric_line, draw_time_labels, duration_label,
+};
+use crate::subject::waiting_chart;
 use crate::text::Text;
 use crate::ticks;
 use std::fmt::Write as _;
-use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard::ids::{ClassId, TaskId};
 use switchyard::view::{Span, TaskDetail, TaskPhase, TaskStatus};
-use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, svg_number};
 
 const AXIS_HEIGHT: f64 = 22.0;
 const ROW_HEIGHT_MIN: f64 = 13.0;
@@ -26,19 +29,19 @@ const ROW_HEIGHT_MIN: f64 = 13.0;
 const MEAN_BAR_WIDTH_MIN: f64 = 22.0;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
-    let inner = card(svg, area);
+    let inner = draw_card_background(svg, area);
     let inner = draw_metric(
         svg,
         canvas,
         model,
         if area.height < 200.0 { area.inset(10.0, 7.0) } else { inner },
     );
-    let (title, rows) = score::rows(model);
+    let (title, rows) = metrics::metric_rows(model);
     let slots = model.listed.map_or(rows.len(), |listed| listed.count).max(1);
     // If there are several processors, the Gantt chart has a row per processor instead of a row per
     // level.
     let has_one_processor =
-        model.frame.worker(NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
+        model.frame.worker(DRAWN_NODE).is_some_and(|worker| worker.capacity[0] <= 1.0);
     let levels = if has_one_processor { model.level_rows(canvas.area.height) } else { 1 };
     let spare = inner.height - AXIS_HEIGHT - ROW_HEIGHT_MIN * slots as f64;
     let has_rows = spare >= (ROW_HEIGHT_MIN * levels as f64).max(20.0);
@@ -112,11 +115,11 @@ fn draw_rows(
     svg.line([now, area.y, now, area.bottom()], Style::line(Colour::Accent, 1.5).opacity(0.6));
 
     let max_value =
-        rows.iter().map(|row| row.value.max(row.mark.unwrap_or(0.0))).fold(1e-9, f64::max);
+        rows.iter().map(|row| row.value.max(row.reference.unwrap_or(0.0))).fold(1e-9, f64::max);
     for (index, row) in rows.iter().enumerate() {
         let line = area.cell(index, [1, slots], 0.0);
         let colour = model.colour(row.task.map_or(TaskId(0), |detail| detail.task.id), row.class);
-        label(
+        draw_label(
             svg,
             (line.x, line.middle().1 + 4.0),
             TextStyle::new(13.0, colour).bold(),
@@ -138,12 +141,12 @@ fn draw_rows(
 
 /// Draws the run's headline metric and returns the remaining area.
 fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) -> Area {
-    let score = score::metric(model);
+    let score = metrics::run_metric(model);
     let colour = if score.is_bad { Colour::Bad } else { Colour::Text };
     if canvas.is_narrow() || area.width < 800.0 && area.height >= 150.0 {
         let (rest, line) = area.split_top(area.height - 22.0, 4.0);
         keyed_group(svg, "figure", (0.0, 0.0), |svg| {
-            metric_line(svg, line, colour, [score.name, &score.value])
+            draw_metric_line(svg, line, colour, [score.name, &score.value])
         });
         return rest;
     }
@@ -152,12 +155,13 @@ fn draw_metric(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area)
     let note = if side.height >= 76.0 { score.note.as_str() } else { "" };
     let side = side.inset(0.0, ((side.height - 76.0) / 2.0).max(0.0));
     keyed_group(svg, "figure", (0.0, 0.0), |svg| {
-        headline_metric(svg, side, colour, [score.name, &score.value, note])
+        draw_headline_metric(svg, side, colour, [score.name, &score.value, note])
     });
     rest
 }
 
-/// Draws a footer if there is space: the queue length over time for a stream of tasks without deadlines, or else the legend. Returns the area left for the rows.
+/// Draws a footer if there is space: the queue length over time for a stream of tasks without
+/// deadlines, or else the legend. Returns the area left for the rows.
 fn draw_footer(
     svg: &mut SvgBuilder,
     canvas: &Canvas,
@@ -169,7 +173,7 @@ fn draw_footer(
     let rows_height = 24.0 * rows as f64;
     if model.listed.is_none() && !has_deadlines && area.height >= rows_height + 100.0 {
         let (above, below) = area.split_top(rows_height.max(0.25 * area.height), 6.0);
-        waiting::chart(svg, canvas, Text::QueueLengthOverRun, below);
+        waiting_chart::draw_chart(svg, canvas, Text::QueueLengthOverRun, below);
         return above;
     }
     if area.height >= 17.0 * rows as f64 + 18.0 {
@@ -183,7 +187,7 @@ fn draw_footer(
             ""
         };
         let legend = format!("{}{legend_suffix}", canvas.translate(Text::QueueLegend));
-        label(
+        draw_label(
             svg,
             (area.x, area.bottom()),
             TextStyle::new(11.0, Colour::Soft),
@@ -207,7 +211,7 @@ fn time_window(model: &Model, width: f64) -> (Time, Time) {
         / if model.has_deadlines() { 2.0 * MEAN_BAR_WIDTH_MIN } else { MEAN_BAR_WIDTH_MIN })
     .max(7.0) as u64;
     let span = match recent.bars.len() as u64 {
-        0..8 => ticks::timeline_end(recent.now).0.max(60 * SECOND),
+        0..8 => ticks::timeline_end(recent.now).0.max(60 * MICROS_PER_SECOND),
         count => ticks::time_step(Duration(recent.now.since(recent.from).0 / count * bars), 1).0,
     };
     let to = (recent.now.0 + span / 16)
@@ -219,11 +223,12 @@ fn time_window(model: &Model, width: f64) -> (Time, Time) {
     (Time(to.saturating_sub(span)).max(recent.from).min(Time(to - 1)), Time(to))
 }
 
-/// Draws the Gantt chart of the processor. For a short list of tasks, the time labels are at the bars' boundaries if they fit. Otherwise they are at round times.
+/// Draws the Gantt chart of the processor. For a short list of tasks, the time labels are at the
+/// bars' boundaries if they fit. Otherwise they are at round times.
 fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: usize) {
     let strip = scale.area;
     let recent = &model.recent_bars;
-    let mut bars = Bars::default();
+    let mut bars = BarRenderer::default();
     let runs = || recent.bars.iter().filter(|bar| bar.stretch == TaskPhase::Run);
     let levels = Some(levels)
         .filter(|levels| *levels > 1 && strip.height >= ROW_HEIGHT_MIN * *levels as f64);
@@ -235,7 +240,7 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
         svg.text(
             strip.x - 5.0,
             row.middle().1 + 4.0,
-            small_style().end(),
+            small_style().right_aligned(),
             &model.level_label(level, lanes),
         );
     }
@@ -254,7 +259,7 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
             svg,
             area,
             Colour::OnClass,
-            &[model.detail(bar.task).map_or("", |detail| &detail.task.name)],
+            &[model.task_detail(bar.task).map_or("", |detail| &detail.task.name)],
         );
         times.extend([bar.start].into_iter().chain(bar.end).filter(|at| *at >= scale.span.0));
     }
@@ -262,15 +267,15 @@ fn draw_gantt_chart(svg: &mut SvgBuilder, model: &Model, scale: Scale, levels: u
     times.dedup();
     let labels_fit = model.listed.is_some()
         && (times.len() as f64) < strip.width / 16.0
-        && scale.span.1.0 >= SECOND;
+        && scale.span.1.0 >= MICROS_PER_SECOND;
     let bounds =
         times.iter().chain([&scale.span.1]).map(|at| (*at, format_trimmed(at.as_secs_f64(), 2)));
-    time_labels(
+    draw_time_labels(
         svg,
         scale,
         strip.bottom(),
         recent.now,
-        &if labels_fit { bounds.collect() } else { round_times(scale) },
+        &if labels_fit { bounds.collect() } else { axis_ticks(scale) },
     );
 }
 
@@ -297,12 +302,12 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
     let mut reached = Time::ZERO;
     for detail in tasks() {
         let [from, to] =
-            [detail.task.arrival, end(detail)].map(|at| number(scale.x(at.max(reached))));
-        let _ = write!(waits, "M{from} {}H{to}", number(y));
+            [detail.task.arrival, end(detail)].map(|at| svg_number(scale.x(at.max(reached))));
+        let _ = write!(waits, "M{from} {}H{to}", svg_number(y));
         reached = reached.max(end(detail));
     }
     svg.path(&waits, Style::line(colour, 1.5).dash("1.5 3"));
-    let mut bars = Bars::default();
+    let mut bars = BarRenderer::default();
     for bar in model.recent_bars.bars.iter().filter(|bar| belongs_to_row(bar.task, bar.class)) {
         let Some(area) = model.recent_bars.area(scale, bar, lane) else { continue };
         match bar.stretch {
@@ -322,7 +327,7 @@ fn draw_history(svg: &mut SvgBuilder, model: &Model, row: &Row, scale: Scale) {
                 scale.x(detail.task.arrival),
                 y,
                 3.5,
-                Style::fill(Colour::Panel).edge(colour, 1.5),
+                Style::fill(Colour::Panel).with_outline(colour, 1.5),
             );
         }
         draw_deadline(svg, detail, end(detail), Scale { area: lane, ..scale });
@@ -352,7 +357,8 @@ fn draw_completion(svg: &mut SvgBuilder, model: &Model, detail: &TaskDetail, sca
     let Some(at) = detail.completed.filter(|at| *at >= scale.span.0) else { return };
     let style = TextStyle::new(12.0, Colour::Good);
     let x = scale.x(at) + 5.0;
-    let done_label = model.lang.fill(Text::QueueDoneAt, &[&duration_label(at.since(Time::ZERO))]);
+    let done_label =
+        model.lang.translate_with(Text::QueueDoneAt, &[&duration_label(at.since(Time::ZERO))]);
     let text =
         if x + text_width(style, &done_label) <= scale.area.right() { &done_label } else { "✓" };
     svg.haloed_text((x, scale.area.middle().1 + 4.0), style, Colour::Panel, text);
@@ -376,7 +382,7 @@ fn draw_deadline(svg: &mut SvgBuilder, detail: &TaskDetail, end: Time, scale: Sc
     keyed_group(svg, &format!("missed-{}", detail.task.id.0), (0.0, 0.0), |svg| {
         svg.line([x, y, scale.x(end), y], Style::line(Colour::Bad, 1.5));
         svg.circle(x, y, 6.0, Style::fill(Colour::Bad));
-        let cross = format!("M{} {}l5 5m0 -5l-5 5", number(x - 2.5), number(y - 2.5));
+        let cross = format!("M{} {}l5 5m0 -5l-5 5", svg_number(x - 2.5), svg_number(y - 2.5));
         svg.path(&cross, Style::line(Colour::OnClass, 1.5));
     });
 }
@@ -393,8 +399,8 @@ fn draw_metric_heading(svg: &mut SvgBuilder, title: &str, area: Area) {
 /// Draws a row's metric, with the origin at the middle of the cell's left edge. If `width` allows,
 /// also draws it as a bar, with the row's reference value as an outline.
 fn draw_row_metric(svg: &mut SvgBuilder, row: &Row, colour: Colour, width: f64, max_value: f64) {
-    let label_width = if row.mark.is_some() { 108.0 } else { 60.0 };
-    label(svg, (8.0, 4.0), TextStyle::new(12.0, Colour::Text), width - 6.0, &row.text);
+    let label_width = if row.reference.is_some() { 108.0 } else { 60.0 };
+    draw_label(svg, (8.0, 4.0), TextStyle::new(12.0, Colour::Text), width - 6.0, &row.text);
     if width >= 200.0 {
         let length = |value: f64| (width - label_width - 8.0) * value / max_value;
         svg.rect(
@@ -402,7 +408,7 @@ fn draw_row_metric(svg: &mut SvgBuilder, row: &Row, colour: Colour, width: f64, 
             2.0,
             Style::fill(colour).fill_opacity(0.55),
         );
-        if let Some(mark) = row.mark {
+        if let Some(mark) = row.reference {
             svg.rect(
                 [label_width + 8.0, -6.0, length(mark), 12.0],
                 2.0,

@@ -2,8 +2,8 @@
 //! discipline's main parameter, the load, or the discipline itself.
 
 use crate::numbers::{format_duration, format_trimmed};
-use crate::subject::knob::{Choice, Knob};
-use crate::subject::lanes::policy_knob;
+use crate::subject::gantt_helpers::policy_knob;
+use crate::subject::knob::{Knob, KnobChoice};
 use crate::text::{Lang, Text};
 use switchyard::clock::Duration;
 use switchyard::dist::Arrivals;
@@ -54,14 +54,14 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
             let current = if value("stay") == Some(&Value::Flag(true)) { "true" } else { "false" };
             let label_for = |key: &str| {
                 lang.translate(if key == "true" {
-                    Text::QueueKnobFresh
+                    Text::QueueKnobSliceResets
                 } else {
-                    Text::QueueKnobCharged
+                    Text::QueueKnobSliceCarriesOver
                 })
             };
-            let choice = |key: &str| Choice::new(label_for(key), &path("stay"), key);
+            let choice = |key: &str| KnobChoice::new(label_for(key), &path("stay"), key);
             return Some(Knob::categorical(
-                lang.translate(Text::QueueKnobStay),
+                lang.translate(Text::QueueKnobSliceAfterIo),
                 current,
                 &["false", "true"],
                 choice,
@@ -96,7 +96,7 @@ fn parameter_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         } else {
             format_duration(span)
         };
-        Choice::new(label, &path(name), value)
+        KnobChoice::new(label, &path(name), value)
     };
     Some(Knob::numeric(lang.translate(label), current.as_secs_f64(), presets, choice))
 }
@@ -108,7 +108,7 @@ fn load_knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         return None;
     };
     let choice = |rate: f64| {
-        Choice::new(
+        KnobChoice::new(
             format!("{} /s", format_trimmed(rate, 3)),
             "workload.0.arrivals.poisson.rate",
             format_trimmed(rate, 9),

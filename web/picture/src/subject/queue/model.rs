@@ -1,26 +1,26 @@
 //! A snapshot of the processor: the waiting, running and blocked tasks with their sort keys, and
 //! the recent history.
 
-use super::order::{QueueOrder, param};
+use super::order::{QueueOrder, policy_param};
 use crate::frame::Frame;
-use crate::subject::lanes::{RecentBars, listed_tasks};
+use crate::subject::gantt_helpers::{RecentBars, listed_tasks};
 use crate::text::Lang;
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{ClassId, NodeId, TaskId};
 use switchyard::order::{sort_by_key, unsigned_key};
 use switchyard::policy::Value;
-use switchyard::trace::Candidate;
+use switchyard::trace::DecisionCandidate;
 use switchyard::view::{QueueView, Span, TaskDetail, TaskView};
 use switchyard_diagram::svg::Colour;
 
-/*>>DRAWN_NODE*/ pub const NODE: NodeId = NodeId(0);
+pub const DRAWN_NODE: NodeId = NodeId(0);
 /// The maximum number of tasks that each get a row and a colour. Larger workloads get them per
 /// class.
 const FEW_TASKS_MAX: usize = 12;
 /// The number of most recent tasks whose details are loaded.
 const RECENT_TASKS_MAX: u64 = 150;
 
-/*>>KeyedTask*/ pub struct Entry<'a> {
+pub struct KeyedTask<'a> {
     pub task: &'a TaskView,
     pub key: i64,
 }
@@ -30,12 +30,12 @@ pub struct Model<'a> {
     pub lang: Lang,
     pub order: QueueOrder,
     /// The tasks at the front of the queue, starting with the next to run.
-    pub waiting: Vec<Entry<'a>>,
+    pub waiting: Vec<KeyedTask<'a>>,
     /// The total number of waiting tasks.
     pub waiting_count: usize,
-    pub running: Vec<Entry<'a>>,
+    pub running: Vec<KeyedTask<'a>>,
     /// The tasks that are blocked on I/O. Each key is the time at which the I/O ends.
-    pub blocked: Vec<Entry<'a>>,
+    pub blocked: Vec<KeyedTask<'a>>,
     pub listed: Option<ListedTasks>,
     /// The most recent tasks, plus older ones that are still waiting or running, in order of
     /// arrival.
@@ -51,7 +51,8 @@ pub struct Model<'a> {
 pub struct ListedTasks {
     pub count: usize,
     pub work: Duration,
-    /// An estimate of the time at which all the tasks are complete. It ignores I/O and assumes that work is divided evenly among the processors.
+    /// An estimate of the time at which all the tasks are complete. It ignores I/O and assumes that
+    /// work is divided evenly among the processors.
     pub end: Time,
 }
 
@@ -59,8 +60,9 @@ impl<'a> Model<'a> {
     pub fn from_frame(frame: &'a Frame, lang: Lang) -> Self {
         let session = frame.session();
         let view = &frame.view;
-        let queues =
-            || [&view.central].into_iter().chain(frame.worker(NODE).map(|worker| &worker.queue));
+        let queues = || {
+            [&view.central].into_iter().chain(frame.worker(DRAWN_NODE).map(|worker| &worker.queue))
+        };
         let order = QueueOrder::from_view(view);
         let listed = ListedTasks::from_frame(frame);
         let mut waiting = keyed_entries(frame, queues().flat_map(|queue| &queue.tasks).collect());
@@ -71,11 +73,11 @@ impl<'a> Model<'a> {
         }
         let running = keyed_entries(
             frame,
-            frame.worker(NODE).iter().flat_map(|worker| &worker.running).collect(),
+            frame.worker(DRAWN_NODE).iter().flat_map(|worker| &worker.running).collect(),
         );
         let blocked = queues().flat_map(|queue: &QueueView| &queue.blocked);
         let blocked: Vec<_> = blocked
-            .map(|blocked| Entry { task: &blocked.task, key: blocked.until.0 as i64 })
+            .map(|blocked| KeyedTask { task: &blocked.task, key: blocked.until.0 as i64 })
             .collect();
         let first = view.tally.arrived.saturating_sub(RECENT_TASKS_MAX) as u32;
         let older =
@@ -95,7 +97,7 @@ impl<'a> Model<'a> {
             });
         let recent_bars = RecentBars::collect(frame, 1, if listed.is_some() { 1_500 } else { 250 });
         let waiting_count = queues().map(|queue| queue.length).sum();
-        let levels = match param(&view.queue_policy, "num_queues") {
+        let levels = match policy_param(&view.queue_policy, "num_queues") {
             Some(Value::Integer(count)) => *count as usize,
             _ => 1,
         };
@@ -116,7 +118,7 @@ impl<'a> Model<'a> {
     }
 
     pub fn colour(&self, task: TaskId, class: ClassId) -> Colour {
-        Colour::class(if self.listed.is_some() { task.0 as u16 } else { class.0 })
+        Colour::for_class(if self.listed.is_some() { task.0 as u16 } else { class.0 })
     }
 
     /// Returns the number of levels that get a row on a canvas of this `height`. The last row also
@@ -138,13 +140,14 @@ impl<'a> Model<'a> {
     /// Returns the level from which the task of `bar` was started, according to the recorded
     /// scheduling decision.
     pub fn level_of(&self, bar: &Span) -> usize {
-        let key = Candidate::chosen_score(self.frame.session().trace().candidates(bar.started));
+        let key =
+            DecisionCandidate::chosen_score(self.frame.session().trace().candidates(bar.started));
         key.map_or(0, |key| self.order.level(key))
     }
 
     /// Returns the device of a task's current I/O, and whether the task is still queued for that
     /// device.
-    pub fn device(&self, entry: &Entry) -> Option<(String, bool)> {
+    pub fn device(&self, entry: &KeyedTask) -> Option<(String, bool)> {
         let session = self.frame.session();
         let task = entry.task;
         let config = session.config();
@@ -169,11 +172,11 @@ impl<'a> Model<'a> {
         self.tasks.iter().any(|detail| detail.task.deadline != Time::NEVER)
     }
 
-    pub fn waiting_entry(&self, task: TaskId) -> Option<&Entry<'a>> {
+    pub fn waiting_entry(&self, task: TaskId) -> Option<&KeyedTask<'a>> {
         self.waiting.iter().find(|entry| entry.task.id == task)
     }
 
-    /*>>task_detail*/ pub fn detail(&self, task: TaskId) -> Option<&TaskDetail> {
+    pub fn task_detail(&self, task: TaskId) -> Option<&TaskDetail> {
         self.tasks
             .binary_search_by_key(&task, |detail| detail.task.id)
             .ok()
@@ -201,7 +204,7 @@ impl ListedTasks {
             .filter(|_| frame.view.tally.arrived <= FEW_TASKS_MAX as u64)?;
         sort_by_key(&mut tasks, |task| (task.arrival.0, 0));
         let (speed, processors) = frame
-            .worker(NODE)
+            .worker(DRAWN_NODE)
             .map_or((1.0, 1.0), |worker| (worker.nominal_speed, worker.capacity[0]));
         let mut busy_until = 0.0_f64;
         let mut latest_end = 0.0_f64;
@@ -220,12 +223,12 @@ impl ListedTasks {
     }
 }
 
-fn keyed_entries<'a>(frame: &Frame, tasks: Vec<&'a TaskView>) -> Vec<Entry<'a>> {
+fn keyed_entries<'a>(frame: &Frame, tasks: Vec<&'a TaskView>) -> Vec<KeyedTask<'a>> {
     let ids: Vec<_> = tasks.iter().map(|task| task.id).collect();
-    let keys = frame.session().world().queue_keys(NODE, &ids);
+    let keys = frame.session().world().queue_keys(DRAWN_NODE, &ids);
     tasks
         .into_iter()
         .zip(keys)
-        .map(|(task, key)| Entry { task, key: key.unwrap_or(i64::MAX) })
+        .map(|(task, key)| KeyedTask { task, key: key.unwrap_or(i64::MAX) })
         .collect()
 }

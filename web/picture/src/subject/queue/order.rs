@@ -1,11 +1,11 @@
 //! Describes how a queue discipline orders tasks: its rule, and the sort key that it compares.
 
 use crate::numbers::{format_script_score, format_trimmed};
-use crate::subject::lanes::duration_label;
+use crate::subject::gantt_helpers::duration_label;
 use crate::text::{Lang, Text};
-use switchyard::clock::{Duration, LONGEST};
-use switchyard::policy::{Family, Measure, Value};
-use switchyard::queue::{Queue, level_of};
+use switchyard::clock::{Duration, LONGEST_MICROS};
+use switchyard::policy::{Family, ScoreUnit, Value};
+use switchyard::queue::{Queue, level_of_key};
 use switchyard::script;
 use switchyard::view::{PolicyView, TaskView, View};
 
@@ -15,7 +15,7 @@ pub struct QueueOrder {
     pub rule: Text,
     /// The name of the sort key.
     pub key_name: Text,
-    pub measure: Measure,
+    pub measure: ScoreUnit,
     /// Whether the sort key is the negation of the number in the scenario.
     is_negated: bool,
 }
@@ -23,8 +23,8 @@ pub struct QueueOrder {
 impl QueueOrder {
     pub fn from_view(view: &View) -> Self {
         let key = view.queue_policy.key;
-        let measure = Queue::entry_of(key).map_or(Measure::Time, |entry| entry.measure);
-        let is_set = |flag| param(&view.queue_policy, flag) == Some(&Value::Flag(true));
+        let measure = Queue::entry_of(key).map_or(ScoreUnit::Time, |entry| entry.measure);
+        let is_set = |flag| policy_param(&view.queue_policy, flag) == Some(&Value::Flag(true));
         let is_negated = is_set("larger_first");
         let (rule, key_name) = match (key, measure) {
             (script::KEY, _) => (Text::ScriptOrder, Text::ScriptKey),
@@ -33,24 +33,24 @@ impl QueueOrder {
             ("round_robin", _) => (Text::QueueByTurn, Text::QueueKeyJoined),
             ("processor_sharing", _) => (Text::QueueBySharing, Text::QueueKeyArrived),
             _ if is_set("next_burst") => (Text::QueueByBurst, Text::PracticeNextBurst),
-            _ if is_negated => (Text::JobsLargerFirst, Text::MeasurePriority),
+            _ if is_negated => (Text::JobsLargerFirst, Text::ScorePriority),
             ("srtf", _) => (Text::QueueByRemaining, Text::QueueKeyRemaining),
-            (_, Measure::Duration) if view.predict_policy.key != "exact" => {
+            (_, ScoreUnit::Duration) if view.predict_policy.key != "exact" => {
                 (Text::QueueByEstimate, Text::QueueKeyEstimate)
             }
-            (_, Measure::Duration) => (Text::QueueByShortest, Text::QueueKeyLength),
-            (_, Measure::Longest) => (Text::QueueByLongest, Text::QueueKeyLength),
-            (_, Measure::Laxity) => (Text::QueueByLaxity, Text::QueueKeyLaxity),
-            (_, Measure::PerWeight) => (Text::QueueByPerWeight, Text::QueueKeyPerWeight),
-            (_, Measure::Priority) => (Text::QueueByPriority, Text::MeasurePriority),
-            (_, Measure::Level) => (Text::QueueByLevel, Text::QueueKeyJoined),
-            (_, Measure::Share) => (Text::QueueByLottery, Text::MeasureShare),
-            (_, Measure::ResponseRatio) => (Text::QueueByRatio, Text::MeasureResponseRatio),
-            (_, Measure::VirtualTime) => (Text::QueueByVirtualTime, Text::QueueKeyVirtualTime),
-            (_, Measure::Pass) => (Text::QueueByPass, Text::MeasurePass),
-            (_, Measure::Wait) => (Text::QueueByNewest, Text::QueueKeyWaited),
-            (_, Measure::Time) => (Text::QueueByArrival, Text::QueueKeyArrived),
-            _ => (Text::QueueByScore, Text::MeasureRatio),
+            (_, ScoreUnit::Duration) => (Text::QueueByShortest, Text::QueueKeyLength),
+            (_, ScoreUnit::Longest) => (Text::QueueByLongest, Text::QueueKeyLength),
+            (_, ScoreUnit::Laxity) => (Text::QueueByLaxity, Text::QueueKeyLaxity),
+            (_, ScoreUnit::PerWeight) => (Text::QueueByPerWeight, Text::QueueKeyPerWeight),
+            (_, ScoreUnit::Priority) => (Text::QueueByPriority, Text::ScorePriority),
+            (_, ScoreUnit::Level) => (Text::QueueByLevel, Text::QueueKeyJoined),
+            (_, ScoreUnit::Share) => (Text::QueueByLottery, Text::ScoreShare),
+            (_, ScoreUnit::ResponseRatio) => (Text::QueueByRatio, Text::ScoreResponseRatio),
+            (_, ScoreUnit::VirtualTime) => (Text::QueueByVirtualTime, Text::QueueKeyVirtualTime),
+            (_, ScoreUnit::Pass) => (Text::QueueByPass, Text::ScorePass),
+            (_, ScoreUnit::Wait) => (Text::QueueByNewest, Text::QueueKeyWaited),
+            (_, ScoreUnit::Time) => (Text::QueueByArrival, Text::QueueKeyArrived),
+            _ => (Text::QueueByScore, Text::ScoreRatio),
         };
         Self { rule, key_name, measure, is_negated }
     }
@@ -68,16 +68,16 @@ impl QueueOrder {
         match self.measure {
             _ if self.key_name == Text::ScriptKey => format_script_score(key),
             _ if self.is_negated => key.saturating_neg().to_string(),
-            Measure::Level => duration_label(Duration(task.since.0)),
-            _ if magnitude.0 >= LONGEST => "∞".to_owned(),
-            Measure::Laxity if key < 0 => format!("−{}", duration_label(magnitude)),
-            Measure::PerWeight => duration_label(Duration(magnitude.0 / 1_000)),
-            Measure::VirtualTime if magnitude.0 < 10_000_000 => {
+            ScoreUnit::Level => duration_label(Duration(task.since.0)),
+            _ if magnitude.0 >= LONGEST_MICROS => "∞".to_owned(),
+            ScoreUnit::Laxity if key < 0 => format!("−{}", duration_label(magnitude)),
+            ScoreUnit::PerWeight => duration_label(Duration(magnitude.0 / 1_000)),
+            ScoreUnit::VirtualTime if magnitude.0 < 10_000_000 => {
                 format!("{} ms", magnitude.0 / 1_000)
             }
-            Measure::Share => magnitude.0.to_string(),
-            Measure::Priority | Measure::Pass => key.to_string(),
-            Measure::ResponseRatio | Measure::Ratio => {
+            ScoreUnit::Share => magnitude.0.to_string(),
+            ScoreUnit::Priority | ScoreUnit::Pass => key.to_string(),
+            ScoreUnit::ResponseRatio | ScoreUnit::Ratio => {
                 format_trimmed(magnitude.0 as f64 / 1_000.0, 2)
             }
             _ => duration_label(magnitude),
@@ -91,21 +91,24 @@ impl QueueOrder {
     /// Returns the level encoded in `key`. The highest level is 0, which is also the result for a
     /// discipline without levels.
     pub fn level(self, key: i64) -> usize {
-        if self.measure == Measure::Level { level_of(key).max(0) as usize } else { 0 }
+        if self.measure == ScoreUnit::Level { level_of_key(key).max(0) as usize } else { 0 }
     }
 }
 
 /// Returns the value of the policy parameter `name`.
-/*>>policy_param*/ pub fn param<'a>(policy: &'a PolicyView, name: &str) -> Option<&'a Value> {
+pub fn policy_param<'a>(policy: &'a PolicyView, name: &str) -> Option<&'a Value> {
     policy.params.iter().find(|(key, _)| *key == name).map(|(_, value)| value)
 }
 
 /// Returns the time slice of `level`, computed from a feedback queue's parameters.
 pub fn slice_of_level(policy: &PolicyView, level: usize) -> Option<Duration> {
-    match (param(policy, "quantum")?, param(policy, "growth")) {
+    match (policy_param(policy, "quantum")?, policy_param(policy, "growth")) {
         (Value::Durations(per_level), _) => per_level.get(level).or(per_level.last()).copied(),
         (Value::Duration(first), Some(Value::Integer(growth))) => Some(Duration(
-            first.0.saturating_mul((*growth as u64).saturating_pow(level as u32)).min(LONGEST),
+            first
+                .0
+                .saturating_mul((*growth as u64).saturating_pow(level as u32))
+                .min(LONGEST_MICROS),
         )),
         _ => None,
     }

@@ -1,7 +1,9 @@
 use super::PICTURE;
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
+use crate::subject::test_support::{
+    DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
+};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -29,14 +31,14 @@ fn picture_is_legible_for_every_scenario() {
          workload: [{class: a, tasks: [{name: '<b>WWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWWW', work: 100h}, \
          {name: 很长很长很长很长很长很长很长很长的名字, work: 3s, deadline: 1s}, {work: 1us}]}]",
     ];
-    assert_is_sound(PictureKind::Queue, &edge_cases);
+    assert_picture_invariants(PictureKind::Queue, &edge_cases);
 }
 
 #[test]
 fn the_blocks_are_the_tasks_that_have_not_ended() {
     for key in ["feedback", "interactive", "processor-sharing", "domino-effect", "aging"] {
         for_each_frame(&mut player(key), 7, |frame| {
-            let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+            let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
             let tally = frame.view.tally;
             let hidden: u64 =
                 drawn.texts_of("more-").iter().map(|text| text.parse::<u64>().unwrap()).sum();
@@ -68,7 +70,7 @@ fn the_task_at_the_front_runs_next() {
             let waits = |id: &str| {
                 frame.view.workers[0].queue.tasks.iter().any(|queued| queued.id.0.to_string() == id)
             };
-            let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
+            let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
             let front = drawn
                 .items_with_prefix("task-")
                 .into_iter()
@@ -87,7 +89,7 @@ fn the_task_at_the_front_runs_next() {
 #[test]
 fn levels_and_waits_are_those_of_the_textbook() {
     let frame = frame_at("feedback", 11.5);
-    let drawn = Drawn::render(&frame, Lang::En, DESKTOP_SIZE);
+    let drawn = RenderedPicture::render(&frame, Lang::En, DESKTOP_SIZE);
     let position = |id: &str| {
         drawn.items_with_prefix("task-").into_iter().find(|(key, _)| *key == id).unwrap().1
     };
@@ -104,11 +106,12 @@ fn levels_and_waits_are_those_of_the_textbook() {
 #[test]
 fn waits_leave_out_io_and_end_at_the_mean_of_the_run() {
     assert_eq!(
-        Drawn::render(&frame_at("interactive", 0.45), Lang::En, DESKTOP_SIZE).texts_of("row-0"),
+        RenderedPicture::render(&frame_at("interactive", 0.45), Lang::En, DESKTOP_SIZE)
+            .texts_of("row-0"),
         ["0 s"]
     );
     let frame = frame_at("interactive", 120.0);
-    let mean = crate::subject::lanes::seconds_label(frame.view.metrics.all.wait.mean);
+    let mean = crate::subject::gantt_helpers::seconds_label(frame.view.metrics.all.wait.mean);
     assert!(
         caption_text(&frame).ends_with(&format!("Mean wait: {mean}.")),
         "{}",
@@ -118,11 +121,13 @@ fn waits_leave_out_io_and_end_at_the_mean_of_the_run() {
 
 #[test]
 fn shares_and_misses_are_those_of_the_run() {
-    let drawn = Drawn::render(&frame_at("stride", 8.0), Lang::En, DESKTOP_SIZE);
+    let drawn = RenderedPicture::render(&frame_at("stride", 8.0), Lang::En, DESKTOP_SIZE);
     assert!(drawn.texts_of("row-2")[0].starts_with("63 % / "));
     for_each_frame(&mut player("rate-monotonic"), 6, |frame| {
         assert_eq!(
-            Drawn::render(frame, Lang::En, DESKTOP_SIZE).items_with_prefix("missed-").len() as u64,
+            RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE)
+                .items_with_prefix("missed-")
+                .len() as u64,
             frame.view.metrics.missed
         );
     });
@@ -161,7 +166,7 @@ fn the_knob_changes_the_result() {
         "true-lengths",
     ] {
         let scenario = builtin::scenario(key).unwrap();
-        let result = |choice: &crate::subject::Choice| {
+        let result = |choice: &crate::subject::KnobChoice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             caption_text(&player.frame())

@@ -5,16 +5,16 @@ use super::model::{
     ADMISSION_GAUGE, GUARD_GAUGE, LOST_AT_ADMISSION, LOST_AT_GUARD, LOST_AT_SERVER, Layer, Model,
     format_per_second,
 };
-use super::station::fault_label;
+use super::pipeline_boxes::fault_label;
 use crate::frame::Frame;
 use crate::numbers::{format_duration, format_percent, format_seconds, format_trimmed};
 use crate::subject::recent_events;
 use crate::text::{Lang, Text, unfinished_sentence};
 use crate::wording::caption::StageCaption;
-use crate::wording::incident::{circuit_text, failure_texts};
+use crate::wording::incident::{circuit_text, failure_label_and_explanation};
 use switchyard::failure::Failure;
 use switchyard::guard::Circuit;
-use switchyard::view::ClientFigures;
+use switchyard::view::ClientMetrics;
 use switchyard_diagram::svg::Font;
 
 /// Shortens `name` so that the sentence around it still fits.
@@ -29,7 +29,7 @@ struct CaptionContext<'a> {
     model: &'a Model,
     /// The outermost layer.
     layer: &'a Layer,
-    metrics: &'a ClientFigures,
+    metrics: &'a ClientMetrics,
 }
 
 pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
@@ -42,24 +42,27 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
     };
     let context = CaptionContext { frame, lang, model: &model, layer, metrics };
     if frame.view.over {
-        return context.result();
+        return context.result_caption();
     }
     let candidates = [
-        CaptionContext::alarm,
-        CaptionContext::breaker,
-        CaptionContext::amplification,
-        CaptionContext::refusal,
-        CaptionContext::fault,
-        CaptionContext::wasted_work,
-        CaptionContext::retries,
+        CaptionContext::alarm_caption,
+        CaptionContext::breaker_caption,
+        CaptionContext::amplification_caption,
+        CaptionContext::refusal_caption,
+        CaptionContext::fault_caption,
+        CaptionContext::wasted_work_caption,
+        CaptionContext::retry_caption,
     ];
-    candidates.iter().find_map(|candidate| candidate(&context)).unwrap_or_else(|| context.rates())
+    candidates
+        .iter()
+        .find_map(|candidate| candidate(&context))
+        .unwrap_or_else(|| context.rates_caption())
 }
 
 impl CaptionContext<'_> {
     fn fill(&self, text: Text, values: &[&dyn ToString]) -> String {
         let values: Vec<_> = values.iter().map(|value| value.to_string()).collect();
-        self.lang.fill(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
+        self.lang.translate_with(text, &values.iter().map(String::as_str).collect::<Vec<_>>())
     }
 
     fn goodput(&self) -> String {
@@ -69,11 +72,11 @@ impl CaptionContext<'_> {
         )
     }
 
-    /*>>result_caption*/ fn result(&self) -> StageCaption {
+    fn result_caption(&self) -> StageCaption {
         let metrics = self.metrics;
         let sentence = self
             .fill(Text::RequestsResult, &[&metrics.requests, &metrics.answered, &metrics.failed]);
-        let unfinished = recent_events::world(self.frame)
+        let unfinished = recent_events::world_of(self.frame)
             .progress()
             .unfinished
             .filter(|unfinished| unfinished.stuck > 0);
@@ -84,13 +87,10 @@ impl CaptionContext<'_> {
         ];
         let mut explanation = self.fill(Text::RequestsCosts, &costs);
         if let Some(most_frequent) = metrics.failures.iter().max_by_key(|count| count.requests) {
-            let [reason_label, _] = failure_texts(most_frequent.reason);
-explanation = self.fill(Text::RequestsMostly,
-                &[
-                    &self.lang.translate(reason_label),
-                    &most_frequent.requests,
-                    &explanation,
-                ],
+            let [reason_label, _] = failure_label_and_explanation(most_frequent.reason);
+            explanation = self.fill(
+                Text::RequestsMainFailureReason,
+                &[&self.lang.translate(reason_label), &most_frequent.requests, &explanation],
             );
         }
         StageCaption {
@@ -100,7 +100,7 @@ explanation = self.fill(Text::RequestsMostly,
         }
     }
 
-    /*>>alarm_caption*/ fn alarm(&self) -> Option<StageCaption> {
+    fn alarm_caption(&self) -> Option<StageCaption> {
         let alarms = &self.frame.view.metrics.resilience.as_ref()?.alarms;
         let alarm = alarms.iter().rfind(|alarm| alarm.firing)?;
         let sentence = self.fill(
@@ -109,18 +109,18 @@ explanation = self.fill(Text::RequestsMostly,
         );
         Some(StageCaption {
             text: sentence,
-            detail: self.fault().map_or_else(|| self.goodput(), |fault| fault.text),
+            detail: self.fault_caption().map_or_else(|| self.goodput(), |fault| fault.text),
         })
     }
 
-    /*>>breaker_caption*/ fn breaker(&self) -> Option<StageCaption> {
+    fn breaker_caption(&self) -> Option<StageCaption> {
         let layers = self.model.layers.iter();
         let mut readings = layers.flat_map(|layer| {
             layer.gauges[GUARD_GAUGE].readings.iter().map(move |reading| (layer, reading))
         });
         let (layer, reading) =
             readings.find(|(_, reading)| reading.circuit > Some(Circuit::Closed))?;
-        let [value, max] = reading.level;
+        let [value, max] = reading.value_and_max;
         let sentence = match reading.circuit? {
             Circuit::Open => {
                 self.fill(Text::RequestsCaptionOpen, &[&format_trimmed(max - value, 1)])
@@ -130,22 +130,22 @@ explanation = self.fill(Text::RequestsMostly,
                 &[&format_trimmed(value, 0), &format_trimmed(max, 0)],
             ),
         };
-        let healthy = || self.fill(Text::RequestsCaptionRests, &[&layer.queue.len()]);
+        let healthy = || self.fill(Text::RequestsCaptionServerUp, &[&layer.queue.len()]);
         Some(StageCaption {
             text: sentence,
-            detail: self.fault().map_or_else(healthy, |fault| fault.text),
+            detail: self.fault_caption().map_or_else(healthy, |fault| fault.text),
         })
     }
 
-    /*>>amplification_caption*/ fn amplification(&self) -> Option<StageCaption> {
+    fn amplification_caption(&self) -> Option<StageCaption> {
         let last = self.model.layers.last().filter(|last| last.depth > 0 && last.retried > 0.0)?;
         let values: [&dyn ToString; 3] = [
             &format_per_second(self.layer.requested),
-            &format_per_second(last.sent()),
+            &format_per_second(last.sent_rate()),
             &truncate_name(&last.name),
         ];
         let detail = self.fill(Text::RequestsCaptionEachLayer, &[&last.attempts_max]);
-        (last.sent() > 1.5 * self.layer.requested).then(|| StageCaption {
+        (last.sent_rate() > 1.5 * self.layer.requested).then(|| StageCaption {
             text: self.fill(Text::RequestsCaptionMultiplied, &values),
             detail,
         })
@@ -153,7 +153,7 @@ explanation = self.fill(Text::RequestsMostly,
 
     /// Returns a caption about attempts refused by guards or admission control, or dropped by an
     /// admission rule or a deadline.
-    /*>>refusal_caption*/ fn refusal(&self) -> Option<StageCaption> {
+    fn refusal_caption(&self) -> Option<StageCaption> {
         let loss_points = self.model.layers.iter().flat_map(|layer| {
             [LOST_AT_GUARD, LOST_AT_ADMISSION, LOST_AT_SERVER].map(|loss_point| (layer, loss_point))
         });
@@ -163,12 +163,12 @@ explanation = self.fill(Text::RequestsMostly,
             })
             .next()?;
         // A fault, or several requests backing off, is more important to report.
-        if loss_point == LOST_AT_SERVER && self.fault().is_some()
+        if loss_point == LOST_AT_SERVER && self.fault_caption().is_some()
             || loss_point == LOST_AT_ADMISSION && layer.backing_off > 1
         {
             return None;
         }
-        let offered = layer.sent()
+        let offered = layer.sent_rate()
             + if loss_point == LOST_AT_GUARD { layer.lost[LOST_AT_GUARD].sum() } else { 0.0 };
         let [lost, offered] = [layer.lost[loss_point].sum(), offered].map(format_per_second);
         // The gauge of a loss point is at `loss_point + 1`, because the retry gauge comes first.
@@ -179,15 +179,19 @@ explanation = self.fill(Text::RequestsMostly,
                 Text::RequestsCaptionDropped,
                 &[&truncate_name(&layer.gauges[ADMISSION_GAUGE].title), &lost],
             ),
-            LOST_AT_SERVER => self
-                .fill(Text::RequestsCaptionDropped, &[&truncate_name(&self.server(layer)), &lost]),
+            LOST_AT_SERVER => self.fill(
+                Text::RequestsCaptionDropped,
+                &[&truncate_name(&self.server_name(layer)), &lost],
+            ),
             _ => self.fill(
                 Text::RequestsCaptionRefused,
                 &[&truncate_name(&layer.gauges[loss_point + 1].title), &lost, &offered],
             ),
         };
-        let [_, reason_explanation] = failure_texts(reason);
-let explanation = self.fill(Text::RequestsCaptionWhy, &[&self.lang.translate(reason_explanation), &self.goodput()],
+        let [_, reason_explanation] = failure_label_and_explanation(reason);
+        let explanation = self.fill(
+            Text::RequestsCaptionWhy,
+            &[&self.lang.translate(reason_explanation), &self.goodput()],
         );
         Some(StageCaption {
             text: sentence,
@@ -196,7 +200,7 @@ let explanation = self.fill(Text::RequestsCaptionWhy, &[&self.lang.translate(rea
     }
 
     /// Returns the name by which captions refer to a layer's workers.
-    /*>>server_name*/ fn server(&self, layer: &Layer) -> String {
+    fn server_name(&self, layer: &Layer) -> String {
         if self.model.layers.len() > 1 {
             layer.name.clone()
         } else {
@@ -204,7 +208,7 @@ let explanation = self.fill(Text::RequestsCaptionWhy, &[&self.lang.translate(rea
         }
     }
 
-    /*>>fault_caption*/ fn fault(&self) -> Option<StageCaption> {
+    fn fault_caption(&self) -> Option<StageCaption> {
         let (worker, state) = self
             .frame
             .view
@@ -223,11 +227,10 @@ let explanation = self.fill(Text::RequestsCaptionWhy, &[&self.lang.translate(rea
     }
 
     /// Returns a caption about work wasted on attempts that their clients have abandoned.
-    /*>>wasted_work_caption*/ fn wasted_work(&self) -> Option<StageCaption> {
-        let layer =
-            self.model.layers.iter().rfind(|layer| {
-                layer.abandoned() > 0 && layer.wasted > 0.0 && layer.hedge.is_none()
-            })?;
+    fn wasted_work_caption(&self) -> Option<StageCaption> {
+        let layer = self.model.layers.iter().rfind(|layer| {
+            layer.abandoned_count() > 0 && layer.wasted > 0.0 && layer.hedge.is_none()
+        })?;
         let faults = recent_events::faults(self.frame);
         let [goodput, requested] =
             [self.layer.answered, self.layer.requested].map(format_per_second);
@@ -238,23 +241,24 @@ let explanation = self.fill(Text::RequestsCaptionWhy, &[&self.lang.translate(rea
         {
             Some(end) => {
                 let ago = format_trimmed(self.frame.view.now.since(end).as_secs_f64().floor(), 0);
-                self.fill(Text::RequestsCaptionStill, &[&ago, &goodput, &requested])
+                self.fill(Text::RequestsCaptionMetastable, &[&ago, &goodput, &requested])
             }
-            None => {
-                self.fill(Text::RequestsCaptionAbandoned, &[&layer.abandoned(), &layer.queue.len()])
-            }
+            None => self.fill(
+                Text::RequestsCaptionAbandoned,
+                &[&layer.abandoned_count(), &layer.queue.len()],
+            ),
         };
         let rates =
-            [layer.sent(), layer.retried, layer.served, layer.wasted].map(format_per_second);
+            [layer.sent_rate(), layer.retried, layer.served, layer.wasted].map(format_per_second);
         Some(StageCaption {
             text: sentence,
             detail: self
                 .lang
-                .fill(Text::RequestsCaptionLoad, &rates.each_ref().map(String::as_str)),
+                .translate_with(Text::RequestsCaptionLoad, &rates.each_ref().map(String::as_str)),
         })
     }
 
-    /*>>retry_caption*/ fn retries(&self) -> Option<StageCaption> {
+    fn retry_caption(&self) -> Option<StageCaption> {
         let layer = self.layer;
         let rate = format_per_second(self.layer.retried);
         let sentence = match (layer.hedge, layer.backing_off) {
@@ -263,14 +267,15 @@ let explanation = self.fill(Text::RequestsCaptionWhy, &[&self.lang.translate(rea
             (Some(delay), _) => {
                 self.fill(Text::RequestsCaptionHedged, &[&format_duration(delay), &rate])
             }
-            (None, _) => {
-                self.fill(Text::RequestsCaptionRetried, &[&rate, &format_per_second(layer.sent())])
-            }
+            (None, _) => self.fill(
+                Text::RequestsCaptionRetried,
+                &[&rate, &format_per_second(layer.sent_rate())],
+            ),
         };
         Some(StageCaption { text: sentence, detail: self.goodput() })
     }
 
-    /*>>rates_caption*/ fn rates(&self) -> StageCaption {
+    fn rates_caption(&self) -> StageCaption {
         let layer = self.layer;
         let metrics = self.metrics;
         let sentence = if metrics.requests == 0 {
@@ -280,16 +285,15 @@ let explanation = self.fill(Text::RequestsCaptionWhy, &[&self.lang.translate(rea
         } else {
             self.goodput()
         };
-        let detail = match layer.failed.most_frequent().map(failure_texts) { Some([_, reason_explanation]) => self.fill(
+        let detail = match layer.failed.most_frequent().map(failure_label_and_explanation) {
+            Some([_, reason_explanation]) => self.fill(
                 Text::RequestsCaptionFailing,
-                &[
-                    &format_per_second(layer.failed.sum()), &self.lang.translate(reason_explanation),
-                ],
+                &[&format_per_second(layer.failed.sum()), &self.lang.translate(reason_explanation)],
             ),
             None => {
                 match layer.gauges.iter().find_map(|gauge| Some((gauge, gauge.readings.first()?))) {
                     Some((gauge, reading)) => {
-                        self.fill(Text::RequestsTellState, &[&gauge.title, &reading.text])
+                        self.fill(Text::RequestsDescribeState, &[&gauge.title, &reading.text])
                     }
                     None => {
                         self.fill(Text::RequestsCaptionSoFar, &[&metrics.answered, &metrics.failed])
@@ -304,16 +308,17 @@ let explanation = self.fill(Text::RequestsCaptionWhy, &[&self.lang.translate(rea
 pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     let model = Model::from_frame(frame, lang);
     let mut sentences =
-        vec![lang.fill(Text::RequestsTellWindow, &[&format_duration(model.window)])];
+        vec![lang.translate_with(Text::RequestsDescribeWindow, &[&format_duration(model.window)])];
     let describe_state =
-        |name: &str, state: &str| lang.fill(Text::RequestsTellState, &[name, state]);
+        |name: &str, state: &str| lang.translate_with(Text::RequestsDescribeState, &[name, state]);
     for layer in model.layers.iter().take(3) {
-        let rates = [layer.requested, layer.sent(), layer.served, layer.answered, layer.wasted]
-            .map(format_per_second);
-        let counts = [layer.queue.len(), layer.abandoned()].map(|count| count.to_string());
+        let rates =
+            [layer.requested, layer.sent_rate(), layer.served, layer.answered, layer.wasted]
+                .map(format_per_second);
+        let counts = [layer.queue.len(), layer.abandoned_count()].map(|count| count.to_string());
         let values: Vec<_> =
             [&layer.name].into_iter().chain(&rates).chain(&counts).map(String::as_str).collect();
-        sentences.push(lang.fill(Text::RequestsTellLayer, &values));
+        sentences.push(lang.translate_with(Text::RequestsDescribeLayer, &values));
         for gauge in &layer.gauges {
             let circuit = gauge.readings.first().and_then(|reading| reading.circuit);
             sentences

@@ -3,10 +3,11 @@
 
 use super::gauge::{Gauge, Reading};
 use super::model::{Layer, RETRY_GAUGE};
-use crate::numbers::format_duration;
-use crate::parts::{
-    arrow, centred_label, fit_label, label, pending_style, small_style, text_width,
+use crate::drawing::{
+    draw_centred_label, draw_label, draw_straight_arrow, fit_label, pending_style, small_style,
+    text_width,
 };
+use crate::numbers::format_duration;
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
 use crate::text::Text;
@@ -19,14 +20,18 @@ use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, index: usize, area: Area) {
     let gauge = &layer.gauges[index];
     let inner = area.inset(10.0, if area.height < 80.0 { 4.0 } else { 9.0 });
-    svg.rect(area.inset(0.5, 0.5), 10.0, Style::fill(Colour::Panel).edge(Colour::Strong, 1.0));
+    svg.rect(
+        area.inset(0.5, 0.5),
+        10.0,
+        Style::fill(Colour::Panel).with_outline(Colour::Strong, 1.0),
+    );
     let title = TextStyle::new(
         if area.height < 100.0 || area.width < 200.0 { 12.0 } else { 14.0 },
         Colour::Text,
     )
     .bold();
     let is_too_long = fit_label(title, inner.width, &gauge.title).is_none();
-    label(
+    draw_label(
         svg,
         (inner.x, inner.y + 12.0),
         title,
@@ -46,7 +51,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, index: usize, 
 fn draw_wrapped(svg: &mut SvgBuilder, area: Area, style: TextStyle, text: &str) {
     let max_lines = (area.height / 15.0) as usize;
     if max_lines == 1 {
-        return label(svg, (area.x, area.y + 12.0), style, area.width, text);
+        return draw_label(svg, (area.x, area.y + 12.0), style, area.width, text);
     }
     for (index, line) in
         Font::plain(style.size).wrap(text, area.width, max_lines).iter().take(max_lines).enumerate()
@@ -68,11 +73,10 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Are
         _ if canvas.frame.session().scenario().policies.script(Role::Retry).is_some() => {
             canvas.translate(Text::ScriptGivesUp).to_owned()
         }
-        (Some(delay), _) => canvas.fill(Text::RequestsCopyAfter, &[&format_duration(delay)]),
-        (None, Some(timeout)) => {
-            canvas.fill(Text::RequestsUpToEach, &[&max_attempts, &format_duration(timeout)])
-        }
-        (None, None) => canvas.fill(Text::RequestsUpTo, &[&max_attempts]),
+        (Some(delay), _) => canvas.fill(Text::RequestsHedgeDelay, &[&format_duration(delay)]),
+        (None, Some(timeout)) => canvas
+            .fill(Text::RequestsMaxAttemptsAndTimeout, &[&max_attempts, &format_duration(timeout)]),
+        (None, None) => canvas.fill(Text::RequestsMaxAttempts, &[&max_attempts]),
     };
     let draw_note = |svg: &mut SvgBuilder, area: Area| {
         draw_wrapped(
@@ -82,7 +86,7 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Are
             &if fits(area, &note) {
                 note.clone()
             } else {
-                canvas.fill(Text::RequestsUpTo, &[&max_attempts])
+                canvas.fill(Text::RequestsMaxAttempts, &[&max_attempts])
             },
         );
     };
@@ -96,7 +100,7 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Are
     let y = row.middle().1;
     for number in 1..=count {
         let x = row.x + radius + step * f64::from(number - 1);
-        let colour = Colour::class(u16::from(number > 1));
+        let colour = Colour::for_class(u16::from(number > 1));
         if number < count {
             svg.line([x + radius, y, x + step - radius, y], Style::line(Colour::Strong, 1.0));
         }
@@ -104,7 +108,7 @@ fn draw_attempts(svg: &mut SvgBuilder, canvas: &Canvas, layer: &Layer, area: Are
         svg.circle(x, y, radius, if is_used { Style::fill(colour) } else { pending_style() });
         let style = TextStyle::new(12.0, if is_used { Colour::OnClass } else { Colour::Soft })
             .bold()
-            .middle();
+            .centred();
         svg.text(x, y + 4.0, style, &number.to_string());
     }
     draw_note(svg, below);
@@ -127,7 +131,7 @@ fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area:
         let cell = area.cell(index, [1, count], 0.0);
         let text_height = if cell.height >= 56.0 { 32.0 } else { 15.0 };
         let (bar, below) = cell.split_top((cell.height - text_height).min(48.0), 0.0);
-        draw_level(svg, reading, bar.inset(0.0, (bar.height - 22.0).max(2.0) / 2.0));
+        draw_meter(svg, reading, bar.inset(0.0, (bar.height - 22.0).max(2.0) / 2.0));
         draw_wrapped(
             svg,
             Area { height: below.height.max(15.0), ..below },
@@ -137,11 +141,13 @@ fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area:
     }
 }
 
-/// Draws a reading's level as individual tokens or slots. Draws one bar instead if the level is continuous (a time or an average), the maximum is not an integer, or the cells would be too small.
-/*>>draw_meter*/ pub fn draw_level(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
-    let [value, max] = reading.level;
+/// Draws a reading's level as individual tokens or slots. Draws one bar instead if the level is
+/// continuous (a time or an average), the maximum is not an integer, or the cells would be too
+/// small.
+pub fn draw_meter(svg: &mut SvgBuilder, reading: &Reading, area: Area) {
+    let [value, max] = reading.value_and_max;
     let is_continuous =
-        reading.circuit == Some(Circuit::Open) || reading.mark.is_some() && !reading.is_tokens;
+        reading.circuit == Some(Circuit::Open) || reading.threshold.is_some() && !reading.is_tokens;
     let is_discrete = !is_continuous
         && max >= 1.0
         && max.fract() == 0.0
@@ -172,7 +178,7 @@ fn draw_readings(svg: &mut SvgBuilder, canvas: &Canvas, gauge: &Gauge, mut area:
             svg.rect(Area { width: width * share, ..cell }, 2.0, Style::fill(colour));
         }
     }
-    if let Some(mark) = reading.mark.filter(|_| max > 0.0) {
+    if let Some(mark) = reading.threshold.filter(|_| max > 0.0) {
         let x = area.x + step * count as f64 * (mark / max).min(1.0) - 1.0;
         svg.line([x, area.y - 3.0, x, area.bottom() + 2.0], Style::line(Colour::Text, 2.0));
     }
@@ -194,7 +200,7 @@ fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: A
             10.0,
             if is_current { Style::fill(colour) } else { Style::line(Colour::Strong, 1.0) },
         );
-        centred_label(svg, pill, style, &[name]);
+        draw_centred_label(svg, pill, style, &[name]);
         pill
     };
     if area.height < 48.0 || area.width < 130.0 {
@@ -207,20 +213,20 @@ fn draw_breaker(svg: &mut SvgBuilder, canvas: &Canvas, circuit: Circuit, area: A
         draw_state(svg, Circuit::HalfOpen, (0.5, area.y + area.height.min(64.0) - 22.0));
     let y = closed.middle().1;
     let low = closed.bottom() + 2.0;
-    arrow(svg, (closed.right() + 3.0, y), (open.x - 3.0, y), Colour::Strong);
-    arrow(
+    draw_straight_arrow(svg, (closed.right() + 3.0, y), (open.x - 3.0, y), Colour::Strong);
+    draw_straight_arrow(
         svg,
         (open.right() - 12.0, low),
         (half_open.right() + 3.0, half_open.y + 12.0),
         Colour::Strong,
     );
-    arrow(
+    draw_straight_arrow(
         svg,
         (half_open.right() - 10.0, half_open.y - 2.0),
         (open.x + 4.0, low - 2.0),
         Colour::Strong,
     );
-    arrow(
+    draw_straight_arrow(
         svg,
         (half_open.x - 3.0, half_open.y + 10.0),
         (closed.middle().0 - 6.0, low),

@@ -5,19 +5,22 @@ use super::model::Model;
 use crate::chart::Scale;
 use crate::chart::line::{LineChart, Series};
 use crate::chart::metrics::downsample;
+use crate::drawing::{
+    GAP, draw_card_background, draw_centred_label, draw_label, heading_style, small_style,
+    text_width,
+};
 use crate::numbers::{format_duration, format_seconds, format_trimmed};
-use crate::parts::{GAP, card, centred_label, heading_style, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
-use crate::subject::{recent_events, waiting};
+use crate::subject::{recent_events, waiting_chart};
 use crate::text::Text;
 use crate::ticks;
 use std::fmt::Write as _;
-use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard::ids::ClassId;
-use switchyard::trace::{EventKind, Incident, Site};
+use switchyard::trace::{EventKind, ResilienceEvent, Site};
 use switchyard::view::{AlarmView, Trend};
-use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, number};
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder, TextStyle, svg_number};
 
 /// The maximum number of responses in the latency scatter plot.
 const ANSWERS_MAX: usize = 700;
@@ -44,7 +47,7 @@ pub fn has_second_chart(canvas: &Canvas) -> bool {
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     let (first, second) =
         area.split_left(area.width * if has_second_chart(canvas) { 0.64 } else { 1.0 }, GAP);
-    let chart_area = if area.height < 140.0 { first } else { card(svg, first) };
+    let chart_area = if area.height < 140.0 { first } else { draw_card_background(svg, first) };
     let Some(layer) = model.layers.first() else { return };
     // Hedging targets tail latency, so show the latencies instead of the goodput.
     if layer.hedge.is_some() && !has_second_chart(canvas) {
@@ -54,13 +57,13 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, area: Area) {
     if !has_second_chart(canvas) {
         return;
     }
-    let chart_area = if area.height < 140.0 { second } else { card(svg, second) };
+    let chart_area = if area.height < 140.0 { second } else { draw_card_background(svg, second) };
     if has_alarms(canvas) {
         draw_alarm_rows(svg, canvas, chart_area)
     } else if layer.timeout.is_none() && model.layers.len() == 1 {
         draw_latencies(svg, canvas, &layer.classes, layer.hedge, chart_area)
     } else {
-        let scale = waiting::chart(svg, canvas, Text::RequestsQueueChart, chart_area);
+        let scale = waiting_chart::draw_chart(svg, canvas, Text::RequestsQueueChart, chart_area);
         draw_now_line(svg, canvas, scale);
     }
 }
@@ -83,7 +86,8 @@ fn draw_goodput(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         return;
     };
     let span = (Time::ZERO, canvas.axis_end());
-    let min_step_micros = (span.1.0 / 128).max(if span.1.0 > 20 * SECOND { SECOND } else { 0 });
+    let min_step_micros =
+        (span.1.0 / 128).max(if span.1.0 > 20 * MICROS_PER_SECOND { MICROS_PER_SECOND } else { 0 });
     let rate = |trend: &Trend, line: usize| {
         steps(&trend.lines[line], trend.width, min_step_micros, 1.0 / trend.width.as_secs_f64())
     };
@@ -165,7 +169,7 @@ fn draw_latencies(
                     if classes.contains(&class) =>
                 {
                     match **incident {
-                        Incident::RequestAnswered { attempts, latency, .. } => {
+                        ResilienceEvent::RequestAnswered { attempts, latency, .. } => {
                             Some((event.at, latency.as_secs_f64(), attempts > 1))
                         }
                         _ => None,
@@ -178,8 +182,9 @@ fn draw_latencies(
     let top = ticks::axis_max(answers.iter().map(|(_, latency, _)| *latency).fold(0.01, f64::max));
     let line =
         |name, colour| Series::new(canvas.translate(name), Vec::new(), Style::line(colour, 4.0));
-    let retry_label = if hedge.is_some() { Text::RequestsCopies } else { Text::RequestsRetries };
-    let lines = [line(Text::RequestsFirst, Colour::Class0), line(retry_label, Colour::Class1)];
+    let retry_label = if hedge.is_some() { Text::RequestsHedges } else { Text::RequestsRetries };
+    let lines =
+        [line(Text::RequestsFirstAttempts, Colour::Class0), line(retry_label, Colour::Class1)];
     let title = canvas.translate(Text::RequestsAnswerChart);
     let scale = LineChart::new(title, &lines, (Time::ZERO, canvas.axis_end()), top, format_seconds)
         .draw(svg, area);
@@ -189,8 +194,8 @@ fn draw_latencies(
         let _ = write!(
             paths[usize::from(is_retried)],
             "M{} {}{shape}",
-            number(scale.x(at)),
-            number(scale.y(latency))
+            svg_number(scale.x(at)),
+            svg_number(scale.y(latency))
         );
     }
     svg.path(&paths[0], Style::fill(Colour::Class0));
@@ -201,10 +206,10 @@ fn draw_latencies(
             [scale.area.x, y, scale.area.right(), y],
             Style::line(Colour::Text, 1.0).dash("4 3"),
         );
-        let text = canvas.fill(Text::RequestsCopyAfter, &[&format_duration(delay)]);
+        let text = canvas.fill(Text::RequestsHedgeDelay, &[&format_duration(delay)]);
         svg.haloed_text(
             (scale.area.right(), y.max(scale.area.y + 16.0) - 4.0),
-            small_style().end(),
+            small_style().right_aligned(),
             Colour::Panel,
             &text,
         );
@@ -228,7 +233,7 @@ fn draw_alarm(svg: &mut SvgBuilder, canvas: &Canvas, index: usize, area: Area) {
     let (name, pill) =
         area.split_left(area.width - text_width(style, canvas.translate(state)) - 14.0, 4.0);
     keyed_group(svg, &format!("alarm-{index}"), (0.0, 0.0), |svg| {
-        label(
+        draw_label(
             svg,
             (name.x, name.y + 15.0),
             TextStyle::new(12.0, Colour::Text).bold(),
@@ -236,7 +241,7 @@ fn draw_alarm(svg: &mut SvgBuilder, canvas: &Canvas, index: usize, area: Area) {
             &alarm.name,
         );
         svg.rect(pill, 10.0, Style::fill(colour));
-        centred_label(svg, pill, style, &[canvas.translate(state)]);
+        draw_centred_label(svg, pill, style, &[canvas.translate(state)]);
     });
 }
 
@@ -249,7 +254,7 @@ pub fn draw_alarms_in_line(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
 }
 
 fn draw_alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
-    label(
+    draw_label(
         svg,
         (area.x, area.y + 12.0),
         heading_style(),
@@ -279,7 +284,7 @@ fn draw_alarm_rows(svg: &mut SvgBuilder, canvas: &Canvas, area: Area) {
         let text =
             if rule.above.is_some() { Text::RequestsAlarmAbove } else { Text::RequestsAlarmBelow };
         let value = format_trimmed(view.value.unwrap_or(f64::NAN), 1);
-        label(
+        draw_label(
             svg,
             (row.x, row.y + 50.0),
             small_style(),

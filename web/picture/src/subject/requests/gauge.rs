@@ -7,7 +7,7 @@ use switchyard::admit::Admit;
 use switchyard::guard::{Circuit, Guard};
 use switchyard::policy::Policy;
 use switchyard::retry::Retry;
-use switchyard::world::Clients;
+use switchyard::world::ClientGroupView;
 use switchyard_diagram::svg::Colour;
 
 /// The maximum number of readings in a gauge.
@@ -18,7 +18,7 @@ pub struct Gauge {
     pub title: String,
     /// The family's name, shown if `title` does not fit.
     pub family: &'static str,
-    /*>>is_enabled*/ pub is_on: bool,
+    pub is_enabled: bool,
     /// One reading for each pair of a policy and a request source, up to `READINGS_MAX`.
     pub readings: Vec<Reading>,
 }
@@ -26,18 +26,18 @@ pub struct Gauge {
 pub struct Reading {
     pub text: String,
     /// The current value and its maximum.
-    /*>>value_and_max*/ pub level: [f64; 2],
+    pub value_and_max: [f64; 2],
     /// Whether the value counts tokens (drawn round) rather than slots (drawn square).
     pub is_tokens: bool,
     /// The threshold at which the policy acts, if that is neither zero nor the maximum.
-    /*>>threshold*/ pub mark: Option<f64>,
+    pub threshold: Option<f64>,
     pub circuit: Option<Circuit>,
     pub colour: Colour,
 }
 
 impl Reading {
     fn new(lang: Lang, text: Text, level: [f64; 2]) -> Self {
-        let is_time = matches!(text, Text::RequestsOpenFor | Text::RequestsOldest);
+        let is_time = matches!(text, Text::RequestsOpenFor | Text::RequestsOldestWait);
         let [current, max] = level.map(|value| {
             if is_time {
                 format_seconds((value * 100.0).round() / 100.0)
@@ -48,40 +48,43 @@ impl Reading {
         let text_is = |other| text == other;
         let is_tokens = text_is(Text::RequestsTokens) || text_is(Text::RequestsRetriesLeft);
         Self {
-            text: lang.fill(text, &[&current, &max]),
-            level,
+            text: lang.translate_with(text, &[&current, &max]),
+            value_and_max: level,
             is_tokens,
-            mark: None,
+            threshold: None,
             circuit: None,
             colour: Colour::Accent,
         }
     }
 }
 
-/// Returns the gauges of the retry policy, the guards and admission control, in that order. The result is empty if the run has no resilience metrics.
-/*>>layer_gauges*/ pub fn all(frame: &Frame, lang: Lang, sources: &[Clients]) -> Vec<Gauge> {
+/// Returns the gauges of the retry policy, the guards and admission control, in that order. The
+/// result is empty if the run has no resilience metrics.
+pub fn layer_gauges(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Vec<Gauge> {
     let Some(policies) = frame.view.metrics.resilience.as_ref().map(|view| &view.policies) else {
         return Vec::new();
     };
     let gauge = |family, names: Vec<&str>, readings| Gauge {
-        is_on: !names.is_empty(),
+        is_enabled: !names.is_empty(),
         family: lang.translate(family),
         title: if names.is_empty() { lang.translate(family).to_owned() } else { names.join(" + ") },
         readings,
     };
-    let collect_readings = |count: usize, read: &dyn Fn(usize, Clients) -> Option<Reading>| {
-        let pairs = (0..count).flat_map(|index| sources.iter().map(move |source| (index, *source)));
-        let labelled_reading = |(index, source): (usize, Clients)| {
-            let mut reading = read(index, source)?;
-            if sources.len() > 1 {
-                reading.text =
-                    format!("{}: {}", frame.class_name(lang, source.class()), reading.text);
-                reading.colour = Colour::class(source.class().0);
-            }
-            Some(reading)
+    let collect_readings =
+        |count: usize, read: &dyn Fn(usize, ClientGroupView) -> Option<Reading>| {
+            let pairs =
+                (0..count).flat_map(|index| sources.iter().map(move |source| (index, *source)));
+            let labelled_reading = |(index, source): (usize, ClientGroupView)| {
+                let mut reading = read(index, source)?;
+                if sources.len() > 1 {
+                    reading.text =
+                        format!("{}: {}", frame.class_name(lang, source.class()), reading.text);
+                    reading.colour = Colour::for_class(source.class().0);
+                }
+                Some(reading)
+            };
+            pairs.filter_map(labelled_reading).take(READINGS_MAX).collect()
         };
-        pairs.filter_map(labelled_reading).take(READINGS_MAX).collect()
-    };
     let guards = &policies.guard.0;
     let rules = &policies.admit.0;
     let retry = policies.retry.as_ref().filter(|policy| policy.key() != "none");
@@ -89,9 +92,9 @@ impl Reading {
     let retry = retry.map(|policy| policy_name::<Retry>(lang, policy.entry()));
     let retry = retry.map_or_else(
         || family.to_owned(),
-        |name| lang.fill(Text::RequestsBecause, &[family, name]),
+        |name| lang.translate_with(Text::RequestsLabelAndValue, &[family, name]),
     );
-    let retries = sources.iter().any(|source| source.schedule().attempts > 1);
+    let retries = sources.iter().any(|source| source.retry_schedule().attempts > 1);
     vec![
         gauge(
             Text::RetryFamily,
@@ -118,17 +121,17 @@ impl Reading {
 fn guard_reading(
     lang: Lang,
     policy: &Policy<Guard>,
-    source: Clients,
+    source: ClientGroupView,
     index: usize,
 ) -> Option<Reading> {
-    let (circuit, level) = source.guard(index)?;
+    let (circuit, level) = source.guard_state(index)?;
     let text = match (circuit, policy.key()) {
         (Some(Circuit::Open), _) => Text::RequestsOpenFor,
         (Some(Circuit::HalfOpen), _) => Text::RequestsTrials,
         (Some(Circuit::Closed), "consecutive_breaker")
             if policy.keyed_values().real("ratio") == 0.0 =>
         {
-            Text::RequestsInARow
+            Text::RequestsConsecutiveFailures
         }
         (Some(Circuit::Closed), _) => Text::RequestsCallsFailed,
         (None, "grpc_budget") => Text::RequestsTokens,
@@ -136,17 +139,20 @@ fn guard_reading(
         (None, _) => Text::RequestsInFlight,
     };
     let mut reading = Reading::new(lang, text, level);
-    if source.held() > 0 {
-        reading.text =
-            lang.fill(Text::RequestsAndHeld, &[&reading.text, &source.held().to_string()]);
+    if source.held_request_count() > 0 {
+        reading.text = lang.translate_with(
+            Text::RequestsAndHeld,
+            &[&reading.text, &source.held_request_count().to_string()],
+        );
     }
     if source.count() > 1 {
-        reading.text = lang.fill(Text::RequestsOfFirstClient, &[&reading.text]);
+        reading.text = lang.translate_with(Text::RequestsOfFirstClient, &[&reading.text]);
     }
     // gRPC stops retrying when half of its tokens are gone.
-let [_, max] = level;
-Some(Reading { circuit,
-        mark: (policy.key() == "grpc_budget").then_some(max / 2.0),
+    let [_, max] = level;
+    Some(Reading {
+        circuit,
+        threshold: (policy.key() == "grpc_budget").then_some(max / 2.0),
         ..reading
     })
 }
@@ -155,15 +161,15 @@ fn admission_reading(
     frame: &Frame,
     lang: Lang,
     policy: &Policy<Admit>,
-    source: Clients,
+    source: ClientGroupView,
     index: usize,
 ) -> Option<Reading> {
-    let reading = |text| Some(Reading::new(lang, text, source.admission(index)?));
+    let reading = |text| Some(Reading::new(lang, text, source.admission_level(index)?));
     match policy.key() {
         "token_bucket" | "gcra" => reading(Text::RequestsTokens),
         "leaky_bucket" => reading(Text::RequestsHeldBack),
         "red" => Some(Reading {
-            mark: Some(policy.keyed_values().real("min")),
+            threshold: Some(policy.keyed_values().real("min")),
             ..reading(Text::RequestsAverage)?
         }),
         "codel" => {
@@ -181,9 +187,13 @@ fn admission_reading(
                 .unwrap_or_default()
                 .as_secs_f64();
             let target = policy.keyed_values().duration("target").as_secs_f64();
-            let reading = Reading::new(lang, Text::RequestsOldest, [wait, target]);
-            Some(Reading { level: [wait, (5.0 * target).max(wait)], mark: Some(target), ..reading })
+            let reading = Reading::new(lang, Text::RequestsOldestWait, [wait, target]);
+            Some(Reading {
+                value_and_max: [wait, (5.0 * target).max(wait)],
+                threshold: Some(target),
+                ..reading
+            })
         }
-        _ => reading(Text::RequestsQueueOf),
+        _ => reading(Text::RequestsQueueAndLimit),
     }
 }

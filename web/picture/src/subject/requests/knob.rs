@@ -2,7 +2,7 @@
 //! scenario's overload protection, or else a choice of protections.
 
 use crate::numbers::{format_duration, format_seconds, format_trimmed};
-use crate::subject::{Choice, Knob};
+use crate::subject::{Knob, KnobChoice};
 use crate::text::{Lang, Text, param_name, policy_name};
 use switchyard::clock::Duration;
 use switchyard::policy::{Family, Policy, Value};
@@ -10,7 +10,7 @@ use switchyard::retry::{Retry, RetryPolicy};
 use switchyard::scenario::Scenario;
 
 /// The key, main parameter and preset values of each policy. Durations are in seconds.
-/*>>MAIN_PARAMS*/ const KEY_PARAMS: [(&str, &str, &[f64]); 19] = [
+const MAIN_PARAMS: [(&str, &str, &[f64]); 19] = [
     ("finagle_budget", "share", &[0.0, 0.2, 0.5, 1.0]),
     ("grpc_budget", "tokens", &[2.0, 10.0, 50.0, 500.0]),
     ("envoy_budget", "percent", &[0.0, 20.0, 50.0, 100.0]),
@@ -48,11 +48,11 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         && !is_chain
         && retry.is_some_and(|policy| policy.key() == "fixed");
     (retry.and_then(|policy| jitter_knob(lang, policy)))
-        .or_else(|| key_param_knob(lang, &first_path("guard", guards.len()), guards.first()?))
-        .or_else(|| key_param_knob(lang, &first_path("admit", rules.len()), rules.first()?))
+        .or_else(|| main_param_knob(lang, &first_path("guard", guards.len()), guards.first()?))
+        .or_else(|| main_param_knob(lang, &first_path("admit", rules.len()), rules.first()?))
         .or_else(|| reaction_time_knob(scenario, lang))
         .or_else(|| risks_retry_storm.then(|| protection_knob(scenario, lang)))
-        .or_else(|| key_param_knob(lang, "retry", retry?))
+        .or_else(|| main_param_knob(lang, "retry", retry?))
         .or_else(|| {
             (is_chain && policies.client.is_some())
                 .then(|| deadline_propagation_knob(scenario, lang))
@@ -60,8 +60,9 @@ pub fn knob(scenario: &Scenario, lang: Lang) -> Option<Knob> {
         .or_else(|| Some(attempts_knob(lang)))
 }
 
-/*>>main_param_knob*/ fn key_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
-    let (_, key, presets) = KEY_PARAMS.iter().find(|(policy_key, ..)| *policy_key == policy.key())?;
+fn main_param_knob<F: Family>(lang: Lang, path: &str, policy: &Policy<F>) -> Option<Knob> {
+    let (_, key, presets) =
+        MAIN_PARAMS.iter().find(|(policy_key, ..)| *policy_key == policy.key())?;
     parameter_knob(lang, path, policy, key, presets)
 }
 
@@ -76,7 +77,7 @@ pub fn parameter_knob<F: Family>(
     let (param, value) = policy.params().find(|(param, _)| param.key == key)?;
     let names = [policy_name::<F>(lang, policy.entry()), &param_name(lang, policy.key(), param)];
     numeric(
-        &lang.fill(Text::RequestsBecause, &names),
+        &lang.translate_with(Text::RequestsLabelAndValue, &names),
         &format!("policies.{path}.{}.{key}", policy.key()),
         value,
         presets,
@@ -92,13 +93,13 @@ fn numeric(label: &str, path: &str, value: &Value, presets: &[f64]) -> Option<Kn
     };
     Some(Knob::numeric(label, current, presets, |value| {
         if is_time {
-            Choice::new(
+            KnobChoice::new(
                 format_seconds(value),
                 path,
                 Duration::from_secs_f64(value).unwrap_or_default().to_string(),
             )
         } else {
-            Choice::new(format_trimmed(value, 3), path, format_trimmed(value, 3))
+            KnobChoice::new(format_trimmed(value, 3), path, format_trimmed(value, 3))
         }
     }))
 }
@@ -111,7 +112,7 @@ fn jitter_knob(lang: Lang, policy: &RetryPolicy) -> Option<Knob> {
         Knob::categorical(lang.translate(Text::RetryFamily), policy.key(), &JITTERS, |key| {
             let name =
                 RetryPolicy::new(key).map_or("", |other| policy_name::<Retry>(lang, other.entry()));
-            Choice::new(
+            KnobChoice::new(
                 name,
                 "policies.retry",
                 format!("{{{key}: {{attempts: {attempts}, base: {base}, cap: {cap}}}}}"),
@@ -144,7 +145,7 @@ fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
         (Text::RequestsShortQueue, "policies.admit", "queue_length"),
         (Text::RequestsNewestFirst, "policies.queue", "lifo"),
     ]
-    .map(|(name, path, value)| Choice::new(lang.translate(name), path, value));
+    .map(|(name, path, value)| KnobChoice::new(lang.translate(name), path, value));
     // Choice 4 is LIFO. If it is in force, choices 1 to 3 must also switch the queue back to FCFS.
     let chosen = if scenario.policies.queue.key() == "lifo" { 4 } else { 0 };
     if chosen > 0 {
@@ -163,20 +164,20 @@ fn protection_knob(scenario: &Scenario, lang: Lang) -> Knob {
 
 fn deadline_propagation_knob(scenario: &Scenario, lang: Lang) -> Knob {
     let client = scenario.policies.client.unwrap_or_default();
-    let label = lang.fill(
+    let label = lang.translate_with(
         Text::RequestsDeadline,
         &[&client.deadline.or(client.timeout).map(format_duration).unwrap_or_default()],
     );
     Knob::categorical(label.trim(), &client.propagate.to_string(), &["false", "true"], |value| {
         let name =
             lang.translate(if value == "true" { Text::Propagate } else { Text::NotPropagated });
-        Choice::new(name, "policies.client.propagate", value)
+        KnobChoice::new(name, "policies.client.propagate", value)
     })
 }
 
 fn attempts_knob(lang: Lang) -> Knob {
-    Knob::numeric(lang.translate(Text::RequestsAttemptsMost), 1.0, &[2.0, 3.0, 4.0], |count| {
-        Choice::new(
+    Knob::numeric(lang.translate(Text::RequestsKnobAttempts), 1.0, &[2.0, 3.0, 4.0], |count| {
+        KnobChoice::new(
             format_trimmed(count, 0),
             "policies.retry",
             format!("{{fixed: {{attempts: {}}}}}", format_trimmed(count, 0)),

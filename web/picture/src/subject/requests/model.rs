@@ -6,16 +6,16 @@ use crate::frame::Frame;
 use crate::numbers::{format_rate, format_trimmed};
 use crate::subject::recent_events;
 use crate::text::{Lang, Text};
-use switchyard::clock::{Duration, SECOND, Time};
+use switchyard::clock::{Duration, MICROS_PER_SECOND, Time};
 use switchyard::failure::Failure;
 use switchyard::ids::{ClassId, NodeId, TaskId};
-use switchyard::trace::{Event, EventKind, Incident, Site, Trace};
-use switchyard::world::{Clients, World};
+use switchyard::trace::{Event, EventKind, ResilienceEvent, Site, Trace};
+use switchyard::world::{ClientGroupView, World};
 use switchyard_diagram::svg::Colour;
 
 /// The interval, in microseconds, at which rates are updated. Updating them continuously would make
 /// them unreadable.
-const UPDATE_INTERVAL: u64 = SECOND / 4;
+const UPDATE_INTERVAL: u64 = MICROS_PER_SECOND / 4;
 /// The maximum number of request sources that are read.
 const SOURCES_MAX: usize = 64;
 /// The maximum number of streams in a layer. Further classes are merged into the last stream.
@@ -68,7 +68,8 @@ pub struct Layer {
     /// The highest attempt number sent within the window.
     pub highest_attempt: u32,
     pub backing_off: usize,
-    /// The stream index of each waiting attempt, or `None` if its client has abandoned it. The oldest attempt comes first, or the newest under LIFO.
+    /// The stream index of each waiting attempt, or `None` if its client has abandoned it. The
+    /// oldest attempt comes first, or the newest under LIFO.
     pub queue: Vec<Option<u8>>,
 }
 
@@ -107,11 +108,15 @@ pub fn format_per_second(value: f64) -> String {
 
 impl Model {
     pub fn from_frame(frame: &Frame, lang: Lang) -> Self {
-        let world = recent_events::world(frame);
+        let world = recent_events::world_of(frame);
         let trace = frame.trace();
         let sources: Vec<_> = world.clients().take(SOURCES_MAX).collect();
         let at_depth = |depth| {
-            sources.iter().copied().filter(|source| source.depth() == depth).collect::<Vec<_>>()
+            sources
+                .iter()
+                .copied()
+                .filter(|source| source.tier_depth() == depth)
+                .collect::<Vec<_>>()
         };
         let groups = (0..).map(at_depth).take_while(|group| !group.is_empty());
         let layers = groups.map(|group| Layer::new(frame, lang, &group)).collect();
@@ -120,7 +125,7 @@ impl Model {
         let (from, to) = window(frame, &trace, mean_rate);
         let mut model =
             Self { layers, window: to.since(from), full_rate: (1.2 * mean_rate).max(1e-9) };
-        let mut counter = Counter {
+        let mut counter = RateCounter {
             world: &world,
             trace: &trace,
             rate_per_event: 1.0 / model.window.as_secs_f64(),
@@ -148,7 +153,7 @@ impl Model {
         let abandoned = frame.view.metrics.clients().map_or(&[][..], |metrics| &metrics.abandoned);
         for (task, class, attempt) in world.waiting_attempts() {
             if let Some(layer) = self.layer(class) {
-                let stream = layer.stream(class, attempt) as u8;
+                let stream = layer.stream_index(class, attempt) as u8;
                 layer.queue.push(abandoned.binary_search(&task).is_err().then_some(stream));
             }
         }
@@ -158,13 +163,15 @@ impl Model {
     }
 }
 
-/// Returns the period over which rates are measured: two seconds or, below one request per second, long enough for about 8 to 16 requests. The period is shorter at the start of the run, or if its earliest events are outside the event window.
+/// Returns the period over which rates are measured: two seconds or, below one request per second,
+/// long enough for about 8 to 16 requests. The period is shorter at the start of the run, or if its
+/// earliest events are outside the event window.
 fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
     let now = frame.view.now;
     let horizon = recent_events::window_start(frame, trace);
     let length =
         if mean_rate < 1.0 { ((8.0 / mean_rate.max(1e-6)) as u64).next_power_of_two() } else { 2 }
-            * SECOND;
+            * MICROS_PER_SECOND;
     let to = Time(now.0 - now.0 % UPDATE_INTERVAL);
     if to == Time::ZERO && horizon == to {
         (to, Time(UPDATE_INTERVAL))
@@ -176,7 +183,7 @@ fn window(frame: &Frame, trace: &Trace, mean_rate: f64) -> (Time, Time) {
 }
 
 impl Layer {
-    fn new(frame: &Frame, lang: Lang, sources: &[Clients]) -> Self {
+    fn new(frame: &Frame, lang: Lang, sources: &[ClientGroupView]) -> Self {
         let mut classes = Vec::new();
         for source in sources {
             classes.extend(Some(source.class()).filter(|class| !classes.contains(class)));
@@ -186,8 +193,8 @@ impl Layer {
             sources.iter().any(|source| source.nodes().is_empty() || source.nodes().contains(node))
         };
         let attempts_max =
-            sources.iter().map(|source| source.schedule().attempts).max().unwrap_or(1);
-        let hedge = sources[0].schedule().hedge;
+            sources.iter().map(|source| source.retry_schedule().attempts).max().unwrap_or(1);
+        let hedge = sources[0].retry_schedule().hedge;
         let stream = |name: &str, colour| Stream {
             name: name.to_owned(),
             colour,
@@ -198,10 +205,10 @@ impl Layer {
         let mut streams: Vec<_> = match classes.len() {
             1 if attempts_max == 1 => vec![stream(lang.translate(Text::Requests), Colour::Class0)],
             1 => vec![
-                stream(lang.translate(Text::RequestsFirst), Colour::Class0),
+                stream(lang.translate(Text::RequestsFirstAttempts), Colour::Class0),
                 stream(
                     lang.translate(if hedge.is_some() {
-                        Text::RequestsCopies
+                        Text::RequestsHedges
                     } else {
                         Text::RequestsRetries
                     }),
@@ -212,24 +219,26 @@ impl Layer {
                 .iter()
                 .zip(&classes)
                 .take(STREAMS_MAX)
-                .map(|(name, id)| stream(name, Colour::class(id.0)))
+                .map(|(name, id)| stream(name, Colour::for_class(id.0)))
                 .collect(),
         };
         if classes.len() > STREAMS_MAX {
-            streams[STREAMS_MAX - 1].name =
-                lang.fill(Text::PictureMore, &[&(classes.len() - STREAMS_MAX + 1).to_string()]);
+            streams[STREAMS_MAX - 1].name = lang.translate_with(
+                Text::PictureMore,
+                &[&(classes.len() - STREAMS_MAX + 1).to_string()],
+            );
         }
         Self {
-            depth: sources[0].depth(),
+            depth: sources[0].tier_depth(),
             name: names.join(lang.translate(Text::ListComma)),
             nodes: frame.view.workers.iter().map(|worker| worker.id).filter(serves).collect(),
             clients: sources.iter().map(|source| source.count()).sum(),
             timeout: sources[0].timeout(),
-            gauges: gauge::all(frame, lang, sources),
+            gauges: gauge::layer_gauges(frame, lang, sources),
             backing_off: sources
                 .iter()
                 .filter(|_| attempts_max > 1)
-                .map(|source| source.backing_off())
+                .map(|source| source.backing_off_count())
                 .sum(),
             classes,
             hedge,
@@ -240,7 +249,7 @@ impl Layer {
     }
 
     /// Returns the stream index for the given `class` and one-based `attempt` number.
-    /*>>stream_index*/ fn stream(&self, class: ClassId, attempt: u32) -> usize {
+    fn stream_index(&self, class: ClassId, attempt: u32) -> usize {
         let index = match self.classes.len() {
             1 => usize::from(attempt > 1),
             _ => self.classes.iter().position(|candidate| *candidate == class).unwrap_or(0),
@@ -248,11 +257,11 @@ impl Layer {
         index.min(self.streams.len() - 1)
     }
 
-    /*>>sent_rate*/ pub fn sent(&self) -> f64 {
+    pub fn sent_rate(&self) -> f64 {
         self.streams.iter().map(|stream| stream.sent).sum()
     }
 
-    /*>>abandoned_count*/ pub fn abandoned(&self) -> usize {
+    pub fn abandoned_count(&self) -> usize {
         self.queue.iter().filter(|stream| stream.is_none()).count()
     }
 
@@ -268,7 +277,7 @@ impl Layer {
 }
 
 /// An accumulator that turns events into rates.
-/*>>RateCounter*/ struct Counter<'a> {
+struct RateCounter<'a> {
     world: &'a World,
     trace: &'a Trace,
     /// The amount that one event adds to a rate.
@@ -277,15 +286,15 @@ impl Layer {
     retries: Vec<TaskId>,
 }
 
-impl Counter<'_> {
+impl RateCounter<'_> {
     fn count(&mut self, model: &mut Model, event: &Event) -> Option<()> {
         match (&event.kind, event.site) {
             (&EventKind::TaskArrived { task, class, .. }, _) => {
                 let cause = event.cause.and_then(|cause| self.trace.get(cause));
-                let is_retry = matches!(cause.map(|cause| &cause.kind), Some(EventKind::Resilience(incident)) if matches!(**incident, Incident::RequestRetried { .. }));
+                let is_retry = matches!(cause.map(|cause| &cause.kind), Some(EventKind::Resilience(incident)) if matches!(**incident, ResilienceEvent::RequestRetried { .. }));
                 self.retries.extend(is_retry.then_some(task));
                 let layer = model.layer(class)?;
-                let stream = layer.stream(class, 1 + u32::from(is_retry));
+                let stream = layer.stream_index(class, 1 + u32::from(is_retry));
                 layer.streams[stream].sent += self.rate_per_event;
                 layer.highest_attempt = layer.highest_attempt.max(1);
             }
@@ -297,7 +306,7 @@ impl Counter<'_> {
                 self.count_client_incident(model.layer(class)?, class, incident)
             }
             (EventKind::Resilience(incident), site) => {
-                let Incident::TaskDropped { task, reason, admit, .. } = **incident else {
+                let ResilienceEvent::TaskDropped { task, reason, admit, .. } = **incident else {
                     return None;
                 };
                 let class =
@@ -306,8 +315,8 @@ impl Counter<'_> {
                 let is_refused = admit.is_some() && site == Site::Gateway;
                 layer.lost[if is_refused { LOST_AT_ADMISSION } else { LOST_AT_SERVER }].0
                     [reason as usize] += self.rate_per_event;
-                let stream =
-                    layer.stream(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
+                let stream = layer
+                    .stream_index(class, 1 + u32::from(self.retries.binary_search(&task).is_ok()));
                 layer.streams[stream].refused_by_admission +=
                     if is_refused { self.rate_per_event } else { 0.0 };
             }
@@ -327,23 +336,23 @@ impl Counter<'_> {
             .or_else(|| model.layers.iter().find(serves)?.classes.first().copied())
     }
 
-    fn count_client_incident(&self, layer: &mut Layer, class: ClassId, incident: &Incident) {
+    fn count_client_incident(&self, layer: &mut Layer, class: ClassId, incident: &ResilienceEvent) {
         match *incident {
-            Incident::RequestStarted { .. } => layer.requested += self.rate_per_event,
-            Incident::RequestAnswered { .. } => layer.answered += self.rate_per_event,
-            Incident::WorkWasted { .. } => layer.wasted += self.rate_per_event,
-            Incident::AttemptFailed { reason, .. } => {
+            ResilienceEvent::RequestStarted { .. } => layer.requested += self.rate_per_event,
+            ResilienceEvent::RequestAnswered { .. } => layer.answered += self.rate_per_event,
+            ResilienceEvent::WorkWasted { .. } => layer.wasted += self.rate_per_event,
+            ResilienceEvent::AttemptFailed { reason, .. } => {
                 layer.failed_attempts.0[reason as usize] += self.rate_per_event
             }
-            Incident::RequestRetried { attempt, .. } => {
+            ResilienceEvent::RequestRetried { attempt, .. } => {
                 layer.retried += self.rate_per_event;
                 layer.highest_attempt = layer.highest_attempt.max(attempt);
             }
-            Incident::RequestFailed { reason, attempts, guard, .. } => {
+            ResilienceEvent::RequestFailed { reason, attempts, guard, .. } => {
                 layer.failed.0[reason as usize] += self.rate_per_event;
                 if guard.is_some() || reason == Failure::ConcurrencyLimit {
                     layer.lost[LOST_AT_GUARD].0[reason as usize] += self.rate_per_event;
-                    let stream = layer.stream(class, attempts + 1);
+                    let stream = layer.stream_index(class, attempts + 1);
                     layer.streams[stream].refused_by_guards += self.rate_per_event;
                 }
             }

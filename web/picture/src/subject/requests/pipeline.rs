@@ -5,16 +5,16 @@
 use super::model::{
     ADMISSION_GAUGE, FailureRates, GUARD_GAUGE, Layer, Model, RETRY_GAUGE, format_per_second,
 };
-use super::{cards, station};
+use super::{cards, pipeline_boxes};
+use crate::drawing::{draw_headline_metric, draw_label, small_style, text_width};
 use crate::numbers::format_duration;
-use crate::parts::{headline_metric, label, small_style, text_width};
 use crate::subject::Canvas;
 use crate::subject::canvas::keyed_group;
 use crate::text::Text;
-use crate::wording::incident::{circuit_text, failure_texts};
+use crate::wording::incident::{circuit_text, failure_label_and_explanation};
 use std::fmt::Write as _;
 use switchyard::failure::Failure;
-use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, svg_number};
 
 /// The width that each card needs for several cards to be drawn side by side.
 const CARD_WIDTH_MIN: f64 = 170.0;
@@ -22,7 +22,7 @@ const CARD_WIDTH_MIN: f64 = 170.0;
 const CARD_HEIGHT_MIN: f64 = 44.0;
 
 /// The data and layout of one layer's pipeline.
-/*>>Pipeline*/ struct Pipe<'a> {
+struct Pipeline<'a> {
     canvas: &'a Canvas<'a>,
     model: &'a Model,
     layer: &'a Layer,
@@ -39,7 +39,7 @@ const CARD_HEIGHT_MIN: f64 = 44.0;
 }
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, layer: &Layer, area: Area) {
-    let pipe = Pipe::new(canvas, model, layer, area);
+    let pipe = Pipeline::new(canvas, model, layer, area);
     let gates = if pipe.has_cards() { pipe.draw_cards(svg) } else { pipe.draw_summary_line(svg) };
     if pipe.footer.height >= 40.0 {
         pipe.draw_retries(svg);
@@ -52,17 +52,17 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, model: &Model, layer: &Layer,
     pipe.draw_goodput(svg);
     if !canvas.is_narrow() {
         let caller = model.layers.get(layer.depth.wrapping_sub(1));
-        station::draw_clients(svg, canvas, (layer, caller), pipe.clients);
+        pipeline_boxes::draw_clients(svg, canvas, (layer, caller), pipe.clients);
     }
-    station::draw_queue(svg, layer, pipe.queue);
+    pipeline_boxes::draw_queue(svg, layer, pipe.queue);
     let right = if canvas.is_narrow() { area.right() } else { pipe.servers.right() };
     let label_area =
         Area { x: pipe.queue.x + 4.0, width: right - pipe.queue.x - 4.0, ..pipe.header };
-    station::draw_queue_labels(svg, canvas, layer, label_area);
-    station::draw_servers(svg, canvas, layer, pipe.servers);
+    pipeline_boxes::draw_queue_labels(svg, canvas, layer, label_area);
+    pipeline_boxes::draw_servers(svg, canvas, layer, pipe.servers);
 }
 
-impl<'a> Pipe<'a> {
+impl<'a> Pipeline<'a> {
     fn new(canvas: &'a Canvas, model: &'a Model, layer: &'a Layer, area: Area) -> Self {
         let footer_height = match (area.height, layer.attempts_max > 1) {
             (280.0.., true) => 80.0,
@@ -141,7 +141,7 @@ impl<'a> Pipe<'a> {
         let max_cards = ((area.width / CARD_WIDTH_MIN) as usize).max(1);
         let chosen: Vec<_> = [GUARD_GAUGE, ADMISSION_GAUGE, RETRY_GAUGE]
             .into_iter()
-            .filter(|index| gauges[*index].is_on)
+            .filter(|index| gauges[*index].is_enabled)
             .take(max_cards)
             .collect();
         // The relative widths of the retry, guard and admission cards.
@@ -156,7 +156,10 @@ impl<'a> Pipe<'a> {
             }
             area = rest;
         }
-        [gates[0].min(gates[1] - if gauges[ADMISSION_GAUGE].is_on { 22.0 } else { 0.0 }), gates[1]]
+        [
+            gates[0].min(gates[1] - if gauges[ADMISSION_GAUGE].is_enabled { 22.0 } else { 0.0 }),
+            gates[1],
+        ]
     }
 
     /// Draws a line that replaces the cards: the layer's name, and its first reading or else its
@@ -178,7 +181,7 @@ impl<'a> Pipe<'a> {
         if let Some(reading) = reading.filter(|_| area.width > 360.0) {
             let bar;
             (area, bar) = area.split_left(area.width - 130.0, 0.0);
-            cards::draw_level(svg, reading, bar.inset(6.0, 0.0));
+            cards::draw_meter(svg, reading, bar.inset(6.0, 0.0));
         }
         let text = match reading.map(|reading| (reading.circuit, &reading.text)) {
             Some((Some(circuit), _)) => {
@@ -186,11 +189,11 @@ impl<'a> Pipe<'a> {
             }
             Some((None, text)) => text.clone(),
             None if layer.attempts_max > 1 => {
-                canvas.fill(Text::RequestsUpTo, &[&layer.attempts_max.to_string()])
+                canvas.fill(Text::RequestsMaxAttempts, &[&layer.attempts_max.to_string()])
             }
             None => String::new(),
         };
-        label(svg, (area.x, y), small_style(), area.width, &text);
+        draw_label(svg, (area.x, y), small_style(), area.width, &text);
         self.gate_positions()
     }
 
@@ -198,7 +201,7 @@ impl<'a> Pipe<'a> {
     fn draw_flows(&self, svg: &mut SvgBuilder, gates: [f64; 2]) {
         let streams = &self.layer.streams;
         let [guard_x, admission_x] = gates;
-let edges = [self.flows.x, guard_x, admission_x.max(guard_x), self.flows.right()];
+        let edges = [self.flows.x, guard_x, admission_x.max(guard_x), self.flows.right()];
         for (index, stream) in streams.iter().enumerate() {
             let y = self.flows.cell(index, [1, streams.len()], 0.0).middle().1;
             let rates = [
@@ -209,7 +212,8 @@ let edges = [self.flows.x, guard_x, admission_x.max(guard_x), self.flows.right()
             for (ends, rate) in edges.windows(2).zip(rates) {
                 self.draw_band(svg, [ends[0], ends[1]], y, rate, stream.colour);
             }
-            let first = if self.layer.gauges[GUARD_GAUGE].is_on { guard_x } else { admission_x };
+            let first =
+                if self.layer.gauges[GUARD_GAUGE].is_enabled { guard_x } else { admission_x };
             keyed_group(svg, &format!("stream-{}-{index}", self.layer.depth), (0.0, 0.0), |svg| {
                 draw_flow_label(
                     svg,
@@ -223,7 +227,7 @@ let edges = [self.flows.x, guard_x, admission_x.max(guard_x), self.flows.right()
         for (x, _) in gates
             .into_iter()
             .zip(&self.layer.gauges[GUARD_GAUGE..])
-            .filter(|(_, gauge)| gauge.is_on)
+            .filter(|(_, gauge)| gauge.is_enabled)
         {
             let top = self.flows.y - if self.has_cards() { 6.0 } else { 0.0 };
             svg.rect(
@@ -257,9 +261,9 @@ let edges = [self.flows.x, guard_x, admission_x.max(guard_x), self.flows.right()
             let _ = write!(
                 path,
                 "M{0} {1}l{2} {2}l-{2} {2}",
-                number(x),
-                number(y - half),
-                number(half)
+                svg_number(x),
+                svg_number(y - half),
+                svg_number(half)
             );
         }
         svg.path(&path, Style::line(Colour::OnClass, 2.0).opacity(0.55));
@@ -295,7 +299,7 @@ let edges = [self.flows.x, guard_x, admission_x.max(guard_x), self.flows.right()
                 let text = Font::bold(12.0).truncate(text, end - label_min_x);
                 svg.haloed_text(
                     (end, y + depth - 7.0),
-                    TextStyle::new(12.0, Colour::Bad).bold().end(),
+                    TextStyle::new(12.0, Colour::Bad).bold().right_aligned(),
                     Colour::Stage,
                     &text,
                 );
@@ -306,8 +310,8 @@ let edges = [self.flows.x, guard_x, admission_x.max(guard_x), self.flows.right()
 
     /// Formats the total failure rate with its most frequent reason.
     fn loss_label(&self, reasons: &FailureRates) -> Option<String> {
-        let [reason_label, _] = failure_texts(reasons.most_frequent()?);
-let reason = self.canvas.translate(reason_label);
+        let [reason_label, _] = failure_label_and_explanation(reasons.most_frequent()?);
+        let reason = self.canvas.translate(reason_label);
         Some(format!("{} {reason}", format_per_second(reasons.sum())))
     }
 
@@ -327,7 +331,7 @@ let reason = self.canvas.translate(reason_label);
         if layer.attempts_max == 1 {
             let is_already_shown =
                 layer.lost.iter().any(|lost| lost.most_frequent() == layer.failed.most_frequent());
-            return label(
+            return draw_label(
                 svg,
                 (self.footer.x, y + 8.0),
                 failure_style,
@@ -337,10 +341,10 @@ let reason = self.canvas.translate(reason_label);
         }
         let thickness =
             self.thickness(layer.retried).min(if canvas.is_narrow() { 18.0 } else { height });
-        let [left_x, right_x, top, low] = [left, right, self.footer.y, y - 14.0].map(number);
+        let [left_x, right_x, top, low] = [left, right, self.footer.y, y - 14.0].map(svg_number);
         let path = format!(
             "M{right_x} {top}V{low}q0 14 -14 14H{}q-14 0 -14 -14M{left_x} {low}V{top}",
-            number(left + 14.0)
+            svg_number(left + 14.0)
         );
         let style = if thickness > 0.0 {
             Style::line(Colour::Class1, thickness).opacity(0.3)
@@ -369,14 +373,14 @@ let reason = self.canvas.translate(reason_label);
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
         let style = TextStyle::new(if area.height > 30.0 { 13.0 } else { 12.0 }, Colour::Text)
             .bold()
-            .middle();
+            .centred();
         let max_width = area.width - 16.0;
         let texts = self.retry_texts();
         let text =
             texts.iter().find(|text| text_width(style, text) <= max_width).unwrap_or(&texts[1]);
         let has_two_lines = area.height > 30.0 && !failure_label.is_empty();
         let baseline = y + if has_two_lines { -4.0 } else { 4.0 };
-        let background = Area::around(
+        let background = Area::centred_at(
             (middle, baseline - 4.0),
             text_width(style, text).min(max_width) + 10.0,
             16.0,
@@ -386,11 +390,11 @@ let reason = self.canvas.translate(reason_label);
             4.0,
             Style::fill(Colour::Stage).fill_opacity(if thickness < 8.0 { 1.0 } else { 0.0 }),
         );
-        label(svg, (middle, baseline), style, max_width, text);
-        label(
+        draw_label(svg, (middle, baseline), style, max_width, text);
+        draw_label(
             svg,
             (middle, y + 15.0),
-            failure_style.middle(),
+            failure_style.centred(),
             max_width,
             if has_two_lines { failure_label } else { "" },
         );
@@ -413,9 +417,9 @@ let reason = self.canvas.translate(reason_label);
         let rate = format_per_second(self.layer.retried);
         let short = match (layer.backing_off, layer.retried > 0.0) {
             (0, false) => {
-                return [0; 2].map(|_| canvas.translate(Text::RequestsNoneAgain).to_owned());
+                return [0; 2].map(|_| canvas.translate(Text::RequestsNoRetries).to_owned());
             }
-            (0, true) => canvas.fill(Text::RequestsAgain, &[&rate]),
+            (0, true) => canvas.fill(Text::RequestsRetryRate, &[&rate]),
             (count, _) => canvas.fill(Text::RequestsBackingOff, &[&count.to_string()]),
         };
         let reason = layer.failed_attempts.most_frequent();
@@ -424,10 +428,12 @@ let reason = self.canvas.translate(reason_label);
             reason,
         ) {
             (Some(wait), _) => canvas.fill(Text::RequestsNoAnswer, &[&format_duration(wait)]),
-            (None, Some(reason)) => canvas.translate(failure_texts(reason)[0]).to_owned(),
+            (None, Some(reason)) => {
+                canvas.translate(failure_label_and_explanation(reason)[0]).to_owned()
+            }
             (None, None) => return [short.clone(), short],
         };
-        [canvas.fill(Text::RequestsBecause, &[&cause, &short]), short]
+        [canvas.fill(Text::RequestsLabelAndValue, &[&cause, &short]), short]
     }
 
     /// Draws the largest failure rate as text, for layouts with no space for arrows below the
@@ -440,7 +446,13 @@ let reason = self.canvas.translate(reason_label);
         );
         let text = worst.and_then(|reasons| self.loss_label(reasons)).unwrap_or_default();
         let failure_style = TextStyle::new(12.0, Colour::Bad).bold();
-        label(svg, (self.flows.x, self.footer.y + 12.0), failure_style, self.flows.width, &text);
+        draw_label(
+            svg,
+            (self.flows.x, self.footer.y + 12.0),
+            failure_style,
+            self.flows.width,
+            &text,
+        );
     }
 
     /// Draws the flows that leave the servers: timely responses and wasted work.
@@ -479,10 +491,10 @@ let reason = self.canvas.translate(reason_label);
             } else if name == Text::RequestsWasted && rate > 0.0 {
                 let text = format!("{} {}", canvas.translate(name), format_per_second(rate));
                 let max_width = out.right() - self.queue.x - 34.0;
-                label(
+                draw_label(
                     svg,
                     (out.right(), self.footer.bottom() - 3.0),
-                    small_style().bold().end(),
+                    small_style().bold().right_aligned(),
                     max_width,
                     &text,
                 );
@@ -499,15 +511,16 @@ let reason = self.canvas.translate(reason_label);
         let name = canvas.translate(Text::RequestsGoodput);
         let value = format_per_second(layer.answered);
         if layer.depth == 0 && !canvas.is_narrow() {
-            let note = canvas.fill(Text::RequestsOfAsked, &[&format_per_second(layer.requested)]);
+            let note =
+                canvas.fill(Text::RequestsOfRequested, &[&format_per_second(layer.requested)]);
             keyed_group(svg, "goodput", (0.0, 0.0), |svg| match area.height {
-                80.0.. => headline_metric(
+                80.0.. => draw_headline_metric(
                     svg,
                     Area { y: area.bottom() - 78.0, ..area },
                     layer.goodput_colour(),
                     [name, &value, &note],
                 ),
-                54.0.. => headline_metric(
+                54.0.. => draw_headline_metric(
                     svg,
                     Area { y: area.bottom() - 54.0, ..area },
                     layer.goodput_colour(),
@@ -519,7 +532,7 @@ let reason = self.canvas.translate(reason_label);
                         layer.goodput_colour(),
                     )
                     .bold();
-                    label(
+                    draw_label(
                         svg,
                         (area.x, area.bottom() - 3.0),
                         style,

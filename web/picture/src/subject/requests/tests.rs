@@ -2,7 +2,9 @@ use super::PICTURE;
 use super::model::{GUARD_GAUGE, Model, format_per_second};
 use crate::frame::Frame;
 use crate::player::Player;
-use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
+use crate::subject::test_support::{
+    DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
+};
 use crate::text::Lang;
 use switchyard::builtin;
 use switchyard::clock::Time;
@@ -41,12 +43,12 @@ fn frame_at(player: &mut Player, millis: u64) -> Frame {
 }
 
 fn texts(frame: &Frame, key: &str) -> String {
-    Drawn::render(frame, Lang::En, DESKTOP_SIZE).texts_of(key).join("|")
+    RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE).texts_of(key).join("|")
 }
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
-    assert_is_sound(PictureKind::Requests, &[MANY_CLIENTS, CHAIN]);
+    assert_picture_invariants(PictureKind::Requests, &[MANY_CLIENTS, CHAIN]);
 }
 
 #[test]
@@ -72,7 +74,7 @@ fn queue_matches_the_queues_of_the_workers() {
                     format!("{} waiting", waiting.len()),
                     "{key}"
                 );
-                assert_eq!(layer.abandoned(), abandoned_count, "{key}");
+                assert_eq!(layer.abandoned_count(), abandoned_count, "{key}");
             }
         });
     }
@@ -101,7 +103,7 @@ fn rates_are_the_growth_of_the_counts() {
                     new.failed - old.failed,
                 ];
                 assert_eq!(
-                    [layer.requested, layer.sent(), layer.answered, layer.failed.sum()],
+                    [layer.requested, layer.sent_rate(), layer.answered, layer.failed.sum()],
                     increases.map(|increase| increase as f64 / 2.0),
                     "{key}"
                 );
@@ -143,7 +145,11 @@ fn a_budget_that_refuses_is_empty() {
             player.seek(time);
             let model = Model::from_frame(&player.frame(), Lang::En);
             let reading = &model.layers[0].gauges[GUARD_GAUGE].readings[0];
-            assert!(reading.level[0] <= reading.mark.unwrap_or(0.0), "{key}: {}", reading.text);
+            assert!(
+                reading.value_and_max[0] <= reading.threshold.unwrap_or(0.0),
+                "{key}: {}",
+                reading.text
+            );
             refusals += 1;
         }
         assert_eq!(refusals, 1, "{key}");
@@ -171,7 +177,7 @@ fn each_knob_changes_the_result() {
     for (key, scenario) in scenarios.filter(|(key, scenario)| {
         PictureKind::from_scenario(scenario) == PictureKind::Requests && *key != "retry-storm"
     }) {
-        let result = |choice: &crate::subject::Choice| {
+        let result = |choice: &crate::subject::KnobChoice| {
             let mut player = Player::new(choice.apply_to(&scenario).unwrap()).unwrap();
             player.seek(Time::NEVER);
             (PICTURE.caption)(&player.frame(), Lang::En)

@@ -1,7 +1,7 @@
 //! The caption, text description and headline metric of the ring picture. They report the effect of
 //! the last membership change, or else the current ownership.
 
-use super::owners::{MOVED, Owners, RingItem};
+use super::owners::{MOVED_COLOUR, Owners, RingItem};
 use crate::frame::Frame;
 use crate::numbers::format_percent;
 use crate::subject::balance;
@@ -11,7 +11,7 @@ use crate::text::{Lang, Text};
 use crate::wording::caption::StageCaption;
 use crate::wording::fill_text;
 use switchyard::ids::NodeId;
-use switchyard::view::{DataFigures, Health};
+use switchyard::view::{Health, ShardMetrics};
 use switchyard_diagram::svg::Colour;
 
 /// Returns the colour of the headline metric, and its value, name and note.
@@ -22,25 +22,31 @@ pub fn main_metric(
     recent: &RecentPicks,
 ) -> (Colour, [String; 3]) {
     let noun = lang.translate(owners.noun);
-    let share = |share| lang.fill(Text::BalancePercent, &[&format_percent(share)]);
+    let share = |share| lang.translate_with(Text::BalancePercent, &[&format_percent(share)]);
     let method = if owners.has_ring() {
         fill_text(lang, Text::RingPoints, &[&owners.current_points().len()])
     } else {
         owners.method.name(lang).to_owned()
     };
-    if owners.has_changed() {
-        let ideal_note = lang.fill(Text::RingEven, &[&format_percent(owners.moved_share_min())]);
+    if owners.has_membership_changed() {
+        let ideal_note = lang.translate_with(
+            Text::RingMinimumMovedShare,
+            &[&format_percent(owners.moved_share_min())],
+        );
         (
-            MOVED,
+            MOVED_COLOUR,
             [
-                share(owners.share(RingItem::has_moved)),
-                lang.fill(Text::RingChange, &[noun]),
+                share(owners.share_of_items(RingItem::has_moved)),
+                lang.translate_with(Text::RingChange, &[noun]),
                 ideal_note,
             ],
         )
-    } else if owners.is_bounded() && !recent.picks.is_empty() {
+    } else if owners.has_bounded_loads() && !recent.picks.is_empty() {
         let overflow_share = overflow_count(frame, recent) as f64 / recent.picks.len() as f64;
-        (MOVED, [share(overflow_share), lang.translate(Text::RingOverflow).to_owned(), method])
+        (
+            MOVED_COLOUR,
+            [share(overflow_share), lang.translate(Text::RingOverflow).to_owned(), method],
+        )
     } else {
         (
             Colour::Text,
@@ -58,7 +64,7 @@ pub fn caption(frame: &Frame, lang: Lang) -> StageCaption {
         return (balance::PICTURE.caption)(frame, lang);
     };
     let caption = if frame.view.over {
-        result(frame, lang, &owners)
+        result_caption(frame, lang, &owners)
     } else {
         event_caption(frame, lang, &owners)
     };
@@ -71,7 +77,7 @@ pub fn describe(frame: &Frame, lang: Lang) -> Vec<String> {
     };
     let StageCaption { text: sentence, detail } = event_caption(frame, lang, &owners);
     let describe_node = |node: &NodeId| {
-        let [before, after] = owners.counts(*node);
+        let [before, after] = owners.owned_counts(*node);
         fill_text(
             lang,
             Text::RingOwns,
@@ -91,20 +97,21 @@ fn overflow_count(frame: &Frame, recent: &RecentPicks) -> usize {
     recent.count(|pick| pick.candidates(frame).len() > 1)
 }
 
-/*>>data_metrics*/ fn data(frame: &Frame) -> Option<DataFigures> {
+fn data_metrics(frame: &Frame) -> Option<ShardMetrics> {
     frame.view.metrics.elastic.as_ref()?.data
 }
 
 fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let fill = |text, values: &[&dyn ToString]| fill_text(lang, text, values);
-    let down = owners.current_members()
+    let down = owners
+        .current_members()
         .iter()
         .filter_map(|node| frame.worker(*node))
         .find(|worker| worker.health == Health::Crashed);
-    let copying = data(frame)
+    let copying = data_metrics(frame)
         .filter(|data| data.pending > 0)
         .map(|data| fill(Text::RingCopying, &[&data.pending]));
-    if let Some((down, data)) = down.zip(data(frame)) {
+    if let Some((down, data)) = down.zip(data_metrics(frame)) {
         let sentence =
             fill(Text::RingHolderDown, &[&down.name, &data.under_replicated, &data.lost]);
         return StageCaption {
@@ -112,14 +119,14 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
             detail: copying.unwrap_or_else(|| describe_spread(frame, lang, owners)),
         };
     }
-    if owners.has_changed() {
+    if owners.has_membership_changed() {
         let changed = owners.left_and_joined().concat();
-        let needless = owners.share(|item| {
+        let needless = owners.share_of_items(|item| {
             item.has_moved() && !changed.contains(&item.from) && !changed.contains(&item.to)
         });
         let detail = copying.unwrap_or_else(|| {
             fill(
-                Text::RingNeedless,
+                Text::RingNeedlessMoves,
                 &[&format_percent(owners.moved_share_min()), &format_percent(needless)],
             )
         });
@@ -134,7 +141,7 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
         Some((pick, item, key, owner)) if pick.node == item.to && owners.noun == Text::RingKeys => {
             fill(Text::RingHashed, &[&key, &owner])
         }
-        Some((pick, _, key, owner)) if owners.is_bounded() => {
+        Some((pick, _, key, owner)) if owners.has_bounded_loads() => {
             fill(Text::RingOverflowed, &[&key, &owner, &frame.node_name(pick.node)])
         }
         _ => fill(
@@ -142,7 +149,7 @@ fn event_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
             &[&owners.total, &lang.translate(owners.noun), &owners.current_members().len()],
         ),
     };
-    let detail = if owners.is_bounded() && !recent.picks.is_empty() {
+    let detail = if owners.has_bounded_loads() && !recent.picks.is_empty() {
         fill(Text::RingBounded, &[&overflow_count(frame, &recent), &recent.picks.len()])
     } else {
         copying.unwrap_or_else(|| describe_spread(frame, lang, owners))
@@ -159,17 +166,18 @@ fn describe_change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     let changes = changes.map(|(nodes, text)| {
         let is_down =
             nodes.iter().all(|node| frame.worker(*node).is_some_and(|worker| worker.suspected));
-        let text = if text == Text::RingLeft && is_down { Text::RingGivenUp } else { text };
+        let text = if text == Text::RingLeft && is_down { Text::RingDeclaredDown } else { text };
         let mut names: Vec<_> = nodes.iter().take(2).map(|node| frame.node_name(*node)).collect();
         names.extend(
             (nodes.len() > 2).then(|| fill_text(lang, Text::PictureMore, &[&(nodes.len() - 2)])),
         );
-        lang.fill(text, &[&lang.list(&names)])
+        lang.translate_with(text, &[&lang.join_with_and(&names)])
     });
     let changes_text = changes.collect::<Vec<_>>().join(lang.translate(Text::ListComma));
     let [moved, alternative] =
-        [owners.share(RingItem::has_moved), owners.alternative_share()].map(format_percent);
-    lang.fill(
+        [owners.share_of_items(RingItem::has_moved), owners.alternative_share()]
+            .map(format_percent);
+    lang.translate_with(
         Text::RingMoved,
         &[
             &changes_text,
@@ -185,9 +193,10 @@ fn describe_change(frame: &Frame, lang: Lang, owners: &Owners) -> String {
 /// the sample size instead.
 fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     if owners.items.len() < owners.total {
-        return fill_text(lang, Text::RingDrawn, &[&owners.items.len()]);
+        return fill_text(lang, Text::RingSampleSentence, &[&owners.items.len()]);
     }
-    let counts = || owners.current_members().iter().map(|node| (owners.counts(*node)[1], *node));
+    let counts =
+        || owners.current_members().iter().map(|node| (owners.owned_counts(*node)[1], *node));
     let ((max_count, largest_owner), (min_count, smallest_owner)) =
         counts().max().zip(counts().min()).unwrap_or_default();
     let noun = lang.translate(owners.noun);
@@ -204,9 +213,9 @@ fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
     )
 }
 
-/*>>result_caption*/ fn result(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
+fn result_caption(frame: &Frame, lang: Lang, owners: &Owners) -> StageCaption {
     let tally = &frame.view.tally;
-    let data = data(frame);
+    let data = data_metrics(frame);
     let sentence = match data {
         Some(data) => fill_text(
             lang,
@@ -219,7 +228,7 @@ fn describe_spread(frame: &Frame, lang: Lang, owners: &Owners) -> String {
         .filter(|data| data.pending > 0)
         .map(|data| fill_text(lang, Text::RingCopying, &[&data.pending]));
     let fallback = || {
-        if owners.has_changed() {
+        if owners.has_membership_changed() {
             describe_change(frame, lang, owners)
         } else {
             latency_text(frame, lang)

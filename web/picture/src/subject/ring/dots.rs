@@ -1,9 +1,9 @@
 //! Draws hundreds of dots with few SVG elements: dots of the same colour and size are the round
 //! line caps of one path.
 
-use super::owners::{MOVED, RingItem, State, colour};
+use super::owners::{ItemState, MOVED_COLOUR, RingItem, node_colour};
 use std::fmt::Write as _;
-use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, number};
+use switchyard_diagram::svg::{Area, Colour, Element, Style, SvgBuilder, svg_number};
 
 /// A batch of dots, grouped by colour and size.
 #[derive(Default)]
@@ -27,7 +27,7 @@ impl Dots {
                 self.0.push(DotGroup { colour, size, path: String::new() });
                 self.0.len() - 1
             });
-        let _ = write!(self.0[index].path, "M{} {}h.01", number(x), number(y));
+        let _ = write!(self.0[index].path, "M{} {}h.01", svg_number(x), svg_number(y));
     }
 
     pub fn add_hollow(&mut self, at: (f64, f64), colour: Colour, size: u8) {
@@ -35,23 +35,24 @@ impl Dots {
         self.add(at, Colour::Panel, size - 24);
     }
 
-    /// Adds a dot for `item` in its owner's colour. A moved item is larger and has a highlighted rim, a missing one is hollow, and a lost one is red.
+    /// Adds a dot for `item` in its owner's colour. A moved item is larger and has a highlighted
+    /// rim, a missing one is hollow, and a lost one is red.
     pub fn add_item(&mut self, at: (f64, f64), item: &RingItem) {
         match (item.state, item.has_moved()) {
-            (State::Present, false) => self.add(at, colour(item.to), 56),
-            (State::Present, true) => {
-                self.add(at, MOVED, 86);
-                self.add(at, colour(item.to), 40);
+            (ItemState::Present, false) => self.add(at, node_colour(item.to), 56),
+            (ItemState::Present, true) => {
+                self.add(at, MOVED_COLOUR, 86);
+                self.add(at, node_colour(item.to), 40);
             }
-            (State::Missing, false) => self.add_hollow(at, colour(item.to), 70),
-            (State::Missing, true) => self.add_hollow(at, MOVED, 90),
-            (State::Lost, _) => self.add(at, Colour::Bad, 100),
+            (ItemState::Missing, false) => self.add_hollow(at, node_colour(item.to), 70),
+            (ItemState::Missing, true) => self.add_hollow(at, MOVED_COLOUR, 90),
+            (ItemState::Lost, _) => self.add(at, Colour::Bad, 100),
         }
     }
 
     /// Draws the dots, largest first, so that a small dot can lie on top of a large one.
     pub fn draw(self, svg: &mut SvgBuilder, pitch: f64) {
-        svg.within(Element::new("g").with("stroke-linecap", "round"), |svg| {
+        svg.with_parent(Element::new("g").with("stroke-linecap", "round"), |svg| {
             for size in (0..=100).rev() {
                 for DotGroup { colour, path, .. } in
                     self.0.iter().filter(|group| group.size == size)

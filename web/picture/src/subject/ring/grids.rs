@@ -3,11 +3,11 @@
 
 use super::captions::main_metric;
 use super::dots::{Dots, Grid};
-use super::owners::{MOVED, Owners, RingItem, State, colour};
+use super::owners::{ItemState, MOVED_COLOUR, Owners, RingItem, node_colour};
+use crate::drawing::{draw_centred_label, draw_label, name_style, small_style, text_width};
 use crate::numbers::format_percent;
-use crate::parts::{centred_label, label, name_style, small_style, text_width};
 use crate::subject::Canvas;
-use crate::subject::balance::charts::title_row;
+use crate::subject::balance::charts::draw_title_row;
 use crate::subject::balance::recent::RecentPicks;
 use crate::subject::canvas::keyed_group;
 use crate::text::Text;
@@ -39,9 +39,9 @@ pub fn draw_owner_grid(
     } else {
         (text_width(value_style, &value) + 10.0, value_style.size * 0.45)
     };
-    label(svg, (area.x + x, area.y + y), style, area.width - x, &metric_name);
+    draw_label(svg, (area.x + x, area.y + y), style, area.width - x, &metric_name);
     let below = y + style.size + 4.0;
-    label(
+    draw_label(
         svg,
         (area.x + x, area.y + below),
         TextStyle { size: style.size.min(14.0), ..small_style() },
@@ -70,7 +70,7 @@ pub fn draw_owner_grid(
         let (x, y) = grid.cell_centre(grid_area, index);
         svg.circle(x, y, grid.pitch * 0.55, Style::line(Colour::Text, 2.0));
     }
-    label(
+    draw_label(
         svg,
         (foot.x, foot.bottom() - 3.0),
         small_style(),
@@ -83,13 +83,16 @@ pub fn draw_owner_grid(
 fn legend(canvas: &Canvas, owners: &Owners, max_width: f64) -> String {
     let has = |predicate: fn(&RingItem) -> bool| owners.items.iter().any(predicate);
     let entries = [
-        (has(|item| item.state == State::Lost), Text::RingDotLost),
-        (has(|item| item.state == State::Missing), Text::RingDotMissing),
+        (has(|item| item.state == ItemState::Lost), Text::RingDotLost),
+        (has(|item| item.state == ItemState::Missing), Text::RingDotMissing),
         (has(RingItem::has_moved), Text::RingDotMoved),
-        (true, Text::RingDotEach),
+        (true, Text::RingDotOwner),
     ];
-    let mut parts: Vec<_> =
-        entries.iter().filter(|(is_used, _)| *is_used).map(|(_, text)| canvas.translate(*text)).collect();
+    let mut parts: Vec<_> = entries
+        .iter()
+        .filter(|(is_used, _)| *is_used)
+        .map(|(_, text)| canvas.translate(*text))
+        .collect();
     while parts.len() > 1 && text_width(small_style(), &parts.join(" · ")) > max_width {
         parts.pop();
     }
@@ -112,9 +115,12 @@ fn draw_tiles(
             area.inset(2.0, 2.0).cell(index, [columns, count.div_ceil(columns)], area.width / 60.0);
         let is_last =
             last_requested.is_some_and(|last_requested| last_requested.number == item.number);
-        let style =
-            Style::fill(if item.state == State::Lost { Colour::Bad } else { colour(item.to) });
-        let style = style.fill_opacity(if item.state == State::Missing {
+        let style = Style::fill(if item.state == ItemState::Lost {
+            Colour::Bad
+        } else {
+            node_colour(item.to)
+        });
+        let style = style.fill_opacity(if item.state == ItemState::Missing {
             0.04
         } else if is_last {
             0.35
@@ -125,9 +131,9 @@ fn draw_tiles(
             tile,
             8.0,
             if item.has_moved() {
-                style.edge(MOVED, 3.0)
+                style.with_outline(MOVED_COLOUR, 3.0)
             } else {
-                style.edge(colour(item.to), 1.0)
+                style.with_outline(node_colour(item.to), 1.0)
             },
         );
         let to = canvas.frame.node_name(item.to);
@@ -140,27 +146,37 @@ fn draw_tiles(
         let (upper, lower) = tile.inset(0.0, tile.height / 10.0).split_top(tile.height * 0.36, 0.0);
         keyed_group(svg, &format!("thing-{index}"), (0.0, 0.0), |svg| {
             let names = [owners.name_of(canvas.lang, item), item.number.to_string()];
-            centred_label(
+            draw_centred_label(
                 svg,
                 upper,
                 TextStyle::new((size * 0.6).max(11.0), Colour::Text),
                 &[&names[0], &names[1]],
             );
-            let style =
-                TextStyle::new(size, if item.has_moved() { MOVED } else { colour(item.to) }).bold();
-            centred_label(svg, lower, style, &[&moved, &to]);
+            let style = TextStyle::new(
+                size,
+                if item.has_moved() { MOVED_COLOUR } else { node_colour(item.to) },
+            )
+            .bold();
+            draw_centred_label(svg, lower, style, &[&moved, &to]);
         });
     }
 }
 
 /// Draws the items that moved next to those that the alternative method would have moved.
 pub fn draw_comparison(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
-    let ideal_note = canvas.fill(Text::RingEven, &[&format_percent(owners.moved_share_min())]);
-    let area = title_row(svg, area, name_style(), canvas.translate(Text::RingSame), &ideal_note);
+    let ideal_note =
+        canvas.fill(Text::RingMinimumMovedShare, &[&format_percent(owners.moved_share_min())]);
+    let area = draw_title_row(
+        svg,
+        area,
+        name_style(),
+        canvas.translate(Text::RingComparisonTitle),
+        &ideal_note,
+    );
     let actual_moves: Vec<_> = owners.items.iter().map(RingItem::has_moved).collect();
     let (alternative_method, alternative_moves) = &owners.alternative;
-let methods = [
-        (&owners.method, &actual_moves, owners.share(RingItem::has_moved)),
+    let methods = [
+        (&owners.method, &actual_moves, owners.share_of_items(RingItem::has_moved)),
         (alternative_method, alternative_moves, owners.alternative_share()),
     ];
     for (side, (method, moves, share)) in methods.into_iter().enumerate() {
@@ -170,7 +186,7 @@ let methods = [
         let grid = Grid::new(grid_area, moves.len(), 40.0);
         let mut dots = Dots::default();
         for (index, moves) in moves.iter().enumerate() {
-            let (colour, size) = if *moves { (MOVED, 86) } else { (Colour::Strong, 36) };
+            let (colour, size) = if *moves { (MOVED_COLOUR, 86) } else { (Colour::Strong, 36) };
             dots.add(grid.cell_centre(grid_area, index), colour, size);
         }
         dots.draw(svg, grid.pitch);
@@ -191,7 +207,7 @@ let methods = [
         }
         let share = canvas.fill(Text::BalancePercent, &[&format_percent(share)]);
         keyed_group(svg, &format!("method-{side}"), (x, y), |svg| {
-            svg.text(0.0, 21.0, TextStyle::new(28.0, MOVED).bold(), &share)
+            svg.text(0.0, 21.0, TextStyle::new(28.0, MOVED_COLOUR).bold(), &share)
         });
     }
 }

@@ -3,8 +3,8 @@
 
 use super::captions::main_metric;
 use super::dots::Dots;
-use super::owners::{MOVED, Owners, RingItem, colour};
-use crate::parts::{arrow, centred_label, label, small_style};
+use super::owners::{MOVED_COLOUR, Owners, RingItem, node_colour};
+use crate::drawing::{draw_centred_label, draw_label, draw_straight_arrow, small_style};
 use crate::subject::Canvas;
 use crate::subject::balance::recent::RecentPicks;
 use crate::subject::canvas::keyed_group;
@@ -13,7 +13,7 @@ use std::f64::consts::TAU;
 use std::fmt::Write as _;
 use switchyard::balance::Key;
 use switchyard::ids::NodeId;
-use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, number};
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle, svg_number};
 
 /// The number of steps in which the ring is drawn, about one per pixel.
 const STEPS: usize = 1_080;
@@ -21,7 +21,7 @@ const STEPS: usize = 1_080;
 const MARKED_POINTS_MAX: usize = 24;
 
 #[derive(Clone, Copy)]
-/*>>RingGeometry*/ struct Wheel {
+struct RingGeometry {
     centre: (f64, f64),
     radius: f64,
 }
@@ -35,15 +35,18 @@ pub fn draw(
 ) {
     let outer = area.width.min(area.height) / 2.0;
     let band = (outer / 14.0).clamp(7.0, 18.0);
-    let ring = Wheel { centre: area.middle(), radius: outer - 1.35 * band - 1.0 };
+    let ring = RingGeometry { centre: area.middle(), radius: outer - 1.35 * band - 1.0 };
     let [before, after] = owners.points.each_ref().map(|points| owners_by_step(points));
-    ring.draw_arcs(svg, ring.radius, band, &|step| Some(colour(*after.get(step)?)));
-    let changed = |step| (before.get(step)? != after.get(step)?).then_some(MOVED);
+    ring.draw_arcs(svg, ring.radius, band, &|step| Some(node_colour(*after.get(step)?)));
+    let changed = |step| (before.get(step)? != after.get(step)?).then_some(MOVED_COLOUR);
     ring.draw_arcs(svg, ring.radius + band, band * 0.7, &changed);
     let mut dots = Dots::default();
     let pitch = band * if owners.items.len() > 120 { 0.55 } else { 0.8 };
-    let lanes =
-        if owners.items.len() > 120 { 3 } else { 1 + usize::from(owners.noun == Text::RingCopies) };
+    let lanes = if owners.items.len() > 120 {
+        3
+    } else {
+        1 + usize::from(owners.noun == Text::RingReplicas)
+    };
     for (index, item) in owners.items.iter().enumerate() {
         dots.add_item(
             ring.point_at(
@@ -54,18 +57,25 @@ pub fn draw(
         );
     }
     dots.draw(svg, pitch);
-    for (position, node) in
-        owners.current_points().iter().filter(|_| owners.current_points().len() <= MARKED_POINTS_MAX)
+    for (position, node) in owners
+        .current_points()
+        .iter()
+        .filter(|_| owners.current_points().len() <= MARKED_POINTS_MAX)
     {
         let at = ring.point_at(*position, ring.radius);
-        svg.circle(at.0, at.1, band * 0.9, Style::fill(colour(*node)).edge(Colour::Panel, 2.0));
+        svg.circle(
+            at.0,
+            at.1,
+            band * 0.9,
+            Style::fill(node_colour(*node)).with_outline(Colour::Panel, 2.0),
+        );
     }
     let inner_radius = ring.radius - band - pitch * lanes as f64;
     let last_requested =
         recent.shown_pick(canvas.frame).and_then(|pick| owners.item_of(canvas.frame, pick.task));
     let hot = hot_key(canvas, owners);
     for (item, style) in [
-        (hot, Style::fill(Colour::Bad).edge(Colour::Panel, 2.0)),
+        (hot, Style::fill(Colour::Bad).with_outline(Colour::Panel, 2.0)),
         (last_requested, Style::line(Colour::Text, 2.0)),
     ] {
         if let Some(at) = item.map(|item| ring.point_at(item.position, ring.radius)) {
@@ -79,7 +89,7 @@ pub fn draw(
             canvas,
             owners,
             item,
-            Area::around(
+            Area::centred_at(
                 (ring.centre.0, ring.centre.1 + inner_radius * 0.36),
                 inner_radius * 1.3,
                 80.0,
@@ -108,12 +118,13 @@ fn hot_key<'a>(canvas: &Canvas, owners: &'a Owners) -> Option<&'a RingItem> {
 
 /// Returns the owner of each step of the ring, which is the node of the next point clockwise.
 fn owners_by_step(points: &[(f64, NodeId)]) -> Vec<NodeId> {
-    let next =
-        |step: usize| points.partition_point(|(position, _)| *position < (step as f64 + 0.5) / STEPS as f64);
+    let next = |step: usize| {
+        points.partition_point(|(position, _)| *position < (step as f64 + 0.5) / STEPS as f64)
+    };
     (0..STEPS).filter_map(|step| Some(points.get(next(step)).or(points.first())?.1)).collect()
 }
 
-impl Wheel {
+impl RingGeometry {
     fn point_at(self, turn: f64, radius: f64) -> (f64, f64) {
         (
             self.centre.0 + radius * libm::sin(turn * TAU),
@@ -132,7 +143,7 @@ impl Wheel {
     ) {
         let mut paths: Vec<(Colour, String)> = Vec::new();
         let mut start = 0;
-        let radius_text = number(radius);
+        let radius_text = svg_number(radius);
         for end in (1..=STEPS)
             .filter(|end| end % (STEPS / 4) == 0 || colour_at(*end) != colour_at(end - 1))
         {
@@ -143,7 +154,7 @@ impl Wheel {
                 });
                 let ends =
                     [start, end].map(|step| self.point_at(step as f64 / STEPS as f64, radius));
-                let [[x, y], [to_x, to_y]] = ends.map(|(x, y)| [number(x), number(y)]);
+                let [[x, y], [to_x, to_y]] = ends.map(|(x, y)| [svg_number(x), svg_number(y)]);
                 let _ = write!(
                     paths[index].1,
                     "M{x} {y}A{radius_text} {radius_text} 0 0 1 {to_x} {to_y}"
@@ -169,9 +180,9 @@ impl Wheel {
         let is_large = inner_radius >= 120.0;
         let x = self.centre.0;
         let y = self.centre.1 - if is_large { inner_radius * 0.36 } else { 4.0 };
-        let style = TextStyle::new(if is_large { 15.0 } else { 11.0 }, Colour::Text).middle();
+        let style = TextStyle::new(if is_large { 15.0 } else { 11.0 }, Colour::Text).centred();
         keyed_group(svg, "figure", (x, y), |svg| {
-            svg.text(0.0, 0.0, TextStyle::new(size, colour).bold().middle(), &value)
+            svg.text(0.0, 0.0, TextStyle::new(size, colour).bold().centred(), &value)
         });
         let font = Font::plain(style.size);
         let lines = font.wrap_evenly(&metric_name, inner_radius * 1.85, 2);
@@ -180,10 +191,10 @@ impl Wheel {
         }
         if inner_radius >= 75.0 {
             let below = y + size * 0.1 + (style.size + 4.0) * (lines.len() + 1) as f64;
-            label(
+            draw_label(
                 svg,
                 (x, below),
-                TextStyle::new(style.size.min(13.0), Colour::Soft).middle(),
+                TextStyle::new(style.size.min(13.0), Colour::Soft).centred(),
                 inner_radius * 1.85,
                 &note,
             );
@@ -207,30 +218,33 @@ fn draw_close_up(
     for index in (0..count).rev() {
         let (_, node) = points[(next + points.len() - 1 + index) % points.len()];
         let x = area.x + spacing * (index as f64 + 0.5);
-        svg.line([(x - spacing).max(area.x), y, x, y], Style::line(colour(node), 8.0).opacity(0.5));
-        let badge = Area::around((x, y), spacing.min(64.0) * 0.8, 22.0);
+        svg.line(
+            [(x - spacing).max(area.x), y, x, y],
+            Style::line(node_colour(node), 8.0).opacity(0.5),
+        );
+        let badge = Area::centred_at((x, y), spacing.min(64.0) * 0.8, 22.0);
         svg.rect(
             badge,
             11.0,
-            Style::fill(colour(node))
-                .edge(if index == 1 { Colour::Text } else { Colour::Panel }, 2.0),
+            Style::fill(node_colour(node))
+                .with_outline(if index == 1 { Colour::Text } else { Colour::Panel }, 2.0),
         );
         let name = Font::bold(11.0).truncate(&canvas.frame.node_name(node), badge.width - 4.0);
-        centred_label(svg, badge, TextStyle::new(11.0, Colour::OnClass).bold(), &[&name]);
+        draw_centred_label(svg, badge, TextStyle::new(11.0, Colour::OnClass).bold(), &[&name]);
     }
     let x = area.x + spacing;
     svg.circle(x, y - 19.0, 5.0, Style::line(Colour::Text, 2.0));
-    arrow(svg, (x + 7.0, y - 19.0), (x + spacing / 2.0, y - 14.0), Colour::Text);
+    draw_straight_arrow(svg, (x + 7.0, y - 19.0), (x + spacing / 2.0, y - 14.0), Colour::Text);
     svg.text(
         x - 9.0,
         y - 15.0,
-        TextStyle::new(12.0, Colour::Text).bold().end(),
+        TextStyle::new(12.0, Colour::Text).bold().right_aligned(),
         &owners.name_of(canvas.lang, item),
     );
-    label(
+    draw_label(
         svg,
         (area.middle().0, y + 28.0),
-        small_style().middle(),
+        small_style().centred(),
         area.width + 30.0,
         canvas.translate(Text::RingClockwise),
     );

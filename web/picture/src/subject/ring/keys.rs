@@ -1,13 +1,15 @@
 //! Computes the owner of each key: the node to which a new instance of the current balancer sends
 //! it when all nodes are idle.
 
-use super::owners::{ITEMS_MAX, Method, Owners, RingItem, State, points};
+use super::owners::{
+    AssignmentMethod, ITEMS_MAX, ItemState, Owners, RingItem, collect_ring_points,
+};
 use crate::frame::Frame;
 use crate::subject::balance::columns::is_ejected;
 use crate::text::Text;
 use std::cell::RefCell;
 use std::rc::Rc;
-use switchyard::balance::circle::Circle;
+use switchyard::balance::circle::RingLayout;
 use switchyard::balance::{BalancePolicy, Context, Key, NodeState, Request};
 use switchyard::clock::{Duration, Time};
 use switchyard::ids::{NodeId, RegionId, Resources, TaskId};
@@ -16,7 +18,7 @@ use switchyard::trace::EventKind;
 use switchyard::view::Health;
 
 /// The balancers that hash.
-/*>>HASHING_BALANCERS*/ pub const METHODS: [&str; 7] =
+pub const HASHING_BALANCERS: [&str; 7] =
     ["modulo_hash", "ketama", "ring_hash", "jump_hash", "maglev", "rendezvous", "bounded_load"];
 
 /// Everything that the owners depend on.
@@ -36,7 +38,8 @@ thread_local! {
 
 pub fn owners(frame: &Frame) -> Option<Rc<Owners>> {
     let view = &frame.view.balance_policy;
-    let mut policy = BalancePolicy::new(view.key).filter(|_| METHODS.contains(&view.key))?;
+    let mut policy =
+        BalancePolicy::new(view.key).filter(|_| HASHING_BALANCERS.contains(&view.key))?;
     view.params.iter().try_for_each(|(key, value)| policy.set(key, value.clone())).ok()?;
     let keys = frame
         .session()
@@ -106,24 +109,26 @@ impl OwnersQuery {
         // Limit the number of keys, because rendezvous hashing hashes every key with every node.
         let count = (*keys).min((60_000 / nodes[1].len()).clamp(50, ITEMS_MAX) as u32);
         // Compare with modulo hashing, or with Ketama if the policy is modulo hashing itself.
-        let other = BalancePolicy::new(METHODS[usize::from(policy.key() == METHODS[0])])?;
+        let other = BalancePolicy::new(
+            HASHING_BALANCERS[usize::from(policy.key() == HASHING_BALANCERS[0])],
+        )?;
         let [[from, to], [other_from, other_to]] = [policy, &other]
             .map(|policy| nodes.each_ref().map(|nodes| picks(policy, nodes, count)));
-        let circles = nodes.each_ref().map(|nodes| Circle::from_policy(policy, nodes));
+        let circles = nodes.each_ref().map(|nodes| RingLayout::from_policy(policy, nodes));
         let to_item = |(number, (from, to))| {
             let position = circles[1]
                 .as_ref()
                 .map_or(0.0, |circle| circle.key_position(Key::Numbered(number)));
-            RingItem { number, position, from, to, state: State::Present }
+            RingItem { number, position, from, to, state: ItemState::Present }
         };
         let on_ring = |side: usize| {
-            let ring_points = circles[side].iter().flat_map(Circle::points);
-            points(ring_points.filter(|(_, node)| nodes[side][node.index()].eligible))
+            let ring_points = circles[side].iter().flat_map(RingLayout::points);
+            collect_ring_points(ring_points.filter(|(_, node)| nodes[side][node.index()].eligible))
         };
         Some(Owners {
-            method: Method::Balancer(policy.clone()),
+            method: AssignmentMethod::Balancer(policy.clone()),
             alternative: (
-                Method::Balancer(other),
+                AssignmentMethod::Balancer(other),
                 other_from.iter().zip(&other_to).map(|(a, b)| a != b).collect(),
             ),
             items: (0..).zip(from.into_iter().zip(to)).map(to_item).collect(),
@@ -141,7 +146,7 @@ impl OwnersQuery {
 /// Returns the node that `policy` picks for each of the first `count` keys.
 fn picks(policy: &BalancePolicy, nodes: &[NodeState], count: u32) -> Vec<NodeId> {
     let mut balancer = policy.build();
-    let rng = &mut Rng::at(0, [0, 0]);
+    let rng = &mut Rng::from_key(0, [0, 0]);
     let mut cx = Context {
         now: Time::ZERO,
         rng,

@@ -1,10 +1,10 @@
 //! Draws a column of tasks for each node, labelled with their keys, and the load limit if the
 //! balancer uses bounded loads.
 
-use super::owners::{MOVED, Method, Owners, colour};
-use crate::parts::{centred_label, heading_style, name_style};
+use super::owners::{AssignmentMethod, MOVED_COLOUR, Owners, node_colour};
+use crate::drawing::{draw_centred_label, heading_style, name_style};
 use crate::subject::Canvas;
-use crate::subject::balance::charts::title_row;
+use crate::subject::balance::charts::draw_title_row;
 use crate::subject::balance::columns::visible_workers;
 use crate::subject::canvas::keyed_group;
 use crate::text::Text;
@@ -19,10 +19,11 @@ const COLUMNS_MAX: usize = 12;
 const TASKS_MAX: usize = 10;
 
 pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) {
-    let note = if owners.is_bounded() { canvas.translate(Text::RingLoadsKeys) } else { "" };
+    let note =
+        if owners.has_bounded_loads() { canvas.translate(Text::RingLoadsLegend) } else { "" };
     let style =
         if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
-    let area = title_row(svg, area, style, canvas.translate(Text::RingLoads), note);
+    let area = draw_title_row(svg, area, style, canvas.translate(Text::RingLoads), note);
     let workers = visible_workers(canvas.frame, COLUMNS_MAX, |_| false);
     let bounds: Vec<_> = workers.iter().map(|worker| bound_of(canvas, owners, worker)).collect();
     let max_load = workers
@@ -44,11 +45,11 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         let width = (column.width * 0.8).min(80.0);
         svg.line(
             [x - width / 2.0, floor, x + width / 2.0, floor],
-            Style::line(colour(worker.id), 3.0),
+            Style::line(node_colour(worker.id), 3.0),
         );
         let digits = worker.name.trim_start_matches(|ch: char| !ch.is_ascii_digit());
         let foot = Area::new(column.x, floor + 3.0, column.width, 13.0);
-        centred_label(svg, foot, TextStyle::new(11.0, Colour::Text), &[&worker.name, digits]);
+        draw_centred_label(svg, foot, TextStyle::new(11.0, Colour::Text), &[&worker.name, digits]);
         keyed_group(svg, &format!("load-{}", worker.id.0), (x, floor - 2.0), |svg| {
             draw_stack(svg, canvas, owners, worker, [width, task_height])
         });
@@ -60,7 +61,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         // A node may hold more than the bound, which falls as tasks end.
         let above =
             workers.iter().rev().take(3).map(|worker| load(worker)).fold(*bound, usize::max);
-        let style = TextStyle::new(11.0, Colour::Bad).bold().end();
+        let style = TextStyle::new(11.0, Colour::Bad).bold().right_aligned();
         let y = floor - 7.0 - task_height * above as f64;
         if y > area.y + 6.0 {
             svg.text(area.right(), y, style, &canvas.fill(Text::RingBound, &[&bound.to_string()]));
@@ -72,9 +73,10 @@ fn load(worker: &WorkerView) -> usize {
     worker.running.len() + worker.queue.length
 }
 
-/// Returns the load limit of `worker` that applies to the next task, or `None` if the balancer has no limit or the limit is too high to matter.
+/// Returns the load limit of `worker` that applies to the next task, or `None` if the balancer has
+/// no limit or the limit is too high to matter.
 fn bound_of(canvas: &Canvas, owners: &Owners, worker: &WorkerView) -> Option<usize> {
-    let Method::Balancer(policy) = &owners.method else { return None };
+    let AssignmentMethod::Balancer(policy) = &owners.method else { return None };
     let members = || owners.current_members().iter().filter_map(|node| canvas.frame.worker(*node));
     let tasks = members().map(load).sum::<usize>() + 1;
     let weight = members().map(|member| u64::from(member.weight)).sum();
@@ -100,8 +102,8 @@ fn draw_stack(
             width,
             task_height * load(worker) as f64,
         );
-        svg.rect(bar, 2.0, Style::fill(colour(worker.id)));
-        return centred_label(
+        svg.rect(bar, 2.0, Style::fill(node_colour(worker.id)));
+        return draw_centred_label(
             svg,
             bar,
             TextStyle::new(11.0, Colour::OnClass).bold(),
@@ -112,20 +114,20 @@ fn draw_stack(
         let block = Area::new(-width / 2.0, -task_height * (index + 1) as f64, width, task_height)
             .inset(0.0, task_height.min(24.0) / 16.0);
         let item = owners.item_of(canvas.frame, task.id);
-        let owner = item.filter(|_| owners.is_bounded()).map_or(worker.id, |item| item.to);
-        let style = Style::fill(colour(owner));
+        let owner = item.filter(|_| owners.has_bounded_loads()).map_or(worker.id, |item| item.to);
+        let style = Style::fill(node_colour(owner));
         svg.rect(
             block,
             3.0,
             if owner == worker.id {
                 style
             } else {
-                style.edge(MOVED, (task_height / 8.0).min(3.5))
+                style.with_outline(MOVED_COLOUR, (task_height / 8.0).min(3.5))
             },
         );
         if let Some(item) = item {
             let names = [owners.name_of(canvas.lang, item), item.number.to_string()];
-            centred_label(
+            draw_centred_label(
                 svg,
                 block,
                 TextStyle::new(11.0, Colour::OnClass).bold(),

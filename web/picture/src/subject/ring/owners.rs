@@ -15,7 +15,7 @@ pub const ITEMS_MAX: usize = 600;
 /// The maximum number of points for which a hash ring is drawn as a ring.
 const POINTS_MAX: usize = 8_192;
 /// The colour of moved items, which is not used for any node.
-/*>>MOVED_COLOUR*/ pub const MOVED: Colour = Colour::Class1;
+pub const MOVED_COLOUR: Colour = Colour::Class1;
 
 /// A key, or one replica of a shard.
 #[derive(Clone, Copy)]
@@ -27,11 +27,11 @@ pub struct RingItem {
     pub from: NodeId,
     /// The owner after the membership change.
     pub to: NodeId,
-    pub state: State,
+    pub state: ItemState,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-/*>>ItemState*/ pub enum State {
+pub enum ItemState {
     Present,
     /// The owner has not yet received a copy, or no longer has one.
     Missing,
@@ -45,15 +45,15 @@ impl RingItem {
 }
 
 #[derive(Clone)]
-/*>>AssignmentMethod*/ pub enum Method {
+pub enum AssignmentMethod {
     Balancer(BalancePolicy),
     Partitioner(Partitioner),
 }
 
 pub struct Owners {
-    pub method: Method,
+    pub method: AssignmentMethod,
     /// The method used for comparison, and whether each item would move under it.
-    pub alternative: (Method, Vec<bool>),
+    pub alternative: (AssignmentMethod, Vec<bool>),
     pub items: Vec<RingItem>,
     /// The total number of items, of which `items` may be a sample.
     pub total: usize,
@@ -61,7 +61,8 @@ pub struct Owners {
     pub noun: Text,
     /// The member nodes before and after the change.
     pub members: [Vec<NodeId>; 2],
-    /// The ring's points before and after the change, in clockwise order. Empty if there is no ring, or if it has more than `POINTS_MAX` points.
+    /// The ring's points before and after the change, in clockwise order. Empty if there is no
+    /// ring, or if it has more than `POINTS_MAX` points.
     pub points: [Vec<(f64, NodeId)>; 2],
     /// The copies in progress: source, destination, and progress from 0 to 1.
     pub transfers: Vec<(NodeId, NodeId, f64)>,
@@ -69,26 +70,27 @@ pub struct Owners {
 
 impl Owners {
     /// Returns the member nodes after the last membership change.
-pub fn current_members(&self) -> &[NodeId] {
-let [_, after] = &self.members;
-after
-}
-
-/// Returns the ring's points after the last membership change.
-pub fn current_points(&self) -> &[(f64, NodeId)] {
-let [_, after] = &self.points;
-after
-}
-
-pub fn has_ring(&self) -> bool { !self.current_points().is_empty()
+    pub fn current_members(&self) -> &[NodeId] {
+        let [_, after] = &self.members;
+        after
     }
 
-    /*>>has_membership_changed*/ pub fn has_changed(&self) -> bool {
+    /// Returns the ring's points after the last membership change.
+    pub fn current_points(&self) -> &[(f64, NodeId)] {
+        let [_, after] = &self.points;
+        after
+    }
+
+    pub fn has_ring(&self) -> bool {
+        !self.current_points().is_empty()
+    }
+
+    pub fn has_membership_changed(&self) -> bool {
         self.members[0] != self.members[1]
     }
 
-    /*>>has_bounded_loads*/ pub fn is_bounded(&self) -> bool {
-        matches!(&self.method, Method::Balancer(policy) if policy.key() == "bounded_load")
+    pub fn has_bounded_loads(&self) -> bool {
+        matches!(&self.method, AssignmentMethod::Balancer(policy) if policy.key() == "bounded_load")
     }
 
     /// Returns the nodes that left and the nodes that joined.
@@ -100,7 +102,7 @@ pub fn has_ring(&self) -> bool { !self.current_points().is_empty()
     }
 
     /// Returns the fraction of items that satisfy `predicate`.
-    /*>>share_of_items*/ pub fn share(&self, predicate: impl Fn(&RingItem) -> bool) -> f64 {
+    pub fn share_of_items(&self, predicate: impl Fn(&RingItem) -> bool) -> f64 {
         self.items.iter().filter(|item| predicate(item)).count() as f64
             / self.items.len().max(1) as f64
     }
@@ -108,8 +110,7 @@ pub fn has_ring(&self) -> bool { !self.current_points().is_empty()
     /// Returns the fraction of items that would move under the alternative method.
     pub fn alternative_share(&self) -> f64 {
         let (_, would_move) = &self.alternative;
-would_move.iter().filter(|moves| **moves).count() as f64
-            / would_move.len().max(1) as f64
+        would_move.iter().filter(|moves| **moves).count() as f64 / would_move.len().max(1) as f64
     }
 
     /// Returns the minimum fraction of items that must move to keep an even distribution. Hashing
@@ -122,7 +123,7 @@ would_move.iter().filter(|moves| **moves).count() as f64
     }
 
     /// Returns the number of items that `node` owns before and after the change.
-    /*>>owned_counts*/ pub fn counts(&self, node: NodeId) -> [usize; 2] {
+    pub fn owned_counts(&self, node: NodeId) -> [usize; 2] {
         self.items.iter().fold([0, 0], |[before, after], item| {
             [before + usize::from(item.from == node), after + usize::from(item.to == node)]
         })
@@ -142,13 +143,17 @@ would_move.iter().filter(|moves| **moves).count() as f64
 
     pub fn name_of(&self, lang: Lang, item: &RingItem) -> String {
         match self.method {
-            Method::Balancer(_) => switchyard::balance::Key::Numbered(item.number).to_string(),
-            Method::Partitioner(_) => lang.fill(Text::RingShard, &[&item.number.to_string()]),
+            AssignmentMethod::Balancer(_) => {
+                switchyard::balance::Key::Numbered(item.number).to_string()
+            }
+            AssignmentMethod::Partitioner(_) => {
+                lang.translate_with(Text::RingShard, &[&item.number.to_string()])
+            }
         }
     }
 }
 
-impl Method {
+impl AssignmentMethod {
     pub fn name(&self, lang: Lang) -> &'static str {
         match self {
             Self::Balancer(policy) => balancer_name(lang, policy.key()),
@@ -158,7 +163,7 @@ impl Method {
 }
 
 /// Collects the points of a ring. The result is empty if there are more than `POINTS_MAX`.
-/*>>collect_ring_points*/ pub fn points(ring_points: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
+pub fn collect_ring_points(ring_points: impl Iterator<Item = (f64, NodeId)>) -> Vec<(f64, NodeId)> {
     Some(ring_points.take(POINTS_MAX + 1).collect::<Vec<_>>())
         .filter(|points| points.len() <= POINTS_MAX)
         .unwrap_or_default()
@@ -175,7 +180,7 @@ pub fn with_world<T>(frame: &Frame, query: impl FnOnce(&World) -> T) -> T {
     )
 }
 
-/*>>node_colour*/ pub fn colour(node: NodeId) -> Colour {
+pub fn node_colour(node: NodeId) -> Colour {
     const COLOURS: [Colour; 8] = [
         Colour::Class0,
         Colour::Class3,
@@ -199,7 +204,9 @@ pub const PARTITIONERS: [(Partitioner, &str, Text); 5] = [
 ];
 
 pub fn key_and_label(partitioner: Partitioner) -> (&'static str, Text) {
-    let (_, key, name) =
-        PARTITIONERS.into_iter().find(|(other, ..)| *other == partitioner).unwrap_or(PARTITIONERS[0]);
+    let (_, key, name) = PARTITIONERS
+        .into_iter()
+        .find(|(other, ..)| *other == partitioner)
+        .unwrap_or(PARTITIONERS[0]);
     (key, name)
 }

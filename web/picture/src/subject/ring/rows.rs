@@ -2,11 +2,11 @@
 //! new owners.
 
 use super::dots::{Dots, Grid};
-use super::owners::{MOVED, Owners, colour};
-use crate::parts::{centred_label, heading_style, name_style, small_style};
-use crate::subject::balance::charts::title_row;
+use super::owners::{MOVED_COLOUR, Owners, node_colour};
+use crate::drawing::{draw_centred_label, heading_style, name_style, small_style};
+use crate::subject::balance::charts::draw_title_row;
 use crate::subject::balance::columns::{unavailable_reason, visible_workers, worker_label};
-use crate::subject::canvas::{button, keyed_group};
+use crate::subject::canvas::{clickable_group, keyed_group};
 use crate::subject::{Canvas, ClickAction};
 use crate::text::Text;
 use switchyard::ids::NodeId;
@@ -26,8 +26,9 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
         workers.iter().map(|worker| Font::bold(11.0).width(&worker.name)).fold(0.0, f64::max);
     let left_width = (names_width + 12.0).clamp(26.0, area.width * 0.3);
     let is_tight = area.width < 240.0;
-    let right_width = if owners.has_changed() && !is_tight { 76.0 } else { 30.0 };
-    let arrows_width = if owners.has_changed() { (area.width * 0.13).round() } else { 0.0 };
+    let right_width = if owners.has_membership_changed() && !is_tight { 76.0 } else { 30.0 };
+    let arrows_width =
+        if owners.has_membership_changed() { (area.width * 0.13).round() } else { 0.0 };
     let row = |index| area.cell(index, [1, workers.len()], 0.0);
     let dots_area = |index| {
         Area {
@@ -44,7 +45,7 @@ pub fn draw(svg: &mut SvgBuilder, canvas: &Canvas, owners: &Owners, area: Area) 
     let mut dots = Dots::default();
     for (index, worker) in workers.iter().enumerate() {
         if changed.contains(&worker.id) {
-            svg.rect(row(index).inset(-4.0, 0.5), 6.0, Style::fill(MOVED).fill_opacity(0.1));
+            svg.rect(row(index).inset(-4.0, 0.5), 6.0, Style::fill(MOVED_COLOUR).fill_opacity(0.1));
         }
         let owned = || items_of(worker.id).filter(|item| item.to == worker.id);
         let node = worker.id;
@@ -88,14 +89,14 @@ fn draw_heading(
         canvas.fill(Text::PictureMore, &[&hidden.to_string()])
     } else if owners.items.len() < owners.total {
         canvas.fill(Text::RingSample, &[&owners.items.len().to_string()])
-    } else if owners.has_changed() {
+    } else if owners.has_membership_changed() {
         canvas.translate(Text::RingBeforeAfter).to_owned()
     } else {
         String::new()
     };
     let style =
         if area.width < 400.0 { TextStyle { size: 12.0, ..heading_style() } } else { name_style() };
-    title_row(
+    draw_title_row(
         svg,
         area,
         style,
@@ -113,29 +114,29 @@ fn draw_row_labels(
     row: Area,
     [left_width, right_width]: [f64; 2],
 ) {
-    let [before, after] = owners.counts(worker.id);
+    let [before, after] = owners.owned_counts(worker.id);
     let unavailable = unavailable_reason(canvas.frame, worker);
     keyed_group(svg, &format!("node-{}", worker.id.0), (row.x, row.middle().1), |svg| {
-        button(
+        clickable_group(
             svg,
             ClickAction::Worker(worker.id),
             &worker_label(canvas.frame, canvas.lang, worker),
             |svg| {
                 let has_state = unavailable.is_some() && row.height >= 38.0;
-                let badge = Area::around(
+                let badge = Area::centred_at(
                     (left_width / 2.0, if has_state { -6.0 } else { 0.0 }),
                     left_width,
                     (row.height - 1.5).min(22.0),
                 );
                 let (style, text_colour) = match unavailable {
                     Some(_) => (
-                        Style::fill(Colour::BadWash).edge(Colour::Bad, 1.0).dash("3 2"),
+                        Style::fill(Colour::BadWash).with_outline(Colour::Bad, 1.0).dash("3 2"),
                         Colour::Bad,
                     ),
-                    None => (Style::fill(colour(worker.id)), Colour::OnClass),
+                    None => (Style::fill(node_colour(worker.id)), Colour::OnClass),
                 };
                 svg.rect(badge, badge.height / 2.0, style);
-                centred_label(
+                draw_centred_label(
                     svg,
                     badge,
                     TextStyle::new(11.0, text_colour).bold(),
@@ -146,11 +147,11 @@ fn draw_row_labels(
                 }
             },
         );
-        let style = TextStyle::new(row.height.min(14.0) - 1.0, Colour::Text).bold().end();
+        let style = TextStyle::new(row.height.min(14.0) - 1.0, Colour::Text).bold().right_aligned();
         let after = after.to_string();
         svg.text(row.width, 4.5, style, &after);
         if right_width > 40.0 {
-            svg.text(row.width - 30.0, 4.5, small_style().end(), &format!("{before} →"));
+            svg.text(row.width - 30.0, 4.5, small_style().right_aligned(), &format!("{before} →"));
         }
     });
 }
@@ -172,11 +173,14 @@ fn draw_flows(
     };
     for (from, to) in workers.iter().flat_map(|from| workers.iter().map(move |to| (from.id, to.id)))
     {
-        let share =
-            if from == to { 0.0 } else { owners.share(|item| (item.from, item.to) == (from, to)) };
+        let share = if from == to {
+            0.0
+        } else {
+            owners.share_of_items(|item| (item.from, item.to) == (from, to))
+        };
         if let Some(curve) = curve(from, to).filter(|_| share > 0.0) {
-            svg.curve(curve, Style::line(MOVED, (0.6 + share * 30.0).min(4.0)).opacity(0.6));
-            svg.arrowhead(curve[2], (area.x, curve[3].1), MOVED);
+            svg.curve(curve, Style::line(MOVED_COLOUR, (0.6 + share * 30.0).min(4.0)).opacity(0.6));
+            svg.arrowhead(curve[2], (area.x, curve[3].1), MOVED_COLOUR);
         }
     }
     for (curve, progress) in owners
@@ -196,12 +200,12 @@ fn draw_flows(
             .iter()
             .zip(weights)
             .fold((0.0, 0.0), |(x, y), (at, weight)| (x + at.0 * weight, y + at.1 * weight));
-        svg.curve(curve, Style::line(MOVED, 1.5));
+        svg.curve(curve, Style::line(MOVED_COLOUR, 1.5));
         svg.circle(
             x,
             y,
             (area.width / 12.0).clamp(4.0, 8.0),
-            Style::fill(MOVED).edge(Colour::Panel, 2.0),
+            Style::fill(MOVED_COLOUR).with_outline(Colour::Panel, 2.0),
         );
     }
 }

@@ -1,13 +1,15 @@
 use super::PICTURE;
-use super::owners::State;
+use super::owners::ItemState;
 use crate::player::Player;
 use crate::subject::balance::recent::RecentPicks;
-use crate::subject::check::{DESKTOP_SIZE, Drawn, assert_is_sound, for_each_frame, player};
+use crate::subject::test_support::{
+    DESKTOP_SIZE, RenderedPicture, assert_picture_invariants, for_each_frame, player,
+};
 use crate::text::Lang;
 use switchyard::builtin;
-use switchyard::clock::{SECOND, Time};
+use switchyard::clock::{MICROS_PER_SECOND, Time};
 use switchyard::subject::PictureKind;
-use switchyard::trace::{Adjustment, EventKind, Incident};
+use switchyard::trace::{EventKind, ResilienceEvent, ScalingEvent};
 
 #[test]
 fn picture_is_legible_for_every_scenario() {
@@ -29,7 +31,7 @@ fn picture_is_legible_for_every_scenario() {
             "nodes: [{{count: 1}}]\ndata: {{shards: 5000, size: 1, rate: 1}}\nscript: [{{at: 1s, crash: w1}}]\n{tasks}"
         ),
     ];
-    assert_is_sound(PictureKind::Ring, &edge_cases.each_ref().map(String::as_str));
+    assert_picture_invariants(PictureKind::Ring, &edge_cases.each_ref().map(String::as_str));
 }
 
 #[test]
@@ -47,7 +49,7 @@ fn tasks_go_to_the_owner_that_is_drawn() {
             let owners = super::owners_of(frame).unwrap();
             for pick in RecentPicks::from_frame(frame).picks.iter().take(20) {
                 let Some(item) = owners.item_of(frame, pick.task) else { continue };
-                let has_overflowed = owners.is_bounded() && pick.candidates(frame).len() > 1;
+                let has_overflowed = owners.has_bounded_loads() && pick.candidates(frame).len() > 1;
                 assert_eq!(pick.node != item.to, has_overflowed, "{key} at {}", pick.at);
                 let points = owners.current_points();
                 let next = points.iter().find(|point| point.0 >= item.position).or(points.first());
@@ -67,8 +69,8 @@ fn the_keys_of_a_node_that_leaves_move_and_no_others() {
     for (seconds, metric, row) in
         [(40, "33 %", &["B", "removed", "0", "4 →"][..]), (20, "12", &["B", "4"])]
     {
-        player.seek(Time(seconds * SECOND));
-        let drawn = Drawn::render(&player.frame(), Lang::En, DESKTOP_SIZE);
+        player.seek(Time(seconds * MICROS_PER_SECOND));
+        let drawn = RenderedPicture::render(&player.frame(), Lang::En, DESKTOP_SIZE);
         assert_eq!(drawn.texts_of("figure"), vec![metric]);
         assert_eq!(&drawn.texts_of("node-1")[..], row);
         let moved = drawn.texts.iter().filter(|text| text.0.starts_with("B → ")).count();
@@ -90,19 +92,19 @@ fn shard_transfers_match_the_trace() {
         for event in frame.trace().until(frame.view.next) {
             let EventKind::Resilience(incident) = &event.kind else { continue };
             match **incident {
-                Incident::Elastic(Adjustment::RebalancePlanned { copies, .. }) => {
+                ResilienceEvent::Elastic(ScalingEvent::RebalancePlanned { copies, .. }) => {
                     planned = copies as usize
                 }
-                Incident::Elastic(Adjustment::ShardCopying { .. }) => begun += 1,
-                Incident::Elastic(Adjustment::ShardMoved { .. }) => arrived += 1,
+                ResilienceEvent::Elastic(ScalingEvent::ShardCopying { .. }) => begun += 1,
+                ResilienceEvent::Elastic(ScalingEvent::ShardMoved { .. }) => arrived += 1,
                 _ => {}
             }
         }
         let owners = super::owners_of(frame).unwrap();
-        let missing = owners.items.iter().filter(|item| item.state == State::Missing).count();
+        let missing = owners.items.iter().filter(|item| item.state == ItemState::Missing).count();
         assert_eq!(missing, planned - arrived);
         assert_eq!(owners.transfers.len(), begun - arrived);
-        let drawn = Drawn::render(frame, Lang::En, DESKTOP_SIZE);
+        let drawn = RenderedPicture::render(frame, Lang::En, DESKTOP_SIZE);
         assert!(planned == 0 || drawn.texts_of("node-4") == ["w5", &planned.to_string(), "0 →"]);
         assert_eq!(
             (PICTURE.caption)(frame, Lang::En).detail.contains(&format!("to move: {missing}.")),

@@ -166,12 +166,18 @@ fn collect_files(folder: &Path, found: &mut Vec<PathBuf>) {
 #[test]
 fn every_core_message_has_a_chinese_translation() {
     let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../core");
-    let translated: BTreeSet<_> =
-        [WRAPPERS, run::TRANSLATIONS, file::TRANSLATIONS, script::TRANSLATIONS, notes::TRANSLATIONS, PHRASES]
-            .into_iter()
-            .flatten()
-            .map(|(english, _)| normalise_template(english))
-            .collect();
+    let translated: BTreeSet<_> = [
+        WRAPPERS,
+        run::TRANSLATIONS,
+        file::TRANSLATIONS,
+        script::TRANSLATIONS,
+        notes::TRANSLATIONS,
+        PHRASES,
+    ]
+    .into_iter()
+    .flatten()
+    .map(|(english, _)| normalise_template(english))
+    .collect();
     let mut paths = Vec::new();
     for folder in fs::read_dir(&core).expect("the core lies beside the page") {
         let folder = folder.expect("a listed folder").path();

@@ -6,22 +6,22 @@ sections! { $ builder:
     BuildNew: "New", "新建";
     BuildTitle: "New system", "新建系统";
     BuildAction: "Open in the builder", "在搭建器中打开";
-    BuildNotHere: "A figure, an exercise or a presentation cannot be rebuilt.", "嵌入图、练习和演示中不能改建系统。";
+    BuildUnavailable: "A figure, an exercise or a presentation cannot be rebuilt.", "嵌入图、练习和演示中不能改建系统。";
     BuildServer: "A server", "一台服务器";
     BuildServerHint: "1 queue and 5 requests a second. Add replicas, and slow one down.", "1 个队列，每秒 5 个请求。可以加副本，再让其中一个变慢。";
     BuildShop: "A web shop", "网上商店";
     BuildShopHint: "3 web servers that ask a cache, and on a miss a database.", "3 台 Web 服务器先查缓存，未命中再查数据库。";
     BuildScheduler: "A replicated scheduler", "带副本的调度器";
     BuildSchedulerHint: "3 control nodes agree by Raft which worker runs each task.", "3 个控制节点用 Raft 商定每个任务交给哪个工作节点。";
-    BuildThis: "This scenario", "当前场景";
-    BuildThisHint: "Go on from the one that runs. What has no control is kept.", "在正在运行的场景上继续。没有控件的设置原样保留。";
+    BuildCurrentScenario: "This scenario", "当前场景";
+    BuildCurrentScenarioHint: "Go on from the one that runs. What has no control is kept.", "在正在运行的场景上继续。没有控件的设置原样保留。";
     }
     {
     // The diagram.
     BuildDiagram: "Diagram", "结构图";
     BuildWatch: "Watch the run", "观看运行";
     BuildIdle: "No tier has any work.", "各层都没有负载。";
-    BuildRoomy: "{0} is the busiest tier, and has room: {1} % busy.", "最忙的是 {0}，利用率 {1}%，仍有余量。";
+    BuildHasHeadroom: "{0} is the busiest tier, and has room: {1} % busy.", "最忙的是 {0}，利用率 {1}%，仍有余量。";
     BuildBottleneckAt: "{0} is the bottleneck: {1} % busy.", "瓶颈是 {0}：利用率 {1}%。";
     BuildNoCapacity: "{0} is the bottleneck: {1} % busy, with no room for a crash.", "瓶颈是 {0}：利用率 {1}%，经不起一次崩溃。";
     BuildSaturated: "{0} is saturated: {1} % busy.", "{0} 已经饱和：利用率 {1}%。";
@@ -30,16 +30,16 @@ sections! { $ builder:
     BuildBusy: "{0} % busy", "利用率 {0}%";
     BuildWaiting: "{0} waiting", "{0} 个在排队";
     BuildMore: "and {0} more", "另有 {0} 个";
-    BuildHeld: "held by a call", "等待下游";
-    BuildEach: "{0} each", "每次 {0}";
+    BuildBlockedOnCall: "held by a call", "等待下游";
+    BuildTimePerRequest: "{0} each", "每次 {0}";
     BuildClients: "Clients", "客户端";
-    BuildListed: "{0} tasks", "{0} 个任务";
-    BuildAddBehind: "Add a tier that {0} calls", "加一层，由 {0} 调用";
-    BuildAddInFront: "Add a tier in front of {0}", "在 {0} 之前加一层";
+    BuildTaskCount: "{0} tasks", "{0} 个任务";
+    BuildAddDownstream: "Add a tier that {0} calls", "加一层，由 {0} 调用";
+    BuildAddUpstream: "Add a tier in front of {0}", "在 {0} 之前加一层";
     BuildLeader: "{0} leads", "领导者是 {0}";
     BuildOff: "off", "未启用";
     BuildDown: "down", "已崩溃";
-    BuildFrozen: "paused", "已暂停";
+    BuildPaused: "paused", "已暂停";
     BuildSlowed: "slow", "变慢";
     }
     {
@@ -49,14 +49,14 @@ sections! { $ builder:
     BuildReplicas: "Replicas", "副本数";
     BuildWorkers: "Workers per replica", "每副本线程数";
     BuildSpeed: "Speed", "速度";
-    BuildLess: "{0}: 1 less", "{0}：减 1";
-    BuildPlus: "{0}: 1 more", "{0}：加 1";
+    BuildDecrement: "{0}: 1 less", "{0}：减 1";
+    BuildIncrement: "{0}: 1 more", "{0}：加 1";
     BuildServiceTime: "Service time", "服务时间";
     BuildArrivals: "Arrivals", "到达过程";
     BuildQueue: "Queue", "队列";
     BuildQueueLimit: "Queue limit", "队列上限";
     BuildNoLimit: "none", "不限";
-    BuildForAll: "Balancer and queue hold for all tiers.", "负载均衡和队列的设置对各层都生效。";
+    BuildAppliesToAllTiers: "Balancer and queue hold for all tiers.", "负载均衡和队列的设置对各层都生效。";
     BuildTimeout: "Timeout", "超时";
     BuildRetries: "Retries", "重试次数";
     BuildAutoscale: "Autoscale", "自动伸缩";
@@ -74,12 +74,12 @@ sections! { $ builder:
     BuildWarmUp: "Warm-up", "预热时间";
     BuildSeed: "Seed", "随机种子";
     BuildProtocol: "Protocol", "协议";
-    BuildKept: "Kept without a control; change it in the YAML:", "以下设置没有控件，已原样保留，可在 YAML 中修改：";
+    BuildYamlOnlySettings: "Kept without a control; change it in the YAML:", "以下设置没有控件，已原样保留，可在 YAML 中修改：";
     BuildRefused: "This change was not made.", "这项修改未生效。";
-    BuildOffered: "Offered load: {0} %", "理论负载：{0}%";
-    BuildHolds: "Without queueing, a request holds a worker for {0}.", "不计排队，每个请求占用线程 {0}。";
-    BuildHere: "{0} here", "本层 {0}";
-    BuildProduct: "{0} × {1} = {2} of {3} workers.", "{0} × {1} = {2} 个线程，共有 {3} 个。";
+    BuildOfferedLoad: "Offered load: {0} %", "理论负载：{0}%";
+    BuildWorkerHoldTime: "Without queueing, a request holds a worker for {0}.", "不计排队，每个请求占用线程 {0}。";
+    BuildTimeInTier: "{0} here", "本层 {0}";
+    BuildLoadFormula: "{0} × {1} = {2} of {3} workers.", "{0} × {1} = {2} 个线程，共有 {3} 个。";
     }
     {
     // Distributions.
@@ -99,10 +99,10 @@ sections! { $ builder:
     BuildHigh: "To", "上限";
     BuildDeviation: "Deviation", "标准差";
     BuildRate: "Requests a second", "每秒请求数";
-    BuildEvery: "Interval", "间隔";
+    BuildArrivalInterval: "Interval", "间隔";
     BuildBurst: "Burst", "突发时长";
-    BuildLull: "Pause", "间歇时长";
-    BuildSwing: "Swing", "振幅";
+    BuildBurstGap: "Pause", "间歇时长";
+    BuildAmplitude: "Swing", "振幅";
     BuildPeriod: "Period", "周期";
     }
     {
@@ -115,7 +115,7 @@ sections! { $ builder:
     BuildIsDown: "{0} down", "{0} 崩溃";
     BuildIsPaused: "{0} paused", "{0} 暂停";
     BuildIsSlow: "{0} at {1} % speed", "{0} 速度降为 {1}%";
-    BuildLasting: "{0} for {1}", "{0}，持续 {1}";
+    BuildFaultWithDuration: "{0} for {1}", "{0}，持续 {1}";
     BuildNode: "Node", "节点";
     BuildStart: "Start", "开始时间";
     BuildDuration: "Duration", "持续时间";
@@ -126,7 +126,7 @@ sections! { $ builder:
     // The goal and the search.
     BuildGoal: "Goal", "目标";
     BuildMean: "mean", "平均值";
-    BuildUnder: "at most", "不超过";
+    BuildAtMost: "at most", "不超过";
     BuildNoGoal: "no goal", "未设定";
     BuildMet: "Met: {0}", "已达到：{0}";
     BuildNotMet: "Not met: {0}", "未达到：{0}";
@@ -136,7 +136,7 @@ sections! { $ builder:
     BuildComputing: "Computing…", "正在计算…";
     BuildWholeRun: "Finished tasks only: median {0}.", "只计已完成的任务：中位数 {0}。";
     BuildWholeRunFailed: "Whole run: median {0}, {1} % failed.", "全程：中位数 {0}，失败 {1}%。";
-    BuildFind: "Find the fewest", "求最小值";
+    BuildFindMinimum: "Find the fewest", "求最小值";
     BuildVary: "What may vary", "可变的量";
     BuildFindHint: "State a goal and choose what may vary. The answer must hold under {0} seeds, with all faults.", "设定目标，再选一个可变的量。答案须在 {0} 个随机种子下都成立，包含全部故障。";
     BuildFailedCount: "A failed request counts as too slow.", "失败的请求按太慢计。";
@@ -149,9 +149,9 @@ sections! { $ builder:
     BuildCurve: "{0} by {1}", "{0} 随{1}的变化";
     BuildGoalAt: "goal {0}", "目标 {0}";
     BuildFewest: "The fewest: {0}", "最少需要 {0}";
-    BuildMetOn: "Met on {0} of {1} seeds.", "{1} 个种子中有 {0} 个达到目标。";
-    BuildInterval: "{0} is {1}; 95 % confidence interval {2} to {3}.", "{0} 为 {1}，95% 置信区间 {2} 至 {3}。";
-    BuildDoubtful: "{0} cannot be told apart from it: met on {1} of {2}.", "{0}与之难分高下：{2} 个种子中有 {1} 个达到目标。";
+    BuildMetOnSeeds: "Met on {0} of {1} seeds.", "{1} 个种子中有 {0} 个达到目标。";
+    BuildConfidenceInterval: "{0} is {1}; 95 % confidence interval {2} to {3}.", "{0} 为 {1}，95% 置信区间 {2} 至 {3}。";
+    BuildWithinNoise: "{0} cannot be told apart from it: met on {1} of {2}.", "{0}与之难分高下：{2} 个种子中有 {1} 个达到目标。";
     BuildNoneMeets: "None meets the goal", "都达不到目标";
     BuildNoneMeetsWhy: "Not even {0}. The time is lost elsewhere: in another tier, a fault or the service time itself.", "{0}也不够。时间耗在别处：另一层、某个故障，或服务时间本身。";
     BuildUse: "Use {0}", "采用 {0}";

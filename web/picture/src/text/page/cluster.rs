@@ -20,22 +20,22 @@ sections! { $ cluster:
     ClusterSimulate: "Run as a simulation", "作为仿真运行";
     ClusterReading: "Reading the cluster…", "正在读取集群…";
     ClusterWorking: "Calculating…", "正在计算…";
-    ClusterUnread: "The cluster could not be read.", "读不出这个集群。";
+    ClusterReadFailed: "The cluster could not be read.", "读不出这个集群。";
     ClusterNoAnswer: "This could not be calculated.", "这个问题算不出结果。";
     ClusterShown: "{0} of {1} are shown.", "共 {1} 项，已显示 {0} 项。";
     ClusterMore: "Show more", "显示更多";
-    ClusterWhy: "Why pending", "为何等待";
+    ClusterWhyPending: "Why pending", "为何等待";
     ClusterWhatIf: "What if", "变更推演";
-    ClusterFits: "How much more", "剩余容量";
+    ClusterSpareCapacity: "How much more", "剩余容量";
     ClusterRepack: "Repack", "腾出节点";
     // The explanation of a pending pod.
     ClusterPod: "Pod", "Pod";
     ClusterPending: "Pending", "待调度";
     ClusterNextPod: "The next pod of", "工作负载的下一个 Pod";
-    ClusterAlike: "{0} and {1} like it", "{0}（另有 {1} 个同类）";
+    ClusterSimilarPods: "{0} and {1} like it", "{0}（另有 {1} 个同类）";
     ClusterNonePending: "No pod is pending.", "没有待调度的 Pod。";
     ClusterZone: "Zone {0}", "可用区 {0}";
-    ClusterLeft: "Nodes left: ", "剩余节点：";
+    ClusterNodesLeft: "Nodes left: ", "剩余节点：";
     ClusterRuledOut: "Ruled out: {0}", "排除：{0}";
     ClusterInZone: "{0} in {1}", "{1} 的 {0} 个";
     ClusterRemedies: "Any one of these fixes it, smallest change first", "任选一项即可，改动小的在前";
@@ -44,17 +44,17 @@ sections! { $ cluster:
     // What-if questions.
     ClusterChange: "Change", "变更";
     ClusterDrain: "Drain", "排空";
-    ClusterLose: "Outage", "宕机";
+    ClusterOutage: "Outage", "宕机";
     ClusterUpgrade: "Rolling upgrade", "逐个升级";
     ClusterScale: "Scale", "扩缩容";
-    ClusterWhich: "Nodes", "节点";
+    ClusterNodes: "Nodes", "节点";
     ClusterZones: "Zones", "可用区";
     ClusterPools: "Node pools", "节点池";
     ClusterWorkload: "Workload", "工作负载";
     ClusterReplicasNow: "Replicas, now {0}", "副本数（现为 {0}）";
     ClusterReady: "Ready pods", "就绪的 Pod";
-    ClusterReadyTold: "{0} before, {1} at the lowest, {2} after; without DaemonSets", "变更前 {0} 个，最少 {1} 个，最终 {2} 个（不含 DaemonSet）";
-    ClusterSetbacks: "Problems", "问题";
+    ClusterReadySummary: "{0} before, {1} at the lowest, {2} after; without DaemonSets", "变更前 {0} 个，最少 {1} 个，最终 {2} 个（不含 DaemonSet）";
+    ClusterProblems: "Problems", "问题";
     ClusterBlocked: "Eviction blocked", "驱逐受阻";
     ClusterStaysPending: "Stays pending", "无处调度";
     ClusterLost: "Not replaced", "不会重建";
@@ -66,8 +66,8 @@ sections! { $ cluster:
     ClusterWaits: "waits", "等待";
     ClusterStarts: "starts", "启动";
     // Free capacity.
-    ClusterOwnPod: "Your own manifest", "自己写一份清单";
-    ClusterRoomFor: "Room on each node", "各节点还能放几个";
+    ClusterCustomManifest: "Your own manifest", "自己写一份清单";
+    ClusterCapacityPerNode: "Room on each node", "各节点还能放几个";
     ClusterLimit: "Why the next one does not fit", "为什么不能再多";
     ClusterStranded: "Stranded resources once these are placed", "放满后用不上的资源";
     ClusterUsage: "Current requests, of allocatable", "目前的请求量与可分配总量";
@@ -76,10 +76,10 @@ sections! { $ cluster:
     ClusterKept: "Nodes that cannot be emptied", "腾不空的节点";
     // Sharing.
     ClusterShare: "Share this cluster", "分享这个集群";
-    ClusterShareWhat: "The link holds the cluster itself, with only the fields that the answers depend on: no secrets, environments or commands. Nothing is uploaded.", "集群数据就在链接里，不经过任何服务器。其中只有计算用到的字段，不含 Secret、环境变量和启动命令。";
+    ClusterShareHint: "The link holds the cluster itself, with only the fields that the answers depend on: no secrets, environments or commands. Nothing is uploaded.", "集群数据就在链接里，不经过任何服务器。其中只有计算用到的字段，不含 Secret、环境变量和启动命令。";
     ClusterAnonymous: "Make names anonymous", "隐去名称";
     ClusterAnonymousHow: "Names, labels, taints and images become node-1, label-2 and so on. Sizes, counts, times and short numbers stay.", "名称、标签、污点和镜像会换成 node-1、label-2 这样的编号；规格、数量、时间和较短的数字保持原样。";
-    ClusterNamesStay: "Names, labels, taints and images can be read from the link and from the file.", "拿到链接或文件的人能看到名称、标签、污点和镜像。";
+    ClusterNamesVisible: "Names, labels, taints and images can be read from the link and from the file.", "拿到链接或文件的人能看到名称、标签、污点和镜像。";
     ClusterLink: "Link", "链接";
     ClusterCopy: "Copy the link", "复制链接";
     ClusterSave: "Save as a file", "存为文件";

@@ -3,11 +3,11 @@
 sections! { $ database:
     {
     Database: "Database", "数据库";
-    DatabaseAgain: "Back to the database", "返回数据库";
+    BackToDatabase: "Back to the database", "返回数据库";
     DatabaseRuns: "Runs", "运行";
     DatabaseSweeps: "Sweeps", "参数扫描";
     DatabaseNothing: "It holds no run and no sweep.", "其中没有运行，也没有参数扫描。";
-    DatabaseLog: "The latest results may still be in {0}-wal. If that file exists, open the two together.", "最新的结果可能仍在 {0}-wal 中。如果该文件存在，请同时打开这两个文件。";
+    DatabaseWalHint: "The latest results may still be in {0}-wal. If that file exists, open the two together.", "最新的结果可能仍在 {0}-wal 中。如果该文件存在，请同时打开这两个文件。";
     DatabaseUnlisted: "Older entries not listed: {0}. The command line shows all.", "另有 {0} 条较早的记录未列出，可用命令行查看全部。";
     DatabaseFinished: "finished at {0}", "于 {0} 结束";
     DatabaseStopped: "stopped at {0}", "于 {0} 停止";
@@ -23,14 +23,14 @@ sections! { $ database:
 
     // A sweep's charts.
     DatabaseNoResult: "No result yet. Run or merge the missing trials on the command line.", "尚无结果。用命令行运行或合并缺少的试验后即可得到。";
-    DatabaseFigure: "Metric", "指标";
-    DatabaseKey: "A dot is the mean over the seeds, and a line its 95 % confidence interval. Differences are paired by seed. A setting is best only if no interval of a difference contains 0.", "圆点是各种子下的均值，线段是其 95% 置信区间。差值按种子配对计算；只有所有差值的区间都不含 0 时，才认定某组设置最优。";
+    DatabaseMetric: "Metric", "指标";
+    DatabaseLegend: "A dot is the mean over the seeds, and a line its 95 % confidence interval. Differences are paired by seed. A setting is best only if no interval of a difference contains 0.", "圆点是各种子下的均值，线段是其 95% 置信区间。差值按种子配对计算；只有所有差值的区间都不含 0 时，才认定某组设置最优。";
     DatabaseWinner: "{0} is best", "{0} 最优";
     DatabaseNoWinner: "No setting is clearly best", "没有明显最优的设置";
-    DatabaseNoFigure: "No trial has this metric", "各次试验均无此指标";
+    DatabaseNoMetric: "No trial has this metric", "各次试验均无此指标";
     DatabaseSeconds: "in seconds", "单位：秒";
-    DatabaseLess: "lower is better", "越小越好";
-    DatabaseMore: "higher is better", "越大越好";
+    DatabaseLowerIsBetter: "lower is better", "越小越好";
+    DatabaseHigherIsBetter: "higher is better", "越大越好";
     DatabaseSettingHead: "setting", "设置";
     DatabaseMean: "mean", "均值";
     DatabaseAgainst: "against {0}", "与 {0} 之差";
@@ -40,17 +40,17 @@ sections! { $ database:
 
     // A run that is opened.
     DatabaseRun: "Run {0} of {1}", "{1} 中的运行 {0}";
-    DatabaseSame: "{0}: the fingerprint matches the stored one.", "{0}：指纹与保存时一致。";
-    DatabaseOther: "This version of Switchyard runs the stored scenario differently.", "当前版本的 Switchyard 运行此场景的结果与保存时不同。";
+    DatabaseFingerprintMatches: "{0}: the fingerprint matches the stored one.", "{0}：指纹与保存时一致。";
+    DatabaseFingerprintDiffers: "This version of Switchyard runs the stored scenario differently.", "当前版本的 Switchyard 运行此场景的结果与保存时不同。";
     DatabaseFingerprints: "Version {0} stored the fingerprint {1}. Here it is {2}.", "版本 {0} 保存的指纹是 {1}，此处得到的是 {2}。";
-    DatabaseUntried: "The run is too long to check its fingerprint here. Version {0} stored it.", "此运行过长，未在此比对指纹。它由版本 {0} 保存。";
+    DatabaseFingerprintUnchecked: "The run is too long to check its fingerprint here. Version {0} stored it.", "此运行过长，未在此比对指纹。它由版本 {0} 保存。";
 
     // Errors when opening or saving a file.
     DatabaseEmpty: "It has no tables. If there is a file {0}-wal, they are in it: open the two together.", "其中没有数据表。如果存在文件 {0}-wal，数据就在那里，请同时打开这两个文件。";
     DatabaseForeign: "It is the database of another program.", "这是其他程序的数据库。";
     DatabaseNewer: "Its format has version {0}, and this page reads up to {1}. Use a newer Switchyard.", "其格式版本为 {0}，此页面最高支持版本 {1}。请使用更新的 Switchyard。";
     DatabaseDamaged: "It is damaged or cut short. If there is a file {0}-wal, open the two together.", "文件已损坏或不完整。如果存在文件 {0}-wal，请同时打开这两个文件。";
-    DatabaseLogAlone: "It is only the write-ahead log of a database. Open it together with {0}.", "这只是数据库的预写日志，请与 {0} 一起打开。";
+    DatabaseWalOnly: "It is only the write-ahead log of a database. Open it together with {0}.", "这只是数据库的预写日志，请与 {0} 一起打开。";
     DataDatabase: "Database (SQLite)", "数据库 (SQLite)";
     DatabaseTooLong: "the run is too long for the page. The command line saves it with --store.", "此运行过长，页面无法保存。可在命令行中用 --store 保存。";
     }

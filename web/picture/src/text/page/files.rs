@@ -13,13 +13,13 @@ sections! { $ files:
     Cancel: "Cancel", "取消";
     Valid: "Valid.", "有效。";
     NoEffect: "Without effect", "未生效的设置";
-    AtPlace: "line {0}, column {1}", "第 {0} 行，第 {1} 列";
+    AtLineColumn: "line {0}, column {1}", "第 {0} 行，第 {1} 列";
     FileFailed: "{0} was not opened.", "未能打开 {0}。";
     LinkFailed: "The link could not be opened; the page shows its default scenario.", "无法打开该链接，显示的是默认场景。";
     LinkFailedHere: "That link could not be opened; what you see is untouched.", "无法打开该链接，当前内容保持不变。";
-    LinkOther: "This version of Switchyard runs the shared scenario differently.", "当前版本的 Switchyard 运行此分享时，结果与分享时不同。";
+    LinkRunDiffers: "This version of Switchyard runs the shared scenario differently.", "当前版本的 Switchyard 运行此分享时，结果与分享时不同。";
     RefusedAction: "That was not possible: {0}", "无法执行：{0}";
-    LinkParts: "Up to {0} it is the run that was shared, {1} events long; after that events differ. The link was made by version {2}.", "到 {0} 为止（共 {1} 个事件）与分享的运行相同，此后事件有所不同。链接由版本 {2} 生成。";
+    LinkDivergesAt: "Up to {0} it is the run that was shared, {1} events long; after that events differ. The link was made by version {2}.", "到 {0} 为止（共 {1} 个事件）与分享的运行相同，此后事件有所不同。链接由版本 {2} 生成。";
     LinkTooLong: "Nothing was copied: this run makes a link of {0} characters, and {1} are the most.", "未复制：此运行的链接长达 {0} 个字符，上限为 {1}。";
     }
 
@@ -54,15 +54,15 @@ sections! { $ files:
     SaveNow: "Save this moment", "保存当前时刻";
     SavedAs: "Saved: {0}", "已保存：{0}";
     SavedRenamed: "Renamed: {0}", "已重命名：{0}";
-    SavedGone: "Deleted: {0}", "已删除：{0}";
-    SavedBack: "Put back: {0}", "已恢复：{0}";
+    SavedDeleted: "Deleted: {0}", "已删除：{0}";
+    SavedRestored: "Put back: {0}", "已恢复：{0}";
     SavedAt: "at {0}", "位于 {0}";
     SavedBranches: "{0} branches", "{0} 个分支";
-    SavedDeed: "{0} thing done by hand", "手动操作 {0} 次";
+    SavedActionsOne: "{0} thing done by hand", "手动操作 {0} 次";
     SavedActions: "{0} things done by hand", "手动操作 {0} 次";
     SavedWhen: "saved {0}", "保存于 {0}";
-    LeftWhen: "left {0}", "离开于 {0}";
-    LeftTitle: "Left without saving", "离开时未保存";
+    UnsavedLeftAt: "left {0}", "离开于 {0}";
+    UnsavedTitle: "Left without saving", "离开时未保存";
     SaveShort: "Save", "保存";
     SaveFile: "Save as a file", "存为文件";
     SaveFileShort: "File", "文件";
@@ -71,19 +71,19 @@ sections! { $ files:
     ExportRuns: "Export all", "全部导出";
     ImportedOne: "1 run imported.", "已导入 1 个运行。";
     Imported: "{0} runs imported.", "已导入 {0} 个运行。";
-    KnownOne: "1 was there already.", "1 个已存在。";
-    Known: "{0} were there already.", "{0} 个已存在。";
+    AlreadySavedOne: "1 was there already.", "1 个已存在。";
+    AlreadySaved: "{0} were there already.", "{0} 个已存在。";
     NotImported: "Not imported: {0}", "未导入：{0}";
-    SavedUnreadOne: "1 saved run cannot be read by this version and is not listed.", "1 个已保存的运行无法被此版本读取，未列出。";
-    SavedUnread: "{0} saved runs cannot be read by this version and are not listed.", "{0} 个已保存的运行无法被此版本读取，未列出。";
+    SavedUnreadableOne: "1 saved run cannot be read by this version and is not listed.", "1 个已保存的运行无法被此版本读取，未列出。";
+    SavedUnreadable: "{0} saved runs cannot be read by this version and are not listed.", "{0} 个已保存的运行无法被此版本读取，未列出。";
     Continue: "Continue", "继续";
     ContinueOffer: "Continue where you left: {0} at {1}", "从离开处继续：{0}，{1}";
     Decline: "Not now", "暂不";
     NotSaved: "Not saved. {0}", "未保存。{0}";
     StoreForbidden: "This browser does not let the page keep anything: the window is private, or stored data is blocked.", "此浏览器不允许页面保存数据：可能是隐私窗口，或已禁止存储。";
     StoreFull: "There is no room left in this browser's storage.", "此浏览器的存储空间已满。";
-    StoreMany: "{0} runs are saved, and no more can be. Export some and delete them.", "已保存 {0} 个运行，达到上限。请导出一些并删除。";
-    StoreLong: "The run makes a text of {0} characters, and {1} are the most.", "此运行的文本长达 {0} 个字符，上限为 {1}。";
+    StoreTooManyRuns: "{0} runs are saved, and no more can be. Export some and delete them.", "已保存 {0} 个运行，达到上限。请导出一些并删除。";
+    StoreRunTooLong: "The run makes a text of {0} characters, and {1} are the most.", "此运行的文本长达 {0} 个字符，上限为 {1}。";
     StoreGone: "It does not exist any more.", "它已不存在。";
     StoreFailed: "The browser's storage failed: {0}", "浏览器存储出错：{0}";
     }
@@ -126,7 +126,7 @@ sections! { $ files:
     FigureLostRun: "lost with its node", "随节点丢失";
     FigureCommitted: "committed", "已提交";
     FigureApplied: "applied", "已应用";
-    FigureOpen: "not known to be committed", "尚未确认提交";
+    FigureUncommitted: "not known to be committed", "尚未确认提交";
     FigureSnapshot: "in the snapshot", "已在快照中";
     FigureMatch: "agrees with the leader up to here", "到此与领导者一致";
     FigureNext: "what the leader sends next", "领导者下一个要发送的条目";

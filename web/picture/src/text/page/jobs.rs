@@ -23,12 +23,12 @@ sections! { $ jobs:
     JobsTies: "Arrives as a quantum ends", "时间片用完时恰有作业到达";
     JobsTiesBefore: "queues before the interrupted job", "新到达的作业排在前面";
     JobsTiesAfter: "queues after the interrupted job", "被中断的作业排在前面";
-    JobsUrgent: "Higher priority is", "优先级较高的是";
+    JobsPriorityDirection: "Higher priority is", "优先级较高的是";
     JobsSmaller: "the smaller number", "数值较小者";
     JobsLarger: "the larger number", "数值较大者";
     JobsSmallerFirst: "smaller number first", "数值小者优先";
     JobsLargerFirst: "larger number first", "数值大者优先";
-    JobsEqual: "Ties go to the earlier arrival, then to the upper row.", "条件相同时，先到达者优先；同时到达时，表中靠上者优先。";
+    JobsTieBreakNote: "Ties go to the earlier arrival, then to the upper row.", "条件相同时，先到达者优先；同时到达时，表中靠上者优先。";
     JobsLink: "Copy link", "复制链接";
     JobsPicture: "Picture", "图片";
     JobsCopy: "Copy as table", "复制为表格";
@@ -37,11 +37,11 @@ sections! { $ jobs:
     JobsCompare: "The same jobs under each discipline", "同样的作业，不同的调度算法";
     JobsCompareHint: "averages; choose one to see it above", "均为平均值；点选后在上方显示";
     JobsWaiting: "Waiting", "等待时间";
-    JobsWaitingIs: "turnaround − burst", "周转 − 运行";
+    JobsWaitingFormula: "turnaround − burst", "周转 − 运行";
     JobsTurnaround: "Turnaround", "周转时间";
-    JobsTurnaroundIs: "end − arrival", "完成 − 到达";
+    JobsTurnaroundFormula: "end − arrival", "完成 − 到达";
     JobsResponse: "Response", "响应时间";
-    JobsResponseIs: "start − arrival", "首次运行 − 到达";
+    JobsResponseFormula: "start − arrival", "首次运行 − 到达";
     JobsEnd: "End", "完成时间";
     JobsAverage: "Average", "平均";
     JobsWaits: "waits {0}", "等待 {0}";
@@ -70,12 +70,12 @@ sections! { $ jobs:
     JobsPreempted: "A preempted job", "被抢占的作业";
     JobsKeepsPlace: "keeps its place", "留在队首";
     JobsGoesBack: "goes to the back (408)", "排到队尾（408）";
-    JobsShortest: "SJF and SRTF go", "SJF 和 SRTF";
+    JobsSjfBasis: "SJF and SRTF go", "SJF 和 SRTF";
     JobsByWholeJob: "by the whole job", "按整个作业";
     JobsByNextBurst: "by the next burst", "按下一段 CPU 时间";
     JobsSwitch: "A context switch takes", "切换开销";
     JobsIoRules: "A job whose I/O ends queues after one that arrives at that moment. Time in a device's queue counts as I/O.", "I/O 结束的作业排在同一时刻到达的作业之后。等待设备的时间计入 I/O。";
-    JobsWaitingIoIs: "turnaround − CPU − I/O", "周转 − 运行 − I/O";
+    JobsWaitingIoFormula: "turnaround − CPU − I/O", "周转 − 运行 − I/O";
     // Practice.
     PracticeTitle: "Draw the schedule", "画出调度过程";
     PracticeBegin: "Practise", "练习画图";
@@ -113,7 +113,7 @@ sections! { $ jobs:
     PracticeRulePreemptive: "The most urgent job runs. A more urgent one preempts it at once.", "优先级最高的作业运行；优先级更高的作业一就绪就抢占它。";
     PracticeRuleEdf: "The job with the earliest deadline runs. Only a strictly earlier deadline preempts it.", "截止时间最早的作业运行；只有截止时间更早的作业才能抢占它。";
     PracticeRuleMlfq: "The highest level runs, and a job that uses up its quantum moves down. A preempted job stays at the front, with the rest of its quantum.", "最高一级的作业先运行，用完时间片就降一级。被抢占的作业留在队首，下次用完剩余的时间片。";
-    PracticeRule408: "The highest level runs, and a job that uses up its quantum moves down. A preempted job goes to the back of its level, and gets a fresh quantum.", "最高一级的作业先运行，用完时间片就降一级。被抢占的作业回到本级队尾，下次得到完整的时间片。";
+    PracticeRuleMlfqPreemptedToBack: "The highest level runs, and a job that uses up its quantum moves down. A preempted job goes to the back of its level, and gets a fresh quantum.", "最高一级的作业先运行，用完时间片就降一级。被抢占的作业回到本级队尾，下次得到完整的时间片。";
     PracticeRuleSwitch: "The next job is chosen when a switch begins.", "下一个作业在切换开始时选定。";
     }
 }

@@ -23,7 +23,7 @@ sections! { $ panels:
     Turnaround: "turnaround", "周转时间";
     Slowdown: "slowdown", "带权周转时间";
     Fairness: "fairness", "公平度";
-    BalanceFigure: "balance", "均衡度";
+    BalanceMetric: "balance", "均衡度";
     Makespan: "makespan", "最大完工时间";
     Late: "late", "逾期";
     Missed: "deadlines missed", "错过截止时间";

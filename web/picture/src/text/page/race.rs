@@ -4,9 +4,9 @@ sections! { $ race:
     {
     // The race.
     RaceAction: "Race policies", "策略竞赛";
-    RaceTruth: "What did the prediction cost?", "预测的代价是多少？";
+    RaceAgainstExactLengths: "What did the prediction cost?", "预测的代价是多少？";
     NothingPredicted: "Nothing is predicted: every length is known", "没有预测：每个任务的长度都已知";
-    TruthNote: "The scheduler only had predictions of how long tasks are. Beside it, the same tasks with every length known:", "调度器只能预测任务长度。下面与长度全部已知时的同样任务并排比较：";
+    ExactLengthsNote: "The scheduler only had predictions of how long tasks are. Beside it, the same tasks with every length known:", "调度器只能预测任务长度。下面与长度全部已知时的同样任务并排比较：";
     RaceNothing: "There are no tasks and workers to race with", "没有可供竞赛的任务和工作节点";
     RaceLanes: "Lanes", "赛道";
     RaceSweep: "Load sweep", "负载扫描";
@@ -41,7 +41,7 @@ sections! { $ race:
     ReservedShort: "CPU reserved", "CPU 预留率";
     LaneUndoneTasks: "Leaves {0} of {1} tasks undone, so it cannot win on times or cost.", "{1} 个任务中有 {0} 个未完成，因此不参与耗时和成本的评比。";
     LaneUndoneRequests: "Leaves {0} of {1} requests unanswered, so it cannot win on times or cost.", "{1} 个请求中有 {0} 个未得到响应，因此不参与耗时和成本的评比。";
-    Barred: "cannot win: work is left undone", "有工作未完成，不参与评比";
+    Disqualified: "cannot win: work is left undone", "有工作未完成，不参与评比";
     VerdictUndone: "is ahead: lane {0} leaves {1} % of its work undone.", "领先：赛道 {0} 有 {1}% 的工作未完成。";
     VerdictUndoneTie: "are ahead: lane {0} leaves {1} % of its work undone.", "并列领先：赛道 {0} 有 {1}% 的工作未完成。";
     VerdictAllUndone: "No lane is ahead: each leaves work undone.", "各赛道都有工作未完成，没有领先者。";

@@ -13,7 +13,7 @@ sections! { $ script:
     ScriptGivesUp: "until the script gives up", "直到脚本放弃为止";
     ScriptScore: "score", "得分";
     ScriptActive: "unfinished tasks", "未完成的任务数";
-    ScriptNotHere: "The editor needs the whole playground.", "编辑器只能在完整的演练场中使用。";
+    ScriptEditorUnavailable: "The editor needs the whole playground.", "编辑器只能在完整的演练场中使用。";
     ScriptAtLine: "Line {0}: {1}", "第 {0} 行：{1}";
     ScriptHalted: "The script stopped the run at {0}. {1}", "脚本出错，运行停在 {0}。{1}";
     ScriptNoRole: "it defines none of the functions key, pick, score, delay and replicas", "其中没有定义 key、pick、score、delay、replicas 中的任何一个函数";
@@ -22,11 +22,11 @@ sections! { $ script:
 
     {
     // The editor.
-    ScriptLeadQueue: "Write your own scheduler: the task with the smallest key runs next.", "自己写调度器：键值最小的任务先运行。";
-    ScriptLeadBalance: "Write your own balancer: each task goes to the node that you pick.", "自己写负载均衡器：每个任务交给你选出的节点。";
-    ScriptLeadPlace: "Write your own placement: the node with the highest score gets the task.", "自己写放置策略：得分最高的节点得到任务。";
-    ScriptLeadRetry: "Write your own retries: say how long to wait, or give up.", "自己写重试策略：等多久再试，或者放弃。";
-    ScriptLeadAutoscaler: "Write your own autoscaler: say how many replicas to run.", "自己写自动扩缩容：决定运行多少个副本。";
+    ScriptHeadlineQueue: "Write your own scheduler: the task with the smallest key runs next.", "自己写调度器：键值最小的任务先运行。";
+    ScriptHeadlineBalance: "Write your own balancer: each task goes to the node that you pick.", "自己写负载均衡器：每个任务交给你选出的节点。";
+    ScriptHeadlinePlace: "Write your own placement: the node with the highest score gets the task.", "自己写放置策略：得分最高的节点得到任务。";
+    ScriptHeadlineRetry: "Write your own retries: say how long to wait, or give up.", "自己写重试策略：等多久再试，或者放弃。";
+    ScriptHeadlineAutoscaler: "Write your own autoscaler: say how many replicas to run.", "自己写自动扩缩容：决定运行多少个副本。";
     ScriptAutoscaler: "Autoscaler", "自动扩缩容";
     ScriptRole: "Kind of policy", "策略类型";
     ScriptExamples: "Examples", "示例";
@@ -36,7 +36,7 @@ sections! { $ script:
     ScriptLoading: "Loading the interpreter…", "正在加载解释器…";
     ScriptRuns: "It runs again when you stop typing.", "停止输入后会自动重新运行。";
     ScriptRestore: "Restore the replaced text", "恢复替换前的内容";
-    ScriptKept: "The picture shows the last version that worked.", "图中仍是上一个能运行的版本。";
+    ScriptLastValidShown: "The picture shows the last version that worked.", "图中仍是上一个能运行的版本。";
     ScriptPrinted: "What the script has printed", "脚本的输出";
     ScriptPrintedCut: "Only the first 1,000 lines of a run are kept.", "每次运行只保留前 1,000 行输出。";
     ScriptFix: "Fix it", "改正";
@@ -51,32 +51,32 @@ sections! { $ script:
     ScriptSlider: "your slider", "你声明的滑块";
 
     // The comparison with the built-in policies.
-    RivalTitle: "Your policy against the built-in ones", "你的策略与内置策略对比";
-    RivalWhole: "The whole run", "整次运行";
-    RivalOrder: "order", "运行次序";
-    RivalMeanWait: "mean wait", "平均等待";
-    RivalLongestWait: "longest wait", "最长等待";
-    RivalMeanTurnaround: "mean turnaround", "平均周转时间";
-    RivalTail: "p99 turnaround", "p99 周转时间";
-    RivalFailed: "failure count", "失败请求数";
-    RivalAttempts: "attempt ratio", "每请求尝试次数";
-    RivalLatency: "mean latency", "平均延迟";
-    RivalPeak: "replica peak", "副本数峰值";
-    RivalReversals: "reversal count", "扩缩反转次数";
-    RivalHorizontal: "The scenario's autoscaler", "场景自带的扩缩容规则";
-    RivalOptimum: "Best mean without preemption", "不抢占时的最优平均值";
-    RivalOptimumNote: "knows the future, may idle", "预知未来，可以空等";
-    RivalWorking: "Comparing…", "正在对比…";
-    RivalSame: "Your policy has the same figures as “{0}”.", "你的策略与“{0}”的各项指标相同。";
-    RivalAgainst: "Against “{0}”: {1}.", "与“{0}”相比：{1}。";
-    RivalFalls: "{0} falls from {1} to {2}", "{0}从 {1} 降到 {2}";
-    RivalRises: "{0} rises from {1} to {2}", "{0}从 {1} 升到 {2}";
-    RivalAnd: "; ", "；";
-    RivalHalts: "Your policy does not reach the end of the run. {0}", "你的策略没能运行到最后。{0}";
-    RivalTooLong: "This run is too long to compare here. A race follows it as it plays.", "这次运行太长，无法在这里对比。可以用竞赛边运行边比较。";
-    RivalUndone: "Your policy leaves {0} of {1} undone, so its figures cover only the rest.", "共 {1} 个任务，你的策略有 {0} 个没有完成，各项指标只统计了其余部分。";
-    RivalShort: "{0} undone", "{0} 个未完成";
-    RivalRace: "Race them", "同场竞赛";
+    BenchmarkTitle: "Your policy against the built-in ones", "你的策略与内置策略对比";
+    BenchmarkWholeRun: "The whole run", "整次运行";
+    BenchmarkOrder: "order", "运行次序";
+    BenchmarkMeanWait: "mean wait", "平均等待";
+    BenchmarkLongestWait: "longest wait", "最长等待";
+    BenchmarkMeanTurnaround: "mean turnaround", "平均周转时间";
+    BenchmarkTail: "p99 turnaround", "p99 周转时间";
+    BenchmarkFailed: "failure count", "失败请求数";
+    BenchmarkAttempts: "attempt ratio", "每请求尝试次数";
+    BenchmarkLatency: "mean latency", "平均延迟";
+    BenchmarkPeak: "replica peak", "副本数峰值";
+    BenchmarkReversals: "reversal count", "扩缩反转次数";
+    BenchmarkScenarioAutoscaler: "The scenario's autoscaler", "场景自带的扩缩容规则";
+    BenchmarkOptimum: "Best mean without preemption", "不抢占时的最优平均值";
+    BenchmarkOptimumNote: "knows the future, may idle", "预知未来，可以空等";
+    BenchmarkWorking: "Comparing…", "正在对比…";
+    BenchmarkSame: "Your policy has the same figures as “{0}”.", "你的策略与“{0}”的各项指标相同。";
+    BenchmarkAgainst: "Against “{0}”: {1}.", "与“{0}”相比：{1}。";
+    BenchmarkFalls: "{0} falls from {1} to {2}", "{0}从 {1} 降到 {2}";
+    BenchmarkRises: "{0} rises from {1} to {2}", "{0}从 {1} 升到 {2}";
+    BenchmarkSeparator: "; ", "；";
+    BenchmarkHalts: "Your policy does not reach the end of the run. {0}", "你的策略没能运行到最后。{0}";
+    BenchmarkTooLong: "This run is too long to compare here. A race follows it as it plays.", "这次运行太长，无法在这里对比。可以用竞赛边运行边比较。";
+    BenchmarkUndone: "Your policy leaves {0} of {1} undone, so its figures cover only the rest.", "共 {1} 个任务，你的策略有 {0} 个没有完成，各项指标只统计了其余部分。";
+    BenchmarkUnfinishedShort: "{0} undone", "{0} 个未完成";
+    BenchmarkRace: "Race them", "同场竞赛";
 
     // Code exercises.
     CodeRun: "Run the tests", "运行测试";

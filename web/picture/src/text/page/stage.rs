@@ -21,7 +21,7 @@ sections! { $ stage:
     Up: "up", "正常";
     Suspected: "suspected", "疑似故障";
     MoreTasks: "+{0}", "+{0}";
-    RunningAnd: "{0} +{1}", "{0} +{1}";
+    RunningPlusMore: "{0} +{1}", "{0} +{1}";
     WorkerLabel: "{0}: {1}, {2} running, {3} waiting, {4} % busy", "{0}：{1}，运行 {2} 个，等待 {3} 个，利用率 {4}%";
     Cpu: "CPU", "处理器";
     Memory: "memory", "内存";
@@ -42,44 +42,44 @@ sections! { $ stage:
 
     {
     // Narration.
-    NarrateCalm: "Running {0}, waiting {1}, done {2}.", "运行 {0} 个，等待 {1} 个，已完成 {2} 个。";
+    NarrateTaskCounts: "Running {0}, waiting {1}, done {2}.", "运行 {0} 个，等待 {1} 个，已完成 {2} 个。";
     FullStop: ".", "。";
-    NarrateStartVacant: "The run begins without a leader.", "运行开始时还没有领导者。";
+    NarrateStartNoLeader: "The run begins without a leader.", "运行开始时还没有领导者。";
     NarrateStartOne: "The run begins with {0} worker.", "运行开始时有 {0} 个工作节点。";
     NarrateStart: "The run begins with {0} workers.", "运行开始时有 {0} 个工作节点。";
     NarrateRequeued: "{0} is not responding: its {1} tasks are requeued", "{0} 失去联系：它的 {1} 个任务将重新分配";
     NarrateRequeuedOne: "{0} is not responding: its task is requeued", "{0} 失去联系：它的 1 个任务将重新分配";
-    NarrateBehind: "This computer cannot keep up with {0}; the run is slower than asked.", "这台电脑跟不上 {0}，实际速度较慢。";
+    NarratePlaybackLags: "This computer cannot keep up with {0}; the run is slower than asked.", "这台电脑跟不上 {0}，实际速度较慢。";
     }
 
     {
     // The headline above the stage, the caption below it, and the menu.
-    LeadOwn: "Your own scenario", "自定义场景";
-    LeadCrash: "Crash the leader", "让领导者宕机";
-    LeadCrashToo: "Crash {0} too", "让 {0} 也宕机";
-    LeadVacant: "The network is partitioned, and no node leads. Who leads next?", "网络出现分区，目前没有领导者。下一个领导者会是谁？";
-    LeadWho: "The leader has crashed. Who leads next?", "领导者已宕机。下一个领导者会是谁？";
-    LeadNew: "{0} leads now.", "现在由 {0} 担任领导者。";
-    LeadNewWhole: "{0} leads now, and no task was lost.", "现在由 {0} 担任领导者，没有任务丢失。";
-    LeadNone: "{0} of {1} nodes are up. Electing a leader takes {2}.", "{1} 个节点中只有 {0} 个在运行，至少要有 {2} 个才能选出领导者。";
-    LeadRun: "Start the run", "开始运行";
-    LeadResume: "Continue", "继续运行";
-    LeadRunOn: "Run on and see", "继续运行，看结果";
-    LeadBack: "Restart {0}", "重启 {0}";
-    LeadWorkerDown: "{0} has crashed. Its tasks go to the other workers.", "{0} 已宕机，它的任务由其他工作节点接手。";
-    LeadWorkerUnwatched: "{0} has crashed. Without a failure detector its tasks wait until it is back.", "{0} 已宕机。没有故障检测器，它的任务只能等它重启。";
-    LeadCrashWorker: "Crash {0}", "让 {0} 宕机";
-    LeadRace: "Compare policies", "比较策略";
+    HeadlineCustomScenario: "Your own scenario", "自定义场景";
+    HeadlineCrash: "Crash the leader", "让领导者宕机";
+    HeadlineCrashToo: "Crash {0} too", "让 {0} 也宕机";
+    HeadlineNoLeader: "The network is partitioned, and no node leads. Who leads next?", "网络出现分区，目前没有领导者。下一个领导者会是谁？";
+    HeadlineLeaderCrashed: "The leader has crashed. Who leads next?", "领导者已宕机。下一个领导者会是谁？";
+    HeadlineNewLeader: "{0} leads now.", "现在由 {0} 担任领导者。";
+    HeadlineNewLeaderNoLoss: "{0} leads now, and no task was lost.", "现在由 {0} 担任领导者，没有任务丢失。";
+    HeadlineNoQuorum: "{0} of {1} nodes are up. Electing a leader takes {2}.", "{1} 个节点中只有 {0} 个在运行，至少要有 {2} 个才能选出领导者。";
+    HeadlineRun: "Start the run", "开始运行";
+    HeadlineResume: "Continue", "继续运行";
+    HeadlineRunOn: "Run on and see", "继续运行，看结果";
+    HeadlineRestartNode: "Restart {0}", "重启 {0}";
+    HeadlineWorkerDown: "{0} has crashed. Its tasks go to the other workers.", "{0} 已宕机，它的任务由其他工作节点接手。";
+    HeadlineWorkerDownUndetected: "{0} has crashed. Without a failure detector its tasks wait until it is back.", "{0} 已宕机。没有故障检测器，它的任务只能等它重启。";
+    HeadlineCrashWorker: "Crash {0}", "让 {0} 宕机";
+    HeadlineRace: "Compare policies", "比较策略";
     CaptionCrashed: "{0} has crashed.", "{0} 已宕机。";
     CaptionCrashedLeader: "The others notice when they hear nothing from a leader. Running tasks go on, new ones wait.", "其余节点收不到领导者的消息就会发现。运行中的任务继续，新任务等待。";
     CaptionCrashedFollower: "A majority is left, so everything goes on.", "多数节点仍在，一切照常。";
-    CaptionStands: "{0} asks for votes.", "{0} 请求投票。";
-    CaptionStandsAfter: "{0} heard nothing from a leader for {1}, so it asks for votes.", "{0} 有 {1} 没有收到领导者的消息，于是请求投票。";
-    CaptionStandsAsHeir: "The leader hands over to {0}, which asks for votes at once.", "领导者把领导权移交给 {0}，它立即请求投票。";
-    CaptionLost: "{0} asked for votes and was not elected.", "{0} 请求了投票，但没有当选。";
-    CaptionAsksInVain: "It needs {0} votes, and cannot reach that many nodes.", "它需要 {0} 票，却联系不上这么多节点。";
-    CaptionAsks: "It needs {0} votes, its own among them.", "它需要 {0} 票，包括它自己的一票。";
-    CaptionYes: "{0} said yes. It needs {1} votes, its own among them.", "{0} 同意。它需要 {1} 票，包括它自己的一票。";
+    CaptionCampaigns: "{0} asks for votes.", "{0} 请求投票。";
+    CaptionCampaignsAfterSilence: "{0} heard nothing from a leader for {1}, so it asks for votes.", "{0} 有 {1} 没有收到领导者的消息，于是请求投票。";
+    CaptionCampaignsAfterTransfer: "The leader hands over to {0}, which asks for votes at once.", "领导者把领导权移交给 {0}，它立即请求投票。";
+    CaptionElectionLost: "{0} asked for votes and was not elected.", "{0} 请求了投票，但没有当选。";
+    CaptionMajorityUnreachable: "It needs {0} votes, and cannot reach that many nodes.", "它需要 {0} 票，却联系不上这么多节点。";
+    CaptionVotesNeeded: "It needs {0} votes, its own among them.", "它需要 {0} 票，包括它自己的一票。";
+    CaptionVotesGranted: "{0} said yes. It needs {1} votes, its own among them.", "{0} 同意。它需要 {1} 票，包括它自己的一票。";
     CaptionLeads: "{0} leads: {1} voted for it.", "{0} 成为领导者：{1} 投票给它。";
     CaptionLeadsAlone: "{0} leads.", "{0} 成为领导者。";
     CaptionWon: "{0} voted for it.", "{0} 投票给它。";
@@ -87,8 +87,8 @@ sections! { $ stage:
     CaptionCounts: "Tasks: {0} arrived, {1} done, {2} running, {3} waiting.", "共到达 {0} 个任务：完成 {1} 个，运行 {2} 个，等待 {3} 个。";
     ListComma: ", ", "、";
     RunAgain: "The run begins again, under this policy.", "已用此策略从头重新运行。";
-    LookCloser: "Look closer", "查看细节";
-    LessClose: "Less detail", "收起细节";
+    MoreDetail: "Look closer", "查看细节";
+    LessDetail: "Less detail", "收起细节";
     Menu: "Menu", "菜单";
     SlowedDown: "slowed down", "已放慢";
     SlowElections: "Slow down for elections", "选举时放慢";
@@ -99,9 +99,9 @@ sections! { $ stage:
     ControlStatusLeads: "{0} leads in term {1}.", "{0} 是任期 {1} 的领导者。";
     ControlStatusLeadsTwo: "{0} leads in term {1}, but {2} still believes that it does.", "{0} 是任期 {1} 的领导者，而 {2} 仍以为自己是领导者。";
     ControlStatusDeposed: "{0} still believes that it leads, though a later leader was elected.", "{0} 仍以为自己是领导者，其实之后已选出过新的领导者。";
-    ControlStatusFrozen: "The leader {0} is paused.", "领导者 {0} 已暂停。";
+    ControlStatusLeaderPaused: "The leader {0} is paused.", "领导者 {0} 已暂停。";
     ControlStatusMinority: "The leader {0} reaches no majority, so it can commit nothing.", "领导者 {0} 联系不上多数节点，无法提交任何条目。";
-    ControlStatusVacant: "No node leads.", "目前没有领导者。";
+    ControlStatusNoLeader: "No node leads.", "目前没有领导者。";
     ControlStatusNoMajority: "No node reaches a majority, so none can be elected.", "没有节点能联系上多数节点，选不出领导者。";
     ControlStatusCut: "The network is partitioned: {0} one-way links are down.", "网络分区：{0} 条单向链路中断。";
     ControlStatusBusy: "Busy workers: {0} of {1}.", "{1} 个工作节点中有 {0} 个在忙。";
@@ -119,8 +119,8 @@ sections! { $ stage:
     EndRejected: "{0} were rejected.", "{0} 个被拒绝。";
     EndRequeuedOne: "{0} task had to be reassigned.", "任务重新分配了 {0} 次。";
     EndRequeued: "Tasks had to be reassigned {0} times.", "任务重新分配了 {0} 次。";
-    EndOfficesOne: "The run had {0} leader, and {1} without one.", "共有 {0} 任领导者，没有领导者的时间为 {1}。";
-    EndOffices: "The run had {0} leaders, and {1} in all without one.", "先后有 {0} 任领导者，没有领导者的时间合计 {1}。";
+    EndLeaderCountOne: "The run had {0} leader, and {1} without one.", "共有 {0} 任领导者，没有领导者的时间为 {1}。";
+    EndLeaderCount: "The run had {0} leaders, and {1} in all without one.", "先后有 {0} 任领导者，没有领导者的时间合计 {1}。";
     EndStaleOne: "{0} read returned stale data.", "{0} 次读取返回了陈旧数据。";
     EndStale: "{0} reads returned stale data.", "{0} 次读取返回了陈旧数据。";
     EndRefusedOne: "Workers refused {0} order of a deposed leader.", "工作节点拒绝了旧领导者的 {0} 条指令。";

@@ -2,7 +2,7 @@
 
 use super::{ScenarioEntry, Text};
 
-/*>>ENTRIES*/ pub(super) const LINES: &[ScenarioEntry] = &[
+pub(super) const ENTRIES: &[ScenarioEntry] = &[
     (
         "mapreduce",
         Text::GroupBatch,

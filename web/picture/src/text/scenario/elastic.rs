@@ -1,8 +1,9 @@
-//! The groups, Chinese titles and Chinese summaries of the scenarios about autoscaling and sharding.
+//! The groups, Chinese titles and Chinese summaries of the scenarios about autoscaling and
+//! sharding.
 
 use super::{ScenarioEntry, Text};
 
-/*>>ENTRIES*/ pub(super) const LINES: &[ScenarioEntry] = &[
+pub(super) const ENTRIES: &[ScenarioEntry] = &[
     (
         "autoscaler-oscillates",
         Text::GroupScaling,

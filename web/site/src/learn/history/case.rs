@@ -7,23 +7,23 @@
 //! English explanation, and those of [`clocks`] and [`commit`].
 
 use super::{clocks, commit};
-use crate::learn::element::escaped;
+use crate::learn::element::escape_xml;
 use crate::learn::figure::{PHONE_WIDTH, WIDE_WIDTH, responsive_stills};
 use crate::learn::lessons_folder;
 use anyhow::{Context as _, Error, Result, ensure};
 use std::collections::BTreeMap;
 use std::fs;
 use switchyard::lab::LabInput;
-use switchyard_diagram::{Drawing, Judged, Options, Recording, Text, View};
+use switchyard_diagram::{Drawing, JudgedRecording, Options, Recording, Text, View};
 use switchyard_history::{Consistency, Outcome};
 use switchyard_picture::text::Lang;
 
 /// A map from each claim about a case to whether it is true.
-/*>>ClaimResults*/ pub(super) type Facts = BTreeMap<String, bool>;
+pub(super) type ClaimResults = BTreeMap<String, bool>;
 
 /// The name of a case and the options for checking and drawing it.
 #[derive(Clone, Copy, Default)]
-/*>>CaseSpec*/ pub(super) struct Source<'a> {
+pub(super) struct CaseSpec<'a> {
     pub history: &'a str,
     /// The placeholder values, separated by `;`.
     pub values: &'a str,
@@ -33,10 +33,10 @@ use switchyard_picture::text::Lang;
     pub view: &'a str,
 }
 
-/*>>CheckedCase*/ pub(super) struct Case {
-    judged: Judged,
+pub(super) struct CheckedCase {
+    judged: JudgedRecording,
     view: View,
-    facts: Facts,
+    facts: ClaimResults,
     /// A headline that overrides the one in the checker's explanation.
     headline: Option<Text>,
     pub consistency: String,
@@ -44,8 +44,8 @@ use switchyard_picture::text::Lang;
     pub link: Option<String>,
 }
 
-impl Case {
-    pub fn open(source: Source<'_>) -> Result<Self> {
+impl CheckedCase {
+    pub fn open(source: CaseSpec<'_>) -> Result<Self> {
         let file = |extension| {
             fs::read_to_string(
                 lessons_folder().join(format!("histories/{}.{extension}", source.history)),
@@ -61,7 +61,7 @@ impl Case {
             Some("participants") => commit::run(&text)?,
             _ => return Self::from_lab_input(&text, source),
         };
-        let judged = judge(recording, "")?;
+        let judged = check_recording(recording, "")?;
         let headline = Some(headline);
         Ok(Self {
             judged,
@@ -73,13 +73,13 @@ impl Case {
         })
     }
 
-    fn from_lab_input(text: &str, source: Source<'_>) -> Result<Self> {
+    fn from_lab_input(text: &str, source: CaseSpec<'_>) -> Result<Self> {
         let subject = LabInput::open(text).map_err(Error::msg)?;
         let recording = subject
             .recording()
             .map_err(Error::msg)?
             .context("it is a scenario of the scheduler")?;
-        let judged = judge(recording, source.consistency)?;
+        let judged = check_recording(recording, source.consistency)?;
         let Recording { history, broken: violation, question, .. } = &judged.recording;
         // For such a run (a security threat, for example), the checker's explanation has no verdict
         // and its headline only counts messages.
@@ -89,7 +89,7 @@ impl Case {
             zh: judged.caption(Lang::Zh).summary,
         });
         let holds = has_no_violation.then_some(true).or(judged.caption(Lang::En).holds);
-        let mut facts = Facts::from([
+        let mut facts = ClaimResults::from([
             ("yes".to_owned(), holds == Some(true)),
             ("no".to_owned(), holds == Some(false)),
         ]);
@@ -121,11 +121,11 @@ impl Case {
     pub fn claims_hold(&self, claims: &str) -> Result<bool> {
         claims.split(',').map(str::trim).try_fold(true, |all_hold, claim| {
             let negated = claim.strip_prefix("not ");
-            Ok(self.fact(negated.unwrap_or(claim))? == negated.is_none() && all_hold)
+            Ok(self.evaluate_claim(negated.unwrap_or(claim))? == negated.is_none() && all_hold)
         })
     }
 
-    /*>>evaluate_claim*/ fn fact(&self, claim: &str) -> Result<bool> {
+    fn evaluate_claim(&self, claim: &str) -> Result<bool> {
         let recording = &self.judged.recording;
         if let Some(value) = claim.strip_prefix("last returns ") {
             let last = recording
@@ -147,7 +147,7 @@ impl Case {
         }
         match self.facts.get(claim) {
             Some(is_true) => Ok(*is_true),
-            None => judge(recording.clone(), claim)?
+            None => check_recording(recording.clone(), claim)?
                 .caption(Lang::En)
                 .holds
                 .context("the checker cannot tell"),
@@ -174,54 +174,55 @@ impl Case {
         )
     }
 
-    /*>>verdict_html*/ pub fn verdict(&self, lang: Lang) -> String {
-        format!("<p class=\"verdict\">{}</p>", escaped(&self.headline(lang)))
+    pub fn verdict_html(&self, lang: Lang) -> String {
+        format!("<p class=\"verdict\">{}</p>", escape_xml(&self.headline(lang)))
     }
 
     pub fn draw(&self, width: u32, lang: Lang) -> Drawing {
         self.judged.draw(&Options { view: self.view, width, language: lang, ..Options::default() })
     }
 
-    /*>>stills_html*/ pub fn stills(&self, lang: Lang) -> String {
+    pub fn stills_html(&self, lang: Lang) -> String {
         responsive_stills([WIDE_WIDTH, PHONE_WIDTH].map(|width| self.draw(width, lang).svg))
     }
 
     /// Returns the reasons for the verdict as HTML. They refer to operation bars, so they are
     /// omitted for a space-time diagram.
-    /*>>reasons_html*/ pub fn reasons(&self, lang: Lang) -> String {
+    pub fn reasons_html(&self, lang: Lang) -> String {
         let reasons =
             self.judged.caption(lang).reasons.into_iter().filter(|_| self.view == View::Operations);
         reasons
             .map(|(question, answer)| {
                 format!(
                     "<p class=\"reason\"><b>{}</b> {}</p>",
-                    escaped(&question),
-                    escaped(&answer)
+                    escape_xml(&question),
+                    escape_xml(&answer)
                 )
             })
             .collect()
     }
 
-    /*>>transcript_html*/ pub fn transcript(&self, lang: Lang) -> String {
+    pub fn transcript_html(&self, lang: Lang) -> String {
         let Drawing { stops, legend, .. } = self.draw(WIDE_WIDTH, lang);
         // In a clock figure, the legend would wrongly describe the compared events as successes.
         let legend = if self.link.is_some() { legend } else { String::new() };
         let stops: String =
-            stops.iter().map(|stop| format!("<li>{}</li>", escaped(&stop.sentence))).collect();
+            stops.iter().map(|stop| format!("<li>{}</li>", escape_xml(&stop.sentence))).collect();
         let title = lang.pick("The picture in words", "图的文字版");
-        let legend = escaped(&legend);
+        let legend = escape_xml(&legend);
         format!(
             "<details class=\"transcript\"><summary>{title}</summary><p>{legend}</p><ol>{stops}</ol></details>"
         )
     }
 }
 
-/*>>check_recording*/ fn judge(recording: Recording, model: &str) -> Result<Judged> {
+fn check_recording(recording: Recording, model: &str) -> Result<JudgedRecording> {
     let parse_model = |model| {
-        Consistency::named(model).with_context(|| format!("there is no fact or model {model:?}"))
+        Consistency::from_name(model)
+            .with_context(|| format!("there is no fact or model {model:?}"))
     };
     let consistency = Some(model).filter(|model| !model.is_empty()).map(parse_model).transpose()?;
-    Judged::new(recording, consistency).map_err(|error| Error::msg(error.to_string()))
+    JudgedRecording::new(recording, consistency).map_err(|error| Error::msg(error.to_string()))
 }
 
 #[cfg(test)]
@@ -231,7 +232,12 @@ mod tests {
     #[test]
     fn a_threat_has_a_verdict_whether_or_not_the_attack_succeeds() {
         let open = |values| {
-            Case::open(Source { history: "security-replay", values, ..Source::default() }).unwrap()
+            CheckedCase::open(CaseSpec {
+                history: "security-replay",
+                values,
+                ..CaseSpec::default()
+            })
+            .unwrap()
         };
         assert!(
             open("tokens")

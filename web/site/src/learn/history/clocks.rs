@@ -6,11 +6,11 @@
 //! supported claims are `a before b`, `a concurrent b` and `a lower b`. The last compares physical
 //! timestamps if those are shown, and Lamport timestamps otherwise.
 
-use super::case::Facts;
+use super::case::ClaimResults;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use serde::Deserialize;
 use switchyard::scenario::from_text;
-use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Text, text};
+use switchyard_diagram::{Mark, Message, Recording, Severity, Text, TimeScale, text};
 
 /// The real time from one event to the next.
 const GAP_MS: i64 = 10;
@@ -49,12 +49,12 @@ struct Event<'a> {
 }
 
 impl Event<'_> {
-    /*>>happens_before*/ fn is_before(&self, other: &Self) -> bool {
+    fn happens_before(&self, other: &Self) -> bool {
         self.vector != other.vector
             && self.vector.iter().zip(&other.vector).all(|(local, other)| local <= other)
     }
 
-    /*>>format_vector*/ fn entries(&self) -> String {
+    fn format_vector(&self) -> String {
         self.vector.iter().map(u32::to_string).collect::<Vec<_>>().join(",")
     }
 
@@ -63,14 +63,14 @@ impl Event<'_> {
     fn message_stamp(&self, clock: Clock) -> String {
         match clock {
             Clock::Lamport => format!("t = {}", self.lamport),
-            Clock::Vector => format!("V = ({})", self.entries()),
+            Clock::Vector => format!("V = ({})", self.format_vector()),
             Clock::Hidden | Clock::Physical | Clock::Both => String::new(),
         }
     }
 
     fn label(&self, clock: Clock) -> String {
         let Self { name, physical_ms, lamport, .. } = self;
-        let vector = self.entries();
+        let vector = self.format_vector();
         match clock {
             Clock::Hidden => (*name).to_owned(),
             Clock::Physical => format!("{name}: {physical_ms} ms"),
@@ -81,7 +81,7 @@ impl Event<'_> {
     }
 }
 
-pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
+pub(super) fn run(text: &str) -> Result<(Recording, ClaimResults, Text)> {
     let spec: ClocksSpec = from_text(text).map_err(|error| anyhow!("{error}"))?;
     let event_index = |name: &String| {
         spec.events
@@ -123,7 +123,7 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
         }
     };
     let recording = Recording {
-        scale: Scale::Steps,
+        scale: TimeScale::Steps,
         lanes: spec.processes.iter().map(|(name, _)| name.clone()).collect(),
         marks: events.iter().enumerate().map(mark).collect(),
         messages: messages.iter().map(message).collect(),
@@ -131,7 +131,7 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
     };
     Ok((
         recording,
-        facts(&events, spec.clock),
+        evaluate_claims(&events, spec.clock),
         headline(compared.map(|index| &events[index]), spec.clock),
     ))
 }
@@ -162,13 +162,13 @@ fn stamp_events<'a>(
         }
         vector[lane] += 1;
         let (_, clock_offset_ms) = spec.processes[lane];
-let physical_ms = clock_offset_ms + GAP_MS * (index as i64 + 1);
+        let physical_ms = clock_offset_ms + GAP_MS * (index as i64 + 1);
         events.push(Event { name, lane, physical_ms, lamport: lamport + 1, vector });
     }
     Ok(events)
 }
 
-/*>>evaluate_claims*/ fn facts(events: &[Event<'_>], clock: Clock) -> Facts {
+fn evaluate_claims(events: &[Event<'_>], clock: Clock) -> ClaimResults {
     let stamp = |event: &Event<'_>| {
         if clock == Clock::Physical { event.physical_ms } else { event.lamport }
     };
@@ -177,17 +177,21 @@ let physical_ms = clock_offset_ms + GAP_MS * (index as i64 + 1);
         .flat_map(|a| events.iter().map(move |b| (a, b)))
         .filter(|(a, b)| a.name != b.name);
     let facts = pairs.flat_map(|(a, b)| {
-        let is_concurrent = !a.is_before(b) && !b.is_before(a);
-        [("before", a.is_before(b)), ("concurrent", is_concurrent), ("lower", stamp(a) < stamp(b))]
-            .map(|(relation, holds)| (format!("{} {relation} {}", a.name, b.name), holds))
+        let is_concurrent = !a.happens_before(b) && !b.happens_before(a);
+        [
+            ("before", a.happens_before(b)),
+            ("concurrent", is_concurrent),
+            ("lower", stamp(a) < stamp(b)),
+        ]
+        .map(|(relation, holds)| (format!("{} {relation} {}", a.name, b.name), holds))
     });
     facts.collect()
 }
 
 fn headline([left, right]: [&Event<'_>; 2], clock: Clock) -> Text {
-    let (first, second) = if right.is_before(left) { (right, left) } else { (left, right) };
+    let (first, second) = if right.happens_before(left) { (right, left) } else { (left, right) };
     let (a, b) = (first.name, second.name);
-    if !first.is_before(second) {
+    if !first.happens_before(second) {
         text!("{a} and {b} are concurrent.", "{a} 与 {b} 并发。")
     } else if clock == Clock::Physical && first.physical_ms > second.physical_ms {
         text!(

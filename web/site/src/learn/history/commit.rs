@@ -10,9 +10,9 @@
 
 mod protocol;
 
-use super::case::Facts;
+use super::case::ClaimResults;
 use anyhow::{Result, anyhow, ensure};
-use protocol::{COORDINATOR, Protocol, Record};
+use protocol::{COORDINATOR, CommitRun, DiskRecord};
 use serde::Deserialize;
 use std::collections::BTreeMap;
 use switchyard::scenario::from_text;
@@ -28,20 +28,22 @@ struct CommitSpec {
     steps: String,
     /// Whether to inject a bug: the coordinator commits on the first Yes.
     #[serde(default)]
-    /*>>commits_early*/ hasty: bool,
+    #[serde(rename = "hasty")]
+    commits_early: bool,
     /// Whether the headline describes all runs of the model instead of this one.
     #[serde(default)]
     explore: bool,
 }
 
 /// The last record that each node wrote to disk, starting with the coordinator.
-type Disks = Vec<Option<Record>>;
+type Disks = Vec<Option<DiskRecord>>;
 
 /// Returns every reachable state with its disk contents. States are opaque, so the contents are
 /// derived from the steps that lead to them.
 fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
-    let record =
-        |decision| if decision == Decision::Commit { Record::Commit } else { Record::Abort };
+    let record = |decision| {
+        if decision == Decision::Commit { DiskRecord::Commit } else { DiskRecord::Abort }
+    };
     let mut seen = BTreeMap::new();
     let mut pending = vec![(model.start(), vec![None; model.lanes().len()])];
     while let Some((state, disks)) = pending.pop() {
@@ -54,8 +56,8 @@ fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
             let lane = model.tell(&state, step).lane;
             let mut disks = disks.clone();
             disks[lane] = match *step {
-                Step::Prepare(_) => Some(Record::Prepared),
-                Step::Refuse(_) => Some(Record::Abort),
+                Step::Prepare(_) => Some(DiskRecord::Prepared),
+                Step::Refuse(_) => Some(DiskRecord::Abort),
                 Step::Decide(decision) | Step::Learn(_, decision) => Some(record(decision)),
                 Step::Count(_) => None,
             };
@@ -66,16 +68,16 @@ fn reachable(model: &TwoPhaseCommit) -> BTreeMap<State, Disks> {
 }
 
 fn is_atomic(disks: &Disks) -> bool {
-    ![Record::Commit, Record::Abort]
+    ![DiskRecord::Commit, DiskRecord::Abort]
         .iter()
         .all(|outcome| disks[COORDINATOR + 1..].contains(&Some(*outcome)))
 }
 
-pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
-    let CommitSpec { participants, steps, hasty, explore } =
+pub(super) fn run(text: &str) -> Result<(Recording, ClaimResults, Text)> {
+    let CommitSpec { participants, steps, commits_early: hasty, explore } =
         from_text(text).map_err(|error| anyhow!("{error}"))?;
     let model = TwoPhaseCommit { managers: participants, hasty, ..TwoPhaseCommit::default() };
-    let Protocol { nodes, recording, .. } = Protocol::run(model.lanes(), hasty, &steps)?;
+    let CommitRun { nodes, recording, .. } = CommitRun::run(model.lanes(), hasty, &steps)?;
     let reachable_states = reachable(&model);
     let disks: Disks = nodes.iter().map(|node| node.disk).collect();
     ensure!(
@@ -86,12 +88,13 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
     let matches_survivors = |other: &&Disks| {
         nodes.iter().zip(*other).all(|(node, disk)| node.is_down || node.disk == *disk)
     };
-    let [may_have_committed, may_have_aborted] = [Record::Commit, Record::Abort].map(|decision| {
-        reachable_states
-            .values()
-            .filter(matches_survivors)
-            .any(|other| other[COORDINATOR] == Some(decision))
-    });
+    let [may_have_committed, may_have_aborted] =
+        [DiskRecord::Commit, DiskRecord::Abort].map(|decision| {
+            reachable_states
+                .values()
+                .filter(matches_survivors)
+                .any(|other| other[COORDINATOR] == Some(decision))
+        });
     let states = reachable_states.len();
     let violations = reachable_states.values().filter(|other| !is_atomic(other)).count();
     let messages = recording.messages.len();
@@ -105,13 +108,13 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
         ("locks held", is_locked),
         (&format!("{messages} messages"), true),
     ];
-    let mut facts: Facts =
+    let mut facts: ClaimResults =
         verdicts.into_iter().map(|(claim, holds)| (claim.to_owned(), holds)).collect();
     for (name, disk) in recording.lanes.iter().zip(&disks).skip(1) {
         let state_names = [
-            ("prepared", Record::Prepared),
-            ("committed", Record::Commit),
-            ("aborted", Record::Abort),
+            ("prepared", DiskRecord::Prepared),
+            ("committed", DiskRecord::Commit),
+            ("aborted", DiskRecord::Abort),
         ];
         facts.extend(
             state_names.map(|(state_name, record)| {
@@ -129,7 +132,7 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
             "不安全：{states} 个可达状态中，有 {violations} 个是有的参与者提交、有的中止。"
         ),
         _ if !nodes[COORDINATOR].is_down => match disks[COORDINATOR] {
-            Some(Record::Commit) => {
+            Some(DiskRecord::Commit) => {
                 text!(
                     "The transaction commits, with {messages} messages.",
                     "事务提交，共 {messages} 条消息。"
@@ -163,7 +166,11 @@ pub(super) fn run(text: &str) -> Result<(Recording, Facts, Text)> {
 mod tests {
     use super::*;
 
-    fn run_script(participants: u8, hasty: bool, steps: &str) -> Result<(Recording, Facts, Text)> {
+    fn run_script(
+        participants: u8,
+        hasty: bool,
+        steps: &str,
+    ) -> Result<(Recording, ClaimResults, Text)> {
         run(&format!("{{participants: {participants}, hasty: {hasty}, steps: '{steps}'}}"))
     }
 

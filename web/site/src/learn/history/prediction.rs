@@ -1,17 +1,17 @@
 //! Multiple-choice questions answered by a checker: the correct choice is the only one whose claims
 //! hold.
 
-use super::case::{Case, Source};
-use crate::learn::element::escaped;
+use super::case::{CaseSpec, CheckedCase};
+use crate::learn::element::escape_xml;
 use crate::learn::labels::UiText;
-use crate::learn::question::{radios, skip_button};
+use crate::learn::question::{choice_radio_buttons, skip_button};
 use anyhow::{Result, anyhow, bail};
 use serde::Deserialize;
 use switchyard::scenario::from_text;
 use switchyard_picture::text::Lang;
 
 /// The info string of the fenced block.
-/*>>FENCE_LABEL*/ pub const BLOCK: &str = "prediction";
+pub const FENCE_LABEL: &str = "prediction";
 
 /// The contents of a `prediction` block in a chapter.
 #[derive(Clone, Debug, Default, Deserialize)]
@@ -22,15 +22,18 @@ pub struct Prediction {
     /// The name of the history or run that the question is about.
     pub history: String,
     /// Placeholder values for the picture above the question, or `None` for no picture.
-    /*>>preview_values*/ pub before: Option<String>,
+    #[serde(rename = "before")]
+    pub preview_values: Option<String>,
     /// Placeholder values with which the history is checked.
     pub values: String,
     /// The question text.
-    /*>>prompt*/ pub ask: String,
+    #[serde(rename = "ask")]
+    pub prompt: String,
     /// The possible answers.
     pub choices: Vec<Choice>,
     /// The explanation shown with the answer.
-    /*>>explanation*/ pub because: String,
+    #[serde(rename = "because")]
+    pub explanation: String,
 }
 
 /// One of several answers.
@@ -38,9 +41,11 @@ pub struct Prediction {
 #[serde(deny_unknown_fields)]
 pub struct Choice {
     /// The answer text.
-    /*>>label*/ pub say: String,
+    #[serde(rename = "say")]
+    pub label: String,
     /// The claims that must hold for this answer to be correct.
-    /*>>claims*/ pub when: String,
+    #[serde(rename = "when")]
+    pub claims: String,
     /// Placeholder values that override the prediction's, unless empty.
     #[serde(default)]
     pub values: String,
@@ -55,9 +60,9 @@ impl Prediction {
         from_text(block).map_err(|error| anyhow!("{error}"))
     }
 
-    fn case(&self, values: &str) -> Result<Case> {
+    fn case(&self, values: &str) -> Result<CheckedCase> {
         let values = if values.is_empty() { &self.values } else { values };
-        Case::open(Source { history: &self.history, values, ..Source::default() })
+        CheckedCase::open(CaseSpec { history: &self.history, values, ..CaseSpec::default() })
     }
 
     /// Renders the question as HTML. `lesson` is the key of its chapter.
@@ -69,32 +74,33 @@ impl Prediction {
         let mut correct_choices = Vec::new();
         for (number, choice) in self.choices.iter().enumerate() {
             let case = self.case(&choice.values)?;
-            correct_choices.extend(case.claims_hold(&choice.when)?.then_some((number, case)));
+            correct_choices.extend(case.claims_hold(&choice.claims)?.then_some((number, case)));
         }
         let [(correct_index, case)] = &correct_choices[..] else {
             bail!("{} choices are right", correct_choices.len())
         };
-        let before = self.before.as_deref().map(|values| self.case(values)).transpose()?;
-        let before =
-            before.map(|case| case.stills(lang) + &case.transcript(lang)).unwrap_or_default();
+        let before = self.preview_values.as_deref().map(|values| self.case(values)).transpose()?;
+        let before = before
+            .map(|case| case.stills_html(lang) + &case.transcript_html(lang))
+            .unwrap_or_default();
         // Do not repeat the picture in the answer if it is already shown above the question.
-        let after = if self.before.as_ref() == Some(&self.values) {
+        let after = if self.preview_values.as_ref() == Some(&self.values) {
             String::new()
         } else {
-            case.stills(lang)
+            case.stills_html(lang)
         };
         Ok(format!(
             "<section class=\"question judged\" data-place=\"{question_id}\"><p class=\"kind\">{}</p>{before}\
              <fieldset><legend>{}</legend>{}</fieldset><details data-right=\"{correct_index}\"><summary>{}</summary>\
              <p class=\"answer\">{} <strong>{}</strong></p><p>{}</p>{}{after}</details>{}</section>",
             UiText::Predict.translate(lang),
-            escaped(&self.ask),
-            radios(&question_id, self.choices.iter().map(|choice| &*choice.say)),
+            escape_xml(&self.prompt),
+            choice_radio_buttons(&question_id, self.choices.iter().map(|choice| &*choice.label)),
             lang.pick("Ask the checker", "看检查器的结论"),
             UiText::Answer.translate(lang),
-            escaped(&self.choices[*correct_index].say),
-            escaped(&self.because),
-            case.verdict(lang),
+            escape_xml(&self.choices[*correct_index].label),
+            escape_xml(&self.explanation),
+            case.verdict_html(lang),
             skip_button(lang),
         ))
     }

@@ -5,23 +5,23 @@
 //! every combination, and its script shows the chosen one. [`switchyard::exercise::puzzle`]
 //! provides the completion codes.
 
-use super::case::{Case, Source};
-use crate::learn::element::escaped;
-use crate::learn::figure::{PHONE_WIDTH, knob_button};
+use super::case::{CaseSpec, CheckedCase};
+use crate::learn::element::escape_xml;
+use crate::learn::figure::{PHONE_WIDTH, variant_radio_button};
 use crate::learn::labels::UiText;
 use crate::learn::lessons_folder;
 use anyhow::{Context as _, Result, anyhow, ensure};
 use serde::Deserialize;
 use std::fs;
-use switchyard::exercise::{Goal, Words, puzzle};
+use switchyard::exercise::{Goal, LocalisedText, puzzle};
 use switchyard::scenario::from_text;
 use switchyard_picture::text::Lang;
 
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct PuzzleSpec {
-    task: Words,
-    hint: Words,
+    task: LocalisedText,
+    hint: LocalisedText,
     history: String,
     choices: Vec<Choice>,
     goals: Vec<Goal>,
@@ -30,15 +30,16 @@ struct PuzzleSpec {
 #[derive(Deserialize)]
 #[serde(deny_unknown_fields)]
 struct Choice {
-    /*>>label*/ say: Words,
+    #[serde(rename = "say")]
+    label: LocalisedText,
     /// Each option's placeholder value and display name.
-    options: Vec<(String, Words)>,
+    options: Vec<(String, LocalisedText)>,
 }
 
 /// One combination of options and its evaluation.
 struct Attempt {
     chosen: Vec<u8>,
-    case: Case,
+    case: CheckedCase,
     /// Whether each goal is met.
     met: Vec<bool>,
 }
@@ -54,10 +55,10 @@ pub fn is_puzzle(key: &str) -> bool {
 /// Returns an error if the solutions differ from those used to verify completion codes, or the
 /// initial selection already solves the puzzle.
 pub fn check(key: &str) -> Result<()> {
-    judge_all(key).map(drop)
+    evaluate_combinations(key).map(drop)
 }
 
-/*>>evaluate_combinations*/ fn judge_all(key: &str) -> Result<(PuzzleSpec, Vec<Attempt>)> {
+fn evaluate_combinations(key: &str) -> Result<(PuzzleSpec, Vec<Attempt>)> {
     let text = fs::read_to_string(lessons_folder().join(format!("puzzles/{key}.yaml")))
         .context("no file")?;
     let spec: PuzzleSpec = from_text(&text).map_err(|error| anyhow!("{error}"))?;
@@ -90,7 +91,8 @@ impl PuzzleSpec {
             .zip(&chosen)
             .map(|(choice, index)| &*choice.options[usize::from(*index)].0);
         let values = &values.collect::<Vec<_>>().join(";");
-        let case = Case::open(Source { history: &self.history, values, ..Source::default() })?;
+        let case =
+            CheckedCase::open(CaseSpec { history: &self.history, values, ..CaseSpec::default() })?;
         let met =
             self.goals.iter().map(|goal| case.claims_hold(&goal.when)).collect::<Result<_>>()?;
         Ok(Attempt { chosen, case, met })
@@ -102,14 +104,13 @@ impl PuzzleSpec {
 /// # Errors
 /// Returns an error in the same cases as [`check`].
 pub fn html(key: &str, lang: Lang) -> Result<String> {
-    let (spec, attempts) = judge_all(key)?;
-    let translate = |text: &Words| escaped(text.translate(lang.tag()));
-    let radio_group = |(number, Choice { say: label, options }): (usize, &Choice)| {
+    let (spec, attempts) = evaluate_combinations(key)?;
+    let translate = |text: &LocalisedText| escape_xml(text.translate(lang.tag()));
+    let radio_group = |(number, Choice { label, options }): (usize, &Choice)| {
         let group_id = format!("{key}-choice{number}");
-        let options = options
-            .iter()
-            .enumerate()
-            .map(|(number, (_, name))| knob_button(&group_id, number, name.translate(lang.tag())));
+        let options = options.iter().enumerate().map(|(number, (_, name))| {
+            variant_radio_button(&group_id, number, name.translate(lang.tag()))
+        });
         format!(
             "<fieldset class=\"knob\"><legend>{}</legend>{}</fieldset>",
             translate(label),
@@ -145,7 +146,7 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
         );
         pictures += &format!(
             "<div {attributes}>{}{}</div>",
-            case.verdict(lang),
+            case.verdict_html(lang),
             case.draw(PHONE_WIDTH, lang).svg
         );
     }
@@ -158,7 +159,7 @@ pub fn html(key: &str, lang: Lang) -> Result<String> {
         spec.choices.iter().enumerate().map(radio_group).collect::<String>(),
         lang.pick("A hint", "提示"),
         translate(&spec.hint),
-        UiText::Code.translate(lang),
+        UiText::CompletionCode.translate(lang),
     );
     // A blank line would end the HTML in Markdown.
     Ok(html.replace('\n', " "))

@@ -1,6 +1,6 @@
 //! Tests of section 5.3 of the Raft paper, which the comments quote: log replication.
 
-use crate::raft::cluster::{Cluster, Message, disk, id};
+use crate::raft::cluster::{Cluster, Message, id, storage_with_log};
 use switchyard_consensus::Role;
 use switchyard_consensus::raft::{AppendRule, Params, Timer, Why};
 
@@ -9,32 +9,32 @@ use switchyard_consensus::raft::{AppendRule, Params, Timer, Why};
 /// replicated, the leader applies the entry."
 #[test]
 fn a_command_is_appended_sent_on_and_applied_once_a_majority_has_it() {
-    let mut cluster = Cluster::new(5, Params::paper());
+    let mut cluster = Cluster::new(5, Params::without_extensions());
     cluster.elect(id(0));
     cluster.propose(id(0), 7);
     assert_eq!(cluster.network.len(), 4);
-    assert_eq!(cluster.log(id(0)).len(), 2);
-    assert_eq!(cluster.commit(id(0)), 1);
-    cluster.settle_among(&[0, 1]);
-    assert!(cluster.machine(id(0)).done.is_empty());
-    cluster.fire(id(0), Timer::Heartbeat);
-    cluster.settle_among(&[0, 1, 2]);
-    assert!(cluster.machine(id(0)).done.contains(&7));
+    assert_eq!(cluster.log_terms(id(0)).len(), 2);
+    assert_eq!(cluster.commit_index(id(0)), 1);
+    cluster.deliver_among(&[0, 1]);
+    assert!(cluster.machine(id(0)).executed_commands.is_empty());
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    cluster.deliver_among(&[0, 1, 2]);
+    assert!(cluster.machine(id(0)).executed_commands.contains(&7));
 }
 
 /// "Once a follower learns that a log entry is committed, it applies the entry to its local state
 /// machine (in log order)"; it learns it with "future AppendEntries RPCs (including heartbeats)".
 #[test]
 fn followers_learn_of_commits_with_the_next_append() {
-    let mut cluster = Cluster::new(3, Params::paper());
+    let mut cluster = Cluster::new(3, Params::without_extensions());
     cluster.elect(id(0));
     cluster.propose(id(0), 7);
-    cluster.settle();
-    assert_eq!(cluster.commit(id(0)), 2);
-    assert_eq!(cluster.commit(id(1)), 1);
-    cluster.fire(id(0), Timer::Heartbeat);
-    cluster.settle();
-    assert_eq!(cluster.commit(id(1)), 2);
+    cluster.deliver_all();
+    assert_eq!(cluster.commit_index(id(0)), 2);
+    assert_eq!(cluster.commit_index(id(1)), 1);
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    cluster.deliver_all();
+    assert_eq!(cluster.commit_index(id(1)), 2);
     assert_eq!(cluster.machine(id(1)), cluster.machine(id(0)));
 }
 
@@ -42,18 +42,18 @@ fn followers_learn_of_commits_with_the_next_append() {
 /// AppendEntries RPCs indefinitely."
 #[test]
 fn the_leader_retries_until_a_follower_has_everything() {
-    let mut cluster = Cluster::new(3, Params::paper());
+    let mut cluster = Cluster::new(3, Params::without_extensions());
     cluster.elect(id(0));
     cluster.crash(id(2), 0);
     for command in 0..20 {
         cluster.propose(id(0), command);
-        cluster.fire(id(0), Timer::Heartbeat);
-        cluster.settle();
+        cluster.fire_timer(id(0), Timer::Heartbeat);
+        cluster.deliver_all();
     }
     cluster.restart(id(2));
-    cluster.fire(id(0), Timer::Heartbeat);
-    cluster.settle();
-    assert_eq!(cluster.log(id(2)), cluster.log(id(0)));
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    cluster.deliver_all();
+    assert_eq!(cluster.log_terms(id(2)), cluster.log_terms(id(0)));
 }
 
 /// "This also commits all preceding entries in the leader's log, including entries created by
@@ -61,13 +61,13 @@ fn the_leader_retries_until_a_follower_has_everything() {
 #[test]
 fn committing_an_entry_commits_all_earlier_entries() {
     let mut cluster = Cluster::with_disks(
-        vec![disk(2, &[1, 2, 2]), disk(2, &[1]), disk(2, &[1])],
-        Params::paper(),
+        vec![storage_with_log(2, &[1, 2, 2]), storage_with_log(2, &[1]), storage_with_log(2, &[1])],
+        Params::without_extensions(),
     );
     cluster.time_out(id(0));
-    cluster.settle();
-    assert_eq!(cluster.log(id(0)), vec![1, 2, 2, 3]);
-    assert_eq!(cluster.commit(id(0)), 4);
+    cluster.deliver_all();
+    assert_eq!(cluster.log_terms(id(0)), vec![1, 2, 2, 3]);
+    assert_eq!(cluster.commit_index(id(0)), 4);
 }
 
 /// "If the follower does not find an entry in its log with the same index and term, then it refuses
@@ -77,10 +77,14 @@ fn consistency_check_rejects_an_append_without_a_matching_previous_entry() {
     for (follower, rule) in
         [(vec![1], AppendRule::LogTooShort), (vec![1, 1, 1], AppendRule::TermDiffers)]
     {
-        let disks = vec![disk(2, &[1, 2, 2]), disk(2, &follower), disk(2, &[])];
-        let mut cluster = Cluster::with_disks(disks, Params::paper());
+        let disks = vec![
+            storage_with_log(2, &[1, 2, 2]),
+            storage_with_log(2, &follower),
+            storage_with_log(2, &[]),
+        ];
+        let mut cluster = Cluster::with_disks(disks, Params::without_extensions());
         cluster.time_out(id(0));
-        cluster.settle();
+        cluster.deliver_all();
         let refused = cluster.notes.iter().find_map(|(replica, reason)| match reason {
             Why::AppendRejected { rule, prev_log_index, .. } if *replica == id(1) => {
                 Some((*rule, prev_log_index.0))
@@ -88,7 +92,7 @@ fn consistency_check_rejects_an_append_without_a_matching_previous_entry() {
             _ => None,
         });
         assert_eq!(refused, Some((rule, 3)));
-        assert_eq!(cluster.log(id(1)), [1, 2, 2, 3]);
+        assert_eq!(cluster.log_terms(id(1)), [1, 2, 2, 3]);
     }
 }
 
@@ -106,12 +110,14 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
         &[1, 1, 1, 2, 2, 2, 3, 3, 3, 3, 3],
     ];
     for fast_backtracking in [false, true] {
-        let params = Params { fast_backtracking, ..Params::paper() };
-        let disks =
-            [disk(7, &leader)].into_iter().chain(followers.map(|terms| disk(7, terms))).collect();
+        let params = Params { fast_backtracking, ..Params::without_extensions() };
+        let disks = [storage_with_log(7, &leader)]
+            .into_iter()
+            .chain(followers.map(|terms| storage_with_log(7, terms)))
+            .collect();
         let mut cluster = Cluster::with_disks(disks, params);
         cluster.time_out(id(0));
-        cluster.settle();
+        cluster.deliver_all();
         // (a), (b), (e) and (f) are enough for a majority; (c) and (d) have better logs and refuse.
         let refused = cluster
             .notes
@@ -122,7 +128,11 @@ fn figure_7_every_follower_comes_to_the_leaders_log() {
         assert_eq!(cluster.term(id(0)), 8);
         assert_eq!(refused, 2);
         for follower in cluster.ids() {
-            assert_eq!(cluster.log(follower), [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8], "{follower}");
+            assert_eq!(
+                cluster.log_terms(follower),
+                [1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8],
+                "{follower}"
+            );
         }
     }
 }
@@ -135,12 +145,18 @@ fn fast_backtracking_needs_one_message_per_term_instead_of_per_entry() {
     let rejections = |fast_backtracking| {
         let follower: Vec<u64> = [vec![1], vec![2; 10], vec![3; 10], vec![4; 10]].concat();
         let leader: Vec<u64> = [vec![1], vec![5; 30]].concat();
-        let disks = vec![disk(5, &leader), disk(5, &follower), disk(5, &[])];
-        let mut cluster =
-            Cluster::with_disks(disks, Params { fast_backtracking, ..Params::paper() });
+        let disks = vec![
+            storage_with_log(5, &leader),
+            storage_with_log(5, &follower),
+            storage_with_log(5, &[]),
+        ];
+        let mut cluster = Cluster::with_disks(
+            disks,
+            Params { fast_backtracking, ..Params::without_extensions() },
+        );
         cluster.time_out(id(0));
-        cluster.settle();
-        assert_eq!(cluster.log(id(1)), cluster.log(id(0)));
+        cluster.deliver_all();
+        assert_eq!(cluster.log_terms(id(1)), cluster.log_terms(id(0)));
         let is_rejection_by_follower = |(replica, reason): &&_| {
             *replica == id(1) && matches!(reason, Why::AppendRejected { .. })
         };
@@ -153,45 +169,49 @@ fn fast_backtracking_needs_one_message_per_term_instead_of_per_entry() {
 /// "A leader never overwrites or deletes entries in its own log (the Leader Append-Only Property)."
 #[test]
 fn a_leader_never_overwrites_its_log() {
-    let disks = vec![disk(3, &[1, 1, 3]), disk(3, &[1, 2, 2, 2, 2]), disk(3, &[1])];
-    let mut cluster = Cluster::with_disks(disks, Params::paper());
+    let disks = vec![
+        storage_with_log(3, &[1, 1, 3]),
+        storage_with_log(3, &[1, 2, 2, 2, 2]),
+        storage_with_log(3, &[1]),
+    ];
+    let mut cluster = Cluster::with_disks(disks, Params::without_extensions());
     cluster.time_out(id(0));
-    cluster.settle();
-    assert_eq!(cluster.log(id(0)), [1, 1, 3, 4]);
-    assert_eq!(cluster.log(id(1)), [1, 1, 3, 4]);
+    cluster.deliver_all();
+    assert_eq!(cluster.log_terms(id(0)), [1, 1, 3, 4]);
+    assert_eq!(cluster.log_terms(id(1)), [1, 1, 3, 4]);
 }
 
 /// Figure 2, AppendEntries rule 3: only "if an existing entry conflicts with a new one" is anything
 /// deleted.
 #[test]
 fn a_late_append_deletes_nothing() {
-    let mut cluster = Cluster::new(3, Params::paper());
+    let mut cluster = Cluster::new(3, Params::without_extensions());
     cluster.elect(id(0));
     cluster.propose(id(0), 1);
-    let late = cluster.take(id(1)).expect("the first goes to the second replica");
-    cluster.settle();
+    let late = cluster.take_message_to(id(1)).expect("the first goes to the second replica");
+    cluster.deliver_all();
     for command in 2..5 {
         cluster.propose(id(0), command);
-        cluster.fire(id(0), Timer::Heartbeat);
-        cluster.settle();
+        cluster.fire_timer(id(0), Timer::Heartbeat);
+        cluster.deliver_all();
     }
-    let before = cluster.log(id(1));
+    let before = cluster.log_terms(id(1));
     assert_eq!(before.len(), 5);
     cluster.deliver(late);
-    assert_eq!(cluster.log(id(1)), before);
+    assert_eq!(cluster.log_terms(id(1)), before);
 }
 
 /// "A single slow follower will not impact performance": a round trip to the fastest majority
 /// commits.
 #[test]
 fn one_round_trip_to_a_majority_commits() {
-    let mut cluster = Cluster::new(5, Params::paper());
+    let mut cluster = Cluster::new(5, Params::without_extensions());
     cluster.elect(id(0));
     cluster.propose(id(0), 1);
     for follower in [id(1), id(2)] {
-        let append = cluster.take(follower).expect("it goes to all");
+        let append = cluster.take_message_to(follower).expect("it goes to all");
         cluster.deliver(append);
     }
-    cluster.settle_if(|envelope| matches!(envelope.message, Message::AppendEntriesReply { .. }));
-    assert_eq!(cluster.commit(id(0)), 2);
+    cluster.deliver_only(|envelope| matches!(envelope.message, Message::AppendEntriesReply { .. }));
+    assert_eq!(cluster.commit_index(id(0)), 2);
 }

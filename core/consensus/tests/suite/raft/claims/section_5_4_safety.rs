@@ -1,8 +1,8 @@
 //! Tests of section 5.4 of the Raft paper, which the comments quote: the restrictions on elections
 //! and commits that ensure safety.
 
-use crate::raft::cluster::{Cluster, Message, Storage, disk, id};
-use switchyard_consensus::raft::{Params, SettingRole, Timer, VoteRule, Why};
+use crate::raft::cluster::{Cluster, Message, Storage, id, storage_with_log};
+use switchyard_consensus::raft::{Params, PresetRole, Timer, VoteRule, Why};
 use switchyard_consensus::{Index, Role};
 
 /// 5.4.1: "the voter denies its vote if its own log is more up-to-date than that of the candidate.
@@ -18,10 +18,12 @@ fn voter_with_a_more_up_to_date_log_denies_its_vote() {
         (vec![1, 1, 1], vec![2], false),
         (vec![], vec![1], false),
     ] {
-        let mut cluster =
-            Cluster::with_disks(vec![disk(2, &candidate), disk(2, &voter)], Params::paper());
+        let mut cluster = Cluster::with_disks(
+            vec![storage_with_log(2, &candidate), storage_with_log(2, &voter)],
+            Params::without_extensions(),
+        );
         cluster.time_out(id(0));
-        cluster.settle();
+        cluster.deliver_all();
         assert_eq!(cluster.role(id(0)) == Role::Leader, granted, "{candidate:?} {voter:?}");
         let rule = cluster.notes.iter().find_map(|(_, reason)| match reason {
             Why::Voted { rule, .. } => Some(*rule),
@@ -35,20 +37,20 @@ fn voter_with_a_more_up_to_date_log_denies_its_vote() {
 /// moment of its election".
 #[test]
 fn every_later_leader_has_every_committed_entry() {
-    let mut cluster = Cluster::new(3, Params::paper());
+    let mut cluster = Cluster::new(3, Params::without_extensions());
     let mut committed = Vec::new();
     for round in 0..6 {
         let leader = id(round % 3);
         cluster.time_out(leader);
-        cluster.settle();
+        cluster.deliver_all();
         assert_eq!(cluster.role(leader), Role::Leader);
-        assert_eq!(cluster.log(leader)[..committed.len()], committed);
+        assert_eq!(cluster.log_terms(leader)[..committed.len()], committed);
         cluster.propose(leader, u32::from(round));
         // One follower does not receive the entry.
         let unreachable = (round + 2) % 3;
-        cluster.settle_if(|envelope| envelope.to != id(unreachable));
-        committed = cluster.log(leader);
-        assert_eq!(cluster.commit(leader) as usize, committed.len());
+        cluster.deliver_only(|envelope| envelope.to != id(unreachable));
+        committed = cluster.log_terms(leader);
+        assert_eq!(cluster.commit_index(leader) as usize, committed.len());
     }
     assert_eq!(committed.len(), 12);
 }
@@ -58,25 +60,31 @@ fn every_later_leader_has_every_committed_entry() {
 /// entry of term 4 is nowhere else. S5 is down and has an entry of term 3, which it led with the
 /// votes of S3 and S4.
 fn figure_8() -> Cluster {
-    let params = Params { append_entries_max: 1, pipelining: false, ..Params::paper() };
-    let voted = |terms: &[u64]| Storage { voted_for: Some(id(0)), ..disk(4, terms) };
-    let disks =
-        vec![voted(&[1, 2, 4]), voted(&[1, 2]), voted(&[1]), disk(3, &[1]), disk(3, &[1, 3])];
+    let params =
+        Params { append_entries_max: 1, pipelining: false, ..Params::without_extensions() };
+    let voted = |terms: &[u64]| Storage { voted_for: Some(id(0)), ..storage_with_log(4, terms) };
+    let disks = vec![
+        voted(&[1, 2, 4]),
+        voted(&[1, 2]),
+        voted(&[1]),
+        storage_with_log(3, &[1]),
+        storage_with_log(3, &[1, 3]),
+    ];
     let mut cluster = Cluster::with_disks(disks, params);
     cluster.crash(id(4), 0);
     let leader_role =
-        SettingRole::Leader { matched: vec![(id(1), Index(2))], next: vec![(id(2), Index(2))] };
+        PresetRole::Leader { matched: vec![(id(1), Index(2))], next: vec![(id(2), Index(2))] };
     cluster.preset(id(0), leader_role, 0);
-    cluster.fire(id(0), Timer::Heartbeat);
-    cluster.settle_if(|envelope| {
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    cluster.deliver_only(|envelope| {
         let has_term_4_entry = match &envelope.message {
             Message::AppendEntries { entries, .. } => entries.iter().any(|entry| entry.term.0 == 4),
             _ => false,
         };
         !has_term_4_entry && [id(0), id(1), id(2)].contains(&envelope.to)
     });
-    assert_eq!(cluster.log(id(1)), vec![1, 2]);
-    assert_eq!(cluster.log(id(2)), vec![1, 2]);
+    assert_eq!(cluster.log_terms(id(1)), vec![1, 2]);
+    assert_eq!(cluster.log_terms(id(2)), vec![1, 2]);
     cluster
 }
 
@@ -84,7 +92,7 @@ fn figure_8() -> Cluster {
 #[test]
 fn figure_8_c_an_old_entry_on_a_majority_is_not_committed() {
     let cluster = figure_8();
-    assert_eq!(cluster.commit(id(0)), 0);
+    assert_eq!(cluster.commit_index(id(0)), 0);
     assert!(cluster.notes.iter().any(|(_, reason)| {
         matches!(reason, Why::CommitHeldBack { quorum_index, entry_term, .. } if quorum_index.0 == 2 && entry_term.0 == 2)
     }));
@@ -100,15 +108,15 @@ fn figure_8_d_an_old_entry_on_a_majority_can_be_overwritten() {
     // S5 learns the present term by its first, failed, election; S2, S3 and S4 vote for it in the
     // next.
     cluster.time_out(id(4));
-    cluster.settle();
+    cluster.deliver_all();
     cluster.time_out(id(4));
-    cluster.settle();
+    cluster.deliver_all();
     assert_eq!(cluster.role(id(4)), Role::Leader);
-    cluster.fire(id(4), Timer::Heartbeat);
-    cluster.settle();
-    let overwritten = cluster.log(id(2));
+    cluster.fire_timer(id(4), Timer::Heartbeat);
+    cluster.deliver_all();
+    let overwritten = cluster.log_terms(id(2));
     assert_eq!(overwritten[..2].to_vec(), vec![1, 3]);
-    assert_eq!(cluster.commit(id(2)), 3);
+    assert_eq!(cluster.commit_index(id(2)), 3);
 }
 
 /// Figure 8 (e): with an entry of the leader's own term on a majority everything before it is
@@ -116,14 +124,14 @@ fn figure_8_d_an_old_entry_on_a_majority_can_be_overwritten() {
 #[test]
 fn figure_8_e_an_old_entry_commits_with_an_entry_of_the_current_term() {
     let mut cluster = figure_8();
-    cluster.fire(id(0), Timer::Heartbeat);
-    cluster.settle_among(&[0, 1, 2]);
-    assert_eq!(cluster.commit(id(0)), 3);
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    cluster.deliver_among(&[0, 1, 2]);
+    assert_eq!(cluster.commit_index(id(0)), 3);
     cluster.crash(id(0), 0);
     cluster.restart(id(4));
     for _ in 0..3 {
         cluster.time_out(id(4));
-        cluster.settle();
+        cluster.deliver_all();
         assert_ne!(cluster.role(id(4)), Role::Leader);
     }
 }

@@ -1,11 +1,11 @@
 //! Tests of section 7 of the Raft paper, which the comments quote: log compaction.
 
-use crate::raft::cluster::{Cluster, Message, SNAPSHOT_BYTES, disk, id};
+use crate::raft::cluster::{Cluster, Message, SNAPSHOT_BYTES, id, storage_with_log};
 use switchyard_consensus::raft::{Params, Timer, Why};
 use switchyard_consensus::{Change, Flow, Index, Role, Term};
 
 fn snapshot_params(interval: u64) -> Params {
-    Params { snapshot_entries: interval, snapshot_chunk_bytes: 30, ..Params::paper() }
+    Params { snapshot_entries: interval, snapshot_chunk_bytes: 30, ..Params::without_extensions() }
 }
 
 /// Returns a cluster whose leader has committed `commands` commands while replica 2 is down.
@@ -15,10 +15,10 @@ fn cluster_with_commits(commands: u32, params: Params) -> Cluster {
     cluster.crash(id(2), 0);
     for command in 0..commands {
         cluster.propose(id(0), command);
-        cluster.settle();
+        cluster.deliver_all();
     }
-    cluster.fire(id(0), Timer::Heartbeat);
-    cluster.settle();
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    cluster.deliver_all();
     cluster
 }
 
@@ -40,13 +40,13 @@ fn snapshot_replaces_the_log_prefix() {
 #[test]
 fn an_empty_log_after_a_snapshot_still_knows_its_last_entry() {
     let mut cluster = cluster_with_commits(9, snapshot_params(10));
-    assert_eq!(cluster.log(id(0)).len(), 0);
+    assert_eq!(cluster.log_terms(id(0)).len(), 0);
     assert_eq!(cluster.view(id(0)).last_index, Index(10));
     cluster.propose(id(0), 9);
-    cluster.settle();
-    assert_eq!(cluster.log(id(1)), [1]);
+    cluster.deliver_all();
+    assert_eq!(cluster.log_terms(id(1)), [1]);
     cluster.time_out(id(1));
-    cluster.settle();
+    cluster.deliver_all();
     assert_eq!(cluster.role(id(1)), Role::Leader);
 }
 
@@ -57,8 +57,8 @@ fn a_lagging_follower_gets_the_snapshot_in_chunks() {
     let mut cluster = cluster_with_commits(25, snapshot_params(10));
     cluster.restart(id(2));
     for _ in 0..3 {
-        cluster.fire(id(0), Timer::Heartbeat);
-        cluster.settle();
+        cluster.fire_timer(id(0), Timer::Heartbeat);
+        cluster.deliver_all();
     }
     let offsets = cluster.notes.iter().filter_map(|(_, reason)| match reason {
         Why::SnapshotSent { peer, offset, length, .. } if *peer == id(2) => {
@@ -68,7 +68,7 @@ fn a_lagging_follower_gets_the_snapshot_in_chunks() {
     });
     assert_eq!(offsets.collect::<Vec<_>>(), [(0, 30), (30, 30), (60, 30), (90, 10)]);
     assert_eq!(cluster.machine(id(2)), cluster.machine(id(0)));
-    assert_eq!(cluster.log(id(2)), cluster.log(id(0)));
+    assert_eq!(cluster.log_terms(id(2)), cluster.log_terms(id(0)));
 }
 
 /// Lost, doubled and late chunks only cost time.
@@ -78,7 +78,7 @@ fn chunks_may_be_lost_doubled_and_late() {
     cluster.restart(id(2));
     let mut late = Vec::new();
     for round in 0..40 {
-        cluster.fire(id(0), Timer::Heartbeat);
+        cluster.fire_timer(id(0), Timer::Heartbeat);
         while !cluster.network.is_empty() {
             let envelope = cluster.network.remove(0);
             // Fate 0 loses the message, and fate 3 also replays an earlier one.
@@ -115,7 +115,10 @@ fn entries_after_the_snapshot_are_retained() {
     for (log, retained) in
         [(vec![1; 12], 2), (vec![1; 5], 0), ([vec![1; 8], vec![0; 4]].concat(), 0)]
     {
-        let mut other = Cluster::with_disks(vec![disk(1, &[]), disk(1, &log)], snapshot_params(0));
+        let mut other = Cluster::with_disks(
+            vec![storage_with_log(1, &[]), storage_with_log(1, &log)],
+            snapshot_params(0),
+        );
         // The snapshot's state comes from another cluster, so only the log is checked.
         other.deliver(crate::raft::cluster::Envelope {
             from: id(0),
@@ -125,9 +128,9 @@ fn entries_after_the_snapshot_are_retained() {
         let view = other.view(id(1));
         assert_eq!(view.snapshot, Some((Index(10), Term(1))));
         assert_eq!(view.commit_index, Index(10));
-        assert_eq!(other.log(id(1)).len(), retained, "{log:?}");
+        assert_eq!(other.log_terms(id(1)).len(), retained, "{log:?}");
     }
-    cluster.settle();
+    cluster.deliver_all();
 }
 
 /// A snapshot of already committed entries, retransmitted or sent by mistake, changes nothing.
@@ -135,7 +138,7 @@ fn entries_after_the_snapshot_are_retained() {
 fn an_old_snapshot_is_ignored() {
     let mut cluster = cluster_with_commits(25, snapshot_params(10));
     cluster.restart(id(2));
-    cluster.fire(id(0), Timer::Heartbeat);
+    cluster.fire_timer(id(0), Timer::Heartbeat);
     let mut chunks = Vec::new();
     while !cluster.network.is_empty() {
         let envelope = cluster.network.remove(0);
@@ -144,8 +147,8 @@ fn an_old_snapshot_is_ignored() {
         }
         cluster.deliver(envelope);
     }
-    cluster.fire(id(0), Timer::Heartbeat);
-    cluster.settle();
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    cluster.deliver_all();
     let before = cluster.view(id(2));
     chunks.into_iter().for_each(|chunk| cluster.deliver(chunk));
     assert_eq!(cluster.view(id(2)), before);
@@ -162,8 +165,8 @@ fn a_restart_goes_on_from_the_snapshot() {
     assert_eq!(view.commit_index, Index(20));
     assert_eq!(view.last_applied, Index(20));
     assert_eq!(cluster.machine(id(1)).applied, Index(20));
-    cluster.fire(id(0), Timer::Heartbeat);
-    cluster.settle();
+    cluster.fire_timer(id(0), Timer::Heartbeat);
+    cluster.deliver_all();
     assert_eq!(cluster.machine(id(1)), cluster.machine(id(0)));
 }
 
@@ -173,15 +176,15 @@ fn a_snapshot_has_the_members() {
     let mut cluster = Cluster::new(3, snapshot_params(10));
     let new = cluster.add_node();
     cluster.elect(id(0));
-    cluster.change(id(0), Change::AddLearner(new));
-    cluster.settle_among(&[0, 1, 2]);
+    cluster.change_membership(id(0), Change::AddLearner(new));
+    cluster.deliver_among(&[0, 1, 2]);
     for command in 0..30 {
         cluster.propose(id(0), command);
-        cluster.settle_among(&[0, 1, 2]);
+        cluster.deliver_among(&[0, 1, 2]);
     }
     for _ in 0..8 {
-        cluster.fire(id(0), Timer::Heartbeat);
-        cluster.settle();
+        cluster.fire_timer(id(0), Timer::Heartbeat);
+        cluster.deliver_all();
     }
     assert_eq!(cluster.view(new).membership, cluster.view(id(0)).membership);
     assert_eq!(cluster.machine(new), cluster.machine(id(0)));
@@ -198,9 +201,9 @@ fn trailing_entries_spare_a_snapshot() {
         let mut cluster =
             cluster_with_commits(25, Params { trailing_entries, ..snapshot_params(10) });
         cluster.restart(id(2));
-        cluster.fire(id(0), Timer::Heartbeat);
+        cluster.fire_timer(id(0), Timer::Heartbeat);
         let flows = |cluster: &Cluster| cluster.view(id(0)).peers[1].flow;
-        cluster.settle_if(|envelope| {
+        cluster.deliver_only(|envelope| {
             !matches!(envelope.message, Message::InstallSnapshotReply { .. })
         });
         assert_eq!(matches!(flows(&cluster), Flow::Snapshot { .. }), sent);

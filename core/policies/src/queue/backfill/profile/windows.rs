@@ -62,7 +62,7 @@ impl WindowBounds {
             self.0.push((*need, vec![UNKNOWN; blocks]));
         }
         let (_, bounds) = &mut self.0[index];
-Some(bounds)
+        Some(bounds)
     }
 }
 
@@ -71,12 +71,15 @@ struct Search<'a> {
     profile: &'a AvailabilityProfile,
     need: &'a Amounts,
     length: Duration,
-    /// Start of the task's existing reservation, from which it is sure to fit; [`Time::NEVER`] if it has none on this machine.
+    /// Start of the task's existing reservation, from which it is sure to fit; [`Time::NEVER`] if
+    /// it has none on this machine.
     reserved_from: Time,
 }
 
 impl AvailabilityProfile {
-    /// Returns the earliest start, no later than `latest` and before `reserved_from`, for a task that uses `need` for `length`. `reserved_from` is the start of the task's reservation on this machine, or [`Time::NEVER`] if it has none.
+    /// Returns the earliest start, no later than `latest` and before `reserved_from`, for a task
+    /// that uses `need` for `length`. `reserved_from` is the start of the task's reservation on
+    /// this machine, or [`Time::NEVER`] if it has none.
     pub fn earliest_start(
         &mut self,
         need: &Amounts,
@@ -85,15 +88,15 @@ impl AvailabilityProfile {
         reserved_from: Time,
     ) -> Option<Time> {
         let latest = latest.min(Time(reserved_from.0.checked_sub(1)?));
-        if latest < self.begins[0] {
+        if latest < self.block_starts[0] {
             return None;
         }
         let last = self.index_at(latest);
         let mut bounds = std::mem::take(&mut self.bounds);
         let search = Search { profile: self, need, length, reserved_from };
         let start = search
-            .up_to(last, bounds.for_need(need, self.blocks.len()))
-            .or_else(|| search.around(last));
+            .first_window_up_to(last, bounds.for_need(need, self.blocks.len()))
+            .or_else(|| search.window_containing(last));
         self.bounds = bounds;
         start
     }
@@ -102,7 +105,11 @@ impl AvailabilityProfile {
 impl Search<'_> {
     /// Returns the start of the first window that is long enough and ends by the step at `last`. It
     /// may also find the window that contains `last`.
-    /*>>first_window_up_to*/ fn up_to(&self, last: StepIndex, mut bounds: Option<&mut [Duration]>) -> Option<Time> {
+    fn first_window_up_to(
+        &self,
+        last: StepIndex,
+        mut bounds: Option<&mut [Duration]>,
+    ) -> Option<Time> {
         let blocks = &self.profile.blocks[..=last.block];
         // `next` is the search position, and `longest` is the longest earlier window that touches
         // its block.
@@ -153,7 +160,7 @@ impl Search<'_> {
 
     /// Returns the start of the window that contains the step at `index`, if there is one that is
     /// long enough.
-    /*>>window_containing*/ fn around(&self, index: StepIndex) -> Option<Time> {
+    fn window_containing(&self, index: StepIndex) -> Option<Time> {
         let start = self.fits(self.profile.step(index)).then(|| self.start_of(index))?;
         self.end_of(index, start).is_none().then_some(start)
     }
@@ -179,12 +186,13 @@ impl Search<'_> {
         start
     }
 
-    /// Returns the first step from `index` on in which the need does not fit, or `None` if by then a task started at `start` is done or has reached its own reservation.
+    /// Returns the first step from `index` on in which the need does not fit, or `None` if by then
+    /// a task started at `start` is done or has reached its own reservation.
     fn end_of(&self, index: StepIndex, start: Time) -> Option<StepIndex> {
         let finish = (start + self.length).min(self.reserved_from);
         let mut from = index.step;
         for (block, contents) in self.profile.blocks.iter().enumerate().skip(index.block) {
-            if self.profile.begins[block] >= finish {
+            if self.profile.block_starts[block] >= finish {
                 return None;
             }
             if contents.range.get().is_none_or(|range| !fits(&range.min, self.need))

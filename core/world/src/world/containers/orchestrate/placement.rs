@@ -14,14 +14,14 @@ use crate::world::containers::services::ServiceSetup;
 use crate::world::scheduler::dispatch::NodeLiveness;
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
-    self, Budget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler,
+    self, DisruptionBudget, Effect, Filter, Funnel, NodeVerdict, Outcome, PodId, Reason, Scheduler,
     TemplateId,
 };
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, Resources, ServiceId};
-use switchyard_base::order::Gather as _;
+use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::order::Sort as _;
 use switchyard_policies::balance::NodeState;
-use switchyard_trace::trace::{Candidate, Verdict};
+use switchyard_trace::trace::{CandidateVerdict, DecisionCandidate};
 
 /// The taint of a node that is believed to be down.
 const UNREACHABLE: &str = "node.kubernetes.io/unreachable";
@@ -35,7 +35,7 @@ pub(super) const MAX_PLACEMENTS_PER_ROUND: usize = 1_000;
 pub(super) type TemplateKey = (ServiceId, u16, u16);
 
 /// Nodes, each with its score and verdict.
-pub(super) type ComparedNodes = Vec<Candidate>;
+pub(super) type ComparedNodes = Vec<DecisionCandidate>;
 
 /// A round of placements: the cluster, and what was decided so far.
 #[derive(Debug)]
@@ -102,7 +102,7 @@ impl<'a> RoundBuilder<'a> {
                 let template = builder
                     .round
                     .scheduler
-                    .template(pod::tasks_template(&by_tasks))
+                    .add_template(pod::tasks_template(&by_tasks))
                     .expect("amounts are small");
                 builder.bind(template, state.id, 0);
             }
@@ -161,7 +161,7 @@ impl<'a> RoundBuilder<'a> {
                     let (name, bytes) = &services.images[usize::from(*image)];
                     (name.to_string(), *bytes)
                 })
-                .gather(),
+                .collect_ordered(),
             unschedulable: world.control_nodes[control.index()].ledger.node(node).cordoned,
         }
     }
@@ -180,10 +180,10 @@ impl<'a> RoundBuilder<'a> {
         let mut template = setup.pod.clone();
         let image = self.world.services.get(service, version).image;
         let (image_name, _) = &self.world.services.images[usize::from(image)];
-template.containers[0].image = image_name.to_string();
+        template.containers[0].image = image_name.to_string();
         template.tolerations = pod::tolerations_for_taints(&template.tolerations, &self.taints);
         if setup.by_version {
-            pod::mark_version(&mut template, &setup.spec.name, version);
+            pod::add_version_labels(&mut template, &setup.spec.name, version);
         }
         if setup.is_daemon() {
             template.tolerations.push(pod::unschedulable_toleration());
@@ -193,14 +193,18 @@ template.containers[0].image = image_name.to_string();
             template.node_name = node.map(|worker| worker.name.to_string());
         }
         let template =
-            self.round.scheduler.template(template).expect("it was checked with the scenario");
+            self.round.scheduler.add_template(template).expect("it was checked with the scenario");
         self.templates.insert(key, template);
         template
     }
 
     /// Chooses a node for a container and reserves its resources. Returns the node, if any, and the
     /// index of this attempt within the round.
-    /*>>choose_node*/ pub fn choose(&mut self, census: &ContainerCensus, key: TemplateKey) -> (Option<NodeId>, u32) {
+    pub fn choose_node(
+        &mut self,
+        census: &ContainerCensus,
+        key: TemplateKey,
+    ) -> (Option<NodeId>, u32) {
         let attempt = self.round.attempts as u32;
         let template = self.template(census, key);
         self.round.attempts += 1;
@@ -214,7 +218,7 @@ template.containers[0].image = image_name.to_string();
     }
 
     /// Returns each node's verdict for a container with the template `key`.
-    /*>>node_verdicts*/ pub fn ruled_out(&mut self, census: &ContainerCensus, key: TemplateKey) -> ComparedNodes {
+    pub fn node_verdicts(&mut self, census: &ContainerCensus, key: TemplateKey) -> ComparedNodes {
         let template = self.template(census, key);
         self.round
             .scheduler
@@ -230,14 +234,15 @@ template.containers[0].image = image_name.to_string();
         let template = self.template(census, key);
         let budget = |(index, setup): (usize, &ServiceSetup)| {
             let ready = i64::from(census.count(index, |record| record.is_ready()));
-            let must_stay = setup.spec.budget?.must_stay(census.desired(index));
-            Some(Budget {
+            let must_stay = setup.spec.budget?.min_ready(census.desired(index));
+            Some(DisruptionBudget {
                 namespace: pod::NAMESPACE.to_owned(),
-                selector: Some(pod::same_service(&setup.pod)),
+                selector: Some(pod::same_service_selector(&setup.pod)),
                 allowed: (ready - i64::from(must_stay)).max(0),
             })
         };
-        let budgets: Vec<Budget> = census.setup.iter().enumerate().filter_map(budget).collect();
+        let budgets: Vec<DisruptionBudget> =
+            census.setup.iter().enumerate().filter_map(budget).collect();
         let preemption = self.round.scheduler.preempt(template, &budgets);
         let victims = preemption.map(|preemption| preemption.victims).unwrap_or_default();
         victims.iter().filter_map(|pod| self.containers.get(pod).copied()).collect()
@@ -272,21 +277,22 @@ impl PlacementRound {
             funnel.nodes.iter().map(|verdict| self.candidate(verdict)).collect();
         let winner = |verdict: &NodeVerdict| Some(verdict.node) == funnel.winner;
         if let Some(index) = funnel.nodes.iter().position(winner) {
-            compared[index].verdict = Verdict::Chosen;
+            compared[index].verdict = CandidateVerdict::Chosen;
             compared.swap(0, index);
         }
-        compared.truncate(switchyard_trace::trace::CANDIDATES);
+        compared.truncate(switchyard_trace::trace::RECORDED_CANDIDATES_MAX);
         compared
     }
 
-    fn candidate(&self, verdict: &NodeVerdict) -> Candidate {
+    fn candidate(&self, verdict: &NodeVerdict) -> DecisionCandidate {
         let node = self.nodes[verdict.node.0 as usize];
         match &verdict.outcome {
-            Outcome::Scored { total, .. } => Candidate::node(node, *total),
-            Outcome::Rejected(rejections) => {
-                Candidate { verdict: summary(rejections), ..Candidate::node(node, 0) }
-            }
-            Outcome::NotLookedAt => Candidate::node(node, 0),
+            Outcome::Scored { total, .. } => DecisionCandidate::node(node, *total),
+            Outcome::Rejected(rejections) => DecisionCandidate {
+                verdict: summarise_rejections(rejections),
+                ..DecisionCandidate::node(node, 0)
+            },
+            Outcome::NotLookedAt => DecisionCandidate::node(node, 0),
         }
     }
 }
@@ -297,42 +303,42 @@ fn held_by_tasks(
     reservations: &BTreeMap<ContainerId, (NodeId, Resources)>,
 ) -> Resources {
     let mut by_tasks = state.capacity;
-    by_tasks.take(&state.free);
+    by_tasks.reserve(&state.free);
     for (_, (_, demand)) in reservations.iter().filter(|(_, (node, _))| *node == state.id) {
-        by_tasks.take(demand);
+        by_tasks.reserve(demand);
     }
     by_tasks
 }
 
 /// Reduces a node's `rejections` to one verdict: `Down` if it is unreachable, and otherwise that of
 /// the first filter that rejected it.
-/*>>summarise_rejections*/ fn summary(rejections: &[kube::Rejection]) -> Verdict {
+fn summarise_rejections(rejections: &[kube::Rejection]) -> CandidateVerdict {
     let is_down = |rejection: &kube::Rejection| matches!(&rejection.reason, Reason::Untolerated { key, .. } if key == UNREACHABLE);
     if rejections.iter().any(is_down) {
-        return Verdict::Down;
+        return CandidateVerdict::Down;
     }
     let too_small = |rejection: &kube::Rejection| matches!(rejection.reason, Reason::Insufficient { asked: requested, allocatable, .. } if requested > allocatable);
     match rejections.first().map(|first| (first.filter, &first.reason)) {
-        None => Verdict::Passed,
-        Some((Filter::NodeUnschedulable, _)) => Verdict::Cordoned,
-        Some((Filter::TaintToleration, _)) => Verdict::Tainted,
-        Some((Filter::NodeName | Filter::NodeAffinity, _)) => Verdict::Unmatched,
+        None => CandidateVerdict::Passed,
+        Some((Filter::NodeUnschedulable, _)) => CandidateVerdict::Cordoned,
+        Some((Filter::TaintToleration, _)) => CandidateVerdict::Tainted,
+        Some((Filter::NodeName | Filter::NodeAffinity, _)) => CandidateVerdict::Unmatched,
         Some((Filter::NodeResourcesFit, _)) if rejections.iter().any(too_small) => {
-            Verdict::TooSmall
+            CandidateVerdict::TooSmall
         }
-        Some((Filter::NodeResourcesFit, _)) => Verdict::NoRoom,
-        Some((Filter::PodTopologySpread, _)) => Verdict::Skewed,
+        Some((Filter::NodeResourcesFit, _)) => CandidateVerdict::NoRoom,
+        Some((Filter::PodTopologySpread, _)) => CandidateVerdict::Skewed,
         Some((
             Filter::InterPodAffinity,
             Reason::Refused { .. } | Reason::RefusedByOthers { .. },
-        )) => Verdict::TooClose,
-        Some((Filter::InterPodAffinity, _)) => Verdict::Apart,
+        )) => CandidateVerdict::TooClose,
+        Some((Filter::InterPodAffinity, _)) => CandidateVerdict::Apart,
     }
 }
 
 /// Returns the number of nodes that were ruled out for each reason.
-pub(super) fn ruled_out_counts(compared: &[Candidate]) -> Vec<(Verdict, u32)> {
-    let mut counts: Vec<(Verdict, u32)> = Vec::new();
+pub(super) fn ruled_out_counts(compared: &[DecisionCandidate]) -> Vec<(CandidateVerdict, u32)> {
+    let mut counts: Vec<(CandidateVerdict, u32)> = Vec::new();
     for candidate in compared {
         match counts.iter_mut().find(|(verdict, _)| *verdict == candidate.verdict) {
             Some((_, count)) => *count += 1,

@@ -5,12 +5,12 @@ use super::census::ContainerCensus;
 use super::placement::{ComparedNodes, MAX_PLACEMENTS_PER_ROUND, PlacementRound, RoundBuilder};
 use super::rollout;
 use crate::ledger::{ContainerCommand, ContainerRecord};
-use crate::view::{ContainerStatus, ProtectedView};
+use crate::view::{ContainerStatus, DrainBlockerView};
 use crate::world::World;
 use std::collections::BTreeMap;
 use std::sync::Arc;
 use switchyard_base::ids::{ContainerId, NodeId, ReplicaId, ServiceId};
-use switchyard_base::order::{Gather as _, sort_by_key, unsigned_key};
+use switchyard_base::order::{CollectOrdered as _, sort_by_key, unsigned_key};
 use switchyard_trace::trace::StopReason;
 
 /// A group of containers with the same feasible nodes: `(service, 0)` for a whole service, or
@@ -28,7 +28,7 @@ pub(super) struct Step {
 #[derive(Default)]
 pub(super) struct ReconcilePlan {
     pub steps: Vec<Step>,
-    pub drain_blockers: Option<Vec<ProtectedView>>,
+    pub drain_blockers: Option<Vec<DrainBlockerView>>,
     pub unplaced: Option<Vec<(ContainerId, PlacementGroup)>>,
     /// The index of the failed placement attempt and the verdict of each node, for each group that
     /// fits nowhere.
@@ -54,20 +54,24 @@ impl World {
             .map(|(service, nodes)| {
                 (service.index(), nodes.iter().copied().filter(is_member).collect())
             })
-            .gather();
-        let changes =
-            if census.containers.is_down() { stops(&census) } else { replica_changes(&census) };
+            .collect_ordered();
+        let changes = if census.containers.is_down() {
+            shutdown_commands(&census)
+        } else {
+            replica_changes(&census)
+        };
         if !changes.is_empty() {
             return ReconcilePlan::from_changes(changes);
         }
-        let (changes, blocked) = self.drains(control, &census);
+        let (changes, blocked) = self.plan_drains(control, &census);
         let mut plan = if changes.is_empty() {
-            self.placements(control, &census)
+            self.plan_placements(control, &census)
         } else {
             ReconcilePlan::from_changes(changes)
         };
         if plan.steps.is_empty() {
-            plan.steps = ReconcilePlan::from_changes(self.milestones(control, &census)).steps;
+            plan.steps =
+                ReconcilePlan::from_changes(self.completion_commands(control, &census)).steps;
         }
         plan.drain_blockers = Some(blocked);
         plan
@@ -75,11 +79,11 @@ impl World {
 
     /// Returns the evictions from cordoned nodes that disruption budgets allow, and the containers
     /// that the budgets protect.
-    /*>>plan_drains*/ fn drains(
+    fn plan_drains(
         &self,
         control: ReplicaId,
         census: &ContainerCensus,
-    ) -> (Vec<ContainerCommand>, Vec<ProtectedView>) {
+    ) -> (Vec<ContainerCommand>, Vec<DrainBlockerView>) {
         let ledger = &self.control_nodes[control.index()].ledger;
         let mut changes = Vec::new();
         let mut blocked = Vec::new();
@@ -90,10 +94,11 @@ impl World {
             .filter(|(index, _)| !census.setup[*index].is_daemon());
         for (index, containers) in movable {
             let spec = &census.setup[index].spec;
-            let must_stay = spec.budget.map_or(0, |budget| budget.must_stay(census.desired(index)));
+            let must_stay = spec.budget.map_or(0, |budget| budget.min_ready(census.desired(index)));
             let mut ready = census.count(index, |record| record.is_ready());
             for (container, record) in containers {
-                let Some(node) = record.holds().filter(|node| ledger.node(*node).cordoned) else {
+                let Some(node) = record.occupied_node().filter(|node| ledger.node(*node).cordoned)
+                else {
                     continue;
                 };
                 if record.stop.is_some() {
@@ -103,7 +108,12 @@ impl World {
                 // number are ready.
                 let ready_after = ready.saturating_sub(u16::from(record.is_ready()));
                 if spec.budget.is_some() && ready_after < must_stay {
-                    blocked.push(ProtectedView { container: *container, node, ready, must_stay });
+                    blocked.push(DrainBlockerView {
+                        container: *container,
+                        node,
+                        ready,
+                        must_stay,
+                    });
                     continue;
                 }
                 ready = ready_after;
@@ -118,7 +128,7 @@ impl World {
 
     /// Plans the placement of pending containers, highest priority first, and preempts others for
     /// one that fits nowhere.
-    /*>>plan_placements*/ fn placements(&self, control: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
+    fn plan_placements(&self, control: ReplicaId, census: &ContainerCensus) -> ReconcilePlan {
         let mut waiting: Vec<_> = census.containers.iter().collect();
         waiting.retain(|(_, record)| {
             record.status == ContainerStatus::Pending && record.stop.is_none()
@@ -140,9 +150,10 @@ impl World {
         let mut min_priority = i32::MIN;
         for (container, record) in waiting {
             let service = record.service;
-            let daemon_replica = if census.setup[service.index()].is_daemon() { record.replica } else { 0 };
-let group = (service, daemon_replica);
-let template_key = (service, record.version, daemon_replica);
+            let daemon_replica =
+                if census.setup[service.index()].is_daemon() { record.replica } else { 0 };
+            let group = (service, daemon_replica);
+            let template_key = (service, record.version, daemon_replica);
             if priority(service) < min_priority {
                 continue;
             }
@@ -151,7 +162,7 @@ let template_key = (service, record.version, daemon_replica);
                 break;
             }
             if !plan.ruled_out.contains_key(&group) {
-                let (chosen, attempt) = builder.choose(census, template_key);
+                let (chosen, attempt) = builder.choose_node(census, template_key);
                 if let Some(node) = chosen {
                     plan.steps.push(Step {
                         change: ContainerCommand::Place { container, node },
@@ -159,7 +170,8 @@ let template_key = (service, record.version, daemon_replica);
                     });
                     continue;
                 }
-                plan.ruled_out.insert(group, (attempt, builder.ruled_out(census, template_key)));
+                plan.ruled_out
+                    .insert(group, (attempt, builder.node_verdicts(census, template_key)));
                 if !is_preempting && victims.is_empty() {
                     victims = builder.victims(census, template_key);
                 }
@@ -193,8 +205,8 @@ let template_key = (service, record.version, daemon_replica);
             let is_movable =
                 record.is_wanted() && !census.setup[record.service.index()].is_daemon();
             if is_movable
-                && record.holds().is_some_and(|node| nodes.contains(&node))
-                && builder.choose(&census, (record.service, record.version, 0)).0.is_none()
+                && record.occupied_node().is_some_and(|node| nodes.contains(&node))
+                && builder.choose_node(&census, (record.service, record.version, 0)).0.is_none()
             {
                 unplaced_services.push(record.service);
             }
@@ -203,7 +215,11 @@ let template_key = (service, record.version, daemon_replica);
     }
 
     /// Returns the commands that record completed rollouts and completed drains.
-    /*>>completion_commands*/ fn milestones(&self, control: ReplicaId, census: &ContainerCensus) -> Vec<ContainerCommand> {
+    fn completion_commands(
+        &self,
+        control: ReplicaId,
+        census: &ContainerCensus,
+    ) -> Vec<ContainerCommand> {
         let mut changes = Vec::new();
         for (index, record) in census.containers.services().iter().enumerate() {
             let version = record.version;
@@ -227,8 +243,10 @@ let template_key = (service, record.version, daemon_replica);
             let record = ledger.node(node);
             let is_movable =
                 |container: &ContainerRecord| !census.setup[container.service.index()].is_daemon();
-            let mut on_node =
-                census.containers.iter().filter(|(_, container)| container.holds() == Some(node));
+            let mut on_node = census
+                .containers
+                .iter()
+                .filter(|(_, container)| container.occupied_node() == Some(node));
             let mut is_empty = || !on_node.any(|(_, container)| is_movable(container));
             if record.cordoned && !record.drained && !record.removed && is_empty() {
                 changes.push(ContainerCommand::Drained { node });
@@ -240,7 +258,7 @@ let template_key = (service, record.version, daemon_replica);
 
 /// Returns the next commands of a shutdown, which first stops the services without remaining
 /// dependents.
-/*>>shutdown_commands*/ fn stops(census: &ContainerCensus) -> Vec<ContainerCommand> {
+fn shutdown_commands(census: &ContainerCensus) -> Vec<ContainerCommand> {
     let mut changes = Vec::new();
     for (_, containers) in
         census.by_service.iter().enumerate().filter(|(index, _)| census.may_stop(*index))
@@ -256,7 +274,7 @@ let template_key = (service, record.version, daemon_replica);
 
 /// Returns the commands that create missing containers and stop surplus or outdated ones.
 fn replica_changes(census: &ContainerCensus) -> Vec<ContainerCommand> {
-    let mut next_id = census.containers.next().0;
+    let mut next_id = census.containers.next_id().0;
     let services = (0..census.setup.len()).filter(|service| census.may_start(*service));
     services.flat_map(|service| rollout::changes(census, service, &mut next_id)).collect()
 }

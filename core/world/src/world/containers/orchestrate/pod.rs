@@ -7,8 +7,8 @@
 
 use std::collections::BTreeMap;
 use switchyard_algorithms::kube::{
-    Container, Invalid, PodTemplate, Quantities, Requirement, Selector, Toleration,
-    TolerationOperator,
+    Container, PodTemplate, Quantities, Requirement, Selector, Toleration, TolerationOperator,
+    ValidationError,
 };
 use switchyard_base::ids::Resources;
 pub(in crate::world) use switchyard_scenario::constraints::kube_taint;
@@ -31,10 +31,10 @@ const TASK_NAMESPACE: &str = "tasks";
 pub(in crate::world) fn template(
     spec: &ServiceSpec,
     demand: &Resources,
-) -> Result<PodTemplate, Invalid> {
+) -> Result<PodTemplate, ValidationError> {
     let mut labels = spec.labels.clone();
     labels.entry(SERVICE_LABEL.to_owned()).or_insert_with(|| spec.name.clone());
-    let mut requests = with_extended(quantities(demand), spec.extended());
+    let mut requests = with_extended(quantities(demand), spec.extended_resources());
     if spec.requests.cpu.or(spec.limits.cpu).is_none() {
         requests.remove("cpu");
     }
@@ -72,7 +72,7 @@ pub(in crate::world) fn compares_own_labels(spec: &ServiceSpec) -> bool {
 
 /// Adds the labels by which Kubernetes distinguishes the versions of a service. Version 0 keeps any
 /// such labels that it already has.
-/*>>add_version_labels*/ pub(super) fn mark_version(pod: &mut PodTemplate, service: &str, version: u16) {
+pub(super) fn add_version_labels(pod: &mut PodTemplate, service: &str, version: u16) {
     for key in VERSION_LABELS {
         if version > 0 || !pod.labels.contains_key(key) {
             pod.labels.insert(key.to_owned(), format!("{service}-{version}"));
@@ -101,7 +101,7 @@ pub(in crate::world) fn tasks_template(held: &Resources) -> PodTemplate {
 }
 
 /// Returns a selector for the containers of the same service as `pod`.
-/*>>same_service_selector*/ pub(super) fn same_service(pod: &PodTemplate) -> Selector {
+pub(super) fn same_service_selector(pod: &PodTemplate) -> Selector {
     [Requirement::equals(SERVICE_LABEL, pod.labels[SERVICE_LABEL].clone())].into_iter().collect()
 }
 

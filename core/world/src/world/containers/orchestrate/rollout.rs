@@ -25,10 +25,10 @@ pub(super) fn changes(
 ) -> Vec<ContainerCommand> {
     let mut planner = RolloutPlanner { census, service, next_id, changes: Vec::new() };
     match census.setup[service].spec.kind {
-        ServiceKind::Job => planner.job(),
-        ServiceKind::Daemon => planner.daemon(),
-        ServiceKind::Service if census.setup[service].spec.ordered => planner.ordered(),
-        ServiceKind::Service => planner.rolling(),
+        ServiceKind::Job => planner.plan_job(),
+        ServiceKind::Daemon => planner.plan_daemon(),
+        ServiceKind::Service if census.setup[service].spec.ordered => planner.plan_ordered(),
+        ServiceKind::Service => planner.plan_rolling(),
     }
     planner.changes
 }
@@ -41,13 +41,13 @@ struct RolloutPlanner<'c, 'a> {
 }
 
 impl<'a> RolloutPlanner<'_, 'a> {
-    /*>>containers*/ fn all(&self) -> &[ContainerEntry<'a>] {
+    fn containers(&self) -> &[ContainerEntry<'a>] {
         &self.census.by_service[self.service]
     }
 
     /// Returns the service's containers that are not being stopped permanently.
-    /*>>wanted_containers*/ fn wanted(&self) -> Vec<ContainerEntry<'a>> {
-        self.all().iter().copied().filter(|(_, record)| record.is_wanted()).collect()
+    fn wanted_containers(&self) -> Vec<ContainerEntry<'a>> {
+        self.containers().iter().copied().filter(|(_, record)| record.is_wanted()).collect()
     }
 
     fn create(&mut self, replica: u16) {
@@ -60,7 +60,8 @@ impl<'a> RolloutPlanner<'_, 'a> {
 
     /// Creates `count` containers with the lowest unused replica numbers.
     fn create_some(&mut self, count: u16) {
-        let mut taken: Vec<u16> = self.all().iter().map(|(_, record)| record.replica).collect();
+        let mut taken: Vec<u16> =
+            self.containers().iter().map(|(_, record)| record.replica).collect();
         let mut replica = 0;
         for _ in 0..count {
             replica += 1;
@@ -100,11 +101,11 @@ impl<'a> RolloutPlanner<'_, 'a> {
         }
     }
 
-    /*>>plan_rolling*/ fn rolling(&mut self) {
+    fn plan_rolling(&mut self) {
         let desired = self.census.desired(self.service);
         let version = self.census.containers.services()[self.service].version;
         let (new, old): (Vec<_>, Vec<_>) =
-            self.wanted().into_iter().partition(|(_, record)| record.version == version);
+            self.wanted_containers().into_iter().partition(|(_, record)| record.version == version);
         let surplus = new.len().saturating_sub(usize::from(desired));
         let missing = desired.saturating_sub(new.len() as u16);
         let outdated = self.census.count(self.service, |record| record.version != version);
@@ -114,7 +115,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
             return;
         }
         let (surge, unavailable) = self.census.setup[self.service].spec.update.bounds(desired);
-        let present = self.all().len();
+        let present = self.containers().len();
         let surge_left = usize::from(desired.saturating_add(surge)).saturating_sub(present);
         self.create_some(missing.min(surge_left as u16));
         let is_ready = |(_, record): &ContainerEntry| record.is_ready();
@@ -132,10 +133,10 @@ impl<'a> RolloutPlanner<'_, 'a> {
 
     /// Plans an ordered service, which starts one container at a time in replica order and stops
     /// them in reverse order.
-    /*>>plan_ordered*/ fn ordered(&mut self) {
+    fn plan_ordered(&mut self) {
         let desired = self.census.desired(self.service);
         let version = self.census.containers.services()[self.service].version;
-        let all = self.all();
+        let all = self.containers();
         let find_replica = |replica: u16| all.iter().find(|(_, record)| record.replica == replica);
         if all.iter().any(|(_, record)| !record.is_wanted()) {
             return; // wait until the stopping container is gone
@@ -165,7 +166,7 @@ impl<'a> RolloutPlanner<'_, 'a> {
 
     /// Plans a daemon, which has one container on each eligible node, numbered after that node. An
     /// update stops old containers before replacing them, a few at a time.
-    /*>>plan_daemon*/ fn daemon(&mut self) {
+    fn plan_daemon(&mut self) {
         let nodes = self.census.daemons.get(&self.service).map_or(&[][..], Vec::as_slice);
         let desired = nodes.len() as u16;
         let service = ServiceId(self.service as u16);
@@ -174,13 +175,16 @@ impl<'a> RolloutPlanner<'_, 'a> {
         }
         let version = self.census.containers.services()[self.service].version;
         let wanted: BTreeSet<u16> = nodes.iter().map(|node| node.0 + 1).collect();
-        let existing: BTreeSet<u16> = self.all().iter().map(|(_, record)| record.replica).collect();
+        let existing: BTreeSet<u16> =
+            self.containers().iter().map(|(_, record)| record.replica).collect();
         wanted.difference(&existing).for_each(|replica| self.create(*replica));
-        let (retained, surplus): (Vec<_>, Vec<_>) =
-            self.wanted().into_iter().partition(|(_, record)| wanted.contains(&record.replica));
+        let (retained, surplus): (Vec<_>, Vec<_>) = self
+            .wanted_containers()
+            .into_iter()
+            .partition(|(_, record)| wanted.contains(&record.replica));
         self.stop_some(surplus, usize::MAX, StopReason::Scaled);
         let (_, unavailable) = self.census.setup[self.service].spec.update.bounds(desired);
-let max_unavailable = unavailable.max(1);
+        let max_unavailable = unavailable.max(1);
         let ready = retained.iter().filter(|(_, record)| record.is_ready()).count();
         let old = retained.into_iter().filter(|(_, record)| record.version != version);
         let (old, unready_old): (Vec<_>, Vec<_>) = old.partition(|(_, record)| record.is_ready());
@@ -198,15 +202,15 @@ let max_unavailable = unavailable.max(1);
                     ContainerStatus::BackingOff | ContainerStatus::Failed
                 ))
         };
-        self.all().iter().map(|(_, record)| failed(record)).sum()
+        self.containers().iter().map(|(_, record)| failed(record)).sum()
     }
 
-    /*>>plan_job*/ fn job(&mut self) {
+    fn plan_job(&mut self) {
         let limit = self.census.setup[self.service].spec.backoff_limit;
         if self.census.containers.services()[self.service].failed {
             let runs =
-                |(_, record): &ContainerEntry| record.is_wanted() && !record.status.is_over();
-            let running = self.all().iter().copied().filter(runs).collect();
+                |(_, record): &ContainerEntry| record.is_wanted() && !record.status.is_terminal();
+            let running = self.containers().iter().copied().filter(runs).collect();
             return self.stop_some(running, usize::MAX, StopReason::JobFailed);
         }
         let failures = self.failures();
@@ -218,8 +222,8 @@ let max_unavailable = unavailable.max(1);
         }
         let desired = self.census.desired(self.service);
         let parallelism = self.census.setup[self.service].spec.parallelism.unwrap_or(u16::MAX);
-        let active = self.census.count(self.service, |record| !record.status.is_over());
-        let all = self.all();
+        let active = self.census.count(self.service, |record| !record.status.is_terminal());
+        let all = self.containers();
         let missing = (1..=desired)
             .filter(|replica| all.iter().all(|(_, record)| record.replica != *replica));
         let missing: Vec<_> =

@@ -21,7 +21,7 @@ impl World {
 
     /// Suspends the timers of a worker's containers, because the worker freezes or its speed is
     /// about to change.
-    /*>>suspend_containers*/ pub(in crate::world) fn hold_containers(&mut self, node: NodeId) {
+    pub(in crate::world) fn suspend_containers(&mut self, node: NodeId) {
         let worker = &mut self.workers[node.index()];
         if worker.agent.hosted.is_empty() || worker.agent.frozen_since.is_some() {
             return;
@@ -62,7 +62,7 @@ impl World {
             let phase = hosted.phase;
             let due = postpone(hosted.due);
             match phase {
-                Phase::Running => self.arm_container(node, container),
+                Phase::Running => self.arm_container_timer(node, container),
                 phase => self.set_phase(node, container, phase, due),
             }
         }

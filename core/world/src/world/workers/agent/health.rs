@@ -12,7 +12,7 @@ use crate::view::ContainerStatus;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ContainerId, NodeId};
 use switchyard_scenario::{Health, ServiceSpec, Unhealthy};
-use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
+use switchyard_trace::trace::{AnySink, EventKind, ExitReason, Site};
 
 /// A kind of health check. Its discriminant is its index in [`ContainerRun::checks`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -117,7 +117,7 @@ impl ContainerRun {
 
     /// Marks all checks as passing, for a container that was already running when the simulation
     /// began.
-    /*>>mark_checks_passing*/ pub(super) fn pass_checks(&mut self) {
+    pub(super) fn mark_checks_passing(&mut self) {
         for check in &mut self.checks {
             check.has_passed = true;
             check.is_passing = true;
@@ -268,8 +268,8 @@ impl World {
                 EventKind::ContainerHealthy { container, node },
             );
         }
-        self.arm_container(node, container);
-        self.report_state(node, container, status, cause, sink);
+        self.arm_container_timer(node, container);
+        self.report_container_state(node, container, status, cause, sink);
         true
     }
 
@@ -316,16 +316,21 @@ impl World {
             }
             let cause =
                 self.emit(sink, site, cause, EventKind::ContainerUnready { container, node });
-            self.arm_container(node, container);
-            self.report_state(node, container, status, cause, sink);
+            self.arm_container_timer(node, container);
+            self.report_container_state(node, container, status, cause, sink);
             return true;
         }
         let cause = self.emit(sink, site, cause, EventKind::ContainerUnhealthy { container, node });
         if stop_delay.is_zero() {
-            self.on_container_exit(node, container, Exit::Unhealthy, sink);
+            self.on_container_exit(node, container, ExitReason::Unhealthy, sink);
         } else {
-            self.set_phase(node, container, Phase::Terminating(Exit::Unhealthy), now + stop_delay);
-            self.report_state(node, container, ContainerStatus::Unhealthy, cause, sink);
+            self.set_phase(
+                node,
+                container,
+                Phase::Terminating(ExitReason::Unhealthy),
+                now + stop_delay,
+            );
+            self.report_container_state(node, container, ContainerStatus::Unhealthy, cause, sink);
         }
         true
     }

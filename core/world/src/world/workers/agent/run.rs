@@ -7,7 +7,7 @@ use crate::world::workers::worker::Worker;
 use switchyard_base::clock::{Duration, Time};
 use switchyard_base::ids::{ContainerId, NodeId, Seq};
 use switchyard_scenario::{Failure, RestartPolicy};
-use switchyard_trace::trace::{AnySink, EventKind, Exit, Site};
+use switchyard_trace::trace::{AnySink, EventKind, ExitReason, Site};
 
 impl Worker {
     /// Returns the remaining work of a job at `now`.
@@ -23,7 +23,7 @@ impl Worker {
 
 impl World {
     /// Creates the state of a container run that begins now.
-    /*>>new_container_run*/ pub(super) fn new_run(&self, hosted: &HostedContainer) -> ContainerRun {
+    pub(super) fn new_container_run(&self, hosted: &HostedContainer) -> ContainerRun {
         let now = self.now;
         let HostedContainer {
             service, replica, version, attempt, restarts, total_failures, ..
@@ -50,7 +50,7 @@ impl World {
     }
 
     /// Starts a container whose image has been pulled.
-    /*>>launch_container*/ pub(super) fn launch(
+    pub(super) fn launch_container(
         &mut self,
         node: NodeId,
         container: ContainerId,
@@ -62,7 +62,7 @@ impl World {
         let Some(hosted) = found else { return };
         let service = hosted.service;
         let restarts = hosted.restarts;
-        let mut run = self.new_run(hosted);
+        let mut run = self.new_container_run(hosted);
         let spec = &self.setup.services[service.index()].spec;
         run.begin_checks(spec);
         let status = run.status(spec);
@@ -72,19 +72,19 @@ impl World {
         }
         let kind = EventKind::ContainerStarted { container, node, restarts };
         let cause = self.emit(sink, Site::Worker(node), cause, kind);
-        self.arm_container(node, container);
-        self.report_state(node, container, status, cause, sink);
+        self.arm_container_timer(node, container);
+        self.report_container_state(node, container, status, cause, sink);
     }
 
     /// Sets the timer of a running container to whatever happens to it next.
-    /*>>arm_container_timer*/ pub(super) fn arm_container(&mut self, node: NodeId, container: ContainerId) {
+    pub(super) fn arm_container_timer(&mut self, node: NodeId, container: ContainerId) {
         let worker = &self.workers[node.index()];
         let Some(hosted) = worker.agent.hosted.iter().find(|hosted| hosted.id == container) else {
             return;
         };
         let run = &hosted.run;
         let end = if self.setup.services[hosted.service.index()].is_job() {
-            run.since + worker.host_server.time_for(run.remaining)
+            run.since + worker.host_server.time_for_work(run.remaining)
         } else {
             Time::NEVER
         };
@@ -111,8 +111,8 @@ impl World {
         let version = hosted.version;
         let run = hosted.run;
         let is_job = self.setup.services[service.index()].is_job();
-        if is_job && run.since + worker.host_server.time_for(run.remaining) <= now {
-            return self.on_container_exit(node, container, Exit::Completed, sink);
+        if is_job && run.since + worker.host_server.time_for_work(run.remaining) <= now {
+            return self.on_container_exit(node, container, ExitReason::Completed, sink);
         }
         if run.fails_at <= now && !run.hung {
             let failure_mode = self
@@ -124,7 +124,7 @@ impl World {
             let Some(hosted) = self.hosted_container(node, container) else { return };
             hosted.total_failures += 1;
             if failure_mode == Some(Failure::Exit) {
-                return self.on_container_exit(node, container, Exit::Error, sink);
+                return self.on_container_exit(node, container, ExitReason::Error, sink);
             }
             self.hang_container(node, container);
             self.stop_serving(node, container, ServingState::Hung);
@@ -138,12 +138,18 @@ impl World {
                 None,
                 EventKind::ContainerHealthy { container, node },
             );
-            self.arm_container(node, container);
-            return self.report_state(node, container, ContainerStatus::Ready, cause, sink);
+            self.arm_container_timer(node, container);
+            return self.report_container_state(
+                node,
+                container,
+                ContainerStatus::Ready,
+                cause,
+                sink,
+            );
         } else if run.next_check() <= now && self.run_health_check(node, container, sink) {
             return;
         }
-        self.arm_container(node, container);
+        self.arm_container_timer(node, container);
     }
 
     /// Handles a container's exit: either terminates it permanently or restarts it after a backoff.
@@ -151,7 +157,7 @@ impl World {
         &mut self,
         node: NodeId,
         container: ContainerId,
-        exit: Exit,
+        exit: ExitReason,
         sink: &mut AnySink<'_>,
     ) {
         let now = self.now;
@@ -167,7 +173,7 @@ impl World {
         let gives_up = *restart == RestartPolicy::Never
             || policy.retries.is_some_and(|retries| restarts >= retries);
         match exit {
-            Exit::Told => {
+            ExitReason::Told => {
                 return self.finish_container(
                     node,
                     container,
@@ -176,7 +182,7 @@ impl World {
                     sink,
                 );
             }
-            Exit::Completed => {
+            ExitReason::Completed => {
                 return self.finish_container(
                     node,
                     container,
@@ -185,7 +191,7 @@ impl World {
                     sink,
                 );
             }
-            Exit::Error | Exit::Unhealthy if gives_up => {
+            ExitReason::Error | ExitReason::Unhealthy if gives_up => {
                 let kind = EventKind::ContainerGivenUp { container, node, restarts };
                 let cause = self.emit(sink, Site::Worker(node), cause, kind);
                 return self.finish_container(
@@ -196,7 +202,7 @@ impl World {
                     sink,
                 );
             }
-            Exit::Error | Exit::Unhealthy => {}
+            ExitReason::Error | ExitReason::Unhealthy => {}
         }
         let Some(hosted) = self.hosted_container(node, container) else { return };
         if now.since(run.started) >= policy.reset {
@@ -208,6 +214,6 @@ impl World {
         let kind = EventKind::ContainerBackedOff { container, node, failures, delay };
         let cause = self.emit(sink, Site::Worker(node), cause, kind);
         self.set_phase(node, container, Phase::BackingOff, now + delay);
-        self.report_state(node, container, ContainerStatus::BackingOff, cause, sink);
+        self.report_container_state(node, container, ContainerStatus::BackingOff, cause, sink);
     }
 }

@@ -5,56 +5,56 @@ sections! { $ balance_picture:
     // The drawing.
     BalanceBalancer: "Load balancer", "负载均衡器";
     BalanceCentral: "Central queue: {0}", "中央队列：{0}";
-    BalanceSo: "{0}, so {1}", "{0}，选 {1}";
-    BalanceHeld: "held {0}", "已有 {0} 个";
+    BalanceReasonAndChoice: "{0}, so {1}", "{0}，选 {1}";
+    BalanceActiveTasks: "held {0}", "已有 {0} 个";
     BalancePerWeight: "load {0}", "负载 {0}";
     BalanceCredit: "credit {0}", "积分 {0}";
     BalanceWeight: "weight {0}", "权重 {0}";
     BalanceSpeed: "speed {0}", "速度 {0}";
     BalanceTurn: "its turn", "轮到它";
-    BalanceDrawn: "drawn", "抽中";
+    BalanceRandomPick: "drawn", "抽中";
     BalanceFree: "had room", "有空位";
     BalanceNoReply: "no reply yet", "尚无应答";
     BalanceEjected: "ejected", "已摘除";
     BalanceErrors: "{0} % errors", "出错 {0}%";
     BalancePercent: "{0} %", "{0}%";
-    BalanceTrial: "canary: {0}", "灰度：{0}";
+    BalanceCanary: "canary: {0}", "灰度：{0}";
     BalanceLatency: "Latency", "延迟";
-    BalanceLatencyGhost: "{0} tasks; grey: earlier run", "{0} 个任务；灰线为改动前";
-    BalanceLatencyOf: "tasks done: {0}; log scale", "已完成 {0} 个，对数坐标";
+    BalanceLatencyWithBaseline: "{0} tasks; grey: earlier run", "{0} 个任务；灰线为改动前";
+    BalanceLatencyNote: "tasks done: {0}; log scale", "已完成 {0} 个，对数坐标";
     BalanceNoneDone: "No task is done yet.", "还没有任务完成。";
     BalanceMean: "mean {0}", "均值 {0}";
     BalanceTail: "p99 {0}", "p99 {0}";
-    BalanceLast: "Who got the last tasks", "最近的任务给了谁";
-    BalanceLastArms: "Who placed the last tasks", "最近的任务由哪个算法分配";
+    BalanceRecentPicks: "Who got the last tasks", "最近的任务给了谁";
+    BalanceRecentBanditArms: "Who placed the last tasks", "最近的任务由哪个算法分配";
     BalanceFailed: "× failed", "× 失败";
-    BalanceOnTrial: "tall: canary", "长条：灰度";
+    BalanceCanaryLegend: "tall: canary", "长条：灰度";
     BalanceMoved: "tall: moved", "长条：迁移";
     BalanceWaiting: "Tasks in the central queue", "中央队列长度";
     BalanceUp: "{0} of {1} workers up", "{0}/{1} 个节点在线";
     BalanceClients: "clients", "客户端";
-    BalanceStay: "{0} % stay here", "{0}% 留在本地";
+    BalanceLocalShare: "{0} % stay here", "{0}% 留在本地";
     }
 
     {
     // Explanations of a routing decision. The placeholders are the task, the worker, its score,
     // another worker and that worker's score.
-    BalanceWent: "{0} went to {1}.", "{0} 分给了 {1}。";
-    BalanceWentTurn: "{0} went to {1}, whose turn it was.", "轮到 {1}，{0} 分给了它。";
-    BalanceWentWeighted: "{0} went to {1}, whose turn it was by weight.", "按权重轮到 {1}，{0} 分给了它。";
-    BalanceWentRandom: "{0} went to {1}, drawn at random.", "随机抽中 {1}，{0} 分给了它。";
-    BalanceWentChance: "{0} went to {1}, drawn at random by weight.", "按权重随机抽中 {1}，{0} 分给了它。";
-    BalanceWentFree: "{0} left the central queue for {1}, which had room.", "{1} 有空位，从中央队列取走了 {0}。";
-    BalanceWentArm: "{0} went to {1}: the bandit asked “{2}”.", "多臂老虎机这次选用“{2}”，{0} 分给了 {1}。";
-    BalanceWentFewer: "{0} went to {1}, which held {2}, and not to {3}, which held {4}.", "{0} 分给了已有 {2} 个任务的 {1}，而不是已有 {4} 个的 {3}。";
-    BalanceWentLoad: "{0} went to {1}, with {2} tasks per unit of weight; {3} had {4}.", "{0} 分给了 {1}：它每单位权重有 {2} 个任务，{3} 有 {4} 个。";
-    BalanceWentSooner: "{0} went to {1}, expected to finish it in {2}; {3} would need {4}.", "{0} 分给了 {1}：预计 {2} 后完成，而 {3} 需要 {4}。";
-    BalanceWentQuicker: "{0} went to {1}: its response time times its load was {2}, against {4} at {3}.", "{0} 分给了 {1}：响应时间乘以负载为 {2}，而 {3} 为 {4}。";
-    BalanceWentNearer: "{0} went to {1}, {2} from its client; {3} is {4} away.", "{0} 分给了距客户端 {2} 的 {1}，而 {3} 相距 {4}。";
-    BalanceWentLocal: "{0} went to {1}, in the region of its client; {3} is {4} away.", "{0} 分给了与客户端同区域的 {1}，而 {3} 相距 {4}。";
-    BalanceWentTie: "{0} went to {1}, which tied with {3} ({2}).", "{1} 与 {3} 不相上下（{2}），{0} 分给了 {1}。";
-    BalanceWentCredit: "{0} went to {1}, which had the most credit: {2}, against {4} at {3}.", "{0} 分给了积分最高的 {1}：{2} 分，而 {3} 是 {4} 分。";
-    BalanceWentMoved: "{0} was moved from {2} to {1}.", "{0} 从 {2} 迁到了 {1}。";
+    BalanceRouted: "{0} went to {1}.", "{0} 分给了 {1}。";
+    BalanceRoutedTurn: "{0} went to {1}, whose turn it was.", "轮到 {1}，{0} 分给了它。";
+    BalanceRoutedWeighted: "{0} went to {1}, whose turn it was by weight.", "按权重轮到 {1}，{0} 分给了它。";
+    BalanceRoutedRandom: "{0} went to {1}, drawn at random.", "随机抽中 {1}，{0} 分给了它。";
+    BalanceRoutedWeightedRandom: "{0} went to {1}, drawn at random by weight.", "按权重随机抽中 {1}，{0} 分给了它。";
+    BalanceRoutedFree: "{0} left the central queue for {1}, which had room.", "{1} 有空位，从中央队列取走了 {0}。";
+    BalanceRoutedByBandit: "{0} went to {1}: the bandit asked “{2}”.", "多臂老虎机这次选用“{2}”，{0} 分给了 {1}。";
+    BalanceRoutedFewer: "{0} went to {1}, which held {2}, and not to {3}, which held {4}.", "{0} 分给了已有 {2} 个任务的 {1}，而不是已有 {4} 个的 {3}。";
+    BalanceRoutedLoad: "{0} went to {1}, with {2} tasks per unit of weight; {3} had {4}.", "{0} 分给了 {1}：它每单位权重有 {2} 个任务，{3} 有 {4} 个。";
+    BalanceRoutedSooner: "{0} went to {1}, expected to finish it in {2}; {3} would need {4}.", "{0} 分给了 {1}：预计 {2} 后完成，而 {3} 需要 {4}。";
+    BalanceRoutedQuicker: "{0} went to {1}: its response time times its load was {2}, against {4} at {3}.", "{0} 分给了 {1}：响应时间乘以负载为 {2}，而 {3} 为 {4}。";
+    BalanceRoutedNearer: "{0} went to {1}, {2} from its client; {3} is {4} away.", "{0} 分给了距客户端 {2} 的 {1}，而 {3} 相距 {4}。";
+    BalanceRoutedLocal: "{0} went to {1}, in the region of its client; {3} is {4} away.", "{0} 分给了与客户端同区域的 {1}，而 {3} 相距 {4}。";
+    BalanceRoutedTie: "{0} went to {1}, which tied with {3} ({2}).", "{1} 与 {3} 不相上下（{2}），{0} 分给了 {1}。";
+    BalanceRoutedCredit: "{0} went to {1}, which had the most credit: {2}, against {4} at {3}.", "{0} 分给了积分最高的 {1}：{2} 分，而 {3} 是 {4} 分。";
+    BalanceRoutedMoved: "{0} was moved from {2} to {1}.", "{0} 从 {2} 迁到了 {1}。";
     }
 
     {
@@ -80,7 +80,7 @@ sections! { $ balance_picture:
     BalanceKnobChoices: "Workers sampled per task", "每个任务比较几个节点";
     BalanceKnobEjected: "Most workers ejected at once", "同时最多摘除的节点";
     BalanceKnobGap: "Gap between queues that moves tasks", "队列相差多少时迁移";
-    BalanceKnobTrial: "Tasks in the canary", "灰度流量比例";
+    BalanceKnobCanaryShare: "Tasks in the canary", "灰度流量比例";
     BalanceKnobQueues: "Where tasks wait", "任务在哪里排队";
     BalanceKnobLate: "One central queue", "一个中央队列";
     BalanceKnobEarly: "A queue for each worker", "每个节点一个队列";

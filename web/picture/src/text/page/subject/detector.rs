@@ -38,9 +38,9 @@ sections! { $ detector_picture:
     DetectorResult: "{2} failures were detected, after {0} on average. False alarms: {1}.", "发现故障 {2} 次，平均用时 {0}；误报 {1} 次。";
     DetectorCost: "Messages per second per node: {0}.", "每个节点每秒发送 {0} 条消息。";
     DetectorMissed: "Workers that are down and undetected: {0}.", "还有 {0} 个节点已故障但未被发现。";
-    DetectorTellHeartbeats: "Each worker sends a heartbeat to the monitor every {0}.", "每个节点每隔 {0} 向监控方发送一次心跳。";
-    DetectorTellSwim: "Every {0} each member pings another, and asks others to try if no answer comes.", "每个成员每隔 {0} 探测另一个成员，没有应答就请别人代为探测。";
-    DetectorTellGossip: "Every {0} each member sends its table of heartbeat counters to another.", "每个成员每隔 {0} 把自己的心跳计数表发给另一个成员。";
+    DetectorDescribeHeartbeats: "Each worker sends a heartbeat to the monitor every {0}.", "每个节点每隔 {0} 向监控方发送一次心跳。";
+    DetectorDescribeSwim: "Every {0} each member pings another, and asks others to try if no answer comes.", "每个成员每隔 {0} 探测另一个成员，没有应答就请别人代为探测。";
+    DetectorDescribeGossip: "Every {0} each member sends its table of heartbeat counters to another.", "每个成员每隔 {0} 把自己的心跳计数表发给另一个成员。";
     }
     {
     DetectorAvailable: "availability", "可用率";

@@ -15,7 +15,7 @@
 
 use anyhow::{Context as _, Result, bail, ensure};
 use std::mem::take;
-use switchyard_diagram::{Mark, Message, Recording, Scale, Severity, Span, Text, text};
+use switchyard_diagram::{Mark, Message, Recording, Severity, Span, Text, TimeScale, text};
 
 /// The coordinator's node index, which is also its lane in the diagram.
 pub const COORDINATOR: usize = 0;
@@ -28,12 +28,12 @@ enum MessageKind {
     Commit,
     Abort,
     Ack,
-    /*>>DecisionQuery*/ Ask,
+    DecisionQuery,
 }
 
 /// The last record that a node wrote to disk.
 #[derive(Clone, Copy, Debug, PartialEq)]
-/*>>DiskRecord*/ pub enum Record {
+pub enum DiskRecord {
     Prepared,
     Commit,
     Abort,
@@ -41,14 +41,14 @@ enum MessageKind {
 
 #[derive(Clone, Default)]
 pub struct Node {
-    pub disk: Option<Record>,
+    pub disk: Option<DiskRecord>,
     pub is_down: bool,
     /// Index into `recording.spans` of this node's lock period, while it holds locks.
     pub lock_span: Option<usize>,
     cannot_commit: bool,
 }
 
-/*>>CommitRun*/ pub struct Protocol {
+pub struct CommitRun {
     pub nodes: Vec<Node>,
     pub recording: Recording,
     /// Whether to inject a bug: the coordinator commits on the first Yes.
@@ -60,12 +60,12 @@ pub struct Node {
     now: i64,
 }
 
-impl Protocol {
+impl CommitRun {
     /// Runs the comma-separated steps of `script`, starting after the participants have locked
     /// their data and Prepare has been sent.
     pub fn run(lanes: Vec<String>, commits_early: bool, script: &str) -> Result<Self> {
         let nodes = vec![Node::default(); lanes.len()];
-        let recording = Recording { scale: Scale::Steps, lanes, ..Recording::default() };
+        let recording = Recording { scale: TimeScale::Steps, lanes, ..Recording::default() };
         let mut run = Self {
             nodes,
             recording,
@@ -137,10 +137,12 @@ impl Protocol {
                     _ if self.nodes[COORDINATOR].disk.is_some() => {}
                     "timeout" => {
                         self.mark(COORDINATOR, text!("times out", "等待超时"), Severity::Fault);
-                        self.decide(Record::Abort);
+                        self.decide(DiskRecord::Abort);
                     }
-                    _ if self.count(MessageKind::No) > 0 => self.decide(Record::Abort),
-                    _ if self.count(MessageKind::Yes) >= needed => self.decide(Record::Commit),
+                    _ if self.reply_count(MessageKind::No) > 0 => self.decide(DiskRecord::Abort),
+                    _ if self.reply_count(MessageKind::Yes) >= needed => {
+                        self.decide(DiskRecord::Commit)
+                    }
                     _ => {}
                 }
             }
@@ -156,11 +158,11 @@ impl Protocol {
             MessageKind::Prepare
                 if self.nodes[to].cannot_commit || self.nodes[to].disk.is_some() =>
             {
-                self.finish(to, Record::Abort);
+                self.finish(to, DiskRecord::Abort);
                 self.send(to, COORDINATOR, MessageKind::No);
             }
             MessageKind::Prepare => {
-                self.nodes[to].disk = Some(Record::Prepared);
+                self.nodes[to].disk = Some(DiskRecord::Prepared);
                 self.mark(
                     to,
                     text!("writes Prepared to disk", "把 Prepared 写入磁盘"),
@@ -171,29 +173,34 @@ impl Protocol {
             MessageKind::Commit | MessageKind::Abort => {
                 self.finish(
                     to,
-                    if kind == MessageKind::Commit { Record::Commit } else { Record::Abort },
+                    if kind == MessageKind::Commit {
+                        DiskRecord::Commit
+                    } else {
+                        DiskRecord::Abort
+                    },
                 );
                 self.send(to, COORDINATOR, MessageKind::Ack);
             }
-            MessageKind::Ask => self.send_decision(from),
+            MessageKind::DecisionQuery => self.send_decision(from),
             MessageKind::Yes | MessageKind::No | MessageKind::Ack
                 if self.replies.contains(&(from, kind)) => {}
             MessageKind::Yes | MessageKind::No | MessageKind::Ack => {
                 self.replies.push((from, kind));
-                if kind == MessageKind::Ack && self.count(kind) == self.participants().len() {
+                if kind == MessageKind::Ack && self.reply_count(kind) == self.participants().len() {
                     self.mark(COORDINATOR, text!("has every Ack", "收齐 Ack"), Severity::Plain);
                 }
             }
         }
     }
 
-    /*>>reply_count*/ fn count(&self, kind: MessageKind) -> usize {
+    fn reply_count(&self, kind: MessageKind) -> usize {
         self.replies.iter().filter(|(_, received)| *received == kind).count()
     }
 
-    fn decide(&mut self, decision: Record) {
+    fn decide(&mut self, decision: DiskRecord) {
         self.nodes[COORDINATOR].disk = Some(decision);
-        let severity = if decision == Record::Commit { Severity::Good } else { Severity::Plain };
+        let severity =
+            if decision == DiskRecord::Commit { Severity::Good } else { Severity::Plain };
         self.mark(
             COORDINATOR,
             text!("writes {decision:?} to disk", "把 {decision:?} 写入磁盘"),
@@ -205,22 +212,22 @@ impl Protocol {
     /// Sends the coordinator's decision to `to`, if there is one.
     fn send_decision(&mut self, to: usize) {
         match self.nodes[COORDINATOR].disk {
-            Some(Record::Commit) => self.send(COORDINATOR, to, MessageKind::Commit),
-            Some(Record::Abort) => self.send(COORDINATOR, to, MessageKind::Abort),
+            Some(DiskRecord::Commit) => self.send(COORDINATOR, to, MessageKind::Commit),
+            Some(DiskRecord::Abort) => self.send(COORDINATOR, to, MessageKind::Abort),
             _ => {}
         }
     }
 
     /// Commits or aborts at a participant. The outcome is final, so a repeated decision has no
     /// effect.
-    fn finish(&mut self, lane: usize, outcome: Record) {
-        if matches!(self.nodes[lane].disk, Some(Record::Commit | Record::Abort)) {
+    fn finish(&mut self, lane: usize, outcome: DiskRecord) {
+        if matches!(self.nodes[lane].disk, Some(DiskRecord::Commit | DiskRecord::Abort)) {
             return;
         }
         self.nodes[lane].disk = Some(outcome);
         self.unlock(lane);
         match outcome {
-            Record::Commit => {
+            DiskRecord::Commit => {
                 self.mark(lane, text!("commits and unlocks", "提交并释放锁"), Severity::Good)
             }
             _ => self.mark(lane, text!("aborts and unlocks", "中止并释放锁"), Severity::Plain),
@@ -243,7 +250,7 @@ impl Protocol {
         // Advance the clock, or the lock's label would be drawn above the restart's.
         self.tick();
         match (lane, self.nodes[lane].disk) {
-            (COORDINATOR, None) => self.decide(Record::Abort),
+            (COORDINATOR, None) => self.decide(DiskRecord::Abort),
             (COORDINATOR, Some(record)) => {
                 self.mark(
                     COORDINATOR,
@@ -252,10 +259,10 @@ impl Protocol {
                 );
                 self.participants().for_each(|lane| self.send_decision(lane));
             }
-            (_, None) => self.finish(lane, Record::Abort),
-            (_, Some(Record::Prepared)) => {
+            (_, None) => self.finish(lane, DiskRecord::Abort),
+            (_, Some(DiskRecord::Prepared)) => {
                 self.lock(lane, text!("finds Prepared, locks again", "读到 Prepared，重新加锁"));
-                self.send(lane, COORDINATOR, MessageKind::Ask);
+                self.send(lane, COORDINATOR, MessageKind::DecisionQuery);
             }
             _ => {}
         }

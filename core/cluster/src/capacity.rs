@@ -1,0 +1,275 @@
+//! Remaining capacity: how many more replicas of a pod fit, and which resources are stranded.
+
+use super::filter::{FilterGate, NodeRejections, RejectionGroup};
+use super::node;
+use super::obstacle::Obstacles;
+use super::overview::NamedCount;
+use super::pod::{Pod, Workload};
+use super::quota;
+use super::read::File;
+use super::resource::{CPU, MEMORY, format_with_resource, is_physical};
+use super::sentence::{Phrase, Sentence};
+use super::snapshot::{ClusterError, Snapshot};
+use serde::{Deserialize, Serialize};
+use switchyard_algorithms::kube::{
+    Cluster, NodeId, PodId, Scheduler, TemplateId, WhenUnsatisfiable,
+};
+use switchyard_base::order;
+
+/// Maximum count for pods whose placements do not affect each other.
+const INDEPENDENT_MAX: usize = 1_000_000;
+/// Maximum count for pods that constrain each other and must be scheduled one at a time.
+const DEPENDENT_MAX: usize = 10_000;
+
+/// A report on how many more replicas of a pod fit in the cluster.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct CapacityReport {
+    /// The pod, as `namespace/name`.
+    pub pod: String,
+    /// The pod's resource requests, such as `2 cpu` and `4Gi memory`.
+    pub requests: Vec<String>,
+    /// Number of additional replicas that fit within the quotas and without preemption.
+    pub count: usize,
+    /// Number of additional replicas that the nodes have capacity for, ignoring quotas.
+    pub room: usize,
+    /// A sentence that states the count.
+    pub summary: Sentence,
+    /// The reason why the next replica does not fit, or `None` if counting stopped at its limit
+    /// first.
+    pub limit: Option<Sentence>,
+    /// Number of additional replicas that fit on each node, in descending order.
+    pub nodes: Vec<NamedCount>,
+    /// Resources that remain free once the nodes are full, but that this pod cannot use.
+    pub stranded: Vec<StrandedResource>,
+}
+
+/// The older name of [`CapacityReport`].
+pub use self::CapacityReport as Fits;
+
+/// A free resource that would suffice for one more pod, on nodes that lack another resource.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct StrandedResource {
+    /// The name of the free resource.
+    pub resource: String,
+    /// The name of the resource that the nodes lack.
+    pub lacking: String,
+    /// The free amount, in millicores, bytes or units.
+    pub free: i64,
+    /// The names of the affected nodes.
+    pub nodes: Vec<String>,
+    /// A sentence that describes the stranded resource.
+    pub summary: Sentence,
+}
+
+/// The older name of [`StrandedResource`].
+pub use self::StrandedResource as Stranded;
+
+impl Snapshot {
+    /// Counts how many more replicas of the first pod or workload in `manifest` fit.
+    ///
+    /// # Errors
+    /// Returns an error if the manifest is invalid or describes no pod.
+    pub fn capacity_for_manifest(&self, manifest: &File) -> Result<CapacityReport, ClusterError> {
+        let (snapshot, pod) = self.admit(manifest)?;
+        Ok(snapshot.with_nominated_bound(&pod).fill(&[&pod]))
+    }
+
+    /// The older name of [`Self::capacity_for_manifest`].
+    pub fn fits(&self, manifest: &File) -> Result<CapacityReport, ClusterError> {
+        self.capacity_for_manifest(manifest)
+    }
+
+    /// Counts how many more replicas of the existing workload or pod `name` fit.
+    ///
+    /// # Errors
+    /// Returns an error if `name` matches no workload or pod, or is ambiguous.
+    pub fn capacity_for_existing(&self, name: &str) -> Result<CapacityReport, ClusterError> {
+        if let Ok(Workload { next_pod, later_pods, .. }) =
+            self.find_workload(name).map(|index| &self.workloads[index])
+        {
+            return Ok(self
+                .with_nominated_bound(next_pod)
+                .fill(&[next_pod].into_iter().chain(later_pods).collect::<Vec<_>>()));
+        }
+        let pod = self.find_pod(name)?.replacement_pod();
+        Ok(self.with_nominated_bound(&pod).fill(&[&pod]))
+    }
+
+    /// The older name of [`Self::capacity_for_existing`].
+    pub fn fits_like(&self, name: &str) -> Result<CapacityReport, ClusterError> {
+        self.capacity_for_existing(name)
+    }
+
+    /// Schedules each of `pods` once, stopping if one gets no node. The last pod is repeated as
+    /// often as it fits.
+    fn fill(&self, pods: &[&Pod]) -> CapacityReport {
+        let mut scheduler = self.scheduler.clone();
+        let (last, leading) = pods.split_last().expect("there is a pod to ask about");
+        let stuck = leading
+            .iter()
+            .find(|pod| pod.hold_reason.is_some() || !place_one(&mut scheduler, pod.template));
+        let pod = *stuck.unwrap_or(last);
+        if stuck.is_none() && pod.hold_reason.is_none() {
+            place_all(&mut scheduler, pod.template);
+        }
+        let cluster = scheduler.cluster();
+        let groups = RejectionGroup::for_template(&scheduler, pod.template);
+        let added = |id: NodeId| cluster.pods_on(id).len() - self.cluster().pods_on(id).len();
+        let nodes = cluster
+            .nodes()
+            .map(|(id, node)| NamedCount { name: node.name.clone(), count: added(id) });
+        let mut nodes: Vec<NamedCount> = nodes.filter(|node| node.count > 0).collect();
+        order::sort_by_key(&mut nodes, |node| (!(node.count as u64), 0));
+        let capacity: usize = nodes.iter().map(|node| node.count).sum();
+        let (count, summary, limit) =
+            self.apply_quotas(cluster, pod, &groups, (capacity, nodes.len()));
+        let summary = summary.with_unchecked(
+            &pod.unchecked_items(count + self.replicas(pod).count())
+                .filter(|_| count > 0)
+                .collect::<Vec<_>>(),
+        );
+        let requests = cluster
+            .requests(pod.template)
+            .filter(|(name, _)| is_physical(name))
+            .map(|(name, requested)| format_with_resource(name, requested))
+            .collect();
+        CapacityReport {
+            pod: pod.name.clone(),
+            requests,
+            count,
+            room: capacity,
+            summary,
+            limit,
+            nodes,
+            stranded: stranded_resources(
+                cluster,
+                pod.template,
+                &NodeRejections::from_groups(&groups),
+            ),
+        }
+    }
+
+    /// Applies quotas to the `capacity` pods that were placed on `node_count` nodes. Returns the
+    /// resulting count, a summary, and the reason why the next pod does not fit.
+    fn apply_quotas(
+        &self,
+        filled_cluster: &Cluster,
+        pod: &Pod,
+        groups: &[RejectionGroup],
+        (capacity, node_count): (usize, usize),
+    ) -> (usize, Sentence, Option<Sentence>) {
+        if let Some((quota, remaining)) = quota::tightest_quota(&self.quotas, &pod.quota_charge)
+            .filter(|(_, remaining)| *remaining < capacity as i64)
+        {
+            let mut spent = [quota.clone()];
+            quota::charge_pods(&mut spent, &pod.quota_charge, remaining);
+            return (
+                remaining as usize,
+                Phrase::FitByQuota.with(&[&remaining, &capacity]),
+                Some(quota::refusal(&spent[0], pod)),
+            );
+        }
+        if pod.hold_reason.is_none()
+            && groups.iter().any(|group| group.verdict.rejections.is_empty())
+        {
+            return (capacity, Phrase::FitAtLeast.with(&[&capacity]), None);
+        }
+        let name = |id: PodId| {
+            &*self
+                .pods
+                .get(id.0 as usize)
+                .filter(|candidate| candidate.bound_id.is_some())
+                .unwrap_or(pod)
+                .name
+        };
+        let limit = pod.hold_reason.clone().unwrap_or_else(|| {
+            Obstacles { cluster: filled_cluster, pod, pod_name: &name }.explain_cause(groups)
+        });
+        (
+            capacity,
+            if capacity == 0 { Phrase::FitNone } else { Phrase::Fit }
+                .with(&[&capacity, &node_count]),
+            Some(limit),
+        )
+    }
+}
+
+fn place_one(scheduler: &mut Scheduler, template: TemplateId) -> bool {
+    scheduler.schedule(template).node.is_some_and(|node| scheduler.bind(template, node, 0).is_ok())
+}
+
+fn place_all(scheduler: &mut Scheduler, template: TemplateId) {
+    let pod = scheduler.cluster().pod_template(template);
+    let is_spread = pod
+        .spread
+        .iter()
+        .any(|constraint| constraint.when_unsatisfiable == WhenUnsatisfiable::DoNotSchedule);
+    if is_spread || !pod.affinity.is_empty() || !pod.anti_affinity.is_empty() {
+        return scheduler.fill_with_pods(template, DEPENDENT_MAX);
+    }
+    // A pod on one node changes nothing for the others, so every order of placing ends with each
+    // node full.
+    let cluster = scheduler.cluster();
+    let slots: Vec<NodeId> = scheduler
+        .feasible_nodes(template)
+        .flat_map(|id| std::iter::repeat_n(id, node::pod_capacity(cluster, id, template)))
+        .take(INDEPENDENT_MAX)
+        .collect();
+    for node in slots {
+        scheduler.bind(template, node, 0).expect("the node has room for it");
+    }
+}
+
+fn stranded_resources(
+    cluster: &Cluster,
+    template: TemplateId,
+    verdicts: &[NodeRejections],
+) -> Vec<StrandedResource> {
+    let mut resources: Vec<&str> = vec![CPU, MEMORY];
+    resources.extend(
+        cluster
+            .requests(template)
+            .map(|(name, _)| name)
+            .filter(|name| is_physical(name) && ![CPU, MEMORY].contains(name)),
+    );
+    let full: Vec<&NodeRejections> = verdicts
+        .iter()
+        .filter(|verdict| {
+            verdict.fails_only(|gate| gate == FilterGate::Pods || gate.resource().is_some())
+        })
+        .collect();
+    let find_stranded = |resource: &str, lacking: &str| {
+        let is_stranded = |verdict: &&&NodeRejections| {
+            verdict
+                .first_failure()
+                .is_some_and(|(gate, _)| gate.resource().unwrap_or("pods") == lacking)
+                && verdict.fails_only(|gate| gate.resource() != Some(resource))
+        };
+        let ids = || full.iter().filter(is_stranded).map(|verdict| verdict.node);
+        let free = ids()
+            .map(|id| node::unrequested_amount(cluster, id, resource))
+            .fold(0, i64::saturating_add);
+        let nodes: Vec<String> = ids().map(|id| node::get(cluster, id).name.clone()).collect();
+        let phrase = if lacking == "pods" { Phrase::StrandedByPods } else { Phrase::Stranded };
+        let summary = phrase.with(&[&format_with_resource(resource, free), &nodes.len(), &lacking]);
+        (free > 0).then(|| StrandedResource {
+            resource: resource.to_owned(),
+            lacking: lacking.to_owned(),
+            free,
+            nodes,
+            summary,
+        })
+    };
+    let lacking_resources: std::collections::BTreeSet<&str> = full
+        .iter()
+        .filter_map(|verdict| {
+            verdict.first_failure().map(|(gate, _)| gate.resource().unwrap_or("pods"))
+        })
+        .collect();
+    resources
+        .iter()
+        .flat_map(|resource| {
+            lacking_resources.iter().filter_map(|lacking| find_stranded(resource, lacking))
+        })
+        .collect()
+}

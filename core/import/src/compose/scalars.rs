@@ -1,0 +1,106 @@
+//! Durations, numbers and booleans. Each may be a string, as it may come from a variable.
+
+use crate::tree::{self, unexpected_value_error};
+use switchyard_base::clock::{Duration, LONGEST_MICROS};
+use switchyard_base::yaml::{Node, ReadError, Value};
+
+/// Parses an integer from 0 to `max`.
+pub(super) fn parse_integer(node: &Node, max: u32) -> Result<u32, ReadError> {
+    let Value::Text(text) = &node.value else { return tree::read_u32(node, max) };
+    let parsed = text.trim().parse().ok().filter(|number| *number <= max);
+    parsed.ok_or_else(|| unexpected_value_error(node, &format!("a whole number from 0 to {max}")))
+}
+
+/// Parses a boolean, including strings such as `yes` and `off`.
+pub(super) fn parse_bool(node: &Node) -> Result<bool, ReadError> {
+    let Value::Text(text) = &node.value else { return tree::read_bool(node) };
+    match text.trim().to_ascii_lowercase().as_str() {
+        "true" | "yes" | "on" | "y" | "1" => Ok(true),
+        "false" | "no" | "off" | "n" | "0" => Ok(false),
+        _ => Err(unexpected_value_error(node, "true or false")),
+    }
+}
+
+/// Parses a duration such as `1m30s`, `500ms` or `2h5m`.
+pub(super) fn parse_duration(node: &Node) -> Result<Duration, ReadError> {
+    let invalid = || unexpected_value_error(node, "a length of time such as 1m30s or 500ms");
+    let text = match &node.value {
+        Value::Text(text) => text.trim(),
+        Value::Unsigned(0) => "0",
+        _ => return Err(invalid()),
+    };
+    let mut rest = text;
+    let mut total_seconds = 0.0;
+    if rest == "0" {
+        return Ok(Duration::ZERO);
+    }
+    if rest.is_empty() {
+        return Err(invalid());
+    }
+    while !rest.is_empty() {
+        let digits = rest.find(|c: char| !c.is_ascii_digit() && c != '.').ok_or_else(invalid)?;
+        let number: f64 = rest[..digits].parse().map_err(|_| invalid())?;
+        rest = &rest[digits..];
+        let units = [
+            ("ns", 1e-9),
+            ("us", 1e-6),
+            ("µs", 1e-6),
+            ("ms", 1e-3),
+            ("s", 1.0),
+            ("m", 60.0),
+            ("h", 3_600.0),
+            ("d", 86_400.0),
+            ("w", 604_800.0),
+        ];
+        let (unit, seconds) =
+            units.into_iter().find(|(unit, _)| rest.starts_with(unit)).ok_or_else(invalid)?;
+        rest = &rest[unit.len()..];
+        total_seconds += number * seconds;
+    }
+    Duration::from_secs_f64(total_seconds)
+        .filter(|time| time.0 <= LONGEST_MICROS)
+        .ok_or_else(invalid)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard_base::yaml::parse;
+
+    #[test]
+    fn duration_sums_its_components() {
+        let read =
+            |text: &str| parse_duration(&parse(text).expect("it is YAML")).map(|time| time.0).ok();
+        assert_eq!(read("1m30s"), Some(90_000_000));
+        assert_eq!(read("1h5m30s20ms"), Some(3_930_020_000));
+        assert_eq!(read("1.5s"), Some(1_500_000));
+        assert_eq!(read("40us"), Some(40));
+        assert_eq!(read("0"), Some(0));
+        assert_eq!(read("\"0\""), Some(0));
+        for invalid in ["10", "\"10\"", "1 minute", "-1s", "\"\"", "[]", "1mm", "99999999999h"] {
+            assert_eq!(read(invalid), None, "{invalid}");
+        }
+    }
+
+    #[test]
+    fn integers_and_booleans_may_be_strings() {
+        let node = |text: &'static str| parse(text).expect("it is YAML");
+        assert_eq!(
+            ["5", "\"5\"", "' 5 '", "5.0"].map(|text| parse_integer(&node(text), 9).ok()),
+            [Some(5); 4]
+        );
+        assert_eq!(
+            ["10", "\"10\"", "\"-1\"", "five", "[]"].map(|text| parse_integer(&node(text), 9).ok()),
+            [None; 5]
+        );
+        assert_eq!(
+            ["true", "\"true\"", "yes", "\"1\""].map(|text| parse_bool(&node(text)).ok()),
+            [Some(true); 4]
+        );
+        assert_eq!(
+            ["false", "\"False\"", "no"].map(|text| parse_bool(&node(text)).ok()),
+            [Some(false); 3]
+        );
+        assert_eq!(["maybe", "[]", "2"].map(|text| parse_bool(&node(text)).ok()), [None; 3]);
+    }
+}

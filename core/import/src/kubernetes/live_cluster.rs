@@ -1,0 +1,420 @@
+//! A live cluster, as `kubectl get ... -o yaml` prints it: owner references, and pods on their
+//! nodes.
+//!
+//! An owner and its dependents are merged: a Deployment, its ReplicaSets and their pods are one
+//! service, whose containers are placed where the pods are. Pods whose owner is not in the file are
+//! grouped by its name.
+
+use super::admission::{AdmittedPod, PodStage};
+use super::constraints::label_in;
+use super::object::{Object, ObjectKey, PER_POD_LABELS, REVISION_LABEL};
+use super::pod::{
+    ConvertedService, convert_pod_spec, is_scheduling_blocked, read_spec, set_requests_and_priority,
+};
+use super::spec::PodSpec;
+use super::value::{text_at, value_at};
+use super::{Context, ENTRIES_MAX, job, workload};
+use crate::tree::{field, list_items, read_optional, read_string, read_u32};
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::yaml::{Node, ReadError, Value};
+use switchyard_scenario::{EvictionDelay, HOSTNAME, Match, Portion, ServiceKind, UpdateStrategy};
+
+/// The controller kinds that each become one service. They may own other controllers.
+const CONTROLLER_KINDS: [&str; 10] = [
+    "CloneSet",
+    "CronJob",
+    "DaemonSet",
+    "Deployment",
+    "DeploymentConfig",
+    "Job",
+    "ReplicaSet",
+    "ReplicationController",
+    "Rollout",
+    "StatefulSet",
+];
+/// The maximum number of owner references followed from one object.
+const OWNER_DEPTH_MAX: usize = 8;
+
+/// The objects of a file, with the existing pods grouped by their top-level owner.
+#[derive(Default)]
+pub struct Cluster<'o, 'n, 'a> {
+    /// The top-level objects, which no controller in the file owns, each with its existing pods.
+    /// Includes objects that are not workloads.
+    pub roots: Vec<(&'o Object<'n, 'a>, Vec<Pod<'o, 'n, 'a>>)>,
+    /// The pods whose owner is not in the file, grouped by owner.
+    pub orphans: BTreeMap<ObjectKey, Vec<Pod<'o, 'n, 'a>>>,
+    /// The number of finished pods and jobs.
+    pub finished_count: usize,
+}
+
+/// A pod that exists in the cluster.
+pub struct Pod<'o, 'n, 'a> {
+    object: &'o Object<'n, 'a>,
+    /// The name of the node that the pod is bound to, or `None` if it is pending.
+    node: Option<String>,
+}
+
+impl Pod<'_, '_, '_> {
+    /// Returns the pod's spec without `nodeName`, which was the scheduler's choice and is not a
+    /// constraint.
+    fn spec(&self, cx: &mut Context) -> Result<PodSpec, ReadError> {
+        let spec =
+            read_spec(self.object.node, cx).map_err(|error| self.object.locate_error(error))?;
+        Ok(PodSpec { node_name: None, ..spec })
+    }
+
+    fn service(&self, name: &str, cx: &mut Context) -> Result<ConvertedService, ReadError> {
+        convert_pod_spec(name.to_owned(), self.object.node, self.spec(cx)?, cx)
+            .map_err(|error| self.object.locate_error(error))
+    }
+
+    fn revision(&self) -> Option<&str> {
+        let [_, _, controller_revision_label] = PER_POD_LABELS;
+        [REVISION_LABEL, controller_revision_label]
+            .iter()
+            .find_map(|key| text_at(self.object.node, &["metadata", "labels", key]))
+    }
+}
+
+/// Groups the pods among `objects` under their top-level owners.
+pub fn group_by_owner<'o, 'n, 'a>(
+    objects: &'o [Object<'n, 'a>],
+) -> Result<Cluster<'o, 'n, 'a>, ReadError> {
+    let mut controllers = BTreeMap::new();
+    let mut owners = Vec::new();
+    for (index, object) in objects.iter().enumerate() {
+        owners.push(object.owner().map_err(|error| object.locate_error(error))?);
+        if CONTROLLER_KINDS.contains(&object.kind.as_str()) && object.group != job::VOLCANO_GROUP {
+            controllers.insert(object.key().map_err(|error| object.locate_error(error))?, index);
+        }
+    }
+    let owner_keys: BTreeSet<&ObjectKey> = owners.iter().flatten().collect();
+    // Follow owner references as far as the file has them. No real chain is as long as the limit.
+    let root = |first: usize| {
+        (0..OWNER_DEPTH_MAX).fold(first, |index, _| {
+            owners[index]
+                .as_ref()
+                .and_then(|owner| controllers.get(owner))
+                .copied()
+                .unwrap_or(index)
+        })
+    };
+    let mut cluster = Cluster::default();
+    let mut root_indices = BTreeMap::new();
+    for (index, object) in objects.iter().enumerate() {
+        let is_root = match object.kind.as_str() {
+            "Pod" => owners[index].is_none(),
+            _ => root(index) == index && !is_redundant(object, &owner_keys),
+        };
+        if has_finished(object)? {
+            cluster.finished_count += 1;
+        } else if is_root {
+            root_indices.insert(index, cluster.roots.len());
+            cluster.roots.push((object, Vec::new()));
+        }
+    }
+    // Attach the pods in a second pass, because a pod may precede its owner in the file.
+    for (index, object) in objects.iter().enumerate().filter(|(_, object)| object.kind == "Pod") {
+        if has_finished(object)? {
+            continue;
+        }
+        let spec = field(object.node, "spec");
+        let node = spec
+            .map(|spec| read_optional(spec, "nodeName", read_string))
+            .transpose()
+            .map_err(|error| object.locate_error(error))?;
+        let pod = Pod { object, node: node.flatten().filter(|name| !name.is_empty()) };
+        match &owners[index] {
+            None if field(object.node, "status").is_none() => {}
+            None if pod.node.is_none() && value_at(object.node, &["status", "phase"]).is_none() => {
+            }
+            None => {
+                let (_, pods) = &mut cluster.roots[root_indices[&index]];
+                pods.push(pod);
+            }
+            Some(owner) => {
+                match controllers
+                    .get(owner)
+                    .or_else(|| controllers.get(&object.deployment(owner)?))
+                    .map(|controller| root(*controller))
+                {
+                    Some(controller) => {
+                        if let Some(root_index) = root_indices.get(&controller) {
+                            let (_, pods) = &mut cluster.roots[*root_index];
+                            pods.push(pod);
+                        }
+                    }
+                    None => cluster
+                        .orphans
+                        .entry(controller_of(object, owner, pod.node.as_deref())?)
+                        .or_default()
+                        .push(pod),
+                }
+            }
+        }
+    }
+    Ok(cluster)
+}
+
+/// Returns whether `object` is a pod or creates pods.
+pub fn makes_pods(object: &Object) -> bool {
+    let kind = object.kind.as_str();
+    let is_workload = kind == "Pod"
+        || CONTROLLER_KINDS.contains(&kind)
+        || kind.ends_with("Job")
+        || kind == "JobSet";
+    is_workload || object.group == "serving.knative.dev"
+}
+
+/// Returns whether `object` is a finished pod or job, or a pod that is being deleted. Such objects
+/// hold no resources.
+fn has_finished(object: &Object) -> Result<bool, ReadError> {
+    let metadata = field(object.node, "metadata");
+    let status = field(object.node, "status");
+    let is_terminal_condition = |condition: &Node| {
+        let has_field = |key, expected| matches!(condition.get(key).map(|node| &node.value), Some(Value::Text(text)) if text == expected);
+        (has_field("type", "Complete") || has_field("type", "Failed"))
+            && has_field("status", "True")
+    };
+    Ok(match object.kind.as_str() {
+        "Pod" => {
+            let phase = status.and_then(|status| status.get("phase")).map(|phase| &phase.value);
+            matches!(phase, Some(Value::Text(phase)) if phase == "Succeeded" || phase == "Failed")
+                || metadata.is_some_and(|metadata| field(metadata, "deletionTimestamp").is_some())
+        }
+        "Job" => match status.and_then(|status| field(status, "conditions")) {
+            Some(conditions) => list_items(conditions)
+                .map_err(|error| object.locate_error(error))?
+                .iter()
+                .any(is_terminal_condition),
+            None => false,
+        },
+        _ => false,
+    })
+}
+
+/// Returns whether other objects make `object` redundant: it is an old ReplicaSet with no replicas,
+/// or a job with several roles whose dependents are in the file.
+fn is_redundant(object: &Object, owner_keys: &BTreeSet<&ObjectKey>) -> bool {
+    let replicas = || {
+        field(object.node, "spec")
+            .and_then(|spec| spec.get("replicas"))
+            .map(|replicas| &replicas.value)
+    };
+    match object.kind.as_str() {
+        "ReplicaSet" => {
+            object.owner().is_ok_and(|owner| owner.is_some())
+                && matches!(replicas(), Some(Value::Unsigned(0)))
+        }
+        kind if CONTROLLER_KINDS.contains(&kind) && object.group != job::VOLCANO_GROUP => false,
+        kind => {
+            (kind.ends_with("Job") || kind == "JobSet")
+                && object.key().is_ok_and(|key| owner_keys.contains(&key))
+        }
+    }
+}
+
+/// Returns the key of the controller of a pod whose `owner` is not in the file. A static pod's name
+/// ends with its node's name, which is removed.
+fn controller_of(
+    pod: &Object,
+    owner: &ObjectKey,
+    node: Option<&str>,
+) -> Result<ObjectKey, ReadError> {
+    let name = match owner.kind.as_str() {
+        "Node" => {
+            let name = pod.name()?;
+            node.and_then(|node| name.strip_suffix(node)?.strip_suffix('-'))
+                .unwrap_or(&name)
+                .to_owned()
+        }
+        _ => pod.deployment(owner).map_or_else(|| owner.name.clone(), |deployment| deployment.name),
+    };
+    Ok(ObjectKey { name, ..owner.clone() })
+}
+
+/// Binds the containers of a service to the nodes of its existing `pods`, and adopts their
+/// requests. Also sets the replicas of a Job or CronJob to the pods that have yet to finish.
+pub fn place_existing_pods(
+    converted: &mut ConvertedService,
+    object: &Object,
+    pods: &[Pod],
+    cx: &mut Context,
+) -> Result<(), ReadError> {
+    let status = field(object.node, "status");
+    let succeeded = status
+        .map(|status| read_optional(status, "succeeded", |node| read_u32(node, u16::MAX.into())))
+        .transpose()?
+        .flatten();
+    let service = &mut converted.service;
+    match object.kind.as_str() {
+        "Job" => service.replicas = service.replicas.saturating_sub(succeeded.unwrap_or(0) as u16),
+        // A CronJob has no pods between its runs.
+        "CronJob" if !pods.is_empty() || !cx.nodes.is_empty() => {
+            service.replicas = pods.len() as u16
+        }
+        _ => {}
+    }
+    if !pods.is_empty() {
+        adopt_pod_demands(converted, pods, cx)?;
+        assign_nodes(converted, pods, cx);
+    }
+    Ok(())
+}
+
+/// Takes requests and priorities from existing pods, which include the changes made by admission.
+/// Replicas differ only by revision, so one bound pod represents all bound pods, and one pending
+/// pod all pending ones.
+fn adopt_pod_demands(
+    converted: &mut ConvertedService,
+    pods: &[Pod],
+    cx: &mut Context,
+) -> Result<(), ReadError> {
+    let (bound, pending): (Vec<_>, Vec<_>) = pods.iter().partition(|pod| pod.node.is_some());
+    converted.existing_pods.clear();
+    converted.is_scheduling_blocked =
+        pending.first().is_some_and(|pod| is_scheduling_blocked(pod.object.node));
+    for group in [&bound, &pending].into_iter().filter(|group| !group.is_empty()) {
+        let spec = group[0].spec(cx).or_else(|_| pods[0].spec(cx))?;
+        let pod = cx.admission.admit(&spec, PodStage::Existing);
+        let other = group.iter().find(|other| other.revision() != group[0].revision());
+        if let Some(other) = other.and_then(|other| other.spec(cx).ok())
+            && cx
+                .admission
+                .admit(&other, PodStage::Existing)
+                .charge
+                .requests()
+                .ne(pod.charge.requests())
+        {
+            let name = &converted.service.name;
+            let sample_pod = group[0].object.name().unwrap_or_default();
+            cx.ignored.add(format!(
+                "the pods of {name} ask for different amounts: those of {sample_pod} are used"
+            ));
+        }
+        if spec.covers(&converted.spec) {
+            let admitted = cx.admission.admit(&spec, PodStage::New);
+            // The node affinity of a daemon's pod names only its own node.
+            converted.next_pod = AdmittedPod {
+                template: std::mem::take(&mut converted.next_pod.template),
+                ..admitted
+            };
+        }
+        converted.existing_pods.push((pod, group.len()));
+    }
+    let (representative, _) = &converted.existing_pods[0];
+    set_requests_and_priority(&mut converted.service, representative);
+    Ok(())
+}
+
+fn assign_nodes(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context) {
+    let service = &mut converted.service;
+    let mut placed: Vec<String> = pods.iter().filter_map(|pod| pod.node.clone()).collect();
+    if !cx.nodes.is_empty() {
+        let before = placed.len();
+        placed.retain(|name| cx.nodes.contains_key(name));
+        if placed.len() < before {
+            cx.ignored.add(format!(
+                "pods of {} are on nodes that are not in the file: they wait for others",
+                service.name
+            ));
+        }
+    }
+    if service.kind == ServiceKind::Daemon {
+        let mut seen = BTreeSet::new();
+        placed.retain(|name| seen.insert(name.clone()));
+    } else if pods.len() > service.replicas.into() {
+        cx.ignored.add(format!(
+            "{} has {} pods, but replicas is {}: the others are left out",
+            service.name,
+            pods.len(),
+            service.replicas
+        ));
+        placed.truncate(service.replicas.into());
+    }
+    service.placed_on = placed;
+}
+
+/// Converts pods whose `owner` is not in the file to services, one per group of similar pods.
+pub fn orphan_services(
+    owner: &ObjectKey,
+    pods: Vec<Pod>,
+    cx: &mut Context,
+) -> Result<Vec<ConvertedService>, ReadError> {
+    let mut groups: Vec<(ConvertedService, Vec<Pod>)> = Vec::new();
+    let is_known_kind = CONTROLLER_KINDS.contains(&owner.kind.as_str()) || owner.kind == "Node";
+    let mut has_pending = false;
+    for pod in pods {
+        if is_known_kind && let Some((converted, pods)) = groups.first_mut() {
+            // Prefer a pending pod as the template, because its constraints are the ones that the
+            // simulation exercises.
+            if pod.node.is_none()
+                && !has_pending
+                && let Ok(pending) = pod.service(&owner.name, cx)
+            {
+                *converted = pending;
+            }
+            has_pending |= pod.node.is_none();
+            pods.push(pod);
+            continue;
+        }
+        has_pending = pod.node.is_none();
+        let converted = pod.service(&owner.name, cx)?;
+        match groups
+            .iter_mut()
+            .find(|(existing, _)| existing.service.requests == converted.service.requests)
+        {
+            Some((_, pods)) => pods.push(pod),
+            None => groups.push((converted, vec![pod])),
+        }
+    }
+    let mut services = Vec::new();
+    for (mut converted, pods) in groups {
+        let service = &mut converted.service;
+        service.replicas = pods.len().min(u16::MAX.into()) as u16;
+        // The name and ordinal labels differ for each pod.
+        for label in &PER_POD_LABELS[..2] {
+            service.labels.remove(*label);
+        }
+        match owner.kind.as_str() {
+            "StatefulSet" => {
+                service.update =
+                    UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
+                service.eviction_delay = EvictionDelay::Never;
+                workload::add_default_spread(&mut converted);
+            }
+            "DaemonSet" | "Node" => {
+                service.kind = ServiceKind::Daemon;
+                service.replicas = 1;
+                service.update =
+                    UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
+                service.eviction_delay = EvictionDelay::Never;
+                // The DaemonSet's template is unknown, so assume that no node needs another pod.
+                converted.next_pod.template.node_affinity.required = Some(Vec::new());
+                drop_node_names(&mut service.affinity.node.required);
+                let hosts: BTreeSet<_> =
+                    pods.iter().filter_map(|pod| Some(cx.hostname(pod.node.as_ref()?))).collect();
+                if owner.kind == "Node" && hosts.len() <= ENTRIES_MAX {
+                    service.affinity.node.required =
+                        vec![vec![label_in(HOSTNAME, hosts.into_iter().collect())]];
+                }
+            }
+            "Job" | "CronJob" => {
+                job::make_job(&mut converted, pods.len().min(u16::MAX.into()) as u16)
+            }
+            _ => workload::add_default_spread(&mut converted),
+        }
+        adopt_pod_demands(&mut converted, &pods, cx)?;
+        assign_nodes(&mut converted, &pods, cx);
+        services.push(converted);
+    }
+    Ok(services)
+}
+
+/// Removes the hostname requirements, which pin each pod of a DaemonSet to its own node.
+fn drop_node_names(required: &mut Vec<Match>) {
+    required.iter_mut().for_each(|term| term.retain(|expression| expression.key != HOSTNAME));
+    if required.iter().any(Vec::is_empty) {
+        required.clear();
+    }
+}

@@ -1,0 +1,327 @@
+//! A first pass over a table: its formats of numbers and dates, its epoch, and the program that
+//! printed it.
+
+use super::calendar::{self, Date, DateOrder, SECONDS_PER_DAY, SECONDS_PER_HOUR};
+use super::columns::Columns;
+use super::log_formats;
+use super::number::{NumberFormat, SeparatorRole};
+use super::row::is_placeholder;
+use super::sheet::{Separator, Sheet};
+use super::slurm::SlurmTable;
+use csv::StringRecord;
+
+/// The columns that hold a point in time.
+const INSTANT_COLUMNS: [&str; 4] = ["arrival", "start", "end", "due"];
+/// The other numeric columns from which the number format is inferred.
+const AMOUNT_COLUMNS: [&str; 8] =
+    ["length", "deadline", "estimate", "period", "cpu", "memory", "io_every", "io_length"];
+/// The range of numbers that are read as Unix times in seconds: the years 1979 to 2255.
+pub(crate) const UNIX_TIME_RANGE: std::ops::Range<f64> = 3e8..9e9;
+/// The range of spreadsheet serial dates (days since 1900) for the years 2000 to 2099.
+const SERIAL_DATE_RANGE: std::ops::Range<f64> = 36_526.0..73_051.0;
+/// The number of rows that are enough to survey a table of plain numbers.
+const SAMPLE_ROWS: usize = 1_000;
+/// The number of rows examined for Slurm step IDs and for a column of totals.
+const PREVIEW_ROWS: usize = 50;
+
+/// The origin from which a table's arrival times are measured.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub(super) enum Epoch {
+    /// The start of the run.
+    RunStart,
+    /// Arrivals are calendar dates.
+    Calendar,
+    /// Arrivals are Unix times in the named unit.
+    Unix(&'static str),
+    /// Arrivals are spreadsheet serial dates: days since 1900.
+    SpreadsheetDays,
+    /// Arrivals are times of day.
+    Midnight,
+    /// Arrivals are times of day from an evening to the next morning.
+    Overnight,
+}
+
+/// The conventions of a table, inferred from its rows, that determine how cells are parsed.
+pub(super) struct TableConventions {
+    pub number_format: NumberFormat,
+    pub epoch: Epoch,
+    /// Whether arrivals are read as seconds although they could be spreadsheet serial dates.
+    pub may_have_serial_dates: bool,
+    /// Whether the table is the job log of a recognised program.
+    pub is_log: bool,
+    pub slurm: Option<SlurmTable>,
+    /// The line of a row of units below the header.
+    pub units_line: Option<u64>,
+}
+
+impl TableConventions {
+    /// Scans the rows of `sheet`, and resolves the columns that the header alone does not
+    /// determine.
+    pub fn from_sheet(sheet: &mut Sheet) -> Self {
+        let first_rows: Vec<_> =
+            sheet.data_rows().filter_map(Result::ok).take(PREVIEW_ROWS).collect();
+        let units_line = first_rows
+            .first()
+            .filter(|row| sheet.columns.apply_units_row(row))
+            .and_then(|row| Some(row.position()?.line()));
+        let ids: Vec<_> = first_rows
+            .iter()
+            .filter_map(|row| Some(cell(row, &sheet.columns, "id")?.to_owned()))
+            .collect();
+        let mut slurm = SlurmTable::detect(&sheet.header, &mut sheet.columns, &ids);
+        let is_log = slurm.is_some() || log_formats::recognise(&sheet.header, &mut sheet.columns);
+        let needs_instants = slurm.is_some() || !sheet.columns.has("length");
+        let has_only_starts =
+            is_log && sheet.columns.position_of("start") == sheet.columns.position_of("arrival");
+        // If the table also has a length, the start and end are results of a solved exercise.
+        for column in ["start", "end"].into_iter().filter(|_| !needs_instants && !has_only_starts) {
+            sheet.columns.set_position(column, None);
+        }
+        // If the table has processors, the node count is needed only for per-node memory such as
+        // `4Gn`.
+        if sheet.columns.has("cpu") && (slurm.is_none() || !sheet.columns.has("memory")) {
+            sheet.columns.set_position("nodes", None);
+        }
+        let mut seen = Observations::default();
+        let is_comma_separated = sheet.separator == Separator::Comma;
+        for (index, row) in sheet.data_rows().filter_map(Result::ok).enumerate() {
+            if index > SAMPLE_ROWS
+                && is_comma_separated
+                && slurm.is_none()
+                && seen.is_plain(&sheet.columns)
+            {
+                break;
+            }
+            if row != sheet.header && row.position().map(csv::Position::line) != units_line {
+                seen.learn(&row, &sheet.columns);
+            }
+            if let (Some(slurm), Some(id)) = (&mut slurm, cell(&row, &sheet.columns, "id")) {
+                slurm.record_job(id);
+            }
+        }
+        let number_format =
+            NumberFormat { date_order: seen.order(), ..seen.number_format(sheet.separator) };
+        sheet.columns.resolve_total(&sheet.header, &first_rows, number_format);
+        let arrival = sheet.columns.position_of("arrival").map(|(index, _)| index);
+        let heading = arrival.map(|index| sheet.header[index].to_lowercase()).unwrap_or_default();
+        let mentions_date =
+            ["date", "日期", "fecha", "datum"].iter().any(|word| heading.contains(word));
+        let may_be_serial =
+            arrival.is_some_and(|index| !sheet.columns.has_unit(index)) && seen.are_serial_dates();
+        let has_dates = slurm.is_some()
+            || mentions_date
+            || may_be_serial && seen.has_long_fraction && !seen.has_fractional_seconds;
+        let epoch = seen.epoch(&sheet.columns, has_dates);
+        seen.resolve_columns(&mut sheet.columns, epoch);
+        Self {
+            number_format,
+            epoch,
+            may_have_serial_dates: may_be_serial && epoch == Epoch::RunStart,
+            is_log,
+            slurm,
+            units_line,
+        }
+    }
+
+    /// Returns the indices of the columns that have a heading but are not read.
+    pub fn unused_columns(&self, sheet: &Sheet) -> impl Iterator<Item = usize> {
+        let is_read = |index| {
+            sheet.columns.reads_column(index)
+                || self.slurm.as_ref().is_some_and(|slurm| slurm.reads_column(index))
+        };
+        (0..sheet.header.len())
+            .filter(move |index| !sheet.header[*index].is_empty() && !is_read(*index))
+    }
+}
+
+fn cell<'r>(row: &'r StringRecord, columns: &Columns, column: &str) -> Option<&'r str> {
+    let (index, _) = columns.position_of(column)?;
+    row.get(index).filter(|cell| !is_placeholder(cell))
+}
+
+/// The observations collected from the rows scanned so far.
+#[derive(Default)]
+struct Observations {
+    number_format: Option<NumberFormat>,
+    /// The order of day and month, once a date has implied it.
+    order: Option<DateOrder>,
+    /// The day and month numbers of the first ambiguous date.
+    day: Option<[i64; 2]>,
+    /// Whether a later date differs from `day`.
+    has_other_days: bool,
+    has_dates: bool,
+    /// The smallest arrival that is a number without a unit.
+    number_min: Option<f64>,
+    /// The smallest arrival that is a clock time, in seconds.
+    clock_min: Option<f64>,
+    number_max: f64,
+    /// Whether any arrival has at least 6 decimals, which as a number of days resolves a tenth of a
+    /// second.
+    has_long_fraction: bool,
+    /// Whether any arrival, read as a number of days, is not a whole number of seconds.
+    has_fractional_seconds: bool,
+    /// The first point in time that is written as a clock time, in seconds.
+    first_clock: Option<f64>,
+    /// Whether any clock time falls in each quarter of the day. The fifth entry is for 24:00 and
+    /// later.
+    quarters: [bool; 5],
+    /// Whether any deadline is a date or a Unix time.
+    deadline_is_date: bool,
+    /// Whether any deadline is a clock time after its arrival.
+    deadline_is_clock: bool,
+    /// Whether any deadline is not a clock time after its arrival, which suggests a duration.
+    deadline_is_length: bool,
+    /// Whether the `nodes` column holds node names rather than counts.
+    has_node_names: bool,
+}
+
+impl Observations {
+    fn learn(&mut self, row: &StringRecord, columns: &Columns) {
+        let cell = |column: &str| cell(row, columns, column);
+        let format = self.number_format.get_or_insert(NumberFormat::UNCLEAR);
+        INSTANT_COLUMNS
+            .into_iter()
+            .chain(AMOUNT_COLUMNS)
+            .filter_map(cell)
+            .for_each(|cell| format.infer_from_cell(cell));
+        columns
+            .bursts
+            .iter()
+            .filter_map(|burst| row.get(burst.index))
+            .for_each(|cell| format.infer_from_cell(cell));
+        for text in INSTANT_COLUMNS.into_iter().filter_map(cell) {
+            if let Some(clock) = calendar::parse_clock(text, SECONDS_PER_HOUR) {
+                self.first_clock.get_or_insert(clock);
+                self.quarters[((clock / (6.0 * SECONDS_PER_HOUR)) as usize).min(4)] = true;
+            }
+        }
+        for date in
+            INSTANT_COLUMNS.into_iter().chain(["deadline"]).filter_map(cell).filter_map(Date::parse)
+        {
+            self.order =
+                self.order.or(Some(date.order()).filter(|order| *order != DateOrder::Unclear));
+            self.day = self.day.or(date.ambiguous_numbers());
+            self.has_other_days |= self.day.is_some() && date.ambiguous_numbers() != self.day;
+        }
+        self.has_node_names |=
+            cell("nodes").is_some_and(|nodes| NumberFormat::ENGLISH.parse_count(nodes).is_err());
+        let Some(arrival) = cell("arrival") else { return };
+        let min_of = |current: Option<f64>, new: Option<f64>| {
+            current.into_iter().chain(new).reduce(f64::min)
+        };
+        let number = NumberFormat::ENGLISH.parse_number(arrival).ok();
+        let clock = calendar::parse_clock(arrival, SECONDS_PER_HOUR);
+        self.number_min = min_of(self.number_min, number);
+        self.clock_min = min_of(self.clock_min, clock);
+        if let Some(number) = number {
+            let seconds = number * SECONDS_PER_DAY;
+            self.number_max = self.number_max.max(number);
+            self.has_long_fraction |=
+                arrival.rsplit_once(['.', ',']).is_some_and(|(_, fraction)| fraction.len() >= 6);
+            // Rounding a number of days to 6 decimals changes it by less than 0.05 s.
+            self.has_fractional_seconds |= (seconds - (seconds + 0.5).floor()).abs() > 0.05;
+        }
+        self.has_dates |= Date::parse(arrival).is_some();
+        if let Some(deadline) = cell("deadline") {
+            let is_unix = NumberFormat::ENGLISH
+                .parse_number(deadline)
+                .is_ok_and(|value| value >= UNIX_TIME_RANGE.start && Some(value) > number);
+            let is_later = calendar::parse_clock(deadline, SECONDS_PER_HOUR) > clock;
+            self.deadline_is_date |= is_unix || Date::parse(deadline).is_some();
+            self.deadline_is_clock |= is_later;
+            self.deadline_is_length |= !is_later;
+        }
+    }
+
+    /// Returns whether all numeric arrivals are in the range of spreadsheet serial dates.
+    fn are_serial_dates(&self) -> bool {
+        self.number_min.is_some_and(|min| SERIAL_DATE_RANGE.contains(&min))
+            && SERIAL_DATE_RANGE.contains(&self.number_max)
+    }
+
+    /// Returns whether arrivals are small numbers and no column is ambiguous.
+    fn is_plain(&self, columns: &Columns) -> bool {
+        !columns.has("nodes")
+            && self.day.is_none()
+            && self.number_min.is_some_and(|min| min < SERIAL_DATE_RANGE.start)
+    }
+
+    fn number_format(&self, separator: Separator) -> NumberFormat {
+        let settled = self.number_format.unwrap_or(NumberFormat::UNCLEAR).finalise();
+        match (separator, settled.comma) {
+            (Separator::Comma, _) => NumberFormat::ENGLISH,
+            // Spreadsheets separate columns with semicolons in locales that use a decimal comma.
+            (Separator::Semicolon, SeparatorRole::Unclear) => {
+                NumberFormat { comma: SeparatorRole::Decimal, ..settled }
+            }
+            _ => settled,
+        }
+    }
+
+    /// Returns the order of day and month. If all dates are on one day, either order gives the same
+    /// run.
+    fn order(&self) -> DateOrder {
+        self.order.unwrap_or(if self.has_other_days {
+            DateOrder::Unclear
+        } else {
+            DateOrder::DayFirst
+        })
+    }
+
+    fn epoch(&self, columns: &Columns, has_dates: bool) -> Epoch {
+        let unit = columns.position_of("arrival").map_or(1.0, |(_, unit)| unit);
+        // If the header has no unit, infer it from the magnitude of the numbers.
+        let unix_unit = |min: f64| {
+            UNIX_TIME_UNITS.iter().find(|(_, seconds)| {
+                (unit == 1.0 || unit == *seconds) && UNIX_TIME_RANGE.contains(&(min * seconds))
+            })
+        };
+        let [night, morning, afternoon, _, later] = self.quarters;
+        let is_overnight = self.first_clock >= Some(18.0 * SECONDS_PER_HOUR)
+            && (night || morning)
+            && !afternoon
+            && !later;
+        match (self.number_min, self.clock_min) {
+            _ if self.has_dates => Epoch::Calendar,
+            (Some(min), _) if has_dates && SERIAL_DATE_RANGE.contains(&min) => {
+                Epoch::SpreadsheetDays
+            }
+            (Some(min), _) => unix_unit(min).map_or(Epoch::RunStart, |(name, _)| Epoch::Unix(name)),
+            (None, Some(_)) if unit == 60.0 => Epoch::RunStart,
+            (None, Some(_)) if is_overnight => Epoch::Overnight,
+            (None, Some(min)) if min >= SECONDS_PER_HOUR => Epoch::Midnight,
+            (None, _) => Epoch::RunStart,
+        }
+    }
+
+    fn resolve_columns(&self, columns: &mut Columns, epoch: Epoch) {
+        let is_absolute = match epoch {
+            Epoch::RunStart => false,
+            Epoch::Midnight | Epoch::Overnight => {
+                self.deadline_is_clock && !self.deadline_is_length
+            }
+            Epoch::Calendar | Epoch::Unix(_) | Epoch::SpreadsheetDays => self.deadline_is_date,
+        };
+        if is_absolute {
+            columns.set_position("due", columns.position_of("deadline"));
+            columns.set_position("deadline", None);
+        }
+        if self.has_node_names {
+            columns.set_position("nodes", None);
+        }
+        let Some((_, seconds)) =
+            UNIX_TIME_UNITS.iter().find(|(name, _)| epoch == Epoch::Unix(name))
+        else {
+            return;
+        };
+        for column in INSTANT_COLUMNS {
+            columns.set_position(
+                column,
+                columns.position_of(column).map(|(index, _)| (index, *seconds)),
+            );
+        }
+    }
+}
+
+/// The units of Unix times, and the seconds in each.
+const UNIX_TIME_UNITS: [(&str, f64); 4] = [("s", 1.0), ("ms", 1e-3), ("us", 1e-6), ("ns", 1e-9)];

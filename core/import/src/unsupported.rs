@@ -1,0 +1,116 @@
+//! Files of tracing, load-testing and monitoring tools. They have no importer, so the error names
+//! the format and gives advice.
+
+mod detect;
+
+use crate::{InputStream, encoding};
+use std::fmt;
+
+/// A kind of file that is recognised, but cannot be run.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum UnsupportedFormat {
+    /// Jaeger's JSON.
+    Jaeger,
+    /// Spans in OpenTelemetry's JSON.
+    Otlp,
+    /// Zipkin's JSON of version 1 or 2.
+    Zipkin,
+    /// The output of `k6 run --out json`.
+    K6Points,
+    /// The output of `k6 run --out csv`.
+    K6Table,
+    /// The summary of a k6 test, as JSON or as text.
+    K6Summary,
+    /// Locust's statistics, or their history.
+    LocustStatistics,
+    /// Locust's failures or exceptions.
+    LocustFailures,
+    /// An access log in the common or combined format, or in JSON with nginx's variables.
+    AccessLog,
+    /// The error log of nginx.
+    NginxErrors,
+    /// HAProxy's HTTP or TCP log.
+    Haproxy,
+    /// Prometheus's text format.
+    Prometheus,
+}
+
+impl UnsupportedFormat {
+    /// Rejects a file in a recognised foreign format. Examines only the first 64 KiB, so the file
+    /// may be truncated. It may also be compressed with gzip.
+    ///
+    /// # Errors
+    /// Returns the format as an error if it is recognised.
+    pub fn reject_if_detected(bytes: &[u8]) -> Result<(), Self> {
+        let Ok(incoming) = InputStream::new(bytes) else { return Ok(()) };
+        encoding::decode(incoming.head()).and_then(|text| detect::detect(&text)).map_or(Ok(()), Err)
+    }
+
+    /// Works like [`Self::reject_if_detected`], but accepts Jaeger and OpenTelemetry traces, which
+    /// the web page can draw.
+    ///
+    /// # Errors
+    /// Returns the format as an error if it is recognised and cannot be drawn.
+    pub fn reject_unless_drawable(bytes: &[u8]) -> Result<(), Self> {
+        match Self::reject_if_detected(bytes) {
+            Err(Self::Jaeger | Self::Otlp) => Ok(()),
+            result => result,
+        }
+    }
+
+    /// Returns whether the file may be a table of numbers, which can be read if the user names its
+    /// columns.
+    pub fn may_be_table(self) -> bool {
+        matches!(self, Self::K6Table | Self::LocustStatistics)
+    }
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Jaeger => "a Jaeger trace",
+            Self::Otlp => "an OpenTelemetry (OTLP) trace",
+            Self::Zipkin => "a Zipkin trace",
+            Self::K6Points | Self::K6Table => "a file of k6 results",
+            Self::K6Summary => "a k6 summary",
+            Self::LocustStatistics => "a file of Locust statistics",
+            Self::LocustFailures => "a list of Locust failures",
+            Self::AccessLog => "an nginx or Apache access log",
+            Self::NginxErrors => "an nginx error log",
+            Self::Haproxy => "an HAProxy log",
+            Self::Prometheus => "a file of Prometheus metrics",
+        }
+    }
+
+    fn advice(self) -> String {
+        let model = "put the measured rate and percentiles into a scenario, and run that: {version: 1, until: 60s, nodes: [{cpu: 4}], \
+            workload: [{arrivals: {poisson: {rate: 50}}, service: {percentiles: {p50: 20ms, p99: 100ms}}}]}";
+        let replay = |rows: &str, header: &str| {
+            format!("to replay its requests, run a CSV table with the header {header:?} and {rows}")
+        };
+        match self {
+            Self::Jaeger | Self::Otlp => {
+                "draw it with switchyard draw FILE -o trace.svg, or drop the uncompressed file on the laboratory"
+                    .to_owned()
+            }
+            Self::Zipkin => replay("the timestamp and duration of each root span", "Arrival,Length (us)"),
+            Self::K6Points => replay("the time and value of each point of http_req_duration", "Arrival,Length (ms)"),
+            Self::K6Table => {
+                replay("the timestamp and metric_value of each row of http_req_duration", "Arrival,Length (ms)")
+            }
+            Self::AccessLog | Self::NginxErrors => {
+                replay("the lines of nginx's log_format '$msec,$request_time'", "Arrival,Length (s)")
+            }
+            Self::Haproxy => replay("the lines of log-format '%Ts.%ms,%Tt'", "Arrival,Length (ms)"),
+            Self::LocustFailures => format!("the times are in the file that ends in _stats.csv; {model}"),
+            Self::K6Summary | Self::LocustStatistics | Self::Prometheus => model.to_owned(),
+        }
+    }
+}
+
+impl fmt::Display for UnsupportedFormat {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "this is {}, which cannot be used here: {}", self.name(), self.advice())
+    }
+}
+
+impl std::error::Error for UnsupportedFormat {}

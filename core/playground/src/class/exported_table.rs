@@ -1,0 +1,318 @@
+//! Reads tables exported by a course system or form, which have a student and their answers in each
+//! row.
+//!
+//! The header is the row above the first completion code that has the most known headings. Rows
+//! above it are titles. A later row with known headings begins another table.
+
+use super::headings::{ColumnKind, classify_heading, look_up_heading};
+use super::pasted;
+use super::student::{IdentitySource, Student};
+use std::cmp::Reverse;
+use switchyard_base::order::Sort as _;
+use switchyard_import::table::split_records;
+
+/// A row's line number and its cells.
+type Record = (usize, Vec<String>);
+
+/// A predicate for whether a cell holds an answer to the exercise.
+pub type AnswerPredicate<'a> = &'a dyn Fn(&str) -> bool;
+
+/// The number of columns of a list of students that are searched for a heading.
+const LIST_COLUMNS_MAX: usize = 100;
+/// Headings that also occur in a student's row, as a role or a state.
+const VALUE_LIKE_HEADINGS: [&str; 4] = ["student", "学生", "submitted", "completed"];
+/// The words before the number in the first column of Moodle's grading worksheet.
+const PARTICIPANT_PREFIXES: [&str; 2] = ["Participant", "参与者"];
+/// Labels that appear instead of a student's name in summary rows and anonymous forms.
+const NON_STUDENTS: [&str; 5] =
+    ["anonymous", "匿名", "overall average", "总平均分", "points possible"];
+
+/// One attempt of one student.
+pub struct Attempt {
+    /// The line on which the row begins, counted from 1.
+    pub line: usize,
+    /// The student as identified by this row.
+    pub student: Student,
+    /// The kind of text that names the student.
+    pub origin: IdentitySource,
+    /// The cells that may contain the submission.
+    pub answers: Vec<String>,
+    /// The error message, if a file of the student could not be read.
+    pub read_error: Option<String>,
+}
+
+impl Attempt {
+    pub(super) fn has_answer(&self, is_answer: AnswerPredicate) -> bool {
+        self.answers.iter().any(|cell| is_answer(cell))
+    }
+}
+
+/// The cells of a table, without the titles above it.
+pub struct Table {
+    /// The header, which is empty if the table has none.
+    header: Vec<String>,
+    rows: Vec<Record>,
+}
+
+impl Table {
+    /// Returns `None` for a text that is not a table, or that is better read line by line.
+    pub fn parse(text: &str, is_answer: AnswerPredicate) -> Option<Self> {
+        // Prefer the separator that yields the most known headings, and then the most columns.
+        let rank = |rows: &[Record]| match find_header_row(rows) {
+            Some(index) => {
+                let (_, headings) = &rows[index];
+                1_000 * known_heading_count(headings) + headings.len().min(999)
+            }
+            None => usize::from(needs_cells(rows, is_answer)),
+        };
+        let mut rows = split_records(Some(text).filter(|text| !pasted::is_mail(text))?, rank)?;
+        let head = find_header_row(&rows).and_then(|index| rows.drain(..=index).next_back());
+        Some(Self { header: head.map(|(_, cells)| cells).unwrap_or_default(), rows })
+    }
+
+    /// Reads a sheet without a header under this table's header, if both have their answers in the
+    /// same column.
+    pub fn parse_continuation(&self, text: &str, is_answer: AnswerPredicate) -> Option<Self> {
+        let column =
+            first_answer_column(&self.rows, is_answer).filter(|_| !self.header.is_empty())?;
+        let rows = split_records(text, |rows| rows.iter().map(|(_, cells)| cells.len()).sum())?;
+        let is_continuation = find_header_row(&rows).is_none()
+            && first_answer_column(&rows, is_answer) == Some(column);
+        is_continuation.then(|| Self { header: self.header.clone(), rows })
+    }
+
+    /// Returns whether the table has a column for a name, an ID or an email address.
+    pub fn has_student_column(&self) -> bool {
+        self.header.iter().any(|heading| {
+            let (kind, _) = classify_heading(heading);
+            !matches!(kind, ColumnKind::Answer | ColumnKind::Skipped | ColumnKind::ReadFailure)
+        })
+    }
+
+    /// Returns whether the header alone shows that the rows are students. A single "Name" could
+    /// head a list of anything.
+    pub fn is_roster(&self, previous: Option<&Self>) -> bool {
+        let repeats_header = previous.is_some_and(|previous| previous.header == self.header);
+        self.has_student_column() && (known_heading_count(&self.header) > 1 || repeats_header)
+    }
+
+    pub fn attempts(&self, is_answer: AnswerPredicate) -> Vec<Attempt> {
+        let starts_table = |(_, cells): &Record| {
+            !self.header.is_empty() && (*cells == self.header || is_later_header(cells))
+        };
+        let later_heads = self.rows.iter().filter(|row| starts_table(row)).map(|(_, cells)| cells);
+        let tables =
+            [&self.header].into_iter().chain(later_heads).zip(self.rows.split(starts_table));
+        tables.flat_map(|(head, rows)| attempts_from_rows(head, rows, is_answer)).collect()
+    }
+}
+
+/// Returns whether the first line of a list of students is a header. A word that recurs in its
+/// column is a role or a name.
+pub fn starts_with_header(list: &str) -> bool {
+    let mut rows = list
+        .trim_start()
+        .lines()
+        .map(|line| line.split(['\t', ',', ';', '|', '，']).map(str::trim));
+    let Some(first) = rows.next() else { return false };
+    let recurs =
+        |column: usize, cell: &str| rows.clone().any(|mut cells| cells.nth(column) == Some(cell));
+    let has_address = first.clone().any(|cell| cell.contains('@'));
+    let is_heading = |(column, cell)| {
+        look_up_heading(cell).is_some() && !(is_value_like(cell) && recurs(column, cell))
+    };
+    !has_address && first.take(LIST_COLUMNS_MAX).enumerate().any(is_heading)
+}
+
+fn is_later_header(cells: &[String]) -> bool {
+    let is_certain = |cell: &String| look_up_heading(cell).is_some() && !is_value_like(cell);
+    known_heading_count(cells) > 1
+        && cells.iter().any(is_certain)
+        && !cells.iter().any(|cell| cell.contains('@') && !cell.contains(' '))
+        && !has_code(cells)
+}
+
+fn is_value_like(cell: &str) -> bool {
+    VALUE_LIKE_HEADINGS.iter().any(|word| cell.trim_matches('"').eq_ignore_ascii_case(word))
+}
+
+fn first_answer_column(rows: &[Record], is_answer: AnswerPredicate) -> Option<usize> {
+    rows.iter().filter_map(|(_, cells)| cells.iter().position(|cell| is_answer(cell))).min()
+}
+
+/// Returns the number in "Participant 123".
+fn participant_number(cell: &str) -> Option<&str> {
+    let number = PARTICIPANT_PREFIXES.iter().find_map(|prefix| cell.strip_prefix(prefix))?.trim();
+    number.parse::<u64>().is_ok().then_some(number)
+}
+
+fn known_heading_count(cells: &[String]) -> usize {
+    cells.iter().filter(|cell| look_up_heading(cell).is_some()).count()
+}
+
+fn has_code(cells: &[String]) -> bool {
+    cells.iter().any(|cell| pasted::has_code(cell))
+}
+
+/// Returns the index of the header row. A candidate is rejected if more than half of the rows below
+/// it are wider.
+fn find_header_row(rows: &[Record]) -> Option<usize> {
+    let above = rows.iter().take_while(|(_, cells)| !has_code(cells)).enumerate();
+    let (index, (_, head)) =
+        above.min_by_key(|(_, (_, cells))| Reverse(known_heading_count(cells)))?;
+    let below = || rows[index + 1..].iter().map(|(_, cells)| cells);
+    // "student" may be a role rather than a heading, in which case it recurs in its column.
+    let is_heading = |(column, cell): (usize, &String)| {
+        look_up_heading(cell).is_some()
+            && !below().any(|cells| cells.get(column) == Some(cell) && cells != head)
+    };
+    let wider =
+        below().filter(|cells| cells.iter().skip(head.len()).any(|cell| !cell.is_empty())).count();
+    (head.len() > 1 && head.iter().enumerate().any(is_heading) && 2 * wider <= below().count())
+        .then_some(index)
+}
+
+/// Returns whether rows without a header must be read as cells: one has several lines, or an answer
+/// that is not a code.
+fn needs_cells(rows: &[Record], is_answer: AnswerPredicate) -> bool {
+    let is_rectangular =
+        rows.iter().all(|(_, cells)| cells.len() == rows[0].1.len() && cells.len() > 1);
+    let cells = || rows.iter().flat_map(|(_, cells)| cells);
+    let has_names = || first_answer_column(rows, is_answer).is_some_and(|column| column > 0);
+    is_rectangular && cells().any(|cell| cell.contains('\n'))
+        || has_names() && cells().any(|cell| is_answer(cell) && !pasted::has_code(cell))
+}
+
+/// Returns the field of each column, with its rank among the columns of that field.
+fn column_fields(head: &[String], rows: &[Record]) -> Vec<(ColumnKind, usize)> {
+    let mut fields: Vec<_> = head.iter().map(|heading| classify_heading(heading)).collect();
+    // The "ID" of Microsoft Forms counts the responses.
+    if head.len() > 2 && head[0].eq_ignore_ascii_case("id") && fields[1].0 == ColumnKind::Skipped {
+        fields[0].0 = ColumnKind::Skipped;
+    }
+    for (column, (field, _)) in fields.iter_mut().enumerate() {
+        let first_cell = rows.first().and_then(|(_, cells)| cells.get(column));
+        let may_be_identifier =
+            *field == ColumnKind::Id || *field == ColumnKind::Answer && column == 0;
+        if may_be_identifier && first_cell.is_some_and(|cell| participant_number(cell).is_some()) {
+            *field = ColumnKind::MoodleParticipant;
+        }
+    }
+    fields
+}
+
+fn attempts_from_rows(
+    head: &[String],
+    rows: &[Record],
+    is_answer: AnswerPredicate,
+) -> Vec<Attempt> {
+    let fields = column_fields(head, rows);
+    let cell = |cells: &[String], column: usize| {
+        let text = pasted::clean_name(&pasted::without_codes(
+            cells.get(column).map_or("", String::as_str),
+        ));
+        if NON_STUDENTS.contains(&&*text.to_lowercase()) { String::new() } else { text }
+    };
+    let columns = |wanted: ColumnKind| {
+        let is_used =
+            |column: &usize| rows.iter().any(|(_, cells)| !cell(cells, *column).is_empty());
+        let mut found: Vec<_> = (0..fields.len())
+            .filter(|column| fields[*column].0 == wanted)
+            .filter(is_used)
+            .collect();
+        found.order_by_key(|column| fields[*column].1);
+        found
+    };
+    let [ids, accounts, mut names, first_names, last_names, mails] = [
+        ColumnKind::Id,
+        ColumnKind::Account,
+        ColumnKind::Name,
+        ColumnKind::FirstName,
+        ColumnKind::LastName,
+        ColumnKind::Mail,
+    ]
+    .map(columns);
+    let participants = columns(ColumnKind::MoodleParticipant);
+    let has_ids =
+        [&ids, &accounts, &mails, &participants].iter().any(|columns| !columns.is_empty());
+    let origin = if fields.iter().any(|(field, _)| *field == ColumnKind::ReadFailure) {
+        IdentitySource::File
+    } else if has_ids {
+        IdentitySource::TableWithIds
+    } else {
+        IdentitySource::NameList
+    };
+    let is_unnamed =
+        !has_ids && [&names, &first_names, &last_names].iter().all(|columns| columns.is_empty());
+    if is_unnamed {
+        let first_code = first_answer_column(rows, is_answer);
+        let is_kept = |column: &usize| {
+            fields.get(*column).is_none_or(|(field, _)| *field != ColumnKind::Skipped)
+        };
+        names = (0..first_code.unwrap_or(1)).filter(is_kept).collect();
+    }
+    let attempt = |(line, cells): &Record| {
+        let values = |columns: &[usize]| -> Vec<_> {
+            columns
+                .iter()
+                .map(|column| cell(cells, *column))
+                .filter(|text| !text.is_empty())
+                .collect()
+        };
+        let first = |columns: &[usize]| values(columns).into_iter().next().unwrap_or_default();
+        let name = match (first(&first_names), first(&last_names)) {
+            _ if is_unnamed => values(&names).join(" "),
+            (given_name, family_name)
+                if !first(&names).is_empty()
+                    && (given_name.is_empty() || family_name.is_empty()) =>
+            {
+                first(&names)
+            }
+            // A Chinese name has the family name first, without a space.
+            (given_name, family_name)
+                if family_name.starts_with(|ch| ('\u{3400}'..='\u{9fff}').contains(&ch)) =>
+            {
+                family_name + &given_name
+            }
+            (given_name, family_name) => format!("{given_name} {family_name}").trim().to_owned(),
+        };
+        // Cleaning would take the commas out of a formatted number.
+        let written_id = |column: &usize| {
+            (!cell(cells, *column).is_empty()).then(|| pasted::without_codes(&cells[*column]))
+        };
+        let login =
+            || accounts.iter().filter_map(written_id).find(|account| !account.contains('@'));
+        // Two columns of ids may count from 1 each, so a gap in the first is not filled from the
+        // second.
+        let id = ids.first().map_or_else(login, written_id).unwrap_or_default().trim().to_owned();
+        let addresses = values(&accounts).into_iter().filter(|account| account.contains('@'));
+        let mail = values(&mails).into_iter().chain(addresses).next().unwrap_or_default();
+        let participant = first(&participants);
+        let moodle_participant =
+            participant_number(&participant).unwrap_or(&participant).to_owned();
+        let cells_where = |wanted: fn(ColumnKind) -> bool| {
+            let field =
+                |column: usize| fields.get(column).map_or(ColumnKind::Answer, |(field, _)| *field);
+            cells
+                .iter()
+                .enumerate()
+                .filter(move |(column, text)| wanted(field(*column)) && !text.is_empty())
+        };
+        let answers: Vec<_> =
+            cells_where(|field| !matches!(field, ColumnKind::Skipped | ColumnKind::ReadFailure))
+                .map(|(_, text)| text.clone())
+                .collect();
+        let read_error = cells_where(|field| field == ColumnKind::ReadFailure)
+            .next()
+            .map(|(_, text)| text.clone());
+        let aliases =
+            ids.iter().chain(&accounts).filter_map(written_id).chain(values(&mails)).collect();
+        let student = Student { name, id, mail, moodle_participant, aliases };
+        let is_summary = student.label().is_empty()
+            && !answers
+                .iter()
+                .any(|cell| cell.contains("SY1.") || cell.contains('{') || is_answer(cell));
+        (!is_summary).then_some(Attempt { line: *line, student, origin, answers, read_error })
+    };
+    rows.iter().filter_map(attempt).collect()
+}

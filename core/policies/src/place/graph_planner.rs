@@ -1,0 +1,247 @@
+//! Shared code of the policies for task graphs. The whole graph is scheduled once for the nodes
+//! that are up, and again when that set changes. Each node then gets its tasks in the order of the
+//! schedule.
+//!
+//! The schedule accounts only for the declared work of the graph's tasks, so the run may fall
+//! behind it; its order and nodes are kept regardless. Tasks outside the graph go to the first node
+//! that fits. If nothing is running and the next scheduled task cannot start, for example because
+//! it was not admitted, the schedule is bypassed.
+
+use super::mapping::run_time;
+use super::{Context, NodeState, Placement, Placer, Request, TaskGraphInfo};
+use crate::balance::Key;
+use std::sync::Arc;
+use switchyard_algorithms::optimize::heft::{Dag, Schedule};
+use switchyard_base::ids::{NodeId, RegionId, TaskId};
+use switchyard_base::order::Sort as _;
+
+/// Maximum number of (task, node) pairs for which a schedule is computed.
+const PAIRS_MAX: usize = 4_000_000;
+
+/// Number of waiting tasks that are considered.
+const WINDOW: usize = 10_000;
+
+/// A rule that makes a schedule of the whole graph.
+#[derive(Clone, Debug)]
+pub(super) struct GraphPlanner {
+    rule: fn(&Dag) -> Schedule,
+    plan: Plan,
+}
+
+impl GraphPlanner {
+    pub fn new(rule: fn(&Dag) -> Schedule) -> Self {
+        Self { rule, plan: Plan::default() }
+    }
+}
+
+impl Placer for GraphPlanner {
+    fn window(&self) -> usize {
+        WINDOW
+    }
+
+    fn prepare(&mut self, graph_info: &TaskGraphInfo) {
+        self.plan.prepare(graph_info);
+    }
+
+    fn place(
+        &mut self,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
+        self.plan.next(self.rule, cx, waiting, nodes)
+    }
+
+    fn boxed_clone(&self) -> Box<dyn Placer> {
+        Box::new(self.clone())
+    }
+}
+
+/// The task graph and the current schedule.
+#[derive(Clone, Debug, Default)]
+struct Plan {
+    tasks: Option<Arc<Tasks>>,
+    nodes: Vec<NodeId>,
+    schedule: Option<Arc<Order>>,
+    /// Whether each vertex has been dispatched.
+    is_dispatched: Vec<bool>,
+}
+
+#[derive(Debug)]
+struct Tasks {
+    requests: Vec<Request<'static>>,
+    /// The dependencies, as (from vertex, to vertex, transfer time in microseconds).
+    edges: Vec<(usize, usize, u64)>,
+}
+
+/// The planned start and node of each vertex, and the order on each node.
+#[derive(Debug)]
+struct Order {
+    start: Vec<u64>,
+    node: Vec<NodeId>,
+    /// The vertices of each node in execution order, indexed like the nodes that were up at
+    /// planning time.
+    queues: Vec<Vec<usize>>,
+}
+
+impl Plan {
+    pub fn prepare(&mut self, graph_info: &TaskGraphInfo) {
+        let request = |vertex: usize| Request {
+            task: TaskId(0),
+            vertex: Some(vertex as u32),
+            work: graph_info.work[vertex],
+            region: RegionId(0),
+            demand: graph_info.demand[vertex],
+            weight: 1,
+            key: Key::Task(TaskId(0)),
+        };
+        let edge = |from: usize| {
+            let after = graph_info.graph.successors(from).iter();
+            after.map(move |to| (from, *to as usize, graph_info.fetch[from].0))
+        };
+        let count = graph_info.graph.len();
+        let tasks = Tasks {
+            requests: (0..count).map(request).collect(),
+            edges: (0..count).flat_map(edge).collect(),
+        };
+        *self = Self {
+            tasks: Some(Arc::new(tasks)),
+            is_dispatched: vec![false; count],
+            ..Self::default()
+        };
+    }
+
+    /// Returns the next task to dispatch under the schedule computed by `rule`.
+    pub fn next(
+        &mut self,
+        rule: fn(&Dag) -> Schedule,
+        cx: &mut Context,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<Placement> {
+        let up: Vec<&NodeState> = nodes.iter().filter(|node| node.up).collect();
+        let ids: Vec<NodeId> = up.iter().map(|node| node.id).collect();
+        if ids != self.nodes {
+            self.schedule =
+                self.tasks.as_ref().and_then(|tasks| tasks.schedule(rule, &up)).map(Arc::new);
+            self.nodes = ids;
+        }
+        let planned = self
+            .schedule
+            .clone()
+            .and_then(|order| self.next_planned_placement(&order, waiting, nodes));
+        if let Some((start, placement)) = planned {
+            cx.record_candidate(placement.node, start.min(i64::MAX as u64) as i64);
+            return Some(self.dispatch(placement, waiting));
+        }
+        let idle = nodes.iter().all(|node| !node.up || node.active == 0);
+        let may_bypass =
+            |request: &Request| idle || self.schedule.is_none() || request.vertex.is_none();
+        let task = waiting.iter().position(|request| {
+            may_bypass(request) && nodes.iter().any(|node| node.can_take(request))
+        })?;
+        let node = nodes.iter().find(|node| node.can_take(&waiting[task]))?.id;
+        Some(self.dispatch(Placement { task, node }, waiting))
+    }
+
+    fn dispatch(&mut self, placement: Placement, waiting: &[Request]) -> Placement {
+        if let Some(vertex) = waiting[placement.task].vertex {
+            self.is_dispatched[vertex as usize] = true;
+        }
+        placement
+    }
+
+    /// Returns the planned start and placement of the earliest waiting task that fits its node, and
+    /// is either next on that node or was dispatched before.
+    fn next_planned_placement(
+        &self,
+        order: &Order,
+        waiting: &[Request],
+        nodes: &[NodeState],
+    ) -> Option<(u64, Placement)> {
+        let next: Vec<Option<usize>> = order
+            .queues
+            .iter()
+            .map(|queue| queue.iter().copied().find(|vertex| !self.is_dispatched[*vertex]))
+            .collect();
+        let startable = |(task, request): (usize, &Request)| {
+            let vertex = request.vertex? as usize;
+            let node = order.node[vertex];
+            let machine = self.nodes.iter().position(|candidate| *candidate == node)?;
+            let is_due = self.is_dispatched[vertex] || next[machine] == Some(vertex);
+            let fits = nodes.iter().any(|state| state.id == node && state.can_take(request));
+            (is_due && fits).then_some((order.start[vertex], Placement { task, node }))
+        };
+        waiting
+            .iter()
+            .enumerate()
+            .filter_map(startable)
+            .min_by_key(|(start, placement)| (*start, placement.task))
+    }
+}
+
+impl Tasks {
+    fn schedule(&self, rule: fn(&Dag) -> Schedule, nodes: &[&NodeState]) -> Option<Order> {
+        if nodes.is_empty() || self.requests.len().saturating_mul(nodes.len()) > PAIRS_MAX {
+            return None;
+        }
+        let times = self
+            .requests
+            .iter()
+            .map(|task| nodes.iter().map(|node| run_time(task, node)).collect())
+            .collect();
+        let schedule = rule(&Dag::new(times, &self.edges).ok()?);
+        let mut queues = vec![Vec::new(); nodes.len()];
+        let mut vertices: Vec<usize> = (0..schedule.slots.len()).collect();
+        vertices
+            .order_by_key(|vertex| (schedule.slots[*vertex].start, schedule.slots[*vertex].finish));
+        for vertex in vertices {
+            queues[schedule.slots[vertex].processor].push(vertex);
+        }
+        Some(Order {
+            start: schedule.slots.iter().map(|slot| slot.start).collect(),
+            node: schedule.slots.iter().map(|slot| nodes[slot.processor].id).collect(),
+            queues,
+        })
+    }
+}
+
+/// Returns the nodes that `policy` picks for a test graph. Task 0 is independent and takes 6.4 s.
+/// Task 1 takes 6 s, and its output needs 1 s to reach task 2, which takes 1 s. The two nodes have
+/// speeds 1 and 2.
+#[cfg(test)]
+pub(super) fn placed_nodes(policy: &str) -> Vec<NodeId> {
+    use crate::place::PlacePolicy;
+    use crate::place::test_fixture::{node_with_cpus, request_for_cpus};
+    use switchyard_base::clock::{Duration, Time};
+    use switchyard_base::graph::Graph;
+    let work = [6_400, 6_000, 1_000].map(Duration::from_millis);
+    let demand = [request_for_cpus(0, 1).demand; 3];
+    let after = ["before".to_owned()];
+    let graph = Graph::new(&[(None, &[]), (Some("before"), &[]), (None, &after)]).unwrap();
+    let fetch = [0, 1_000, 0].map(Duration::from_millis);
+    let mut placer = PlacePolicy::new(policy).unwrap().build();
+    placer.prepare(&TaskGraphInfo { graph: &graph, work: &work, demand: &demand, fetch: &fetch });
+    let nodes = [node_with_cpus(0, 9), NodeState { speed: 2_000, ..node_with_cpus(1, 9) }];
+    let waiting = |vertex: usize| Request {
+        vertex: Some(vertex as u32),
+        work: work[vertex],
+        ..request_for_cpus(vertex as u32, 1)
+    };
+    let mut rng = switchyard_base::rng::Rng::stream(1, "place");
+    let mut assigned = vec![NodeId(0); 3];
+    for mut ready in [vec![waiting(0), waiting(1)], vec![waiting(2)]] {
+        while !ready.is_empty() {
+            let mut cx = Context {
+                now: Time::ZERO,
+                rng: &mut rng,
+                distance: &|_, _| Duration::ZERO,
+                kilometres: &|_, _| None,
+                why: None,
+            };
+            let Some(placement) = placer.place(&mut cx, &ready, &nodes) else { break };
+            assigned[ready.remove(placement.task).task.index()] = placement.node;
+        }
+    }
+    assigned
+}

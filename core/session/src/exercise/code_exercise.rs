@@ -1,0 +1,225 @@
+//! Code exercises, in which a student writes a policy as a script. Each has a role (the kind of
+//! policy), a starter script and tests.
+//!
+//! A test bounds a metric, either absolutely or relative to its value under a reference policy. It
+//! passes if the bounds hold with every seed.
+
+use super::file::{ExerciseFile, Test};
+use super::judge::{Judge, TestVerdict};
+use super::turn_waits;
+use serde_json::Value;
+use switchyard_policies::script::{Role, Script};
+use switchyard_scenario::{Bounds, Note, RunConfig, Scenario};
+
+/// The number of seeds for an exercise that does not specify one.
+const DEFAULT_SEEDS: u32 = 5;
+const SEEDS_MAX: u32 = 20;
+/// The value of a test's `reference` that selects the scenario's own policy.
+const AS_IS: &str = "as-is";
+
+macro_rules! table {
+    ($($key:literal),+ $(,)?) => {
+        /// The key and YAML source of every built-in code exercise, in the order of the lessons. A
+        /// key is `write-` followed by the lesson's key.
+        pub const CODE_EXERCISES: &[(&str, &str)] =
+            &[$((concat!("write-", $key), switchyard_base::static_text!("learn/exercises/", "write-", $key, ".yaml"))),+];
+    };
+}
+
+table! {
+    "queues",
+    "shortest",
+    "starvation",
+    "turns",
+    "shares",
+    "choices",
+    "packing",
+    "graphs",
+    "autoscaling",
+    "retries",
+}
+
+/// The rules of a code exercise.
+#[derive(Clone, Debug)]
+pub struct CodeExerciseRules {
+    role: Role,
+    starter_script: String,
+    seed_count: u32,
+    pub(super) tests: Vec<Test>,
+    /// The variants of the scenario. Invariant: not empty; the first is the exercise's unchanged
+    /// scenario.
+    variants: Vec<Variant>,
+}
+
+/// The older name of [`CodeExerciseRules`].
+pub use self::CodeExerciseRules as Coding;
+
+/// One variant of the exercise's scenario.
+#[derive(Clone, Debug)]
+pub(super) struct Variant {
+    /// The configuration with the scenario's own policy.
+    pub baseline: RunConfig,
+    /// The configuration with each test's reference policy, or `None` for a test without one.
+    pub references: Vec<Option<RunConfig>>,
+}
+
+impl CodeExerciseRules {
+    /// Checks the rules of a file that asks for a script in `role`. Nothing is run or compiled.
+    pub(super) fn new(role: Role, file: &ExerciseFile, config: &RunConfig) -> Result<Self, String> {
+        let has_non_coding_fields =
+            file.goals().count() + file.choices.len() + file.may.len() + file.inputs_max > 0;
+        if has_non_coding_fields || file.tests.is_empty() || file.start.trim().is_empty() {
+            return Err(
+                "a code exercise has write, start and tests, and no goals, choices or inputs"
+                    .to_owned(),
+            );
+        }
+        if file.seeds > SEEDS_MAX {
+            return Err(format!("an exercise has at most {SEEDS_MAX} seeds"));
+        }
+        if !config.scenario.has_decisions_for(role) {
+            let role = role.key();
+            return Err(format!("the scenario of the exercise never calls a {role} script"));
+        }
+        if file.tests.iter().all(|test| test.guard) {
+            return Err("a code exercise has a test that is no guard".to_owned());
+        }
+        let variant = |overrides: &[String]| {
+            let overrides = overrides
+                .iter()
+                .map(|assignment| assignment.split_once('='))
+                .collect::<Option<Vec<_>>>();
+            let baseline = match overrides
+                .ok_or("an exercise ends, and replaces values by path=value")?
+            {
+                overrides if overrides.is_empty() => config.clone(),
+                overrides => {
+                    config.clone().into_overridden(&overrides).map_err(|error| error.to_string())?
+                }
+            };
+            let references = file
+                .tests
+                .iter()
+                .map(|test| check_test(test, role, &baseline))
+                .collect::<Result<_, _>>()?;
+            Ok(Variant { baseline, references })
+        };
+        let variants = [&[][..]].into_iter().chain(file.variants.iter().map(Vec::as_slice));
+        let variants: Vec<_> = variants.map(variant).collect::<Result<_, String>>()?;
+        let seeds = if file.seeds == 0 { DEFAULT_SEEDS } else { file.seeds };
+        if variants.len() > seeds as usize {
+            return Err(
+                "a code exercise has more seeds than variants, so that each is run".to_owned()
+            );
+        }
+        Ok(Self {
+            role,
+            starter_script: file.start.clone(),
+            seed_count: seeds,
+            tests: file.tests.clone(),
+            variants,
+        })
+    }
+
+    pub(super) fn variant(&self, seed: u64) -> &Variant {
+        &self.variants[(seed.wrapping_sub(self.variants[0].baseline.scenario.seed)
+            % self.variants.len() as u64) as usize]
+    }
+
+    /// Returns the kind of policy that the script implements.
+    pub fn role(&self) -> Role {
+        self.role
+    }
+
+    /// Returns the starter script that a student begins with.
+    pub fn starter_script(&self) -> Script {
+        Script::new(&self.starter_script)
+    }
+
+    /// The older name of [`Self::starter_script`].
+    pub fn start(&self) -> Script {
+        self.starter_script()
+    }
+
+    /// Returns the seeds that a student sees: consecutive numbers starting at the scenario's seed.
+    pub fn seeds(&self) -> Vec<u64> {
+        self.seeds_from(self.variants[0].baseline.scenario.seed)
+    }
+
+    /// Returns the exercise's number of consecutive seeds, starting at `first`.
+    pub fn seeds_from(&self, first: u64) -> Vec<u64> {
+        (0..self.seed_count).map(|offset| first.wrapping_add(offset.into())).collect()
+    }
+
+    /// Returns the scenario that runs `script` with `seed`.
+    pub fn scenario(&self, script: &Script, seed: u64) -> Scenario {
+        Scenario { seed, ..self.variant(seed).baseline.scenario.clone() }
+            .with_script(self.role, script.clone())
+    }
+
+    /// Returns the configuration that runs `script` with `seed`, including the scenario keys added
+    /// after 0.1.0.
+    pub fn config(&self, script: &Script, seed: u64) -> RunConfig {
+        self.variant(seed).baseline.with_scenario(self.scenario(script, seed))
+    }
+
+    /// Returns the notes about likely mistakes in `script`, such as a misspelt function.
+    #[doc(hidden)]
+    pub fn notes(&self, script: &Script) -> Vec<Note> {
+        let path = format!("policies.{}", self.role.key());
+        let baseline = &self.variants[0].baseline;
+        let baseline_notes = baseline.notes();
+        let mut notes = self.config(script, baseline.scenario.seed).notes();
+        notes.retain(|note| {
+            (note.path == path || note.path.is_empty()) && !baseline_notes.contains(note)
+        });
+        notes
+    }
+
+    /// Returns the starter script and other trivial scripts, which use no information or only the
+    /// clock. Each should fail at least one of the exercise's tests.
+    pub fn trivial_scripts(&self) -> Vec<Script> {
+        let (signature, bodies): (_, &[_]) = match self.role {
+            Role::Queue => ("key(task, now)", &["0", "-task.turn"]),
+            Role::Balance => ("pick(task, nodes)", &["nodes[0]", "nodes[random(nodes.len())]"]),
+            Role::Place => ("score(task, node)", &["0", "random()"]),
+            Role::Retry => ("delay(attempt)", &["()", "1"]),
+            _ => (
+                "replicas(metrics)",
+                &["metrics.replicas", "1000", "if metrics.now < 60 { 1000 } else { 1 }"],
+            ),
+        };
+        let trivial =
+            bodies.iter().map(|body| Script::new(&format!("fn {signature} {{ {body} }}")));
+        [self.starter_script()].into_iter().chain(trivial).collect()
+    }
+
+    /// Returns the result of each test for `script`. To grade many scripts, reuse one [`Judge`],
+    /// which caches the reference runs.
+    pub fn judge(&self, script: &Script, seeds: &[u64]) -> Vec<TestVerdict> {
+        Judge::new(self, seeds).judge(script)
+    }
+}
+
+/// Checks a test, and returns the scenario under its reference policy if it has one.
+fn check_test(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunConfig>, String> {
+    let Test { metric, min, max, reference, .. } = test;
+    let is_finite = min.iter().chain(max).all(|bound| bound.is_finite());
+    if min.or(*max).is_none() || !is_finite || min.zip(*max).is_some_and(|(min, max)| min > max) {
+        let metric = switchyard_base::hint::truncate_for_message(metric);
+        return Err(format!("the test of {metric:?} needs min or max, and min may not exceed max"));
+    }
+    if metric != turn_waits::METRIC {
+        let expect = [(metric.clone(), Bounds::exactly(1.0))].into();
+        Scenario { expect, ..config.scenario.clone() }
+            .check()
+            .map_err(|problem| problem.message)?;
+    }
+    let with_policy = |policy: &Value| match policy.as_str() {
+        Some(AS_IS) => Ok(config.clone()),
+        _ => config
+            .clone()
+            .into_overridden(&[(&format!("policies.{}", role.key()), &policy.to_string())]),
+    };
+    reference.as_ref().map(with_policy).transpose().map_err(|error| error.to_string())
+}

@@ -1,0 +1,130 @@
+//! Warnings about input fields that an exercise's solver never reads, or interprets differently
+//! than the author may expect.
+//!
+//! Every lookup is recorded, so no kind needs a list of its fields. An object in which nothing is
+//! looked up, such as an id, is taken as a whole and not examined.
+
+use super::answer::Answer;
+use super::json_input::JsonInput;
+use serde_json::Value;
+use std::cell::RefCell;
+use std::collections::{BTreeMap, BTreeSet};
+use switchyard_base::hint::truncate_for_message;
+use switchyard_scenario::Note;
+
+/// The maximum number of top-level notes, and of nested notes, for one case.
+const NOTES_MAX: usize = 20;
+
+/// Fields that describe a case, or a part of one, to its reader.
+const ANNOTATIONS: [&str; 11] = [
+    "id",
+    "name",
+    "title",
+    "description",
+    "comment",
+    "note",
+    "source",
+    "expect",
+    "then",
+    "published",
+    "tie_break",
+];
+
+/// The lookups in one document. Its values do not move, so their addresses identify them.
+#[derive(Debug, Default)]
+pub(super) struct FieldReads {
+    objects: RefCell<BTreeSet<*const Value>>,
+    fields: RefCell<BTreeSet<*const Value>>,
+    warnings: RefCell<BTreeMap<*const Value, &'static str>>,
+}
+
+impl FieldReads {
+    pub fn record(&self, object: &Value, key: &str) {
+        self.objects.borrow_mut().insert(object);
+        self.fields.borrow_mut().extend(object.get(key).map(std::ptr::from_ref));
+    }
+
+    /// Attaches a note to a nested field that was read, but has less effect than its name suggests.
+    pub fn warn(&self, field: &Value, reason: &'static str) {
+        self.warnings.borrow_mut().insert(field, reason);
+    }
+
+    /// Counts a field as unused after all: it was read, and had no effect.
+    pub fn mark_unread(&self, field: &Value) {
+        self.fields.borrow_mut().remove(&std::ptr::from_ref(field));
+    }
+}
+
+/// Notes on the fields of a solved case that its solver did not read.
+#[derive(Default)]
+pub(super) struct UnusedFields {
+    /// Fields of the case itself. Callers may keep their own data there, so these do not change the
+    /// answer.
+    pub top_level: Vec<Note>,
+    /// Fields inside those that are read, such as `params.quantum`.
+    pub nested: Vec<Note>,
+    /// The keys already reported, so that a key shared by many jobs is reported once.
+    keys: BTreeSet<String>,
+}
+
+impl UnusedFields {
+    /// Finds the unused fields of `case`. Keys that occur in `answer` are exempt, because a case
+    /// may store its expected answer there.
+    pub fn find(case: &JsonInput, answer: &Answer) -> Self {
+        let mut unread = Self::default();
+        for (key, value, is_read) in fields(case.field_reads(), case.value()) {
+            let path = format!("{}.{}", case.path(), truncate_for_message(key));
+            if is_read {
+                unread.search(case.field_reads(), value, &path);
+            } else if !answer.has_key(key) && unread.top_level.len() < NOTES_MAX {
+                unread.top_level.push(unused_field_note(path));
+            }
+        }
+        unread
+    }
+
+    /// Collects notes on the fields below `value`. The JSON parser's depth limit bounds the
+    /// recursion.
+    fn search(&mut self, reads: &FieldReads, value: &Value, path: &str) {
+        let is_nested = |value: &Value| value.is_array() || value.is_object();
+        for (index, item) in
+            value.as_array().into_iter().flatten().enumerate().filter(|(_, item)| is_nested(item))
+        {
+            self.search(reads, item, &format!("{path}[{index}]"));
+        }
+        for (key, value, is_read) in fields(reads, value) {
+            let path = || format!("{path}.{}", truncate_for_message(key));
+            if let Some(reason) = reads.warnings.borrow().get(&std::ptr::from_ref(value)) {
+                self.nested.insert(0, Note::new(path(), *reason));
+                self.nested.truncate(NOTES_MAX);
+            } else if is_read && is_nested(value) {
+                self.search(reads, value, &path());
+            } else if !is_read && self.nested.len() < NOTES_MAX && self.keys.insert(key.to_owned())
+            {
+                self.nested.push(unused_field_note(path()));
+            }
+        }
+    }
+}
+
+/// Returns the fields of `object` and whether each was read, skipping unread nulls and annotations.
+/// Returns nothing if no lookup was made in `object`.
+fn fields<'a>(
+    reads: &'a FieldReads,
+    object: &'a Value,
+) -> impl Iterator<Item = (&'a str, &'a Value, bool)> {
+    let opened =
+        object.as_object().filter(|_| reads.objects.borrow().contains(&std::ptr::from_ref(object)));
+    opened.into_iter().flatten().filter_map(|(key, value)| {
+        let is_read = reads.fields.borrow().contains(&std::ptr::from_ref(value));
+        (is_read || !value.is_null() && !ANNOTATIONS.contains(&key.as_str())).then_some((
+            key.as_str(),
+            value,
+            is_read,
+        ))
+    })
+}
+
+fn unused_field_note(path: String) -> Note {
+    Note::new(path, "has no effect, because this kind of exercise, or its policy, does not read it")
+}

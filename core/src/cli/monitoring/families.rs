@@ -1,0 +1,248 @@
+//! The metric families sampled from a run, named by Prometheus conventions: base units, and
+//! `_total` on counters.
+//!
+//! The families include the metrics that [`switchyard::export::alert_rules`] refers to.
+
+use switchyard::scenario::Scenario;
+use switchyard::view::{Health, Stat, View, WorkerView};
+use switchyard::world::World;
+
+/// A group of metrics with one name. Each sample is a suffix to that name (labels, `_sum` or
+/// `_count`) and a value.
+pub struct MetricFamily {
+    /// The name, without the `switchyard_` prefix or a counter's `_total` suffix.
+    pub name: &'static str,
+    pub kind: &'static str,
+    pub help: &'static str,
+    source: Source,
+}
+
+/// The function that computes the samples of a family.
+enum Source {
+    View(fn(&View) -> Samples),
+    /// A function that computes one worker's value from the `World`, for data that the `View`
+    /// lacks.
+    Worker(fn(&World, &WorkerView) -> f64),
+}
+
+type Samples = Vec<(String, f64)>;
+
+const fn gauge(
+    name: &'static str,
+    help: &'static str,
+    samples: fn(&View) -> Samples,
+) -> MetricFamily {
+    MetricFamily { name, kind: "gauge", help, source: Source::View(samples) }
+}
+
+const fn counter(
+    name: &'static str,
+    help: &'static str,
+    samples: fn(&View) -> Samples,
+) -> MetricFamily {
+    MetricFamily { name, kind: "counter", help, source: Source::View(samples) }
+}
+
+const fn worker_counter(
+    name: &'static str,
+    help: &'static str,
+    value: fn(&World, &WorkerView) -> f64,
+) -> MetricFamily {
+    MetricFamily { name, kind: "counter", help, source: Source::Worker(value) }
+}
+
+const fn summary(
+    name: &'static str,
+    help: &'static str,
+    samples: fn(&View) -> Samples,
+) -> MetricFamily {
+    MetricFamily { name, kind: "summary", help, source: Source::View(samples) }
+}
+
+pub const RUN_INFO_FAMILY: MetricFamily = gauge("run_info", "What made the run.", |_| Vec::new());
+
+pub const METRIC_FAMILIES: &[MetricFamily] = &[
+    gauge("simulated_seconds", "Simulated time.", |view| single_sample(view.now.as_secs_f64())),
+    counter("tasks_arrived", "Tasks that clients sent.", |view| {
+        single_sample(view.tally.arrived as f64)
+    }),
+    counter("tasks_completed", "Tasks recorded as done.", |view| {
+        single_sample(view.tally.completed as f64)
+    }),
+    counter("tasks_rejected", "Tasks that were rejected.", |view| {
+        single_sample(view.tally.rejected as f64)
+    }),
+    counter("tasks_requeued", "Tasks requeued because their node was lost.", |view| {
+        single_sample(view.tally.requeued as f64)
+    }),
+    gauge("tasks_waiting", "Tasks that wait.", |view| single_sample(view.tally.waiting as f64)),
+    gauge("tasks_running", "Tasks that run.", |view| single_sample(view.tally.running as f64)),
+    summary(
+        "task_turnaround_seconds",
+        "From arrival to completion; quantiles are over the whole run.",
+        |view| quantiles(&view.metrics.all.turnaround, view.metrics.all.tasks),
+    ),
+    summary(
+        "task_wait_seconds",
+        "Turnaround time minus running time; quantiles are over the whole run.",
+        |view| quantiles(&view.metrics.all.wait, view.metrics.all.tasks),
+    ),
+    gauge("workers_down", "Workers that the detector believes to be down.", |view| {
+        single_sample(in_service(view).filter(|worker| worker.suspected).count() as f64)
+    }),
+    gauge("worker_up", "1 unless the worker is crashed or paused.", |view| {
+        by_worker(view, |worker| matches!(worker.health, Health::Up | Health::Slow).into())
+    }),
+    gauge("worker_tasks_waiting", "Tasks in the worker's own queue.", |view| {
+        by_worker(view, |worker| worker.queue.length as f64)
+    }),
+    gauge(
+        "worker_cpu_usage_ratio",
+        "The share of the worker's processors that is in use.",
+        // Resource 0 is the CPU.
+        |view| by_worker(view, |worker| (worker.used[0] / worker.capacity[0]).min(1.0)),
+    ),
+    worker_counter(
+        "worker_cpu_busy_seconds",
+        "Processor time that the worker has used.",
+        |world, worker| {
+            let [busy, _] = world.cpu_seconds(worker.id);
+            busy
+        },
+    ),
+    worker_counter(
+        "worker_cpu_capacity_seconds",
+        "Processor time of the worker, used or not.",
+        |world, worker| {
+            let [_, capacity] = world.cpu_seconds(worker.id);
+            capacity
+        },
+    ),
+    gauge("control_leading", "1 while the control node is the serving leader.", |view| {
+        view.control
+            .iter()
+            .map(|node| (labels(&[("node", &node.name)]), node.serving.into()))
+            .collect()
+    }),
+    counter("control_leader_changes", "Leaders elected.", |view| {
+        if_replicated(view, view.control_tally.offices)
+    }),
+    counter("control_entries_applied", "Entries of the log that were applied.", |view| {
+        if_replicated(view, view.control_tally.entries)
+    }),
+    counter("requests_started", "Requests that clients began.", |view| {
+        view.metrics
+            .clients()
+            .map_or_else(Vec::new, |clients| single_sample(clients.requests as f64))
+    }),
+    counter("requests", "Requests that ended.", |view| {
+        let outcomes = view
+            .metrics
+            .clients()
+            .into_iter()
+            .flat_map(|clients| [("answered", clients.answered), ("failed", clients.failed)]);
+        outcomes.map(|(outcome, count)| (labels(&[("outcome", outcome)]), count as f64)).collect()
+    }),
+    counter("attempts", "Attempts at requests.", |view| {
+        view.metrics
+            .clients()
+            .map_or_else(Vec::new, |clients| single_sample(clients.attempts as f64))
+    }),
+    summary(
+        "request_duration_seconds",
+        "From a request to its answer; quantiles are over the whole run.",
+        |view| {
+            view.metrics
+                .clients()
+                .map_or_else(Vec::new, |clients| quantiles(&clients.latency, clients.answered))
+        },
+    ),
+];
+
+impl MetricFamily {
+    /// Returns the current samples of `world`, whose view is `view`.
+    pub fn samples(&self, world: &World, view: &View) -> Samples {
+        match self.source {
+            Source::View(samples) => samples(view),
+            Source::Worker(value) => by_worker(view, |worker| value(world, worker)),
+        }
+    }
+
+    /// Returns the full metric name used in sample lines.
+    pub fn sample_name(&self) -> String {
+        format!("switchyard_{}{}", self.name, if self.kind == "counter" { "_total" } else { "" })
+    }
+
+    pub fn help_and_type(&self, name: &str) -> String {
+        format!("# HELP {name} {}\n# TYPE {name} {}\n", self.help, self.kind)
+    }
+}
+
+/// Returns the response to a scrape, in Prometheus's text format 0.0.4.
+pub fn scrape_text(info_labels: &str, world: &World) -> String {
+    let view = world.view();
+    let families = METRIC_FAMILIES.iter().map(|family| (family, family.samples(world, &view)));
+    let mut text = String::new();
+    for (family, samples) in families
+        .chain([(&RUN_INFO_FAMILY, vec![(info_labels.to_owned(), 1.0)])])
+        .filter(|(_, samples)| !samples.is_empty())
+    {
+        let name = family.sample_name();
+        text += &family.help_and_type(&name);
+        text.extend(samples.iter().map(|(suffix, value)| format!("{name}{suffix} {value}\n")));
+    }
+    text
+}
+
+pub fn info_labels(scenario: &Scenario, source: &str) -> String {
+    let policies = &scenario.policies;
+    let source = switchyard::hint::truncate_for_message(source);
+    labels(&[
+        ("version", env!("CARGO_PKG_VERSION")),
+        ("scenario", if scenario.title.is_empty() { &source } else { &scenario.title }),
+        ("seed", &scenario.seed.to_string()),
+        ("queue", policies.queue.key()),
+        ("balance", policies.balance.key()),
+        ("place", policies.place.key()),
+    ])
+}
+
+fn labels(pairs: &[(&str, &str)]) -> String {
+    let escaped = |value: &str| {
+        value.replace('\\', r"\\").replace('"', "\\\"").replace(char::is_control, " ")
+    };
+    let pairs: Vec<_> =
+        pairs.iter().map(|(name, value)| format!("{name}=\"{}\"", escaped(value))).collect();
+    format!("{{{}}}", pairs.join(","))
+}
+
+fn single_sample(value: f64) -> Samples {
+    vec![(String::new(), value)]
+}
+
+fn if_replicated(view: &View, count: u64) -> Samples {
+    view.protocol.map_or_else(Vec::new, |_| single_sample(count as f64))
+}
+
+fn in_service(view: &View) -> impl Iterator<Item = &WorkerView> {
+    view.workers.iter().filter(|worker| worker.health != Health::Removed)
+}
+
+fn by_worker(view: &View, value: impl Fn(&WorkerView) -> f64) -> Samples {
+    in_service(view).map(|worker| (labels(&[("worker", &worker.name)]), value(worker))).collect()
+}
+
+fn quantiles(stat: &Stat, count: u64) -> Samples {
+    let quantile = |(share, value)| {
+        (labels(&[("quantile", share)]), if count == 0 { f64::NAN } else { value })
+    };
+    // Round to whole microseconds, because a sum that decreased through a rounding error would look
+    // like a counter reset.
+    let sum = (stat.mean * count as f64 * 1e6).round() / 1e6;
+    let totals = [("_sum".to_owned(), sum), ("_count".to_owned(), count as f64)];
+    [("0.5", stat.p50), ("0.9", stat.p90), ("0.99", stat.p99)]
+        .map(quantile)
+        .into_iter()
+        .chain(totals)
+        .collect()
+}

@@ -1,0 +1,274 @@
+//! The shard replicas that nodes actually hold, and the reads that are routed to them.
+//!
+//! The dispatcher routes a read by the shard map in its ledger. A worker that lacks the shard sends
+//! the read back, which happens only if it has restarted without its data and the ledger has not
+//! recorded that yet. A shard whose last copy is gone is recreated without its content, and every
+//! read of it fails.
+
+use super::migration::Transfers;
+use super::state;
+use crate::view::ShardMetrics;
+use crate::world::workers::worker::Worker;
+use crate::world::{Timer, World};
+use switchyard_base::clock::Time;
+use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Seq, TaskId};
+use switchyard_policies::partition::{ShardLayout, shard_of};
+use switchyard_scenario::{Data, Scenario, Shared};
+use switchyard_trace::trace::{AnySink, ScalingEvent};
+
+/// A set of shards, stored as a bitset with 64 shards per word.
+#[derive(Clone, Default)]
+pub(super) struct Shards(Vec<u64>);
+
+impl Shards {
+    pub fn contains(&self, shard: u32) -> bool {
+        self.0.get(shard as usize / 64).is_some_and(|word| word >> (shard % 64) & 1 == 1)
+    }
+
+    /// Toggles the membership of `shard`.
+    fn flip(&mut self, shard: u32) {
+        let word = shard as usize / 64;
+        self.0.resize(self.0.len().max(word + 1), 0);
+        self.0[word] ^= 1 << (shard % 64);
+    }
+
+    pub fn iter(&self) -> impl Iterator<Item = u32> {
+        (0..self.0.len() as u32 * 64).filter(|shard| self.contains(*shard))
+    }
+
+    pub fn count(&self) -> u32 {
+        self.0.iter().map(|word| word.count_ones()).sum()
+    }
+}
+
+#[derive(Clone)]
+pub(super) struct ShardStore {
+    pub spec: Shared<Data>,
+    pub layout: ShardLayout,
+    /// The layout before the members last changed. It is only for display.
+    pub previous_layout: Option<ShardLayout>,
+    /// The share of a node's speed that one transfer takes.
+    pub transfer_load: f64,
+    /// The shards that each node actually holds, indexed by node.
+    pub shards_by_node: Vec<Shards>,
+    /// The transfers, indexed by node.
+    pub transfers: Vec<Transfers>,
+    /// The number of copies, indexed by shard. Invariant: equal to the number of sets in
+    /// `shards_by_node` that contain the shard.
+    pub copy_counts: Vec<u16>,
+    pub lost: Shards,
+    /// Copies that the shard map does not name: new ones, and those that were replaced.
+    pub unmapped: Vec<(u32, NodeId)>,
+    /// Holders that have sent a read of a shard back since the last round.
+    pub misdirected_reads: Vec<(u32, NodeId)>,
+    /// Whether moves must be replanned because copies may be missing, although the members are
+    /// unchanged.
+    pub must_plan: bool,
+    /// The event of the last plan.
+    pub plan_event: Option<Seq>,
+    pub metrics: ShardMetrics,
+    readers: Vec<ClassId>,
+}
+
+/// The result of a worker's shard lookup for a task that is about to run.
+pub(in crate::world) enum ShardRead {
+    /// The task needs no shard, or the worker has it.
+    Served,
+    /// The worker does not have the shard. Contains the event that reported this.
+    Misdirected(Option<Seq>),
+    /// The shard is lost.
+    Failed,
+}
+
+impl ShardStore {
+    pub fn has_copy(&self, node: NodeId, shard: u32) -> bool {
+        self.shards_by_node.get(node.index()).is_some_and(|shards| shards.contains(shard))
+    }
+
+    pub fn add_copy(&mut self, node: NodeId, shard: u32) {
+        if !self.has_copy(node, shard) {
+            self.shards_by_node[node.index()].flip(shard);
+            self.copy_counts[shard as usize] += 1;
+        }
+    }
+
+    /// Drops a copy of `shard`, which `node` must have.
+    pub fn drop_copy(&mut self, node: NodeId, shard: u32) {
+        self.shards_by_node[node.index()].flip(shard);
+        self.copy_counts[shard as usize] -= 1;
+    }
+
+    /// Returns the nodes that should hold `shard`.
+    pub fn target_replicas(&self, shard: u32) -> Vec<NodeId> {
+        self.layout.holders(shard, self.spec.replicas.into())
+    }
+
+    /// Returns whether enough members for full replication would remain after removing `nodes` of
+    /// them.
+    pub fn can_spare(&self, nodes: usize) -> bool {
+        self.layout.members().len() >= nodes + usize::from(self.spec.replicas)
+    }
+
+    /// Extends the per-node state to the workers that were added since the last call.
+    pub fn add_new_workers(&mut self, workers: &[Worker]) {
+        for (node, worker) in (0..).map(NodeId).zip(workers).skip(self.shards_by_node.len()) {
+            if let Some(zone) =
+                self.spec.spread_by.as_ref().and_then(|label| worker.attributes.labels.get(label))
+            {
+                self.layout.set_zone(node, zone);
+            }
+        }
+        self.shards_by_node.resize(workers.len(), Shards::default());
+        self.transfers.resize(workers.len(), Transfers::default());
+    }
+
+    pub fn size_bytes(&self) -> usize {
+        const REPLICA_BYTES: usize = 16;
+        // Each shard also takes one bit per member.
+        self.copy_counts.len()
+            * (self.layout.members().len() / 8 + REPLICA_BYTES * usize::from(self.spec.replicas))
+    }
+}
+
+impl World {
+    pub(super) fn init_store(&mut self, spec: Shared<Data>, scenario: &Scenario) -> ShardStore {
+        let members = (0..self.workers.len() as u16).map(NodeId).collect();
+        let mut store = ShardStore {
+            layout: ShardLayout::new(
+                spec.partitioner,
+                [spec.shards, spec.points],
+                scenario.seed,
+                members,
+            ),
+            previous_layout: None,
+            transfer_load: scenario
+                .network
+                .bandwidth
+                .map_or(0.0, |bandwidth| spec.rate / bandwidth),
+            shards_by_node: Vec::new(),
+            transfers: Vec::new(),
+            copy_counts: vec![0; spec.shards as usize],
+            lost: Shards::default(),
+            unmapped: Vec::new(),
+            misdirected_reads: Vec::new(),
+            must_plan: false,
+            plan_event: None,
+            metrics: ShardMetrics::default(),
+            readers: spec.read_by.iter().filter_map(|class| self.class_by_name(class)).collect(),
+            spec,
+        };
+        store.add_new_workers(&self.workers);
+        let mut slots = Vec::new();
+        for shard in 0..store.spec.shards {
+            for node in store.target_replicas(shard) {
+                store.add_copy(node, shard);
+                slots.push(node);
+            }
+        }
+        self.control_nodes[0].ledger.init_shards(store.spec.replicas.into(), slots);
+        self.set_timer_at(Time::ZERO, Timer::Rebalance);
+        store
+    }
+
+    pub(super) fn shard_read_by(&self, id: TaskId) -> Option<u32> {
+        let store = self.elastic().store.as_ref()?;
+        let task = self.tasks.get(id)?;
+        let shard =
+            || shard_of(&self.keys.key(id, task.attributes.key).to_string(), store.spec.shards);
+        store.readers.contains(&task.class).then(shard)
+    }
+
+    /// Returns the holders, according to the ledger, of the shard that `task` reads.
+    pub(in crate::world) fn shard_replicas(&self, task: TaskId) -> Option<&[NodeId]> {
+        let shard = self.is_elastic().then(|| self.shard_read_by(task))??;
+        Some(self.ledger().shards().holders(shard))
+    }
+
+    /// Returns whether `node` holds a copy of any shard.
+    pub(super) fn has_shards(&self, node: NodeId) -> bool {
+        self.elastic()
+            .store
+            .as_ref()
+            .and_then(|store| store.shards_by_node.get(node.index()))
+            .is_some_and(|shards| shards.count() > 0)
+    }
+
+    /// Returns the nodes to which a dispatcher may send `task`, if it reads a shard.
+    pub(in crate::world) fn readable_replicas(
+        &self,
+        control: ReplicaId,
+        task: TaskId,
+    ) -> Option<Vec<NodeId>> {
+        let (shard, store) = self
+            .is_elastic()
+            .then(|| self.shard_read_by(task).zip(self.elastic().store.as_ref()))??;
+        let holders = self.control_nodes[control.index()].ledger.shards().holders(shard);
+        Some(
+            holders
+                .iter()
+                .copied()
+                .filter(|node| !store.misdirected_reads.contains(&(shard, *node)))
+                .collect(),
+        )
+    }
+
+    /// Looks up the shard of a task that `node` is about to run, and counts failed and misdirected
+    /// reads.
+    #[inline(never)]
+    pub(in crate::world) fn read_shard(
+        &mut self,
+        node: NodeId,
+        task: TaskId,
+        sink: &mut AnySink<'_>,
+    ) -> ShardRead {
+        let (Some(shard), Some(store)) = (self.shard_read_by(task), &mut state!(self).store) else {
+            return ShardRead::Served;
+        };
+        if store.lost.contains(shard) {
+            store.metrics.failed_reads += 1;
+            return ShardRead::Failed;
+        }
+        if store.has_copy(node, shard) {
+            return ShardRead::Served;
+        }
+        store.metrics.misdirected += 1;
+        store.misdirected_reads.push((shard, node));
+        ShardRead::Misdirected(self.emit_adjustment(
+            sink,
+            node,
+            None,
+            ScalingEvent::ReadMisdirected { task, shard },
+        ))
+    }
+
+    /// Updates copies and transfers after a worker has crashed, paused, left or come back.
+    #[inline(never)]
+    pub(in crate::world) fn on_shard_holder_changed(
+        &mut self,
+        node: NodeId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let Some(store) = &mut state!(self).store else { return };
+        store.add_new_workers(&self.workers);
+        let mut lost_count = 0;
+        if !self.workers[node.index()].is_reachable() {
+            for shard in store.shards_by_node[node.index()].clone().iter() {
+                store.drop_copy(node, shard);
+                if store.copy_counts[shard as usize] == 0 && !store.lost.contains(shard) {
+                    store.lost.flip(shard);
+                    lost_count += 1;
+                }
+            }
+        }
+        self.abort_transfers(cause, sink);
+        if lost_count > 0 {
+            self.emit_adjustment(
+                sink,
+                node,
+                cause,
+                ScalingEvent::ShardsLost { node, shards: lost_count },
+            );
+        }
+    }
+}

@@ -1,0 +1,368 @@
+//! The clients of each task source, their guards (such as circuit breakers), and the generation of
+//! their requests.
+//!
+//! Policies send different numbers of attempts, so no draw comes from a shared random stream: each
+//! is a function of the seed, the source, the client, the request and the attempt. Runs that
+//! compare policies therefore see the same requests.
+
+use super::requests::RequestSpec;
+use super::{Resilience, Timer, state};
+use crate::view::{ClientView, LayerMetrics};
+use crate::world::World;
+use crate::world::clients::keys::TaskKey;
+use crate::world::setup::TaskAttributes;
+use std::collections::BTreeSet;
+use std::sync::Arc;
+use switchyard_base::clock::{Duration, Time};
+use switchyard_base::dist::{KeySampler, Sampler};
+use switchyard_base::ids::{ClassId, NodeId, RequestId, Seq};
+use switchyard_base::rng::Rng;
+use switchyard_policies::guard::{Call, Gate, Permit};
+use switchyard_policies::retry::{RetryPolicy, Schedule};
+use switchyard_policies::script::retry::ScriptedRetry;
+use switchyard_scenario::{Additions, CallGraph, CallStage, Scenario};
+use switchyard_trace::trace::{AnySink, ResilienceEvent, Site};
+
+/// Minimum think time of a closed-loop client after a failure. A refusal takes no time, so without
+/// it the loop would stop the clock.
+const MIN_THINK_TIME_AFTER_FAILURE: Duration = Duration::from_millis(1);
+
+/// Identifier of a client: its source and its index within that source.
+#[derive(Clone, Copy, Debug)]
+pub(super) struct ClientId {
+    pub source: u16,
+    pub number: u32,
+}
+
+/// The scenario's settings for the clients of one source.
+#[derive(Clone, Default)]
+pub(super) struct ClientSpec {
+    seed: u64,
+    pub service: Option<Sampler>,
+    keys: Option<KeySampler>,
+    think: Option<Sampler>,
+    limit: Option<u64>,
+    end: Option<Time>,
+    pub calls: Vec<CallStage>,
+    pub holds_worker: bool,
+    pub abandon_after: Option<Sampler>,
+    /// Number of tiers upstream of this source in the call graph.
+    pub depth: usize,
+    /// The workers that serve this source, in ascending order. Empty means all workers.
+    pub nodes: Vec<NodeId>,
+    pub timeout: Option<Duration>,
+    retry: Option<RetryPolicy>,
+    pub poison_probability: f64,
+}
+
+#[derive(Clone)]
+pub(super) struct ClientGroup {
+    pub spec: Arc<ClientSpec>,
+    pub retry: Schedule,
+    /// The retry policy if it is a script. It takes precedence over `retry`.
+    pub retry_script: Option<ScriptedRetry>,
+    pub clients: Vec<ClientState>,
+    pub metrics: LayerMetrics,
+}
+
+#[derive(Clone, Default)]
+pub(super) struct ClientState {
+    pub guards: Vec<(u8, Box<dyn Gate>)>,
+    /// The client's attempt counts, which are passed to its guards.
+    pub load: Call,
+    /// Requests that a guard is holding back.
+    pub held_requests: BTreeSet<RequestId>,
+    /// Number of requests that the client started itself, excluding calls from upstream tiers.
+    requests_started: u64,
+    pub view: ClientView,
+}
+
+/// The purpose of a random draw, which selects its stream.
+#[derive(Clone, Copy)]
+pub(super) enum DrawPurpose {
+    Work,
+    Key,
+    Think,
+    Jitter,
+    Admission,
+    Error,
+    Poison,
+    Call,
+    Patience,
+}
+
+impl DrawPurpose {
+    /// Returns the random stream for this purpose in attempt number `attempt` of the request with
+    /// `key`.
+    pub fn rng(self, key: u64, attempt: u32) -> Rng {
+        Rng::from_key(key, [attempt.into(), self as u64])
+    }
+}
+
+impl ClientState {
+    /// Checks `call` against the guards. Returns the first refusal, or else the first wait, with
+    /// that guard's index in the table of guard policies.
+    pub fn permit(&mut self, call: &Call) -> (Permit, u8) {
+        let mut verdict = (Permit::Send, 0);
+        for (guard_index, guard) in &mut self.guards {
+            match guard.permit(call) {
+                refusal @ Permit::Refuse(_) => return (refusal, *guard_index),
+                permit if verdict.0 == Permit::Send => verdict = (permit, *guard_index),
+                _ => {}
+            }
+        }
+        verdict
+    }
+}
+
+impl Resilience {
+    pub(super) fn client_group_mut(&mut self, client: ClientId) -> &mut ClientGroup {
+        &mut self.client_groups[usize::from(client.source)]
+    }
+
+    pub(super) fn client_mut(&mut self, client: ClientId) -> &mut ClientState {
+        &mut self.client_group_mut(client).clients[client.number as usize]
+    }
+
+    /// Returns the random key of the next request that `client` starts itself.
+    fn next_key(&mut self, client: ClientId) -> u64 {
+        Rng::from_key(
+            self.client_group_mut(client).spec.seed,
+            [
+                u64::from(client.source) << 32 | u64::from(client.number),
+                self.client_mut(client).requests_started,
+            ],
+        )
+        .next_u64()
+    }
+
+    /// Returns the client that takes the next request of `source`, in round-robin order.
+    pub(super) fn next_client(&self, source: u16) -> ClientId {
+        let group = &self.client_groups[usize::from(source)];
+        ClientId { source, number: (group.metrics.requests % group.clients.len() as u64) as u32 }
+    }
+}
+
+impl World {
+    pub(super) fn init_clients(
+        &mut self,
+        scenario: &Scenario,
+        additions: &Additions,
+        seed: u64,
+    ) -> Result<(), String> {
+        let mut graph = CallGraph::new(scenario, additions).map_err(|problem| problem.message)?;
+        let names = scenario.node_names();
+        for (source_index, source) in scenario.workload.iter().enumerate() {
+            let nodes = scenario.select_workers(&names, &source.nodes).unwrap_or_default();
+            let source_additions = additions.workload.get(source_index);
+            let spec = ClientSpec {
+                seed,
+                service: self.setup.sources[source_index].service.clone(),
+                keys: source.keys.as_ref().map(KeySampler::new),
+                think: source.think.as_ref().map(Sampler::new).transpose()?,
+                limit: source.limit,
+                end: source.end,
+                calls: std::mem::take(&mut graph.stages[source_index]),
+                holds_worker: source_additions
+                    .is_some_and(|source_additions| source_additions.holds_worker),
+                abandon_after: source_additions
+                    .and_then(|source_additions| source_additions.patience.as_ref())
+                    .map(Sampler::new)
+                    .transpose()?,
+                depth: graph.depths[source_index],
+                nodes: nodes.into_iter().map(|index| NodeId(index as u16)).collect(),
+                timeout: source.timeout,
+                retry: source.retry.clone(),
+                poison_probability: source.poison,
+            };
+            let clients = source.clients.unwrap_or(1);
+            self.add_group(spec, clients);
+            (0..clients).for_each(|number| {
+                self.start_think_time(
+                    ClientId { source: source_index as u16, number },
+                    source.start,
+                )
+            });
+        }
+        self.install_clients();
+        Ok(())
+    }
+
+    /// Gives each source one client, in a run that began without any.
+    pub(super) fn ensure_clients(&mut self) {
+        if state!(self).client_groups.is_empty() {
+            let setup = Arc::clone(&self.setup);
+            for source in &setup.sources {
+                self.add_group(
+                    ClientSpec {
+                        seed: setup.seed,
+                        service: source.service.clone(),
+                        ..ClientSpec::default()
+                    },
+                    1,
+                );
+            }
+            self.install_clients();
+        }
+    }
+
+    fn add_group(&mut self, spec: ClientSpec, clients: u32) {
+        let groups = &mut state!(self).client_groups;
+        let class = self.setup.sources[groups.len()].class;
+        let caller = |number| ClientState {
+            view: ClientView { class, number, ..ClientView::default() },
+            ..ClientState::default()
+        };
+        let metrics = LayerMetrics { class, ..LayerMetrics::default() };
+        groups.push(ClientGroup {
+            spec: Arc::new(spec),
+            retry: Schedule::default(),
+            retry_script: None,
+            clients: (0..clients).map(caller).collect(),
+            metrics,
+        });
+    }
+
+    fn install_clients(&mut self) {
+        self.next_meter_reading = self.next_meter_reading.min(self.update_outages(self.now));
+        self.install_retry();
+        self.install_guards();
+        self.install_admission();
+    }
+
+    pub(super) fn install_retry(&mut self) {
+        let default_policy = self.active_policies.policies.retry.clone();
+        for group in &mut state!(self).client_groups {
+            let policy = group.spec.retry.as_ref().or(default_policy.as_ref());
+            group.retry = policy.map(|policy| *policy.build()).unwrap_or_default();
+            group.retry_script = policy.and_then(RetryPolicy::script).map(ScriptedRetry::new);
+        }
+    }
+
+    /// Replaces every client's guards. Requests that the old guards held are checked against the
+    /// new ones.
+    pub(super) fn install_guards(&mut self) {
+        let guards = self.active_policies.policies.guard.build();
+        let mut held = Vec::new();
+        for caller in state!(self).client_groups.iter_mut().flat_map(|group| &mut group.clients) {
+            caller.guards.clone_from(&guards);
+            caller.view.circuit = guards.iter().find_map(|(_, guard)| guard.circuit());
+            held.extend(std::mem::take(&mut caller.held_requests));
+        }
+        for request in held {
+            self.set_request_timer(request, self.now, Timer::Attempt(request));
+        }
+    }
+
+    /// Emits an event if the client's circuit breaker has changed state.
+    pub(super) fn emit_circuit_change(
+        &mut self,
+        client: ClientId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let ClientState { guards, view, .. } = state!(self).client_mut(client);
+        let circuit = guards.iter().filter_map(|(_, guard)| guard.circuit()).max();
+        if let Some(state) =
+            circuit.filter(|_| std::mem::replace(&mut view.circuit, circuit) != circuit)
+        {
+            let site = Site::Client(view.class);
+            self.emit_incident(
+                sink,
+                site,
+                cause,
+                ResilienceEvent::CircuitChanged { client: client.number, state },
+            );
+        }
+    }
+
+    /// Returns whether arriving tasks are requests of clients.
+    #[inline]
+    pub(in crate::world) fn has_clients(&self) -> bool {
+        self.resilience.as_ref().is_some_and(|state| !state.client_groups.is_empty())
+    }
+
+    /// Starts an open-loop request.
+    #[inline(never)]
+    pub(in crate::world) fn start_open_loop_request(
+        &mut self,
+        source: u16,
+        (class, work, attributes): (ClassId, Duration, TaskAttributes),
+        listed_position: Option<(u16, u32)>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let state = state!(self);
+        let client = state.next_client(source);
+        let key = state.next_key(client);
+        state.client_mut(client).requests_started += 1;
+        self.begin_request(
+            RequestSpec {
+                client,
+                key,
+                class,
+                work,
+                attributes,
+                listed_position,
+                parent: None,
+                is_closed_loop: false,
+            },
+            Time::NEVER,
+            None,
+            sink,
+        );
+    }
+
+    /// Starts the think time of a closed-loop client.
+    pub(super) fn start_think_time(&mut self, client: ClientId, from: Time) {
+        let state = state!(self);
+        let min_think_time = if state.client_mut(client).view.gave_up {
+            MIN_THINK_TIME_AFTER_FAILURE
+        } else {
+            Duration(1)
+        };
+        let key = state.next_key(client);
+        let spec = &state.client_group_mut(client).spec;
+        let at = spec.think.as_ref().map(|think| {
+            from + think.sample(&mut DrawPurpose::Think.rng(key, 0)).max(min_think_time)
+        });
+        if let Some(at) = at.filter(|at| spec.end.is_none_or(|end| *at <= end)) {
+            self.set_timer_at(at, Timer::ThinkEnd(client.source, client.number));
+        }
+    }
+
+    pub(super) fn on_think_end(&mut self, client: ClientId, sink: &mut AnySink<'_>) {
+        let state = state!(self);
+        let key = state.next_key(client);
+        state.client_mut(client).requests_started += 1;
+        let group = state.client_group_mut(client);
+        if group.spec.limit.is_none_or(|limit| group.metrics.requests < limit) {
+            let spec = RequestSpec { is_closed_loop: true, ..self.draw_request_spec(client, key) };
+            self.begin_request(spec, Time::NEVER, None, sink);
+        }
+    }
+
+    pub(super) fn draw_request_spec(&mut self, client: ClientId, key: u64) -> RequestSpec {
+        let spec = &state!(self).client_group_mut(client).spec;
+        let source = &self.setup.sources[usize::from(client.source)];
+        let work = spec
+            .service
+            .as_ref()
+            .map_or(Duration::ZERO, |service| service.sample(&mut DrawPurpose::Work.rng(key, 1)));
+        let task_key = spec
+            .keys
+            .as_ref()
+            .map(|keys| TaskKey::Numbered(keys.sample(&mut DrawPurpose::Key.rng(key, 0))));
+        let attributes =
+            TaskAttributes { key: task_key.unwrap_or(source.attributes.key), ..source.attributes };
+        RequestSpec {
+            client,
+            key,
+            class: source.class,
+            work,
+            attributes,
+            listed_position: None,
+            parent: None,
+            is_closed_loop: false,
+        }
+    }
+}

@@ -1,0 +1,268 @@
+//! Runs a membership protocol: drives its periods, carries its datagrams, and records the verdicts
+//! of the observer (the control plane's member) in the ledger.
+//!
+//! Datagrams are subject to the network's latency, losses, cuts and impairments. A frozen worker
+//! loses those that reach it. The observer runs on the leader, and its membership table survives a
+//! change of leader.
+
+use super::{Timer, state};
+use crate::ledger::Command;
+use crate::world::World;
+use crate::world::control::propose::ProposalContext;
+use std::collections::BTreeMap;
+use switchyard_base::clock::Duration;
+use switchyard_base::ids::{NodeId, ReplicaId, Seq};
+use switchyard_base::rng::Rng;
+use switchyard_policies::detect::{
+    Context, DetectionMethod, Membership, Message, OBSERVER, PEERS_MAX, PeerMessageKind,
+};
+use switchyard_trace::trace::{
+    AnySink, DropReason, EventKind, MessageKind, ResilienceEvent, ResilienceMessage, Site,
+};
+
+/// The suspicion level below which a worker counts as just heard from.
+const NEGLIGIBLE_SUSPICION: f64 = 0.1;
+
+/// The datagrams in flight, keyed by serial number.
+#[derive(Clone)]
+pub(super) struct Datagrams {
+    in_flight: BTreeMap<u32, Datagram>,
+    next_number: u32,
+    rng: Rng,
+}
+
+#[derive(Clone)]
+struct Datagram {
+    /// Sender and receiver.
+    members: [usize; 2],
+    sites: [Site; 2],
+    message: Message,
+    lost: bool,
+    sent: Option<Seq>,
+}
+
+impl Datagrams {
+    pub fn new(rng: Rng) -> Self {
+        Self { in_flight: BTreeMap::new(), next_number: 0, rng }
+    }
+
+    /// Marks all datagrams in flight as lost, because a newly installed protocol could not read
+    /// them.
+    pub fn mark_all_lost(&mut self) {
+        self.in_flight.values_mut().for_each(|datagram| datagram.lost = true);
+    }
+}
+
+fn kind(message: &Message) -> MessageKind {
+    MessageKind::Resilience(match message.kind {
+        PeerMessageKind::Ping => ResilienceMessage::Probe,
+        PeerMessageKind::PingRequest => ResilienceMessage::ProbeRequest,
+        PeerMessageKind::Ack => ResilienceMessage::ProbeAck,
+        PeerMessageKind::Gossip => ResilienceMessage::Gossip,
+    })
+}
+
+impl World {
+    /// Returns the number of members: the observer and the first [`PEERS_MAX`] workers.
+    fn peer_count(&self) -> usize {
+        1 + self.workers.len().min(PEERS_MAX)
+    }
+
+    /// Returns the mean time until a membership protocol readmits a live worker that it has
+    /// declared down.
+    pub(in crate::world) fn time_to_rejoin(&self) -> Duration {
+        let detector = self
+            .resilience
+            .as_ref()
+            .and_then(|state| state.detection.as_ref())
+            .map(|detection| &detection.detector);
+        match detector.map(|detector| (&detector.method, detector.period)) {
+            Some((DetectionMethod::Peers(protocol), period)) => {
+                Duration(period.0.saturating_mul(protocol.periods_to_rejoin()))
+            }
+            _ => Duration(0),
+        }
+    }
+
+    /// Returns the site of `member` and whether the member is running.
+    fn member_site(&self, member: usize) -> (Site, bool) {
+        match member {
+            OBSERVER => match self.acting_dispatcher() {
+                Some((control, _)) => (Site::Control(control), true),
+                None => (Site::Control(self.leader().unwrap_or(ReplicaId(0))), false),
+            },
+            _ => (Site::Worker(NodeId(member as u16 - 1)), self.workers[member - 1].is_healthy()),
+        }
+    }
+
+    pub(super) fn step_members(&mut self, period_begins: bool, sink: &mut AnySink<'_>) {
+        for member in 0..self.peer_count() {
+            self.step_member(member, None, sink, &|protocol, cx| {
+                if period_begins { protocol.on_period(cx) } else { protocol.on_half_period(cx) }
+            });
+        }
+    }
+
+    fn step_member(
+        &mut self,
+        me: usize,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+        step: &dyn Fn(&mut dyn Membership, &mut Context),
+    ) {
+        let (members @ 2.., (site, true)) = (self.peer_count(), self.member_site(me)) else {
+            return;
+        };
+        let Some(detection) = &mut state!(self).detection else { return };
+        let DetectionMethod::Peers(protocol) = &mut detection.detector.method else { return };
+        let rng = &mut detection.datagrams.rng;
+        let mut cx = Context {
+            now: self.now,
+            me,
+            members,
+            rng,
+            sends: Vec::new(),
+            suspects: None,
+            refutes: None,
+        };
+        step(&mut **protocol, &mut cx);
+        let Context { sends, suspects, refutes, .. } = cx;
+        if let Some(node) =
+            suspects.and_then(|member| member.checked_sub(1)).map(|index| NodeId(index as u16))
+        {
+            detection.count_suspicion(node, self.now);
+            self.emit_incident(sink, site, cause, ResilienceEvent::NodeSuspected { node });
+        }
+        if let Some(incarnation) = refutes {
+            self.emit_incident(
+                sink,
+                site,
+                cause,
+                ResilienceEvent::SuspicionRefuted { incarnation },
+            );
+        }
+        for (to, message) in sends {
+            self.send_datagram([me, to], message, cause, sink);
+        }
+        if let Site::Control(control) = site {
+            self.propose_observer_verdicts(control, cause, sink);
+        }
+    }
+
+    fn send_datagram(
+        &mut self,
+        members: [usize; 2],
+        message: Message,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        let sites @ [from, to] = members.map(|member| self.member_site(member).0);
+        let region_latency =
+            self.setup.region_latency(self.region_of(from, None), self.region_of(to, None));
+        let Some(detection) = &mut state!(self).detection else { return };
+        detection.messages += 1;
+        let Datagrams { rng, next_number: next, .. } = &mut detection.datagrams;
+        let mut due =
+            self.now + region_latency + self.network.sample_latency(rng).unwrap_or_default();
+        let mut lost = self.network.draw_loss_with(rng);
+        if let Some(impairment) = self.network.impairment(from, to) {
+            due = due + Duration(rng.below(impairment.delay.0 + 1));
+            lost |= rng.next_f64() < impairment.loss;
+        }
+        let number = std::mem::replace(next, next.wrapping_add(1));
+        let sent = self.emit(
+            sink,
+            from,
+            cause,
+            EventKind::MessageSent { to, due, what: kind(&message), task: None },
+        );
+        self.set_timer_at(due, Timer::Datagram(number));
+        if let Some(detection) = &mut state!(self).detection {
+            detection
+                .datagrams
+                .in_flight
+                .insert(number, Datagram { members, sites, message, lost, sent });
+        }
+    }
+
+    pub(super) fn on_datagram(&mut self, number: u32, sink: &mut AnySink<'_>) {
+        let datagram = state!(self)
+            .detection
+            .as_mut()
+            .and_then(|detection| detection.datagrams.in_flight.remove(&number));
+        let Some(Datagram {
+            members: [sender, receiver],
+            sites: [from, to],
+            message: body,
+            lost,
+            sent,
+        }) = datagram
+        else {
+            return;
+        };
+        let message = sent.unwrap_or_default();
+        let message_kind = kind(&body);
+        let reason = if lost {
+            DropReason::Lost
+        } else if self.network.is_cut(from, to) {
+            DropReason::Cut
+        } else if self.member_site(receiver) != (to, true) {
+            DropReason::ReceiverDown
+        } else {
+            let cause = self.emit(
+                sink,
+                to,
+                sent,
+                EventKind::MessageDelivered { message, what: message_kind },
+            );
+            return self.step_member(receiver, cause, sink, &|protocol, cx| {
+                protocol.on_message(cx, sender, &body)
+            });
+        };
+        self.emit(
+            sink,
+            to,
+            sent,
+            EventKind::MessageDropped { message, what: message_kind, reason },
+        );
+    }
+
+    /// Proposes `NodeDown` or `NodeUp` for each worker on which the observer and the dispatcher
+    /// disagree. `NodeUp` is proposed only for a worker that is really healthy.
+    fn propose_observer_verdicts(
+        &mut self,
+        control: ReplicaId,
+        cause: Option<Seq>,
+        sink: &mut AnySink<'_>,
+    ) {
+        for node in (0..self.peer_count() as u16 - 1).map(NodeId) {
+            let Some(detection) = &mut state!(self).detection else { return };
+            let DetectionMethod::Peers(protocol) = &detection.detector.method else { return };
+            let suspicion = protocol.suspicion(node.index() + 1, self.now);
+            detection.add_suspicion_point(node, self.now, suspicion);
+            let Some(member) =
+                self.control_nodes[control.index()].dispatcher.liveness.get_mut(node.index())
+            else {
+                return;
+            };
+            // The `silence` reported in `NodeDown` counts from the last check that found the worker
+            // unsuspected.
+            if suspicion < NEGLIGIBLE_SUSPICION {
+                member.last_heard = self.now;
+            }
+            let command = match (suspicion >= 1.0, member.suspected) {
+                _ if member.removed => continue,
+                (true, false) => {
+                    Command::NodeDown { node, silence: self.now.since(member.last_heard) }
+                }
+                // A new table starts with every member alive, which must not revive a worker that
+                // is actually down.
+                (false, true) if self.workers[node.index()].is_healthy() => {
+                    Command::NodeUp { node }
+                }
+                _ => continue,
+            };
+            self.propose(control, command, ProposalContext::caused_by(cause), sink);
+        }
+    }
+}

@@ -1,0 +1,157 @@
+//! Placement from the central queue. The active placement policy receives the waiting tasks in
+//! queue order and the nodes with their free resources, and assigns one task at a time.
+
+use crate::world::World;
+use crate::world::clients::keys::KeyTable;
+use crate::world::clients::source::Tasks;
+use crate::world::scheduler::explain::{NodeSnapshot, PlacementDecision, PlacementSnapshot};
+use crate::world::setup::Setup;
+use std::sync::Arc;
+use switchyard_base::ids::{ReplicaId, TaskId};
+use switchyard_policies::balance::{Context, Key, NodeState, Request};
+use switchyard_policies::queue::Item;
+use switchyard_trace::trace::{AnySink, Rule};
+
+/// Builds the `Request` that describes a task to balancing and placement policies.
+#[inline(always)]
+pub(in crate::world) fn policy_request<'a>(
+    keys: &'a KeyTable,
+    tasks: &Tasks,
+    setup: &Setup,
+    item: &Item,
+) -> Request<'a> {
+    let task = tasks.get(item.task);
+    Request {
+        task: item.task,
+        vertex: setup
+            .graph
+            .as_ref()
+            .and_then(|_| Some(setup.vertex(task?.listed_position?) as u32)),
+        work: item.remaining,
+        key: task.map_or(Key::Task(item.task), |task| keys.key(item.task, task.attributes.key)),
+        region: task.map(|task| task.attributes.region).unwrap_or_default(),
+        demand: item.demand,
+        weight: item.weight,
+    }
+}
+
+impl World {
+    /// Dispatches tasks until the placement policy places no more.
+    pub(in crate::world) fn place_all(&mut self, control: ReplicaId, sink: &mut AnySink<'_>) {
+        loop {
+            let waiting = self.first_waiting(control);
+            if waiting.is_empty() {
+                return self.reclaim_for_tenants(control, sink);
+            }
+            // A discipline with reservations has already chosen the node.
+            if let Some(node) = self.control_nodes[control.index()].dispatcher.central_queue.place()
+            {
+                let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+                if !dispatcher.mark_eligible(&waiting[0].demand) {
+                    return self.preempt_for_head(control, sink);
+                }
+                let Some(item) = dispatcher.central_queue.dequeue(self.now) else { return };
+                let rule = Rule::Queue(self.active_policies.policies.queue.index() as u8);
+                self.propose_assignment(control, &item, node, rule, None, sink);
+                continue;
+            }
+            let setup = &self.setup;
+            let requests =
+                waiting.iter().map(|item| policy_request(&self.keys, &self.tasks, setup, item));
+            let requests: Vec<Request> = requests.collect();
+            let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+            let mut cx = Context {
+                now: self.now,
+                rng: &mut dispatcher.rng.common,
+                distance: &|a, b| setup.region_latency(a, b),
+                kilometres: &|a, b| setup.kilometres(a, b),
+                why: if sink.is_enabled { Some(&mut self.candidates) } else { None },
+            };
+            if self.active_policies.policies.place.script().is_some() {
+                dispatcher.placer.set_next_item(&waiting[0]);
+            }
+            let profile = if sink.is_enabled { dispatcher.placer.profile() } else { None };
+            let Some(placement) = dispatcher.placer.place(&mut cx, &requests, &dispatcher.nodes)
+            else {
+                self.candidates.clear();
+                return self.preempt_for_head(control, sink);
+            };
+            let chosen = waiting[placement.task].task;
+            if let Some(profile) = profile {
+                let demand = requests[placement.task].demand;
+                let snapshot =
+                    PlacementSnapshot { profile, demand, nodes: node_snapshots(&dispatcher.nodes) };
+                self.decision = Some(PlacementDecision::Task(Arc::new(snapshot)));
+            }
+            // `first_waiting` puts the head of the queue first.
+            let item = match placement.task {
+                0 => dispatcher.central_queue.dequeue(self.now),
+                _ => dispatcher.central_queue.remove(chosen),
+            };
+            let Some(item) = item else { return };
+            debug_assert_eq!(item.task, chosen, "the queue gives what it showed");
+            dispatcher.mark_eligible(&item.demand);
+            dispatcher.has_preempted = false;
+            let rule = Rule::Place(self.active_policies.policies.place.index() as u8);
+            self.propose_assignment(control, &item, placement.node, rule, None, sink);
+        }
+    }
+
+    /// Returns the inputs for placing `task` now, if it is in the central queue and the placement
+    /// policy can explain its decisions.
+    pub(in crate::world) fn placement_snapshot(&self, task: TaskId) -> Option<PlacementSnapshot> {
+        let dispatcher = self.dispatcher();
+        let profile = dispatcher.placer.profile()?;
+        let mut demand = None;
+        dispatcher.central_queue.for_each(&mut |item| {
+            if item.task == task {
+                demand = Some(item.demand);
+            }
+        });
+        Some(PlacementSnapshot {
+            profile,
+            demand: demand?,
+            nodes: node_snapshots(&dispatcher.nodes),
+        })
+    }
+
+    /// Returns the first tasks of the central queue, up to the placement policy's window size.
+    fn first_waiting(&mut self, control: ReplicaId) -> Vec<Item> {
+        let now = self.now;
+        let dispatcher = &mut self.control_nodes[control.index()].dispatcher;
+        let window = dispatcher.placer.window();
+        dispatcher.pass_cluster_to_queue(now);
+        let head = dispatcher.central_queue.peek(now).copied();
+        // A queue that inspects the nodes offers only the task that should run next.
+        if window == 1 || dispatcher.central_queue.watches() || dispatcher.central_queue.len() < 2 {
+            return head.into_iter().collect();
+        }
+        let mut waiting = dispatcher.central_queue.first(now, window);
+        // The head that a discipline chooses may differ from the first task by key.
+        if let Some(head) = head {
+            waiting.retain(|item| item.task != head.task);
+            waiting.insert(0, head);
+            waiting.truncate(window);
+            // A task that the head would preempt again must not get the capacity that was freed for
+            // the head.
+            if dispatcher.has_preempted {
+                let key = |item: &Item| dispatcher.central_queue.key(now, item);
+                waiting.retain(|item| key(item) <= key(&head));
+            }
+        }
+        waiting
+    }
+}
+
+/// Returns snapshots of the dispatcher's nodes, without the removed ones.
+fn node_snapshots(nodes: &[NodeState]) -> Vec<NodeSnapshot> {
+    let present = nodes.iter().filter(|state| !state.removed);
+    present
+        .map(|&NodeState { id: node, capacity, free, up, .. }| NodeSnapshot {
+            node,
+            capacity,
+            free,
+            up,
+        })
+        .collect()
+}

@@ -1,0 +1,239 @@
+//! The page's layout: the header, the input selector, the figure, and the search panels next to it.
+
+use super::{Displayed, InputOrigin, Lab, Message, SearchTarget};
+use crate::address::Query;
+use crate::browser;
+use crate::controls::{Select, error_alert, icon};
+use crate::editor::Editor;
+use crate::explore::Explore;
+use crate::futures::Futures;
+use crate::hunt::Hunt;
+use crate::share::Share;
+use switchyard_diagram::Text;
+use switchyard_places::{SiteSection, header};
+use switchyard_text::translate;
+use web_sys::HtmlInputElement;
+use yew::{Context, Event, Html, MouseEvent, TargetCast, html};
+
+impl Lab {
+    /// Renders the whole page.
+    pub(super) fn page(&self, cx: &Context<Self>) -> Html {
+        let language = self.language;
+        let (editor_error, page_error) = match &self.error {
+            Some((InputOrigin::Editor, error)) if self.editing => (Some(error.clone()), None),
+            error => (None, error.as_ref().map(|(_, error)| error)),
+        };
+        let text = self
+            .displayed
+            .as_ref()
+            .and_then(|displayed| displayed.rendered.info.text.clone())
+            .unwrap_or_default();
+        let run =
+            cx.link().callback(|text: String| Message::Open(text.into(), InputOrigin::Editor));
+        html! {
+            <>
+                { self.top_bar(cx) }
+                <main class="parts">
+                    <div class="bench">
+                        { self.source_picker(cx) }
+                        if let Some(error) = page_error { { error_alert("error", error) } }
+                        if let Some(InputOrigin::File { note: Some(note), .. }) = self.displayed.as_ref().map(|displayed| &displayed.view_settings.origin) {
+                            <p class="soft" role="status" data-testid="sheet-note">{ note }</p>
+                        }
+                        if self.editing { <Editor {text} error={editor_error} {language} {run} /> }
+                        <section class="card" aria-labelledby="headline" aria-busy={self.pending.is_some().to_string()}>
+                            <div ref={&self.picture_ref}>{ self.figure(cx) }</div>
+                        </section>
+                        if let (Some(displayed), Some(target)) = (&self.displayed, &self.search_target) { { self.futures_panel(displayed, target) } }
+                    </div>
+                    <div class="side">
+                        if let Some(target) = &self.search_target { { self.search_panels(cx, target) } }
+                        if let Some(displayed) = &self.displayed { { self.share_panel(cx, displayed) } }
+                        { self.file_formats_help() }
+                    </div>
+                </main>
+            </>
+        }
+    }
+
+    /// Renders only the figure, for an iframe in another page.
+    pub(super) fn embedded_page(&self, cx: &Context<Self>) -> Html {
+        html! {
+            <main class="embedded">
+                <div ref={&self.picture_ref}>
+                    if let Some((_, error)) = &self.error { { error_alert("error", error) } }
+                    { self.figure(cx) }
+                    if let Some(address) = self.current_url() {
+                        <p class="open"><a href={address} target="_blank" rel="noopener" data-testid="open-lab">
+                            { translate!(self.language, "Open in Switchyard", "在 Switchyard 中打开") }
+                        </a></p>
+                    }
+                </div>
+            </main>
+        }
+    }
+
+    fn top_bar(&self, cx: &Context<Self>) -> Html {
+        let language = self.language;
+        // The URL fragment identifies the input, so move the focus without navigating.
+        let skip = |event: MouseEvent| {
+            event.prevent_default();
+            browser::focus_first("#headline");
+        };
+        let theme = translate!(language, "Light or dark", "浅色或深色");
+        html! {
+            <header class="top">
+                <a class="skip" href="#headline" onclick={skip}>{ translate!(language, "Skip to the picture", "跳到图") }</a>
+                <h1 class="unseen">{ SiteSection::Laboratory.name(language) }</h1>
+                { header::navigation("../", language, Some(SiteSection::Laboratory)).into_yew_html() }
+                { header::search_button(language).into_yew_html() }
+                <div class="tools">
+                    <button data-testid="language" lang={language.other().tag()} onclick={cx.link().callback(|_| Message::ToggleLanguage)}>
+                        { translate!(language, "中文", "English") }
+                    </button>
+                    <button data-testid="theme" title={theme.clone()} aria-label={theme} onclick={|_| browser::toggle_theme()}>
+                        <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M8 2a6 6 0 1 0 0 12A6 6 0 0 0 8 2zm0 1.5v9a4.5 4.5 0 0 1 0-9z" /></svg>
+                    </button>
+                </div>
+            </header>
+        }
+    }
+
+    /// Renders the selector of built-in examples, the open and edit buttons, and the input's
+    /// summary.
+    fn source_picker(&self, cx: &Context<Self>) -> Html {
+        let language = self.language;
+        let render_option = |(name, title): &(String, Text)| html! { <option value={name.clone()}>{ title.get(language) }</option> };
+        let group = |(title, members): &(Text, Vec<(String, Text)>)| {
+            html! { <optgroup label={title.get(language).to_owned()}>{ for members.iter().map(render_option) }</optgroup> }
+        };
+        let chosen = match self.requested.origin {
+            InputOrigin::Chooser => self.requested.source.as_string(),
+            _ => self.url_fragment().map(str::to_owned),
+        };
+        let mut builtins = self.catalogue.groups.iter().flat_map(|(_, members)| members);
+        let value =
+            chosen.filter(|chosen| builtins.any(|(name, _)| name == chosen)).unwrap_or_default();
+        let choose =
+            cx.link().callback(|name: String| Message::Open(name.into(), InputOrigin::Chooser));
+        let onchange = cx.link().batch_callback(|event: Event| {
+            let input: HtmlInputElement = event.target_unchecked_into();
+            let file = input.files()?.get(0);
+            // Clear the input, so that the same file can be chosen again after it has been edited.
+            input.set_value("");
+            file.map(Message::OpenFile)
+        });
+        let summary = self
+            .displayed
+            .as_ref()
+            .map_or("", |displayed| displayed.rendered.info.summary.get(language));
+        let is_search_result = self
+            .displayed
+            .as_ref()
+            .is_some_and(|displayed| displayed.view_settings.origin == InputOrigin::Search);
+        let target = self.search_target.as_ref().filter(|_| is_search_result);
+        html! {
+            <div class="subject">
+                <div class="row">
+                    <label class="unseen" for="scenario">{ translate!(language, "Scenario", "场景") }</label>
+                    <Select id="scenario" value={value.clone()} {choose}>
+                        <option value="" disabled=true hidden={!value.is_empty()}>{ self.title() }</option>
+                        { for self.catalogue.groups.iter().map(group) }
+                    </Select>
+                    <label class="button">
+                        { icon("M2 12.5v-9h4l1.5 2H14v7z") }{ translate!(language, "Open a file", "打开文件") }
+                        <input class="unseen" type="file" data-testid="open" {onchange} />
+                    </label>
+                    <button data-testid="edit" aria-expanded={self.editing.to_string()} onclick={cx.link().callback(|_| Message::ToggleEditor)}>
+                        { icon("M2.5 13.5l.8-3.2 7.7-7.8 2.5 2.5-7.8 7.7z") }{ translate!(language, "Edit", "编辑") }
+                    </button>
+                </div>
+                <p class="soft" data-testid="about">
+                    if let Some(source) = target.map(|target| target.source.clone()) {
+                        { translate!(language, "The search found this run. ", "这是搜索找到的运行。") }
+                        <button class="link" data-testid="back" onclick={cx.link().callback(move |_| Message::Open(source.clone(), InputOrigin::Address))}>
+                            { translate!(language, "Back to the scenario", "返回原场景") }
+                        </button>
+                    } else if !summary.is_empty() {
+                        { summary }
+                    }
+                </p>
+                <switchyard-related of={(!value.is_empty()).then(|| format!("lab/#{value}"))} lang={language.tag()} />
+            </div>
+        }
+    }
+
+    fn search_panels(
+        &self,
+        cx: &Context<Self>,
+        SearchTarget { source, about, condition, typed, generation }: &SearchTarget,
+    ) -> Html {
+        let language = self.language;
+        let show =
+            cx.link().callback(|text: String| Message::Open(text.into(), InputOrigin::Search));
+        let choose = cx.link().callback(Message::SetCondition);
+        html! {
+            <div key={*generation} class="searches">
+                if !about.conditions.is_empty() {
+                    <Hunt source={source.clone()} conditions={about.conditions.clone()} condition={condition.clone()} typed={*typed} {language} {choose} show={&show} />
+                }
+                if about.explorable { <Explore source={source.clone()} {language} {show} /> }
+            </div>
+        }
+    }
+
+    /// Renders the panel that samples continuations of a randomised run. The first suggested
+    /// condition is a violation, so the panel is hidden if that condition is selected and the run
+    /// has no violation.
+    fn futures_panel(
+        &self,
+        displayed: &Displayed,
+        SearchTarget { about, condition, .. }: &SearchTarget,
+    ) -> Html {
+        let holds = displayed
+            .rendered
+            .caption
+            .as_ref()
+            .map_or(displayed.view_settings.origin != InputOrigin::Search, |caption| {
+                caption.holds != Some(false)
+            });
+        let is_first = about.conditions.first().is_some_and(|first| first.en == *condition);
+        if displayed.rendered.info.conditions.is_empty()
+            || condition.is_empty()
+            || (holds && is_first)
+        {
+            return Html::default();
+        }
+        let suggested = about.conditions.iter().find(|suggestion| suggestion.en == *condition);
+        let condition_label = suggested
+            .map_or(condition.as_str(), |suggestion| suggestion.get(self.language))
+            .to_owned();
+        html! { <Futures source={displayed.view_settings.source.clone()} condition={condition.clone()} {condition_label} options={self.draw_options(&displayed.view_settings)} /> }
+    }
+
+    fn share_panel(&self, cx: &Context<Self>, displayed: &Displayed) -> Html {
+        let query =
+            Query { view: displayed.rendered.view, ..displayed.view_settings.query.clone() };
+        let link = self.url_fragment().filter(|_| displayed.drawing.is_some());
+        let snippet = link.map(|link| {
+            query.embed_snippet(&browser::page_url(), link, self.title(), self.language)
+        });
+        let save_figure =
+            displayed.drawing.as_ref().map(|_| cx.link().callback(|_| Message::SaveFigure));
+        let save_text = cx.link().callback(|_| Message::SaveText);
+        html! { <Share address={self.current_url()} {snippet} {save_figure} {save_text} language={self.language} /> }
+    }
+
+    fn file_formats_help(&self) -> Html {
+        html! {
+            <section aria-labelledby="files-title">
+                <h2 id="files-title">{ translate!(self.language, "Your own files", "你自己的文件") }</h2>
+                <p class="soft">{ translate!(
+                    self.language,
+                    "Drop one anywhere on this page: a history of Jepsen, Elle or porcupine, a CSV or xlsx table, a ShiViz log, an OpenTelemetry or Jaeger trace, or a scenario. A cluster or a workload goes on to the playground. It is read in this browser and sent nowhere.",
+                    "把文件拖到本页任意位置：Jepsen、Elle 或 porcupine 的历史，CSV 或 xlsx 表格，ShiViz 日志，OpenTelemetry 或 Jaeger 追踪数据，或者场景文件。集群和工作负载文件会转到演练场打开。文件只在本浏览器中读取，不会发往别处。"
+                ) }</p>
+            </section>
+        }
+    }
+}

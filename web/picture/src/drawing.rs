@@ -1,0 +1,131 @@
+//! Drawing helpers that give all pictures a consistent look. A dashed outline marks something
+//! pending, and hatching marks waste.
+
+use switchyard_diagram::svg::{Area, Colour, Font, Style, SvgBuilder, TextStyle};
+
+/// The gap between cards, and the padding inside them.
+pub const GAP: f64 = 12.0;
+/// The smallest legible font size.
+const SIZE_MIN: f64 = 11.0;
+
+/// Returns the style for small text.
+pub fn small_style() -> TextStyle {
+    TextStyle::new(12.0, Colour::Soft)
+}
+
+/// Returns the style for the heading of a section of a picture.
+pub fn heading_style() -> TextStyle {
+    TextStyle::new(13.0, Colour::Soft).bold()
+}
+
+/// Returns the style for the name of an object, such as a node.
+pub fn name_style() -> TextStyle {
+    TextStyle::new(15.0, Colour::Text).bold()
+}
+
+/// Returns the dashed outline for something that does not exist yet.
+pub fn pending_style() -> Style {
+    Style::line(Colour::Strong, 1.0).dash("4 3")
+}
+
+/// Returns the width of `text` in `style`.
+pub fn text_width(style: TextStyle, text: &str) -> f64 {
+    Font { size: style.size, bold: style.bold }.width(text)
+}
+
+/// Draws `text` within `max_width`. Text that is too wide is first made smaller, then loses its
+/// trailing parenthetical, and is truncated only as a last resort.
+pub fn draw_label(
+    svg: &mut SvgBuilder,
+    (x, y): (f64, f64),
+    style: TextStyle,
+    max_width: f64,
+    text: &str,
+) {
+    match fit_label(style, max_width, text) {
+        Some((text, size)) => svg.text(x, y, TextStyle { size, ..style }, text),
+        None => svg.text(
+            x,
+            y,
+            style,
+            &Font { size: style.size, bold: style.bold }.truncate(text, max_width),
+        ),
+    }
+}
+
+/// Returns the text and font size that [`draw_label`] would use, or `None` if it would have to
+/// truncate.
+pub fn fit_label(style: TextStyle, max_width: f64, text: &str) -> Option<(&str, f64)> {
+    let sizes = [style.size, style.size - 1.0, style.size - 2.0]
+        .into_iter()
+        .filter(|size| *size >= style.size.min(SIZE_MIN));
+    let mut candidates = [text, strip_parenthetical(text)]
+        .into_iter()
+        .flat_map(|text| sizes.clone().map(move |size| (text, size)));
+    candidates
+        .find(|(text, size)| text_width(TextStyle { size: *size, ..style }, text) <= max_width)
+}
+
+/// Returns `name` without its trailing parenthetical.
+pub fn strip_parenthetical(name: &str) -> &str {
+    let start = name
+        .strip_suffix([')', '）'])
+        .and_then(|rest| rest.rfind(['(', '（']))
+        .filter(|start| *start > 0);
+    start.map_or(name, |start| name[..start].trim_end())
+}
+
+/// Draws the first of `texts` that fits, if any, centred in `area`.
+pub fn draw_centred_label(svg: &mut SvgBuilder, area: Area, style: TextStyle, texts: &[&str]) {
+    let fits =
+        |text: &&&str| text_width(style, text) + 4.0 <= area.width && style.size <= area.height;
+    if let Some(text) = texts.iter().find(fits) {
+        let (x, y) = area.middle();
+        svg.text(x, y + 0.35 * style.size, style.centred(), text);
+    }
+}
+
+/// Draws a card and returns the area inside its padding.
+pub fn draw_card_background(svg: &mut SvgBuilder, area: Area) -> Area {
+    svg.rect(
+        area.inset(0.5, 0.5),
+        10.0,
+        Style::fill(Colour::Panel).with_outline(Colour::Line, 1.0),
+    );
+    area.inset(GAP, GAP)
+}
+
+/// Draws a straight arrow.
+pub fn draw_straight_arrow(svg: &mut SvgBuilder, from: (f64, f64), to: (f64, f64), colour: Colour) {
+    svg.line([from.0, from.1, to.0, to.1], Style::line(colour, 1.5));
+    svg.arrowhead(from, to, colour);
+}
+
+/// Draws a short text on a rounded, coloured background centred on `middle`, and returns its area.
+pub fn draw_pill(svg: &mut SvgBuilder, middle: (f64, f64), colour: Colour, text: &str) -> Area {
+    let style = TextStyle::new(12.0, Colour::OnClass).bold();
+    let area = Area::centred_at(middle, text_width(style, text) + 16.0, 22.0);
+    svg.rect(area, 11.0, Style::fill(colour));
+    draw_centred_label(svg, area, style, &[text]);
+    area
+}
+
+/// Draws a picture's main metric in large type, with its name above and a note below. The height is
+/// 76 pixels, or 54 without a note.
+pub fn draw_headline_metric(
+    svg: &mut SvgBuilder,
+    area: Area,
+    colour: Colour,
+    [name, value, note]: [&str; 3],
+) {
+    draw_label(svg, (area.x, area.y + 13.0), heading_style(), area.width, name);
+    let size = (34.0 * area.width / (Font::bold(34.0).width(value) + 1.0)).clamp(14.0, 34.0);
+    draw_label(
+        svg,
+        (area.x, area.y + 49.0),
+        TextStyle::new(size, colour).bold(),
+        area.width,
+        value,
+    );
+    draw_label(svg, (area.x, area.y + 72.0), small_style(), area.width, note);
+}

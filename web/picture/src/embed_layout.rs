@@ -1,0 +1,103 @@
+//! The parts that an embedded figure shows, and the height that they need.
+
+use crate::panel::Tab;
+use crate::still::FigureKind;
+use crate::subject::{DEFAULT_MAIN_HEIGHT, Picture};
+
+/// The height of the line of links below a figure, in CSS pixels.
+pub const FOOTER_HEIGHT: u32 = 44;
+
+/// The parts that an embedded figure shows.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct EmbedLayout {
+    /// Whether the stage (the main picture) is shown.
+    pub stage: bool,
+    /// Whether the stage initially shows the scenario's topic-specific picture instead of the whole
+    /// cluster.
+    pub starts_with_picture: bool,
+    /// Whether the topic-specific picture is limited to its main part.
+    pub main_only: bool,
+    /// The panel below the stage, if any.
+    pub panel: Option<Tab>,
+    /// Whether the playback controls are shown.
+    pub controls: bool,
+    /// Whether the picture's knob, a control that varies one setting, is shown.
+    pub knob: bool,
+}
+
+impl EmbedLayout {
+    /// The whole cluster with playback controls. This is the layout for a URL without a `views`
+    /// parameter.
+    pub const WHOLE_CLUSTER: Self = Self {
+        stage: true,
+        starts_with_picture: false,
+        main_only: false,
+        panel: None,
+        controls: true,
+        knob: true,
+    };
+
+    /// Returns the value of the `data-embed` attribute: the names of the visible parts, separated
+    /// by spaces.
+    pub fn embed_attribute(self) -> String {
+        let parts = [
+            ("stage", self.stage),
+            ("subject", self.stage && self.starts_with_picture),
+            ("panel", self.panel.is_some()),
+            ("controls", self.controls),
+        ];
+        parts
+            .iter()
+            .filter(|(_, is_shown)| *is_shown)
+            .map(|(part, _)| *part)
+            .collect::<Vec<_>>()
+            .join(" ")
+    }
+
+    /// Returns the kind of static figure that corresponds to this layout.
+    pub fn figure_kind(self) -> FigureKind {
+        self.panel.filter(|_| !self.stage).map_or(
+            if self.starts_with_picture { FigureKind::Subject } else { FigureKind::Stage },
+            Tab::still,
+        )
+    }
+
+    /// Returns the layout that shows the same content as a static figure of this `kind`.
+    pub fn from_figure_kind(kind: FigureKind) -> Self {
+        let panel_only =
+            |panel: Tab| Self { stage: false, panel: Some(panel), ..Self::WHOLE_CLUSTER };
+        let panel = Tab::ALL
+            .into_iter()
+            .find(|panel| kind != FigureKind::Stage && panel_only(*panel).figure_kind() == kind);
+        panel.map_or(
+            Self { starts_with_picture: kind == FigureKind::Subject, ..Self::WHOLE_CLUSTER },
+            panel_only,
+        )
+    }
+
+    /// Returns the preferred height for the given `width`, in CSS pixels. `picture` is the
+    /// scenario's picture, if already known.
+    pub fn height(self, width: f64, picture: Option<Picture>) -> u32 {
+        let stage = match width {
+            _ if !self.stage => 0,
+            _ if self.main_only => {
+                picture.map_or(DEFAULT_MAIN_HEIGHT, |picture| picture.main_height)
+            }
+            // The host page has its own knob above the figure, and both must fit on a laptop
+            // screen.
+            640.0.. if !self.knob => 400,
+            ..640.0 => 600,
+            ..1024.0 => 540,
+            _ => 440,
+        };
+        let panel = if self.panel.is_some() { 264 } else { 0 };
+        // The controls take one, two or three lines, depending on the width.
+        let controls = match width {
+            _ if !self.controls => 0,
+            ..480.0 => 142,
+            ..640.0 => 108,
+            _ => 76,
+        };
+        stage + panel + controls + FOOTER_HEIGHT
+    }
+}

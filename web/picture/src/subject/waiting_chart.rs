@@ -1,0 +1,31 @@
+//! The chart of waiting tasks over time, which several pictures have.
+
+use super::Canvas;
+use crate::chart::Scale;
+use crate::chart::line::{LineChart, Series};
+use crate::frame::Frame;
+use crate::numbers::format_trimmed;
+use crate::text::Text;
+use crate::ticks;
+use switchyard::clock::Time;
+use switchyard_diagram::svg::{Area, Colour, Style, SvgBuilder};
+
+/// Draws the number of waiting tasks over the whole run, on top of the baseline run's line. Returns
+/// the chart's scale.
+pub fn draw_chart(svg: &mut SvgBuilder, canvas: &Canvas, title: Text, area: Area) -> Scale {
+    let points = |frame: &Frame| -> Vec<_> {
+        let series = &frame.view.metrics.series;
+        (0..)
+            .zip(&series.waiting)
+            .map(|(index, mean)| (Time(index * series.width.0), f64::from(*mean)))
+            .collect()
+    };
+    let end = canvas.axis_end();
+    let current = Series::new("", points(canvas.frame), Style::line(Colour::Class0, 1.5));
+    let lines: Vec<_> = canvas.baseline_series(end, points).into_iter().chain([current]).collect();
+    let top = ticks::axis_max(Series::peak(&lines, 2.0));
+    LineChart::new(canvas.translate(title), &lines, (Time::ZERO, end), top, |count| {
+        format_trimmed(count, 1)
+    })
+    .draw(svg, area)
+}

@@ -1,0 +1,576 @@
+//! Command handling. Each command changes either the run, through the player, or the UI state.
+
+use super::breadcrumb::describe_command;
+use super::builtin::identify_builtin;
+use super::{App, Msg, script};
+use crate::state::builder::BuildRequest;
+use crate::state::cluster::ClusterDump;
+use crate::state::exercise::ActiveExercise;
+use crate::state::jobs::{JobTable, JobsRequest};
+use crate::state::offer::Offer;
+use crate::state::present::PresentRequest;
+use crate::state::script::EditorState;
+use crate::state::share::{self, LoadedLink};
+use crate::state::{Banner, Command, Dialog, Layout, Pane, SelectedItem, Ui, data_about_token};
+use crate::{browser, page_url, panic_report};
+use gloo_timers::callback::Timeout;
+use std::rc::Rc;
+use switchyard::clock::Time;
+use switchyard::scenario::{Input, RunConfig};
+use switchyard::{cost, link};
+use switchyard_picture::library::{self, OpenError, describe_error};
+use switchyard_picture::panel::{self, Tab};
+use switchyard_picture::player::Player;
+use switchyard_picture::share::FRAGMENT_LENGTH_MAX;
+use switchyard_picture::text::{Text, TranslateError as _};
+use switchyard_picture::theme::Theme;
+use wasm_bindgen_futures::spawn_local;
+use yew::Context;
+
+/// Time for which a note is shown, in milliseconds.
+const TOAST_DURATION_MS: u32 = 2_600;
+/// Debounce delay before the address bar is updated, in milliseconds.
+const ADDRESS_DEBOUNCE_MS: u32 = 400;
+
+/// Returns a player for the page's initial run: the run in the URL, or the default scenario.
+pub fn initial_playground_player(ui: &mut Ui) -> Player {
+    let fragment = page_url::fragment();
+    if let Some(jobs) = JobTable::from_fragment(&fragment)
+        && let Ok(player) = Player::new(jobs.config())
+    {
+        ui.jobs = Some(jobs);
+        return player;
+    }
+    if let Some(key) = page_url::exercise_parameter()
+        && !link::is_link(&fragment)
+        && let Some(player) = open_exercise(ui, &key)
+    {
+        return player;
+    }
+    let builtin_index = page_url::scenario_key().and_then(|key| builtin_index_of(&key));
+    if let Some(key) = page_url::script_role()
+        && !link::is_link(&fragment)
+        && let Some(player) =
+            script::initial_player(ui, &key, builtin_index.and_then(library::builtin))
+    {
+        return player;
+    }
+    let fragment = if builtin_index.is_some() { String::new() } else { fragment };
+    if !fragment.is_empty() {
+        ui.cluster = ClusterDump::from_link(&fragment);
+    }
+    if !fragment.is_empty() && ui.cluster.is_none() {
+        match share::open_fragment(&fragment) {
+            Ok(loaded) => return apply_loaded_link(ui, loaded),
+            Err(detail) => {
+                let detail = ui.lang.translate_error(&detail);
+                ui.banner =
+                    Some(Banner::error(ui.lang.translate(Text::LinkFailed).to_owned(), detail));
+            }
+        }
+    }
+    let player = library::builtin(builtin_index.unwrap_or(0))
+        .and_then(|scenario| Player::new(scenario).ok());
+    let mut player = player.expect("a test begins every built-in scenario");
+    if builtin_index.is_some() {
+        ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
+    }
+    if ui.cluster.is_some() {
+        player.set_playing(false);
+    }
+    (ui.builtin_index, ui.scaled_workers) = identify_builtin(&player);
+    panic_report::remember_seed(player.session().borrow().scenario().seed);
+    player
+}
+
+/// Returns the index of the built-in scenario with `key`.
+fn builtin_index_of(key: &str) -> Option<usize> {
+    library::builtins().position(|(candidate, _)| candidate == key)
+}
+
+/// Opens the exercise with the key or link `key` and returns a player at its start. Returns `None`
+/// if the exercise cannot be run, and also shows a banner if it cannot be found or parsed.
+fn open_exercise(ui: &mut Ui, key: &str) -> Option<Player> {
+    let opened = ActiveExercise::parse(key).map_err(|detail| {
+        Banner::error(
+            ui.lang.translate(Text::LinkFailed).to_owned(),
+            ui.lang.translate_error(&detail),
+        )
+    });
+    let exercise = opened.map_err(|banner| ui.banner = Some(banner)).ok()?;
+    let mut player = Player::new(exercise.assignment.config()).ok()?;
+    player.open_exercise_at(exercise.assignment.file().at);
+    ui.tab = panel::initial_tab(ui.tab, &player.session().borrow());
+    ui.editor = EditorState::for_run(exercise.scenario(), Some(&exercise));
+    ui.exercise = Some(Rc::new(exercise));
+    panic_report::remember_seed(player.session().borrow().scenario().seed);
+    Some(player)
+}
+
+/// Applies the UI state of a shared link and returns its player. The user's language, theme and
+/// layout are kept.
+fn apply_loaded_link(ui: &mut Ui, mut loaded: LoadedLink) -> Player {
+    if let Some(knob) = &loaded.ui.knob
+        && !knob.base_scenario.eq_ignoring_description(loaded.player.session().borrow().scenario())
+    {
+        loaded.player.set_baseline((*knob.base_scenario).clone().into());
+    }
+    let banner = loaded.banner(ui.lang);
+    let (builtin_index, scaled_workers) = identify_builtin(&loaded.player);
+    let exercise = ActiveExercise::from_config(
+        loaded.player.session().borrow().config(),
+        ui.exercise.as_deref(),
+    )
+    .map(Rc::new);
+    let editor =
+        EditorState::for_run(loaded.player.session().borrow().scenario(), exercise.as_deref());
+    loaded.ui.builder.take_if(|_| exercise.is_some());
+    let editor = editor.filter(|_| loaded.ui.builder.is_none());
+    let Ui { lang, theme, layout, .. } = *ui;
+    *ui = Ui {
+        builtin_index,
+        scaled_workers,
+        lang,
+        theme,
+        layout,
+        banner,
+        exercise,
+        editor,
+        ..loaded.ui
+    };
+    panic_report::remember_seed(loaded.player.session().borrow().scenario().seed);
+    loaded.player
+}
+
+impl App {
+    /// Executes `command`. The match has no wildcard, so an unhandled command is a compile error.
+    #[deny(clippy::wildcard_enum_match_arm)]
+    pub(super) fn on_command(&mut self, cx: &Context<Self>, command: Command) {
+        panic_report::record_action(describe_command(&command));
+        self.track_command(&command);
+        if self.ui.cluster.is_some() {
+            self.close_cluster_view_if_needed(&command);
+        }
+        match command {
+            Command::Play(playing) => self.player.set_playing(playing),
+            Command::Step => _ = self.player.step(),
+            Command::StepBack => _ = self.player.step_back(),
+            Command::Seek(to) => self.player.seek_gradually(to),
+            Command::SeekEnd => self.player.seek_end(),
+            Command::Replay => self.player.replay(),
+            Command::ExplainEvent(seq) => self.explain_event(seq),
+            Command::VisitCause(seq) => self.seek_to_event(seq),
+            Command::SetSpeed(speed) => self.player.set_speed(speed),
+            Command::ApplyInput(input) => self.apply_input(cx, input),
+
+            Command::SwitchBranch(branch) => self.switch_branch(branch),
+            Command::Undo => self.undo_or_redo(cx, false),
+            Command::Redo => self.undo_or_redo(cx, true),
+            Command::Fork => self.fork(),
+            Command::RenameBranch(branch, name) => self.rename_branch(branch, &name),
+            Command::DeleteBranch(branch) => self.delete_branch(branch),
+            Command::Compare(branch) => self.compare_branch(branch),
+            Command::Jump(kind, direction) => self.jump_to_event(cx, kind, direction),
+            Command::SetJumpTarget(kind) => self.ui_mut().jump_target = kind,
+            Command::AddBreakpoint(condition) => self.add_breakpoint(condition),
+            Command::RemoveBreakpoint(index) => self.player.remove_stop_condition(index),
+
+            Command::OpenBuiltin(index) => self.begin_builtin(index),
+            Command::OpenScaled(workers) => self.begin_scaled(workers),
+            Command::StartScenario(config, at) => self.begin_at(*config, at),
+            Command::OpenText(text) => self.apply_scenario_text(&text),
+            Command::BrowseFiles => browser::click("open-file"),
+            Command::OpenFile(name, bytes) => self.open_file(cx, name, bytes),
+            Command::OpenSheet(name, sheet) => {
+                self.open_scenario_file(cx, name, sheet.text.into_bytes(), sheet.note)
+            }
+            Command::Columns(request) => self.on_columns_request(cx, request),
+            Command::ReadFailed(name, detail) => self.show_file_error(&name, &detail),
+            Command::TryPolicy(input) => self.try_policy(cx, input),
+            Command::Reset => self.reset_embed_or_exercise(),
+            Command::SetStudent(id) => self.set_student(&id),
+            Command::Saved(request) => self.on_save_command(cx, request),
+            Command::Database(request) => self.on_database_request(cx, request),
+
+            Command::Share if self.ui.cluster.is_some() => self.ui_mut().dialog = Dialog::Cluster,
+            Command::Share => self.share(),
+            Command::LinkCopied(true) => {
+                self.show_toast(cx, self.ui.lang.translate(Text::Copied).to_owned())
+            }
+            Command::LinkCopied(false) => {
+                self.show_toast(cx, self.ui.lang.translate(Text::CopyFailed).to_owned())
+            }
+            // The browser only rejects malformed attribute names, so this cannot fail.
+            Command::LinkToPlayground(link) => {
+                _ = link.set_attribute("href", &self.playground_url())
+            }
+
+            Command::Cluster(dump) => self.set_cluster_view(cx, dump),
+            Command::Build(request) => self.on_builder_request(cx, request),
+            Command::Jobs(request) => self.on_jobs_request(request),
+            Command::Script(request) => self.on_script_request(request),
+            Command::Present(request) => self.on_presentation_request(cx, request),
+            Command::Race(open) => self.set_race_open(open),
+            Command::RaceExactPredictor => self.race_exact_predictor(),
+            Command::ShowRaceTab(tab) => {
+                self.ui_mut().race.iter_mut().for_each(|race| race.tab = tab)
+            }
+            Command::Lanes(request) => self.on_lane_request(request),
+            Command::Sweep(request) => self.on_sweep_request(cx, request),
+
+            Command::Select(subject) => select(self.ui_mut(), subject),
+            Command::ShowPicture(shown) => self.ui_mut().prefers_picture = Some(shown),
+            Command::SetKnob(index) => self.select_knob_value(index),
+            Command::Focus(subject) => self.ui_mut().remember_focus(subject),
+            Command::ShowPanel(tab) => self.ui_mut().show_panel(tab),
+            Command::PinPanel(pinned_tab) => {
+                self.set_layout(Layout { pinned_tab, ..self.ui.layout })
+            }
+            Command::WidenPanel(is_wide) => self.ui_mut().has_wide_panel = is_wide,
+            Command::SetLayout(layout) => self.set_layout(layout),
+            Command::ShowPane(pane) => self.ui_mut().pane = pane,
+            Command::ToggleDialog(dialog) => {
+                self.ui_mut().dialog = if self.ui.dialog == dialog { Dialog::None } else { dialog }
+            }
+            Command::CloseDialog => self.ui_mut().dialog = Dialog::None,
+            Command::SwitchLanguage => self.switch_language(),
+            Command::SetTheme(theme) => self.choose_theme(theme),
+            Command::DismissBanner => self.ui_mut().banner = None,
+            Command::ShowNote(message) => self.show_toast(cx, message.to_owned()),
+            Command::HideNote => self.ui_mut().toast = None,
+            Command::DragFile(is_dragging) => self.ui_mut().is_dragging_file = is_dragging,
+            Command::FocusFilter => focus_event_filter(self.ui_mut()),
+            Command::CloseTopmost => self.close_topmost(cx),
+        }
+        self.schedule_url_update(cx);
+        self.schedule_autosave(cx);
+    }
+
+    pub(super) fn apply_input(&mut self, cx: &Context<Self>, input: Input) {
+        // A policy change has no effect on a finished run, so replay the run under the new policy.
+        if self.frame.at_end() && input.sets_policy() && self.ui.exercise.is_none() {
+            self.player.replay();
+            self.show_toast(cx, self.ui.lang.translate(Text::RunAgain).to_owned());
+        }
+        match self.player.apply_input(input) {
+            Ok(_) => _ = self.restart_race(),
+            Err(rejected) => self.report_rejection(Err(rejected)),
+        }
+    }
+
+    /// Starts the built-in scenario at `index` and adds a history entry, so that the back button
+    /// returns to it.
+    fn begin_builtin(&mut self, index: usize) {
+        let (Some((key, _)), Some(scenario)) =
+            (library::builtins().nth(index), library::builtin(index))
+        else {
+            return;
+        };
+        if self.begin_scenario(Ok(scenario), "") && self.ui.embed.is_none() {
+            page_url::push_fragment(key);
+            self.last_fragment = page_url::fragment();
+        }
+    }
+
+    fn begin_scaled(&mut self, workers: u16) {
+        let Some(scenario) = library::builtin(0) else { return };
+        let has_same_size = cost::worker_count(&scenario) == u32::from(workers);
+        self.begin_scenario(
+            Ok(if has_same_size { scenario } else { cost::scale_to_workers(&scenario, workers) }),
+            "",
+        );
+    }
+
+    fn begin_at(&mut self, scenario: RunConfig, at: Option<Time>) {
+        self.ui_mut().dialog = Dialog::None;
+        if self.begin_scenario(Ok(scenario), "")
+            && let Some(at) = at
+        {
+            self.player.seek(at);
+            self.player.set_playing(false);
+        }
+    }
+
+    fn apply_scenario_text(&mut self, text: &str) {
+        if self.begin_scenario(library::parse(text), "") {
+            self.mark_dirty();
+            self.ui_mut().dialog = Dialog::None;
+        }
+    }
+
+    fn set_layout(&mut self, layout: Layout) {
+        let ui = self.ui_mut();
+        if ui.layout.shows_details && !layout.shows_details {
+            // The details pane or a selected event would keep the details open.
+            ui.pane = Pane::Stage;
+            ui.forget_event();
+        }
+        ui.layout = layout;
+        layout.save();
+    }
+
+    fn switch_language(&mut self) {
+        self.ui_mut().lang = self.ui.lang.other();
+        browser::store("lang", self.ui.lang.tag());
+        self.apply_theme();
+    }
+
+    fn choose_theme(&mut self, theme: Theme) {
+        self.ui_mut().theme = theme;
+        browser::store("theme", theme.key());
+        self.apply_theme();
+    }
+
+    /// Closes the topmost dialog, banner or mode. In the builder, closes only its sheet. If none of
+    /// these is open, selects the whole system.
+    fn close_topmost(&mut self, cx: &Context<Self>) {
+        if self.ui.dialog != Dialog::None {
+            self.ui_mut().dialog = Dialog::None;
+        } else if self.ui.banner.is_some() {
+            self.ui_mut().banner = None;
+        } else if self.ui.presentation.is_some() {
+            self.on_presentation_request(cx, PresentRequest::End)
+        } else if self.frame.compared.is_some() {
+            self.player.compare_branch(None)
+        } else if self.ui.race.is_some() {
+            self.set_race_open(false)
+        } else if self.ui.jobs.is_some() {
+            self.on_jobs_request(JobsRequest::Close)
+        } else if self.ui.builder.is_some() {
+            self.on_builder_request(cx, BuildRequest::CloseSheet)
+        } else {
+            let ui = self.ui_mut();
+            select(ui, SelectedItem::System);
+            ui.pane = Pane::Stage;
+        }
+    }
+
+    /// Returns the UI state for modification. The state is copied on write, so components that hold
+    /// the old state are unaffected.
+    pub(super) fn ui_mut(&mut self) -> &mut Ui {
+        Rc::make_mut(&mut self.ui)
+    }
+
+    /// Shows a note for a short while.
+    pub(super) fn show_toast(&mut self, cx: &Context<Self>, note: String) {
+        self.ui_mut().toast = Some(note);
+        let link = cx.link().clone();
+        self.note_timer = Some(Timeout::new(TOAST_DURATION_MS, move || {
+            link.send_message(Msg::Command(Box::new(Command::HideNote)))
+        }));
+    }
+
+    /// Starts `scenario`, or shows an error banner. Returns whether the scenario started.
+    pub(super) fn begin_scenario(
+        &mut self,
+        scenario: Result<impl Into<RunConfig>, OpenError>,
+        name: &str,
+    ) -> bool {
+        let result =
+            scenario.and_then(|scenario| self.player.load(scenario).map_err(OpenError::from));
+        match result {
+            Ok(()) => {
+                self.discard_autosave();
+                self.on_scenario_loaded();
+                true
+            }
+            Err(error) => {
+                self.show_scenario_error(&error, name);
+                false
+            }
+        }
+    }
+
+    /// Shows a banner that explains why a scenario cannot start. `name` is the scenario's file
+    /// name, or empty.
+    pub(super) fn show_scenario_error(&mut self, error: &OpenError, name: &str) {
+        let lang = self.ui.lang;
+        let title = lang.translate_with(
+            Text::FileFailed,
+            &[if name.is_empty() { lang.translate(Text::Scenario) } else { name }],
+        );
+        let field = if error.is_scenario_field { error.path.clone() } else { String::new() };
+        self.ui_mut().banner =
+            Some(Banner { field, ..Banner::error(title, describe_error(lang, error)) });
+    }
+
+    /// Resets the UI state that belongs to the previous run. The new run may be a variant of that
+    /// run.
+    pub(super) fn on_run_replaced(&mut self) {
+        let (builtin_index, scaled_workers) = identify_builtin(&self.player);
+        let ui = self.ui_mut();
+        ui.builtin_index = builtin_index;
+        ui.scaled_workers = scaled_workers;
+        ui.knob = None;
+        ui.forget_event();
+    }
+
+    /// Resets the UI for a newly loaded scenario, and opens the panel, exercise and editor that
+    /// belong to it.
+    pub(super) fn on_scenario_loaded(&mut self) {
+        self.cancel_file_load();
+        self.on_run_replaced();
+        let tab = panel::initial_tab(self.ui.tab, &self.player.session().borrow());
+        let exercise = ActiveExercise::from_config(
+            self.player.session().borrow().config(),
+            self.ui.exercise.as_deref(),
+        )
+        .map(Rc::new);
+        let editor =
+            EditorState::for_run(self.player.session().borrow().scenario(), exercise.as_deref());
+        let ui = self.ui_mut();
+        ui.builder.take_if(|_| exercise.is_some());
+        ui.exercise = exercise;
+        ui.editor = editor.filter(|_| ui.builder.is_none());
+        ui.tab = tab;
+        ui.forget_selection();
+        ui.prefers_picture = None;
+        ui.jobs = None;
+        ui.cluster = None;
+        ui.banner = None;
+        panic_report::remember_seed(self.player.session().borrow().scenario().seed);
+        self.carry_over_race();
+    }
+
+    fn share(&mut self) {
+        let fragment = match self.write_url_fragment() {
+            Ok(fragment) => fragment,
+            Err(length) => {
+                let message = self.ui.lang.translate_with(
+                    Text::LinkTooLong,
+                    &[&length.to_string(), &FRAGMENT_LENGTH_MAX.to_string()],
+                );
+                self.ui_mut().offer = Some(Offer::File(message));
+                return;
+            }
+        };
+        let emit = self.emit.clone();
+        let is_copied = browser::copy_to_clipboard(&page_url::url_with_fragment(&fragment));
+        spawn_local(async move { emit.emit(Command::LinkCopied(is_copied.await)) });
+    }
+
+    /// Schedules an update of the address bar, replacing any pending update.
+    pub(super) fn schedule_url_update(&mut self, cx: &Context<Self>) {
+        let link = cx.link().clone();
+        self.address_timer =
+            Some(Timeout::new(ADDRESS_DEBOUNCE_MS, move || link.send_message(Msg::WriteAddress)));
+    }
+
+    /// Writes the current state into the URL fragment and returns the fragment. If the run is too
+    /// long for a link, clears the fragment and returns its length as the error.
+    pub(super) fn write_url_fragment(&mut self) -> Result<String, usize> {
+        let fragment = self
+            .ui
+            .cluster
+            .as_ref()
+            .map_or_else(|| share::fragment_of(&self.player, &self.ui), ClusterDump::fragment);
+        let fragment =
+            if fragment.len() > FRAGMENT_LENGTH_MAX { Err(fragment.len()) } else { Ok(fragment) };
+        // An embedded player keeps the URL that the host page's author gave it.
+        if self.ui.embed.is_none() {
+            page_url::replace_fragment(fragment.as_deref().unwrap_or_default());
+        }
+        // Read the fragment back, because a browser may refuse the write or escape some characters
+        // differently.
+        self.last_fragment = page_url::fragment();
+        fragment
+    }
+
+    /// Opens the contents of the current URL. An invalid link leaves the run unchanged.
+    pub(super) fn open_current_url(&mut self, cx: &Context<Self>) {
+        let fragment = page_url::fragment();
+        // A pending write would overwrite the new fragment with older state.
+        self.address_timer = None;
+        let was_builtin =
+            builtin_index_of(&std::mem::replace(&mut self.last_fragment, fragment.clone()))
+                .is_some();
+        // Going back from the first chosen scenario yields an empty fragment, which means the
+        // default scenario.
+        let builtin_index = page_url::scenario_key()
+            .and_then(|key| builtin_index_of(&key))
+            .or((fragment.is_empty() && was_builtin).then_some(0));
+        if let Some(scenario) = builtin_index.and_then(library::builtin) {
+            self.begin_scenario(Ok(scenario), "");
+            return self.player.set_playing(!browser::prefers_reduced_motion());
+        }
+        if fragment.is_empty()
+            || self.ui.cluster.is_none() && fragment == share::fragment_of(&self.player, &self.ui)
+        {
+            return;
+        }
+        if let Some(jobs) = JobTable::from_fragment(&fragment) {
+            if jobs.practice.is_some() {
+                self.apply_jobs(jobs)
+            } else {
+                self.on_jobs_request(JobsRequest::Open)
+            }
+        } else if let Some(Ok(exercise)) =
+            fragment.strip_prefix("exercise=").map(ActiveExercise::parse)
+        {
+            self.begin_exercise(exercise);
+        } else if !(fragment.starts_with("write") && self.open_editor_from_url()
+            || self.open_run_link(&fragment))
+        {
+            self.schedule_url_update(cx);
+        }
+    }
+
+    /// Opens the link in `fragment` and returns whether it succeeded. On failure, shows a banner
+    /// and leaves the run unchanged.
+    pub(super) fn open_run_link(&mut self, fragment: &str) -> bool {
+        if let Some(dump) = ClusterDump::from_link(fragment).filter(|_| self.ui.embed.is_none()) {
+            self.emit.emit(Command::Cluster(Some(dump)));
+            return true;
+        }
+        match share::open_fragment(fragment) {
+            Ok(loaded) => {
+                let player = apply_loaded_link(self.ui_mut(), loaded);
+                self.player.replace(player);
+                self.sweep_worker = None;
+                self.loading_file = None;
+                self.discard_autosave();
+                true
+            }
+            Err(detail) => {
+                let title = self.ui.lang.translate(Text::LinkFailedHere).to_owned();
+                let detail = self.ui.lang.translate_error(&detail);
+                self.ui_mut().banner = Some(Banner::error(title, detail));
+                false
+            }
+        }
+    }
+}
+
+fn select(ui: &mut Ui, subject: SelectedItem) {
+    if subject == SelectedItem::System {
+        return_focus(ui.selected);
+    }
+    ui.selected = subject;
+    ui.forget_event();
+    // An exercise shows its allowed inputs next to the stage, so do not switch panes during one.
+    if ui.exercise.is_none() && (ui.pane != Pane::Panel || subject != SelectedItem::System) {
+        ui.pane = if subject == SelectedItem::System { Pane::Stage } else { Pane::Details };
+    }
+}
+
+fn focus_event_filter(ui: &mut Ui) {
+    ui.show_panel(if ui.layout.visible_pinned_tab(ui.tab) == Some(Tab::Events) {
+        ui.tab
+    } else {
+        Tab::Events
+    });
+    // The filter field only exists after the next render.
+    browser::focus_soon("event-filter".to_owned());
+}
+
+/// Moves the keyboard focus, if it is in the inspector, back to `subject`'s element on the stage.
+fn return_focus(subject: SelectedItem) {
+    if let Some(subject_key) = data_about_token(subject).filter(|_| browser::focus_is_in(".side")) {
+        let element_id = if browser::element_exists("field") && subject_key.starts_with("worker") {
+            "field".to_owned()
+        } else {
+            format!("at-{subject_key}")
+        };
+        browser::focus_soon(element_id);
+    }
+}

@@ -1,0 +1,128 @@
+//! Animation frames, and how their time is divided between simulating, precomputing the end of the
+//! run and drawing.
+
+use super::{App, Stages};
+use crate::browser;
+use switchyard::clock::Duration;
+use yew::Context;
+
+/// Minimum interval between renderings of the panels during playback, in milliseconds.
+pub(super) const PANEL_INTERVAL_MIN_MS: f64 = 100.0;
+/// Ratio of the interval between panel renderings to the duration of one, so that slow panels are
+/// rendered less often.
+const PANEL_INTERVAL_FACTOR: f64 = 6.0;
+/// Maximum interval between renderings of the panels during playback, in milliseconds.
+const PANEL_INTERVAL_MAX_MS: f64 = 500.0;
+/// Time budget for simulation in each frame, in milliseconds. The rest of the frame is for drawing.
+const SIMULATION_BUDGET_MS: f64 = 8.0;
+/// Time budget in each frame for precomputing the run while the UI is waiting for the result, in
+/// milliseconds.
+const COMPUTE_AHEAD_MS: f64 = 32.0;
+
+impl App {
+    /// Handles one animation frame. Returns whether the panels must be rendered again.
+    pub(super) fn tick(&mut self, cx: &Context<Self>, ms: f64) -> bool {
+        let start_ms = browser::now_ms();
+        let is_out_of_time = || browser::now_ms() - start_ms > SIMULATION_BUDGET_MS;
+        if !self.player.is_playing() {
+            self.last_frame_us = None;
+            // Lagging lanes are only shown once they have caught up.
+            let caught_up = self.player.is_catching_up() && self.player.catch_up(is_out_of_time);
+            let end_computed = self.compute_ahead();
+            if caught_up || end_computed {
+                self.refresh_frame();
+                if let Some(divergence) = self.player.take_divergence() {
+                    self.ui_mut().banner =
+                        Some(crate::state::share::divergence_banner(self.ui.lang, &divergence));
+                }
+            }
+            self.request_animation_frame();
+            return caught_up || end_computed;
+        }
+        let now_us = (ms * 1_000.0) as u64;
+        let elapsed = now_us.saturating_sub(self.last_frame_us.unwrap_or(now_us));
+        self.last_frame_us = Some(now_us);
+        self.player.advance(Duration(elapsed), is_out_of_time);
+        if let Some(document) = browser::document() {
+            let session = self.player.session().borrow();
+            self.painter.paint(&document, session.world(), self.frame.timeline_end, &self.tiles);
+            if let Some(world) = session.compared_world() {
+                self.branch_painter.paint(&document, world, self.frame.timeline_end, &self.tiles);
+            }
+            drop(session);
+            if self.drawn_stages.stages == Stages::Protocols && !self.player.is_catching_up() {
+                self.paint_lanes(&document, false);
+            }
+        }
+        let panels_due = self.compute_ahead()
+            || ms - self.last_panel_render_ms >= self.panel_pause_ms
+            || !self.player.is_playing();
+        if panels_due {
+            self.last_panel_render_ms = ms;
+            self.render_start_ms = browser::now_ms();
+            self.refresh_frame();
+            self.announcer.update(&self.frame, self.ui.lang, self.render_start_ms);
+        }
+        if !panels_due
+            && self.drawn_stages.stages == Stages::Picture
+            && start_ms >= self.next_picture_ms
+        {
+            self.animate_picture();
+        }
+        if !self.player.is_playing() {
+            self.show_breakpoint_hit(cx);
+            // If a built-in scenario was merely watched to its end, keep its name in the URL
+            // instead of writing a link.
+            if !self.frame.at_end()
+                || switchyard::link::is_link(&self.last_fragment)
+                || self.last_fragment.is_empty()
+            {
+                self.schedule_url_update(cx);
+            }
+        }
+        self.request_animation_frame();
+        panels_due
+    }
+
+    /// Precomputes the run for part of a frame. Returns whether the computation has just reached
+    /// the end.
+    fn compute_ahead(&mut self) -> bool {
+        let start_ms = browser::now_ms();
+        // Use the larger budget when nothing is being drawn (paused), or when a changed knob or the
+        // builder needs the result.
+        let is_awaited =
+            !self.player.is_playing() || self.ui.knob.is_some() || self.ui.builder.is_some();
+        let budget_ms = if is_awaited { COMPUTE_AHEAD_MS } else { SIMULATION_BUDGET_MS };
+        self.player.advance_lookahead(|| browser::now_ms() - start_ms > budget_ms)
+    }
+
+    /// Redraws the picture between two renderings of the page, using at most half of the wall-clock
+    /// time.
+    fn animate_picture(&mut self) {
+        let start_ms = browser::now_ms();
+        if let Some(document) = browser::document().filter(|_| !browser::prefers_reduced_motion()) {
+            self.picture_painter.paint(&document, &self.player.frame(), &self.ui, false);
+        }
+        self.next_picture_ms = start_ms + 2.0 * (browser::now_ms() - start_ms);
+    }
+
+    /// Requests the next animation frame during playback, while lanes catch up, and while the run
+    /// is being precomputed.
+    pub(super) fn request_animation_frame(&mut self) {
+        if self.player.is_playing() {
+            self.animation_frame.request();
+            return;
+        }
+        self.last_frame_us = None;
+        if self.player.is_catching_up() || self.player.is_looking_ahead() {
+            self.animation_frame.request();
+        }
+    }
+
+    /// Sets the interval until the next rendering of the panels from the duration of the last one.
+    pub(super) fn update_panel_interval(&mut self) {
+        let render_ms = browser::now_ms() - self.render_start_ms;
+        self.panel_pause_ms =
+            (render_ms * PANEL_INTERVAL_FACTOR).clamp(PANEL_INTERVAL_MIN_MS, PANEL_INTERVAL_MAX_MS);
+    }
+}

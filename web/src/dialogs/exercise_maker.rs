@@ -1,0 +1,283 @@
+//! The exercise maker: a form that turns the current run into an exercise, a prediction question or
+//! a code exercise. The result is offered as a link, an embed snippet and a file.
+//!
+//! The form is saved in browser storage, so it survives trying the exercise and reloading. Fields
+//! report a change when editing ends, not on every keystroke, because each change runs the whole
+//! scenario.
+
+mod bilingual;
+mod code;
+mod draft;
+mod form;
+mod code_form;
+mod suggestions;
+
+use crate::browser::{self, save};
+use crate::page_url;
+use crate::state::{Command, Scene};
+use crate::widgets::dialog::Modal;
+use crate::widgets::stylesheet::Stylesheet;
+use draft::{CapturedRun, ExerciseDraft, GoalRow, Solvability};
+use gloo_events::EventListener;
+use std::rc::Rc;
+use switchyard::exercise::Assignment;
+use switchyard::scenario::{Scenario, from_text, to_yaml};
+use switchyard::script::Role;
+use switchyard_picture::embed::EmbedOptions;
+use switchyard_picture::embed::snippet::{Snippet, SnippetForm};
+use switchyard_picture::embed_layout::EmbedLayout;
+use switchyard_picture::numbers::format_time;
+use switchyard_picture::script::scripted_role;
+use switchyard_picture::still;
+use switchyard_picture::text::Text;
+use wasm_bindgen::JsCast as _;
+use web_sys::HtmlElement;
+use yew::{Component, Context, Html, classes, html};
+
+/// Browser storage key of the form.
+const STORAGE_KEY: &str = "maker";
+/// Name of the downloaded file.
+const FILE: &str = "exercise.yaml";
+
+/// A message to the exercise maker.
+pub enum Msg {
+    /// The form was changed.
+    Edit(Edit),
+    /// Replaces the form's run with the current run.
+    CaptureRun,
+    /// Resets the form.
+    Clear,
+    /// Opens the exercise as a student would see it.
+    Try,
+    /// Downloads the exercise file.
+    Save,
+    /// Copies the text to the clipboard.
+    Copy(String),
+    /// The status message of a finished operation, such as copying.
+    Finished(String),
+}
+
+/// A change of the form.
+pub struct Edit(Box<dyn FnOnce(&mut ExerciseDraft)>);
+
+/// The exercise maker dialog.
+pub struct ExerciseMaker {
+    draft: ExerciseDraft,
+    /// The input kinds that the form offers for the draft's scenario.
+    offered_inputs: Vec<&'static str>,
+    suggested_goals: Rc<[GoalRow]>,
+    /// The policy roles that have an effect in the draft's scenario. A scripted role comes first.
+    roles: Vec<Role>,
+    build_result: Result<(Assignment, Solvability), String>,
+    status: String,
+    /// Listener that blurs the focused field before a reload, so that its edit is saved too.
+    _unload_listener: Option<EventListener>,
+}
+
+impl Component for ExerciseMaker {
+    type Message = Msg;
+    type Properties = Scene;
+
+    fn create(cx: &Context<Self>) -> Self {
+        let stored = browser::load_stored(STORAGE_KEY)
+            .and_then(|text| from_text::<ExerciseDraft>(&text).ok());
+        Self::new(
+            stored
+                .filter(|draft| !draft.is_blank())
+                .unwrap_or_else(|| ExerciseDraft::new(capture_run(cx.props()))),
+            cx.props(),
+        )
+    }
+
+    fn update(&mut self, cx: &Context<Self>, msg: Msg) -> bool {
+        let scene = cx.props();
+        match msg {
+            Msg::Edit(Edit(edit)) => self.edit(scene, edit),
+            Msg::CaptureRun => self.edit(scene, |draft| draft.run = capture_run(scene)),
+            Msg::Clear => self.edit(scene, |draft| *draft = ExerciseDraft::new(capture_run(scene))),
+            Msg::Try => {
+                scene.send(Command::CloseDialog);
+                scene.send(Command::OpenFile(FILE.to_owned(), self.yaml().into_bytes()));
+            }
+            Msg::Save => self.status = save::text(&self.yaml(), FILE).err().unwrap_or_default(),
+            Msg::Copy(text) => {
+                let is_copied = browser::copy_to_clipboard(&text);
+                let lang = scene.ui.lang;
+                cx.link().send_future(async move {
+                    let is_copied = is_copied.await;
+                    Msg::Finished(
+                        lang.translate(if is_copied {
+                            Text::EmbedDialogCopied
+                        } else {
+                            Text::EmbedDialogNotCopied
+                        })
+                        .to_owned(),
+                    )
+                });
+            }
+            Msg::Finished(status) => self.status = status,
+        }
+        true
+    }
+
+    fn changed(&mut self, _: &Context<Self>, _: &Scene) -> bool {
+        // Rendering again for each new frame would overwrite what is being typed.
+        false
+    }
+
+    fn view(&self, cx: &Context<Self>) -> Html {
+        html! {
+            <Modal scene={cx.props().clone()} title={Text::MakeTitle} name="maker-sheet">
+                <Stylesheet text={include_str!("exercise_maker/style.css")} />
+                <div class="maker">
+                    <div class="maker-form">{ self.form(cx, self.draft.code.as_ref().map(|code| code_form::fields(cx, code, &self.roles))) }</div>
+                    <div class="maker-result">{ self.result(cx) }</div>
+                </div>
+            </Modal>
+        }
+    }
+}
+
+fn capture_run(scene: &Scene) -> CapturedRun {
+    let title = still::title(&scene.frame, scene.ui.lang);
+    CapturedRun::from_session(&scene.frame.session(), title)
+}
+
+impl ExerciseMaker {
+    fn new(draft: ExerciseDraft, scene: &Scene) -> Self {
+        let scenario = draft.run.parse_scenario();
+        let mut roles: Vec<_> = Role::ALL
+            .into_iter()
+            .filter(|role| {
+                scenario.as_ref().is_some_and(|scenario| scenario.has_decisions_for(*role))
+            })
+            .collect();
+        if let Some(index) =
+            roles.iter().position(|role| Some(*role) == scenario.as_ref().and_then(scripted_role))
+        {
+            roles[..=index].rotate_right(1);
+        }
+        let names = scenario.as_ref().map(Scenario::condition_names);
+        let actions = names.as_ref().map(suggestions::applicable_inputs).unwrap_or_default();
+        let conditions = names.as_ref().map(suggestions::conditions).unwrap_or_default().into();
+        let end_edit = |_: &_| {
+            _ = browser::focused_element().map(|field| field.unchecked_into::<HtmlElement>().blur())
+        };
+        let _unload_listener =
+            browser::window().map(|window| EventListener::new(&window, "beforeunload", end_edit));
+        Self {
+            build_result: draft.build(scene.ui.lang),
+            draft,
+            offered_inputs: actions,
+            suggested_goals: conditions,
+            roles,
+            status: String::new(),
+            _unload_listener,
+        }
+    }
+
+    fn edit(&mut self, scene: &Scene, edit: impl FnOnce(&mut ExerciseDraft)) {
+        let mut draft = std::mem::take(&mut self.draft);
+        edit(&mut draft);
+        browser::store(STORAGE_KEY, &serde_json::to_string(&draft).unwrap_or_default());
+        *self = Self::new(draft, scene);
+    }
+
+    fn yaml(&self) -> String {
+        self.build_result
+            .as_ref()
+            .map(|(assignment, _)| to_yaml(assignment.file()))
+            .unwrap_or_default()
+    }
+
+    /// Renders whether the exercise is solvable, and the ways to distribute it.
+    fn result(&self, cx: &Context<Self>) -> Html {
+        let scene = cx.props();
+        let status = |default_text, code_text| {
+            scene
+                .translate(if self.draft.code.is_some() { code_text } else { default_text })
+                .to_owned()
+        };
+        let (key, finding) = match &self.build_result {
+            Err(error) => ("lacking", error.clone()),
+            Ok((_, Solvability::SolvedWithoutInput)) => {
+                ("idle", status(Text::MakeSolvedWithoutActions, Text::MakeStarterScriptPasses))
+            }
+            Ok((_, Solvability::Trivial(source))) => {
+                ("idle", scene.fill(Text::MakeCodeTrivial, &[source]))
+            }
+            Ok((_, Solvability::Solved)) => {
+                ("solved", status(Text::MakeSolved, Text::MakeCodeSolved))
+            }
+            Ok((_, Solvability::NoKnownSolution)) => {
+                ("untried", status(Text::MakeUntried, Text::MakeCodeUntried))
+            }
+            Ok((assignment, Solvability::Answer(index, at))) => {
+                let choice = assignment.file().choices[*index].description(scene.ui.lang.tag());
+                ("answer", scene.fill(Text::MakeAnswer, &[choice, &format_time(*at)]))
+            }
+        };
+        html! {
+            <>
+                <p class={classes!("maker-finding", (key == "idle").then_some("bad"))} role="status" data-testid="make-finding" data-finding={key}>{ finding }</p>
+                if let Ok((assignment, _)) = &self.build_result { { self.distribution_options(cx, assignment) } }
+                <p role="status" class="soft">{ &self.status }</p>
+            </>
+        }
+    }
+
+    fn distribution_options(&self, cx: &Context<Self>, assignment: &Assignment) -> Html {
+        let scene = cx.props();
+        let link = page_url::exercise_url(&assignment.link());
+        let handout = |label: Text, id: &'static str, text: String| {
+            let name = format!("{}: {}", scene.translate(Text::MakeCopy), scene.translate(label));
+            let value = text.clone();
+            html! {
+                <div class="maker-handout">
+                    <label class="field"><span>{ scene.translate(label) }</span><textarea readonly=true rows="3" data-testid={id} {value} /></label>
+                    <button class="plain boxed" aria-label={name} onclick={cx.link().callback(move |_| Msg::Copy(text.clone()))}>{ scene.translate(Text::MakeCopy) }</button>
+                </div>
+            }
+        };
+        html! {
+            <>
+                <button class="plain main" data-testid="make-try" onclick={cx.link().callback(|_| Msg::Try)}>{ scene.translate(Text::MakeTry) }</button>
+                { handout(Text::MakeLink, "make-link", link) }
+                { handout(Text::MakeEmbed, "make-frame", self.iframe_snippet(assignment)) }
+                { handout(Text::MakeFile, "make-yaml", self.yaml()) }
+                <button class="plain boxed" data-testid="make-save" onclick={cx.link().callback(|_| Msg::Save)}>{ scene.fill(Text::EmbedDialogSave, &[FILE]) }</button>
+                if self.draft.code.is_some() { <p class="soft">{ scene.translate(Text::MakeCodeKeep) }</p> }
+                else if !self.draft.is_prediction { <p class="soft">{ scene.fill(Text::MakeKeepLinkHint, &[assignment.name()]) }</p> }
+            </>
+        }
+    }
+
+    /// Returns an iframe snippet for `assignment`. An iframe is used because learning management
+    /// systems reject scripts, and because it needs no separate still picture.
+    fn iframe_snippet(&self, assignment: &Assignment) -> String {
+        let options = EmbedOptions {
+            layout: EmbedLayout::WHOLE_CLUSTER,
+            scenario: String::new(),
+            exercise: Some(assignment.link()),
+            student: None,
+            at: None,
+            autoplay: false,
+            theme: None,
+            lang: None,
+        };
+        let title =
+            if self.draft.title.is_empty() { &self.draft.run.title } else { &self.draft.title };
+        let site = &page_url::site_root_url();
+        Snippet {
+            form: SnippetForm::Iframe,
+            options: &options,
+            height: None,
+            site,
+            title,
+            picture_url: "",
+            playground_url: "",
+            start_label: "",
+        }
+        .markup()
+    }
+}

@@ -1,0 +1,416 @@
+//! The exercise maker's form data, and its conversion to an exercise.
+//!
+//! The exercise contains its whole scenario, never the key of a built-in one. A built-in scenario
+//! may change in a later version, and students' completion codes must remain valid after that.
+
+use super::bilingual::fill_bilingual;
+use super::code::CodeExercise;
+use serde::{Deserialize, Serialize};
+use serde_json::{Value, json};
+use switchyard::clock::Time;
+use switchyard::exercise::{Assignment, ExerciseFile, Goal, Judge, LocalisedText};
+use switchyard::scenario::{RunConfig, Scenario, Step};
+use switchyard::script::Script;
+use switchyard::session::Session;
+use switchyard_picture::text::{Lang, Text, TranslateError as _};
+
+/// Time for which a run without an end time continues after it is captured, in microseconds.
+const EXTRA_RUN_US: u64 = 60_000_000;
+
+/// The time at which a goal's condition must hold.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "lowercase")]
+pub enum GoalKind {
+    /// The condition must hold at some time after the previous goal was reached.
+    #[default]
+    Reach,
+    /// The condition must never hold.
+    Never,
+    /// The condition must hold at the end of the run.
+    End,
+}
+
+/// A goal of an exercise, or a possible answer to a prediction question.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+pub struct GoalRow {
+    /// The kind of goal. Ignored for a prediction's answers.
+    pub kind: GoalKind,
+    pub goal: Goal,
+}
+
+/// A snapshot of the run from which the exercise is made.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct CapturedRun {
+    pub title: String,
+    pub scenario: Value,
+    /// The teacher's manual inputs.
+    pub inputs: Vec<Step>,
+    pub now: Time,
+    pub until: Time,
+}
+
+impl CapturedRun {
+    pub fn from_session(session: &Session, title: String) -> Self {
+        let scenario = session.scenario();
+        let now = session.now();
+        let end = scenario.until.map(|_| session.until());
+        Self {
+            title,
+            scenario: serde_json::to_value(session.config())
+                .expect("scenarios have text keys and finite numbers"),
+            inputs: session.inputs().to_vec(),
+            now,
+            until: end.unwrap_or(Time(now.0.next_multiple_of(1_000_000) + EXTRA_RUN_US)),
+        }
+    }
+
+    pub fn parse_scenario(&self) -> Option<Scenario> {
+        RunConfig::parse(&self.scenario.to_string()).ok().map(|config| config.scenario)
+    }
+
+    /// Returns the inputs in the scenario's `script` list.
+    pub fn scenario_inputs(&self) -> &[Value] {
+        self.scenario["script"].as_array().map_or(&[], Vec::as_slice)
+    }
+}
+
+/// The contents of the form. The browser stores them as JSON, and missing fields get their
+/// defaults.
+#[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
+#[serde(default)]
+pub struct ExerciseDraft {
+    pub run: CapturedRun,
+    pub is_prediction: bool,
+    /// The settings of a code exercise. Never set together with `is_prediction`.
+    pub code: Option<CodeExercise>,
+    /// Whether the scenario's scripted inputs are left out of the exercise.
+    pub drops_script: bool,
+    /// Whether the teacher's manual inputs become part of the exercise's scenario.
+    pub keeps_inputs: bool,
+    /// The kinds of input that the student may use.
+    #[serde(rename = "may")]
+    pub allowed_inputs: Vec<String>,
+    pub inputs_max: usize,
+    pub goals: Vec<GoalRow>,
+    pub choices: Vec<GoalRow>,
+    pub title: String,
+    pub task: String,
+    /// The hints, one per line.
+    pub hints: String,
+}
+
+/// The result of test-solving an exercise, shown to the teacher before it is distributed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Solvability {
+    /// Doing nothing solves the exercise.
+    SolvedWithoutInput,
+    /// The source of a trivial script that passes every test.
+    Trivial(String),
+    /// The teacher's inputs or script solve the exercise.
+    Solved,
+    /// No solution is known.
+    NoKnownSolution,
+    /// The index of a prediction's correct choice, and the time at which it comes true.
+    Answer(usize, Time),
+}
+
+impl ExerciseDraft {
+    pub fn new(run: CapturedRun) -> Self {
+        Self { inputs_max: run.inputs.len().max(2), run, ..Self::default() }
+    }
+
+    /// Returns whether the teacher has entered nothing, so that the draft can be discarded.
+    pub fn is_blank(&self) -> bool {
+        let texts = [&self.title, &self.task, &self.hints];
+        self.code.is_none()
+            && self.goals.is_empty()
+            && self.choices.is_empty()
+            && self.allowed_inputs.is_empty()
+            && texts.iter().all(|text| text.is_empty())
+    }
+
+    /// Returns the choices of a prediction, or else the goals of an exercise.
+    pub fn goal_rows(&self) -> &[GoalRow] {
+        if self.is_prediction { &self.choices } else { &self.goals }
+    }
+
+    pub fn goal_rows_mut(&mut self) -> &mut Vec<GoalRow> {
+        if self.is_prediction { &mut self.choices } else { &mut self.goals }
+    }
+
+    /// Builds the exercise and checks its solvability. Returns a localised error if the form is
+    /// incomplete or invalid.
+    pub fn build(&self, lang: Lang) -> Result<(Assignment, Solvability), String> {
+        if let Some(code) = &self.code {
+            return self.build_code_exercise(code, lang);
+        }
+        let file = self.file();
+        if self.is_prediction && file.choices.len() < 2 {
+            return Err(lang.translate(Text::MakeNeedsChoices).to_owned());
+        }
+        if !self.is_prediction && (file.goals().next().is_none() || file.may.is_empty()) {
+            return Err(lang.translate(Text::MakeNeedsGoal).to_owned());
+        }
+        let assignment = Assignment::new(file).map_err(|detail| lang.translate_error(&detail))?;
+        let exercise = assignment.exercise();
+        let solves =
+            |inputs: &[Step]| assignment.grade(inputs).is_ok_and(|grade| grade.is_solved(exercise));
+        let solvability = match assignment.correct_choice() {
+            Some((index, at)) => Solvability::Answer(index, at),
+            None if solves(&[]) => Solvability::SolvedWithoutInput,
+            None if !self.keeps_inputs
+                && !self.run.inputs.is_empty()
+                && solves(&self.run.inputs) =>
+            {
+                Solvability::Solved
+            }
+            None => Solvability::NoKnownSolution,
+        };
+        Ok((assignment, solvability))
+    }
+
+    fn build_code_exercise(
+        &self,
+        code: &CodeExercise,
+        lang: Lang,
+    ) -> Result<(Assignment, Solvability), String> {
+        let missing_test_error = || lang.translate(Text::MakeNeedsTest).to_owned();
+        let scenario = self
+            .run
+            .parse_scenario()
+            .filter(|_| !code.bounds.is_empty())
+            .ok_or_else(missing_test_error)?;
+        let mut file = self.base_file(Text::MakeDefaultCodeTask);
+        code.write_into(&mut file, &scenario);
+        let assignment = Assignment::new(file).map_err(|detail| lang.translate_error(&detail))?;
+        let coding = assignment.coding().ok_or_else(missing_test_error)?;
+        // Use one judge per seed, so that a script is rejected at the first seed that it fails.
+        let judges: Vec<_> =
+            coding.seeds().into_iter().map(|seed| Judge::new(coding, &[seed])).collect();
+        let passes = |script: &Script| {
+            judges.iter().flat_map(|judge| judge.judge(script)).all(|judged| judged.passed)
+        };
+        let solvability = match (
+            coding.trivial_scripts().into_iter().find(passes),
+            scenario.policies.script(code.role),
+        ) {
+            (Some(trivial), _) if trivial == coding.starter_script() => {
+                Solvability::SolvedWithoutInput
+            }
+            (Some(trivial), _) => Solvability::Trivial(trivial.source().to_owned()),
+            (None, Some(teacher_script)) if passes(teacher_script) => Solvability::Solved,
+            _ => Solvability::NoKnownSolution,
+        };
+        Ok((assignment, solvability))
+    }
+
+    /// Returns a file with the fields common to all kinds of exercise. `default_task` is used if
+    /// the teacher wrote no task.
+    fn base_file(&self, default_task: Text) -> ExerciseFile {
+        let mut file = ExerciseFile::default();
+        file.title = self.title.trim().into();
+        file.task = if self.task.trim().is_empty() {
+            fill_bilingual(default_task, "")
+        } else {
+            self.task.trim().into()
+        };
+        file.scenario = self.scenario();
+        if !self.is_prediction {
+            file.hints = self
+                .hints
+                .lines()
+                .map(str::trim)
+                .filter(|hint| !hint.is_empty())
+                .map(LocalisedText::from)
+                .collect();
+        }
+        file
+    }
+
+    fn file(&self) -> ExerciseFile {
+        let filled_rows = || self.goal_rows().iter().filter(|row| !row.goal.when.trim().is_empty());
+        let goals_of_kind = |kind| {
+            filled_rows().filter(|row| row.kind == kind).map(|row| row.goal.clone()).collect()
+        };
+        let mut file = self.base_file(if self.is_prediction {
+            Text::MakeDefaultQuestion
+        } else {
+            Text::MakeDefaultTask
+        });
+        if self.is_prediction {
+            file.at = self.run.now;
+            file.choices = filled_rows().map(|row| row.goal.clone()).collect();
+        } else {
+            file.may = self.allowed_inputs.clone();
+            file.inputs_max = self.inputs_max;
+            file.reach = goals_of_kind(GoalKind::Reach);
+            file.never = goals_of_kind(GoalKind::Never);
+            file.end = goals_of_kind(GoalKind::End);
+        }
+        file
+    }
+
+    /// Returns the exercise's scenario. A prediction keeps all inputs of the captured run, whereas
+    /// an exercise may leave them to the student.
+    fn scenario(&self) -> Value {
+        let mut script = if self.drops_script && !self.is_prediction {
+            Vec::new()
+        } else {
+            self.run.scenario_inputs().to_vec()
+        };
+        if self.keeps_inputs || self.is_prediction {
+            script.extend(self.run.inputs.iter().map(|step| json!(step)));
+        }
+        let mut fields = self.run.scenario.as_object().cloned().unwrap_or_default();
+        // Both keys describe the original run, and may give the answer away.
+        fields.retain(|key, _| key != "expect" && key != "summary");
+        fields.insert("script".to_owned(), script.into());
+        fields.insert("until".to_owned(), json!(self.run.until));
+        fields.into()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use switchyard::builtin;
+    use switchyard::scenario::{Input, from_text, to_yaml};
+
+    fn goal_row(when: &str) -> GoalRow {
+        GoalRow { kind: GoalKind::Reach, goal: Goal::new(when, "") }
+    }
+
+    fn leader_crash(at: Time) -> Session {
+        let mut session = Session::new(builtin::scenario("leader-crash").unwrap()).unwrap();
+        session.seek(at);
+        session
+    }
+
+    fn failover_draft(session: &Session) -> ExerciseDraft {
+        let goals =
+            vec![goal_row("no leader and control.offices >= 1"), goal_row("exactly 1 leader")];
+        ExerciseDraft {
+            goals,
+            allowed_inputs: vec!["crash".to_owned()],
+            ..ExerciseDraft::new(CapturedRun::from_session(session, String::new()))
+        }
+    }
+
+    #[test]
+    fn solvability_depends_on_scripted_and_teacher_inputs() {
+        let solvability = |draft: &ExerciseDraft| draft.build(Lang::En).unwrap().1;
+        let mut session = leader_crash(Time(3_000_000));
+        let scripted = failover_draft(&session);
+        assert_eq!(
+            solvability(&scripted),
+            Solvability::SolvedWithoutInput,
+            "the script crashes the leader"
+        );
+        assert_eq!(
+            solvability(&ExerciseDraft { drops_script: true, ..scripted }),
+            Solvability::NoKnownSolution
+        );
+        session.apply_input(Input::Crash("n3".to_owned())).unwrap();
+        let acted = ExerciseDraft { drops_script: true, ..failover_draft(&session) };
+        assert_eq!(solvability(&acted), Solvability::Solved);
+        assert_eq!(
+            solvability(&ExerciseDraft { keeps_inputs: true, ..acted }),
+            Solvability::SolvedWithoutInput
+        );
+    }
+
+    #[test]
+    fn form_link_and_file_hold_the_same_exercise() {
+        let draft = ExerciseDraft {
+            hints: "a: b\n\n第二".to_owned(),
+            ..failover_draft(&leader_crash(Time::ZERO))
+        };
+        assert_eq!(
+            from_text::<ExerciseDraft>(&serde_json::to_string(&draft).unwrap()).unwrap(),
+            draft
+        );
+        let (assignment, _) = draft.build(Lang::En).unwrap();
+        let yaml = to_yaml(assignment.file());
+        assert!(Assignment::is_file(&yaml), "{yaml}");
+        assert!(assignment.file().hints.len() == 2, "{yaml}");
+        for text in [assignment.link(), yaml] {
+            let parsed = Assignment::parse(&text).unwrap();
+            assert_eq!(parsed.name(), assignment.name());
+            assert_eq!(parsed.file(), assignment.file());
+        }
+    }
+
+    #[test]
+    fn prediction_answer_depends_on_capture_time() {
+        let answer = |seconds: u64| {
+            let run =
+                CapturedRun::from_session(&leader_crash(Time(seconds * 1_000_000)), String::new());
+            let choices = vec![goal_row("n2 is down"), goal_row("n3 is down")];
+            ExerciseDraft { is_prediction: true, choices, ..ExerciseDraft::new(run) }
+                .build(Lang::En)
+                .map(|(_, solvability)| solvability)
+        };
+        assert_eq!(answer(3), Ok(Solvability::Answer(1, Time(6_000_000))));
+        assert_eq!(answer(12), Ok(Solvability::Answer(0, Time(16_000_000))));
+        assert!(answer(25).unwrap_err().contains("no choice becomes true"));
+    }
+
+    #[test]
+    fn code_exercise_tests_the_teachers_script_but_omits_it() {
+        switchyard_script::install();
+        let role = switchyard::script::Role::Queue;
+        let build = |key: &str, max: f64| {
+            let script = Script::new(&format!("fn key(task, now) {{ {key} }}"));
+            let session = Session::new(
+                switchyard_picture::script::sample_scenario(role).0.with_script(role, script),
+            )
+            .unwrap();
+            let mut code = CodeExercise::new(role);
+            code.bounds[0].max = max;
+            ExerciseDraft {
+                code: Some(code),
+                ..ExerciseDraft::new(CapturedRun::from_session(&session, String::new()))
+            }
+            .build(Lang::En)
+            .unwrap()
+        };
+        let (assignment, solvability) = build("task.work", 1.0);
+        assert_eq!(
+            [solvability, build("1", 1.0).1, build("1", 2.0).1],
+            [Solvability::Solved, Solvability::NoKnownSolution, Solvability::SolvedWithoutInput]
+        );
+        let yaml = to_yaml(assignment.file());
+        assert!(!yaml.contains("task.work"), "{yaml}");
+        assert!(yaml.contains("at most 1 × that of “Shortest job first”"), "{yaml}");
+        assert_eq!(Assignment::parse(&assignment.link()).unwrap().file(), assignment.file());
+    }
+
+    #[test]
+    fn trivial_passing_script_is_reported() {
+        switchyard_script::install();
+        let role = switchyard::script::Role::Queue;
+        let mut code = CodeExercise {
+            starter_code: "fn key(task, now) { -task.work }".to_owned(),
+            ..CodeExercise::new(role)
+        };
+        code.bounds[0].reference_policy_index = Some(0);
+        code.bounds[0].max = 1.0;
+        let run = CapturedRun::from_session(
+            &Session::new(switchyard_picture::script::sample_scenario(role).0).unwrap(),
+            String::new(),
+        );
+        let (_, solvability) =
+            ExerciseDraft { code: Some(code), ..ExerciseDraft::new(run) }.build(Lang::En).unwrap();
+        assert_eq!(solvability, Solvability::Trivial("fn key(task, now) { 0 }".to_owned()));
+    }
+
+    #[test]
+    fn invalid_condition_is_reported() {
+        let draft = ExerciseDraft {
+            goals: vec![goal_row("n9 leads")],
+            ..failover_draft(&leader_crash(Time::ZERO))
+        };
+        assert!(draft.build(Lang::En).unwrap_err().contains("there is no node \"n9\""));
+    }
+}

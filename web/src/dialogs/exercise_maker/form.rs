@@ -1,0 +1,223 @@
+//! The form fields of the exercise maker.
+
+use super::code::CodeExercise;
+use super::draft::{ExerciseDraft, GoalKind, GoalRow};
+use super::{Edit, ExerciseMaker, Msg};
+use crate::browser;
+use crate::widgets::form::{checkbox, labelled_select};
+use crate::widgets::icons::icon;
+use switchyard::clock::Time;
+use switchyard::script::Role;
+use switchyard_picture::numbers::format_time;
+use switchyard_picture::text::Text;
+use switchyard_picture::wording::exercise::allowed_input_label;
+use web_sys::{HtmlInputElement, HtmlTextAreaElement};
+use yew::{Callback, Context, Event, Html, TargetCast, html};
+
+const GOAL_KINDS: [(GoalKind, &str, Text); 3] = [
+    (GoalKind::Reach, "reach", Text::MakeReach),
+    (GoalKind::Never, "never", Text::MakeNever),
+    (GoalKind::End, "end", Text::MakeEnd),
+];
+
+/// Returns a callback that applies `edit` to the draft, passing on the callback's argument.
+pub fn edit_callback<T: 'static>(
+    cx: &Context<ExerciseMaker>,
+    edit: impl Fn(&mut ExerciseDraft, T) + Clone + 'static,
+) -> Callback<T> {
+    cx.link().callback(move |value| {
+        let edit = edit.clone();
+        Msg::Edit(Edit(Box::new(move |draft| edit(draft, value))))
+    })
+}
+
+/// Returns a change callback that applies `edit` to the draft, passing the text of the changed
+/// field.
+pub fn text_callback(
+    cx: &Context<ExerciseMaker>,
+    edit: impl Fn(&mut ExerciseDraft, String) + Clone + 'static,
+) -> Callback<Event> {
+    edit_callback(cx, edit).reform(|event: Event| {
+        let input_value = event.target_dyn_into::<HtmlInputElement>().map(|field| field.value());
+        input_value
+            .or_else(|| {
+                event.target_dyn_into::<HtmlTextAreaElement>().map(|textarea| textarea.value())
+            })
+            .unwrap_or_default()
+    })
+}
+
+/// Returns an edit of the draft that applies `edit` to the goal row at `index`. The row may no
+/// longer exist, for example after a second click.
+fn edit_row<T>(index: usize, edit: fn(&mut GoalRow, T)) -> impl Fn(&mut ExerciseDraft, T) + Clone {
+    move |draft, value| {
+        if let Some(row) = draft.goal_rows_mut().get_mut(index) {
+            edit(row, value);
+        }
+    }
+}
+
+impl ExerciseMaker {
+    /// Renders the form. If `code` is given, those fields replace the allowed inputs and the goals.
+    pub(super) fn form(&self, cx: &Context<Self>, code: Option<Html>) -> Html {
+        let scene = cx.props();
+        let draft = &self.draft;
+        let mode = |is_prediction: bool, role: Option<Role>, text: Text, id: &'static str| {
+            let onclick = edit_callback(cx, move |draft, _| {
+                draft.is_prediction = is_prediction;
+                draft.code =
+                    role.map(|role| draft.code.take().unwrap_or_else(|| CodeExercise::new(role)));
+            });
+            let pressed = (draft.is_prediction == is_prediction
+                && draft.code.is_some() == role.is_some())
+            .to_string();
+            html! { <button class="plain boxed" data-testid={id} aria-pressed={pressed} {onclick}>{ scene.translate(text) }</button> }
+        };
+        let textarea = |text: Text, id: &'static str, value: &str, onchange: Callback<Event>| {
+            html! { <label class="field"><span>{ scene.translate(text) }</span><textarea rows="2" data-testid={id} value={value.to_owned()} {onchange} /></label> }
+        };
+        let task = if draft.is_prediction { Text::MakeQuestion } else { Text::MakeTask };
+        html! {
+            <>
+                <div class="verbs">
+                    { mode(false, None, Text::MakeExercise, "make-exercise") }
+                    { mode(true, None, Text::MakePrediction, "make-prediction") }
+                    { self.roles.first().map(|role| mode(false, Some(*role), Text::MakeCode, "make-code")) }
+                </div>
+                { self.run_fields(cx) }
+                if let Some(code) = code { { code } } else {
+                    if !draft.is_prediction { { self.allowed_input_fields(cx) } }
+                    { self.goal_list(cx) }
+                }
+                <label class="field"><span>{ scene.translate(Text::MakeName) }</span>
+                    <input type="text" data-testid="make-title" value={draft.title.clone()} onchange={text_callback(cx, |draft, text| draft.title = text)} /></label>
+                { textarea(task, "make-task", &draft.task, text_callback(cx, |draft, text| draft.task = text)) }
+                if !draft.is_prediction { { textarea(Text::MakeHints, "make-hints", &draft.hints, text_callback(cx, |draft, text| draft.hints = text)) } }
+            </>
+        }
+    }
+
+    fn run_fields(&self, cx: &Context<Self>) -> Html {
+        let scene = cx.props();
+        let draft = &self.draft;
+        let run = &draft.run;
+        let prediction_title = draft
+            .is_prediction
+            .then(|| scene.fill(Text::MakeAskedAt, &[&run.title, &format_time(run.now)]));
+        let until = text_callback(cx, |draft, text| {
+            if let Some(seconds) =
+                text.parse::<f64>().ok().filter(|seconds| (0.001..=1e6).contains(seconds))
+            {
+                draft.run.until = Time((seconds * 1e6).round() as u64);
+            }
+        });
+        html! {
+            <fieldset>
+                <legend>{ scene.translate(Text::MakeRun) }</legend>
+                <div class="verbs">
+                    <strong data-testid="make-run">{ prediction_title.unwrap_or_else(|| run.title.clone()) }</strong>
+                    <button class="plain boxed" data-testid="make-take" onclick={cx.link().callback(|_| Msg::CaptureRun)}>{ scene.translate(Text::MakeUseCurrentRun) }</button>
+                    <button class="plain boxed" data-testid="make-clear" onclick={cx.link().callback(|_| Msg::Clear)}>{ scene.translate(Text::MakeClear) }</button>
+                </div>
+                <div class="verbs">
+                    <label class="tick">{ scene.translate(Text::MakeUntil) }
+                        <input type="number" min="0" step="any" data-testid="make-until" value={(run.until.0 as f64 / 1e6).to_string()} onchange={until} /></label>
+                    if !draft.is_prediction && !run.scenario_inputs().is_empty() {
+                        { checkbox(scene, Text::MakeKeepScript, "make-script", !draft.drops_script, edit_callback(cx, |draft, keeps: bool| draft.drops_script = !keeps)) }
+                    }
+                    if !draft.is_prediction && !run.inputs.is_empty() {
+                        { checkbox(scene, Text::MakeKeepInputs, "make-inputs", draft.keeps_inputs, edit_callback(cx, |draft, keeps| draft.keeps_inputs = keeps)) }
+                    }
+                </div>
+            </fieldset>
+        }
+    }
+
+    fn allowed_input_fields(&self, cx: &Context<Self>) -> Html {
+        let scene = cx.props();
+        let draft = &self.draft;
+        let action = |name: &'static str| {
+            let set = edit_callback(cx, move |draft, is_allowed: bool| {
+                draft.allowed_inputs.retain(|entry| entry != name);
+                draft.allowed_inputs.extend(is_allowed.then(|| name.to_owned()));
+            });
+            Some(checkbox(
+                scene,
+                allowed_input_label(name)?,
+                format!("may-{name}"),
+                draft.allowed_inputs.iter().any(|entry| entry == name),
+                set,
+            ))
+        };
+        let on_inputs_max = text_callback(cx, |draft, text| {
+            draft.inputs_max = text.parse().unwrap_or(draft.inputs_max).max(1)
+        });
+        html! {
+            <fieldset data-testid="make-may">
+                <legend>{ scene.translate(Text::MakeAllowedActions) }</legend>
+                <div class="maker-actions">{ for self.offered_inputs.iter().copied().filter_map(action) }</div>
+                <label class="tick">{ scene.translate(Text::MakeMaxActions) }
+                    <input type="number" min="1" data-testid="make-times" value={draft.inputs_max.to_string()} onchange={on_inputs_max} /></label>
+            </fieldset>
+        }
+    }
+
+    fn goal_list(&self, cx: &Context<Self>) -> Html {
+        let scene = cx.props();
+        let draft = &self.draft;
+        let add_button = |row: &GoalRow, label: &str| {
+            let id = format!("offer-{}", row.goal.when.replace(' ', "-"));
+            let row = row.clone();
+            let onclick =
+                edit_callback(cx, move |draft, _| draft.goal_rows_mut().push(row.clone()));
+            html! { <button class="plain boxed" data-testid={id} {onclick}>{ label }</button> }
+        };
+        html! {
+            <fieldset>
+                <legend>{ scene.translate(if draft.is_prediction { Text::MakeChoices } else { Text::MakeGoals }) }</legend>
+                <ol class="maker-lines">{ for draft.goal_rows().iter().enumerate().map(|(index, row)| self.goal_row(cx, index, row)) }</ol>
+                <div class="maker-offers">
+                    <span class="soft" id="make-offers" tabindex="-1">{ scene.translate(Text::MakeAdd) }</span>
+                    { for self.suggested_goals.iter().map(|row| add_button(row, row.goal.description(scene.ui.lang.tag()))) }
+                    { add_button(&GoalRow::default(), scene.translate(Text::MakeCustomCondition)) }
+                </div>
+            </fieldset>
+        }
+    }
+
+    fn goal_row(&self, cx: &Context<Self>, index: usize, row: &GoalRow) -> Html {
+        let scene = cx.props();
+        let kinds =
+            GOAL_KINDS.map(|(_, key, text)| (key.to_owned(), scene.translate(text).to_owned()));
+        let kind =
+            GOAL_KINDS.iter().find(|(kind, ..)| *kind == row.kind).map_or("", |(_, key, _)| key);
+        let choose = edit_callback(
+            cx,
+            edit_row(index, |row, chosen: usize| row.kind = GOAL_KINDS[chosen].0),
+        );
+        let on_condition = text_callback(cx, edit_row(index, |row, text| row.goal.when = text));
+        let on_description = text_callback(
+            cx,
+            edit_row(index, |row, text: String| row.goal.say = text.trim().into()),
+        );
+        let remove = edit_callback(cx, move |draft, _| {
+            if index < draft.goal_rows().len() {
+                draft.goal_rows_mut().remove(index);
+            }
+            browser::focus("make-offers");
+        });
+        let name = scene.fill(Text::MakeRemove, &[&row.goal.when]);
+        // A `<select>` ignores `selected` once the user has changed it, so the key recreates the
+        // rows when one is added or removed.
+        html! {
+            <li key={format!("{index}/{}", self.draft.goal_rows().len())} data-testid="make-line">
+                if !self.draft.is_prediction { { labelled_select(scene, Text::MakeWhen, "make-kind", &kinds, kind, choose) } }
+                <label><span>{ scene.translate(Text::MakeCondition) }</span>
+                    <input type="text" class="maker-when" spellcheck="false" autocapitalize="off" data-testid="make-when" value={row.goal.when.clone()} onchange={on_condition} /></label>
+                <label><span>{ scene.translate(Text::MakeStudentText) }</span>
+                    <input type="text" value={row.goal.say.translate(scene.ui.lang.tag()).to_owned()} onchange={on_description} /></label>
+                <button class="plain square" title={name.clone()} aria-label={name} onclick={remove}>{ icon("close") }</button>
+            </li>
+        }
+    }
+}

@@ -1,0 +1,120 @@
+//! Thumbnails of saved runs, each showing the stage at the saved time. The background worker draws
+//! them one by one, newest first, while the dialog is open. They depend on the page's language and
+//! theme, so they are not stored.
+
+use crate::background::{BackgroundWorker, WorkerJob, WorkerMessage};
+use crate::browser;
+use crate::browser::save;
+use crate::state::Scene;
+use crate::state::saved::{SavedRun, store};
+use std::collections::{BTreeMap, VecDeque};
+use switchyard_picture::still::{ExportRequest, FigureKind};
+use switchyard_picture::theme::Theme;
+use wasm_bindgen_futures::spawn_local;
+use yew::{AttrValue, Callback, Html, html};
+
+/// Maximum number of thumbnails. Runs further down the list have none.
+const THUMBNAILS_MAX: usize = 30;
+/// Width at which thumbnails are drawn, in pixels. The dialog scales them down.
+const WIDTH: u32 = 960;
+
+/// The result of a step in drawing a thumbnail.
+pub enum ThumbnailMsg {
+    /// The encoded link of the run being drawn, or `None` if it could not be loaded.
+    Link(Option<String>),
+    /// A message from the background worker.
+    FromWorker(WorkerMessage),
+}
+
+/// The finished thumbnails, and the queue of runs that still need one.
+#[derive(Default)]
+pub struct Thumbnails {
+    /// Thumbnail URLs by run ID. The value is `None` for a run that cannot be drawn.
+    cache: BTreeMap<String, Option<AttrValue>>,
+    waiting: VecDeque<String>,
+    /// ID of the run being drawn.
+    current: Option<String>,
+    worker: Option<BackgroundWorker>,
+}
+
+impl Thumbnails {
+    /// Queues those of `entries` that have no thumbnail yet.
+    pub fn enqueue(&mut self, entries: &[SavedRun], callback: &Callback<ThumbnailMsg>) {
+        let missing = entries
+            .iter()
+            .take(THUMBNAILS_MAX)
+            .map(|entry| &entry.id)
+            .filter(|id| !self.cache.contains_key(*id));
+        self.waiting = missing.cloned().collect();
+        if self.current.is_none() {
+            self.draw_next(callback);
+        }
+    }
+
+    /// Starts drawing the next run in the queue.
+    fn draw_next(&mut self, callback: &Callback<ThumbnailMsg>) {
+        self.current = self.waiting.pop_front();
+        if let Some(id) = self.current.clone() {
+            let callback = callback.clone();
+            spawn_local(async move {
+                callback.emit(ThumbnailMsg::Link(store::load_link(&id).await.ok()))
+            });
+        }
+    }
+
+    /// Handles the result of a drawing step. Returns whether the dialog must be rendered again.
+    pub fn on_drawn(
+        &mut self,
+        message: ThumbnailMsg,
+        scene: &Scene,
+        callback: &Callback<ThumbnailMsg>,
+    ) -> bool {
+        let picture = match message {
+            ThumbnailMsg::Link(Some(run)) if self.request(&run, scene, callback) => return false,
+            ThumbnailMsg::FromWorker(WorkerMessage::Written(svg)) => {
+                Some(save::data_url(&svg).into())
+            }
+            ThumbnailMsg::FromWorker(WorkerMessage::Failed(_)) => {
+                // A failed worker may have terminated, so let the next run start a new one.
+                self.worker = None;
+                None
+            }
+            ThumbnailMsg::Link(_) => None,
+            ThumbnailMsg::FromWorker(_) => return false,
+        };
+        if let Some(id) = self.current.take() {
+            self.cache.insert(id, picture);
+        }
+        self.draw_next(callback);
+        true
+    }
+
+    /// Asks the worker to draw `run`. Returns whether the request was sent.
+    fn request(&mut self, run: &str, scene: &Scene, callback: &Callback<ThumbnailMsg>) -> bool {
+        let dark = match scene.ui.theme {
+            Theme::Auto => browser::prefers_dark(),
+            theme => theme == Theme::Dark,
+        };
+        let job = WorkerJob::Write(ExportRequest {
+            run_fragment: run.to_owned(),
+            format: FigureKind::Stage.key().to_owned(),
+            lang: scene.ui.lang.tag().to_owned(),
+            colour_scheme: if dark { "dark" } else { "light" }.to_owned(),
+            width: WIDTH,
+            caption: false,
+            link: None,
+        });
+        BackgroundWorker::start_or_send(
+            &mut self.worker,
+            &job,
+            &callback.reform(ThumbnailMsg::FromWorker),
+        )
+        .is_ok()
+    }
+
+    /// Renders the thumbnail of the run `id`, or an empty placeholder.
+    pub fn render(&self, id: &str) -> Html {
+        let picture = self.cache.get(id).cloned().flatten();
+        html! { <span class="picture">if let Some(src) = picture { <img {src} alt="" /> }</span> }
+    }
+}

@@ -1,0 +1,34 @@
+//! The suggestion shown when a run ends: an untried value of the scenario's parameter (knob), or
+//! else the next scenario.
+
+use crate::state::{Command, Scene};
+use switchyard_picture::library;
+use switchyard_picture::text::{Text, scenario_title};
+use yew::{Html, html};
+
+/// Renders the button for the suggestion, if there is one.
+pub fn next_button(scene: &Scene) -> Html {
+    let knob = scene
+        .knob_comparison
+        .knob()
+        .filter(|(knob, _)| !knob.is_numeric && scene.ui.shows_picture(&scene.frame));
+    let choice = knob.and_then(|(knob, chosen)| {
+        let was_tried = |index: &usize| {
+            scene.ui.knob.as_ref().is_some_and(|state| state.tried_outcomes.contains_key(index))
+        };
+        let index = (0..knob.choices.len())
+            .find(|index| ![chosen, knob.chosen].contains(index) && !was_tried(index))?;
+        Some((
+            scene.fill(Text::NextChoice, &[knob.choices[index].short_label()]),
+            Command::SetKnob(index),
+        ))
+    });
+    let scenario = || {
+        let index = library::next_builtin(scene.ui.base_builtin_index()?)?;
+        let (key, title) = library::builtins().nth(index)?;
+        let title = scenario_title(scene.ui.lang, key).unwrap_or(title);
+        Some((scene.fill(Text::NextScenario, &[title]), Command::OpenBuiltin(index)))
+    };
+    let Some((label, command)) = choice.or_else(scenario) else { return html! {} };
+    html! { <button class="plain main next" data-testid="next" onclick={scene.command_callback(command)}>{ label }</button> }
+}
