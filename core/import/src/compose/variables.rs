@@ -138,7 +138,7 @@ impl Variables {
             }
             if let Some(inner) = after.strip_prefix('{') {
                 // Without a closing brace, the rest of the text is not expanded.
-                let Some(end) = closing_brace(inner) else { break };
+                let Some(end) = closing_brace(inner) else { return out + &rest[start..] };
                 let name = leading_name(inner);
                 let value = (!name.is_empty() && depth_left > 0)
                     .then(|| self.expand_braced(name, &inner[name.len()..end], depth_left));
@@ -243,6 +243,7 @@ mod tests {
             ("${NONE:?must be set}${EMPTY:?must}${EMPTY?may}", ""),
             ("$$A and $$5 and $${A}", "$A and $5 and ${A}"),
             ("${OPEN", "${OPEN"),
+            ("x${OPEN", "x${OPEN"),
             ("${A/b/c} ${} $5 100 $ $(date)", "${A/b/c} ${} $5 100 $ $(date)"),
             ("${NONE:-}", ""),
             ("${NONE:-{\"a\": 1}}", "{\"a\": 1}"),

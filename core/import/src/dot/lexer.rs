@@ -94,11 +94,11 @@ impl<'a> Lexer<'a> {
             let rest = &self.text[self.offset..];
             if rest.starts_with("//") || rest.starts_with('#') && self.is_line_blank {
                 self.advance(rest.find('\n').unwrap_or(rest.len()));
-            } else if rest.starts_with("/*") {
-                let Some(end) = rest.find("*/") else {
+            } else if let Some(comment) = rest.strip_prefix("/*") {
+                let Some(end) = comment.find("*/") else {
                     return Err(ReadError::at(self.mark(), "unterminated comment"));
                 };
-                self.advance(end + 2);
+                self.advance(end + "/**/".len());
             } else {
                 return Ok(());
             }

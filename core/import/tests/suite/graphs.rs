@@ -25,6 +25,11 @@ fn assert_tasks(text: &str, expected: &str) -> Vec<String> {
     imported.ignored
 }
 
+#[test]
+fn a_comment_does_not_end_at_its_opening_star() {
+    assert_tasks("digraph { a /*/ b */ c /**/ }", "a; c");
+}
+
 /// Checks a small graph in the style of each tool. In each, `app` depends on `lib`.
 #[test]
 fn edge_direction_follows_the_tool_that_wrote_the_graph() {
