@@ -10,6 +10,7 @@ use std::fmt;
 use std::iter::Sum;
 use std::ops::{Add, AddAssign, Sub, SubAssign};
 use std::str::FromStr;
+use switchyard_text::localise;
 
 /// Microseconds in one second.
 pub const MICROS_PER_SECOND: u64 = 1_000_000;
@@ -154,17 +155,18 @@ impl ParseDurationError {
 impl fmt::Display for ParseDurationError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         if self.is_too_long {
-            return write!(
-                f,
+            return f.write_str(&localise!(
                 "{:?} is too long a time: expected at most 104166d, about 285 years",
+                "时间“{}”过长：最多 104166d，约 285 年",
                 self.text
-            );
+            ));
         }
-        write!(
-            f,
-            "{:?} is not a time: expected a number of seconds from 0 up, or one with a unit such as 250us, 10ms, 1.5s, 2m, 1h, 3d",
+        f.write_str(&localise!(
+            "{:?} is not a time: expected a number of seconds from 0 up, or one with a unit such \
+             as 250us, 10ms, 1.5s, 2m, 1h, 3d",
+            "“{}”不是时间：应为不小于 0 的秒数，或带单位的时间，如 250us、10ms、1.5s、2m、1h、3d",
             self.text
-        )
+        ))
     }
 }
 

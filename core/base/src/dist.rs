@@ -18,6 +18,7 @@ pub use spec::{Arrivals, Distribution, Keys};
 
 use crate::clock::{Duration, LONGEST_MICROS, Time};
 use crate::rng::Rng;
+use switchyard_text::localise;
 use ziggurat::Ziggurat;
 
 /// Maximum σ of a lognormal distribution. Above it, nearly every draw is zero or
@@ -161,7 +162,10 @@ impl Distribution {
                 } else {
                     param_error(
                         "sigma",
-                        format!("sigma is {sigma}: expected a number from 0 to {SIGMA_MAX}"),
+                        localise!(
+                            "sigma is {sigma}: expected a number from 0 to {SIGMA_MAX}",
+                            "sigma 为 {sigma}：应为 0 到 {SIGMA_MAX} 的数"
+                        ),
                     )
                 }
             }
@@ -172,7 +176,10 @@ impl Distribution {
                 } else {
                     param_error(
                         "shape",
-                        format!("shape is {shape}: expected a number from {SHAPE_MIN} up"),
+                        localise!(
+                            "shape is {shape}: expected a number from {SHAPE_MIN} up",
+                            "shape 为 {shape}：应为不小于 {SHAPE_MIN} 的数"
+                        ),
                     )
                 }
             }
@@ -180,7 +187,10 @@ impl Distribution {
                 if !(0.0..=1.0).contains(&p) {
                     return param_error(
                         "p",
-                        format!("p is {p}: expected a probability from 0 to 1"),
+                        localise!(
+                            "p is {p}: expected a probability from 0 to 1",
+                            "p 为 {p}：应为 0 到 1 的概率"
+                        ),
                     );
                 }
                 check_positive("mean1", mean1)?;
@@ -224,7 +234,13 @@ fn param_error(param: &'static str, message: String) -> Result<(), Fault> {
 
 fn check_positive(param: &'static str, length: Duration) -> Result<(), Fault> {
     if length.is_zero() {
-        param_error(param, format!("{param} is 0: expected a length of time above 0"))
+        param_error(
+            param,
+            localise!(
+                "{param} is 0: expected a length of time above 0",
+                "{param} 为 0：应为大于 0 的时长"
+            ),
+        )
     } else {
         check_not_too_long(param, length)
     }
@@ -236,7 +252,10 @@ fn check_ordered(low: Duration, high: Duration) -> Result<(), Fault> {
     } else {
         param_error(
             "low",
-            format!("low is {low} and high is {high}: expected low to be at most high"),
+            localise!(
+                "low is {low} and high is {high}: expected low to be at most high",
+                "low 为 {low}，high 为 {high}：low 不能大于 high"
+            ),
         )
     }
 }
@@ -247,7 +266,11 @@ fn check_not_too_long(param: &'static str, length: Duration) -> Result<(), Fault
     } else {
         param_error(
             param,
-            format!("{length} is too long: expected at most {}", Time(LONGEST_MICROS)),
+            localise!(
+                "{length} is too long: expected at most {}",
+                "{length} 太长：最多为 {}",
+                Time(LONGEST_MICROS)
+            ),
         )
     }
 }

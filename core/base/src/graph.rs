@@ -5,6 +5,7 @@
 
 use crate::hint::spelling_hint;
 use std::collections::BTreeMap;
+use switchyard_text::localise;
 
 /// Maximum number of edges in a graph.
 pub const DEPENDENCIES_MAX: usize = 1_000_000;
@@ -88,20 +89,36 @@ impl Graph {
                         if last_dependent[*index as usize].replace(vertex) == Some(vertex) => {}
                     Some(Some(index)) => list.push(*index),
                     Some(None) => {
-                        return fault(vertex, format!("more than one task is called {name:?}"));
+                        return fault(
+                            vertex,
+                            localise!(
+                                "more than one task is called {name:?}",
+                                "有多个任务名为“{name}”"
+                            ),
+                        );
                     }
                     None => {
                         let names: Vec<_> = index_by_name.keys().copied().collect();
                         return fault(
                             vertex,
-                            format!("there is no task {name:?}{}", spelling_hint(name, &names)),
+                            localise!(
+                                "there is no task {name:?}{}",
+                                "没有任务“{name}”{}",
+                                spelling_hint(name, &names)
+                            ),
                         );
                     }
                 }
             }
             edges += list.len();
             if edges > DEPENDENCIES_MAX {
-                return fault(vertex, format!("more than {DEPENDENCIES_MAX} dependencies in all"));
+                return fault(
+                    vertex,
+                    localise!(
+                        "more than {DEPENDENCIES_MAX} dependencies in all",
+                        "依赖关系总数超过 {DEPENDENCIES_MAX}"
+                    ),
+                );
             }
             predecessors.push(list);
         }
@@ -119,7 +136,11 @@ impl Graph {
             let names: Vec<_> = cycle.iter().chain(cycle.first()).map(name).collect();
             return fault(
                 cycle[0] as usize,
-                format!("tasks wait for each other: {}", names.join(" after ")),
+                localise!(
+                    "tasks wait for each other: {}",
+                    "任务互相等待：{}",
+                    names.join(" after ")
+                ),
             );
         }
         Ok(Self {

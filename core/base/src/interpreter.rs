@@ -15,6 +15,7 @@ use std::borrow::Cow;
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
 use std::sync::OnceLock;
+use switchyard_text::localise;
 
 /// A function that handles a [`Request`].
 pub type Interpreter = fn(Request<'_>) -> Reply;
@@ -322,7 +323,11 @@ impl fmt::Display for ScriptError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.line {
             0 => f.write_str(&self.message_with_suggestion()),
-            line => write!(f, "line {line} of the script: {}", self.message_with_suggestion()),
+            line => f.write_str(&localise!(
+                "line {line} of the script: {}",
+                "脚本第 {line} 行：{}",
+                self.message_with_suggestion()
+            )),
         }
     }
 }

@@ -25,6 +25,7 @@ use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use std::fmt;
 use std::marker::PhantomData;
+use switchyard_text::localise;
 
 /// A table of policies that all build the same type of object.
 pub trait Family: 'static {
@@ -186,7 +187,11 @@ impl<F: Family> Policy<F> {
         let index = self.param_index(key)?;
         let kind = self.entry().params[index].kind;
         if !kind.allows(&value) {
-            return Err(format!("{key} of {} takes {kind}", self.key()));
+            return Err(localise!(
+                "{key} of {} takes {kind}",
+                "{} 的 {key} 应为{kind}",
+                self.key()
+            ));
         }
         self.values.0[index] = value;
         Ok(())
@@ -198,11 +203,16 @@ impl<F: Family> Policy<F> {
         params.iter().position(|param| param.key == key).ok_or_else(|| {
             let valid_keys: Vec<_> = params.iter().map(|param| param.key).collect();
             if valid_keys.is_empty() {
-                format!("{} has no parameters, so not {key:?}", self.key())
+                localise!(
+                    "{} has no parameters, so not {key:?}",
+                    "{} 没有参数，所以也没有“{key}”",
+                    self.key()
+                )
             } else {
                 let hint = spelling_hint(key, &valid_keys);
-                format!(
+                localise!(
                     "{} has no parameter {key:?}: expected one of {}{hint}",
+                    "{} 没有参数“{key}”：可用的有 {}{hint}",
                     self.key(),
                     valid_keys.join(", ")
                 )

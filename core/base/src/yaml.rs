@@ -18,6 +18,7 @@ use crate::hint::truncate_for_message;
 use granit_parser::{Event, Options, Parser, ScalarStyle, Span, StrInput};
 use serde::{Serialize, Serializer};
 use std::borrow::Cow;
+use switchyard_text::{message, phrase};
 
 /// A source position. Line and column count from 1, and are 0 for a value that is not from the
 /// text.
@@ -251,14 +252,17 @@ impl<'a> Builder<'a> {
                     return root.ok_or_else(|| {
                         ReadError::at(
                             SourcePosition { line: 1, column: 1 },
-                            "there is nothing here",
+                            phrase!("there is nothing here", "这里什么也没有"),
                         )
                     });
                 }
                 Event::DocumentStart { .. } if root.is_some() => {
                     return Err(ReadError::at(
                         mark(&span),
-                        "a second document starts here: expected one only",
+                        phrase!(
+                            "a second document starts here: expected one only",
+                            "第二个文档从这里开始：只能有一个"
+                        ),
                     ));
                 }
                 Event::StreamStart { .. }
@@ -281,12 +285,19 @@ impl<'a> Builder<'a> {
                 Err(match info.contains("tab").then(|| self.tab_from(position.line)).flatten() {
                     Some(tab) => ReadError::at(
                         tab,
-                        "a tab indents this line, and others have blanks: indent all with blanks",
+                        phrase!(
+                            "a tab indents this line, and others have blanks: indent all with \
+                             blanks",
+                            "这一行用制表符缩进，而其他行用空格：请统一用空格缩进"
+                        ),
                     ),
-                    None => ReadError::at(position, format!("this is not YAML: {info}")),
+                    None => ReadError::at(
+                        position,
+                        message!("this is not YAML: {info}", "这不是 YAML：{info}"),
+                    ),
                 })
             }
-            None => Err(ReadError::unlocated("the text ends here")),
+            None => Err(ReadError::unlocated(phrase!("the text ends here", "文本到此结束"))),
         }
     }
 
@@ -305,7 +316,10 @@ impl<'a> Builder<'a> {
     fn node(&mut self, event: Event<'a>, span: &Span, depth: u32) -> Result<Node<'a>, ReadError> {
         let mark = mark(span);
         if depth > DEPTH_MAX {
-            return Err(ReadError::at(mark, format!("nested more than {DEPTH_MAX} deep")));
+            return Err(ReadError::at(
+                mark,
+                message!("nested more than {DEPTH_MAX} deep", "嵌套超过 {DEPTH_MAX} 层"),
+            ));
         }
         self.count(1, mark)?;
         let (anchor, tag, value) = match event {
@@ -320,13 +334,20 @@ impl<'a> Builder<'a> {
                 (anchor_id, tag, Value::Map(self.map(depth)?))
             }
             Event::Alias { anchor_id: id, .. } => return self.alias(id, mark, depth),
-            _ => return Err(ReadError::at(mark, "a value was expected")),
+            _ => {
+                return Err(ReadError::at(mark, phrase!("a value was expected", "这里应有一个值")));
+            }
         };
         let value = match tag {
             Some(tag) if self.dialect == Dialect::Native => {
                 return Err(ReadError::at(
                     mark,
-                    format!("tags such as {}{} are not used here", tag.handle(), tag.suffix()),
+                    message!(
+                        "tags such as {}{} are not used here",
+                        "这里不能使用 {}{} 这样的标记",
+                        tag.handle(),
+                        tag.suffix()
+                    ),
                 ));
             }
             Some(tag) if MERGE_TAGS.contains(&tag.suffix()) => {
@@ -352,13 +373,19 @@ impl<'a> Builder<'a> {
         depth: u32,
     ) -> Result<Node<'a>, ReadError> {
         let Some(index) = self.anchors.iter().rposition(|anchored| anchored.id == id) else {
-            return Err(ReadError::at(mark, "this alias is inside its own anchor"));
+            return Err(ReadError::at(
+                mark,
+                phrase!("this alias is inside its own anchor", "这个别名位于它所指的内容之中"),
+            ));
         };
         let Anchored { values, depth: inner, .. } = self.anchors[index];
         if depth + inner > DEPTH_MAX {
             return Err(ReadError::at(
                 mark,
-                format!("nested more than {DEPTH_MAX} deep, by way of aliases"),
+                message!(
+                    "nested more than {DEPTH_MAX} deep, by way of aliases",
+                    "经别名展开后嵌套超过 {DEPTH_MAX} 层"
+                ),
             ));
         }
         self.count(values, mark)?;
@@ -393,7 +420,12 @@ impl<'a> Builder<'a> {
                     return Ok(pairs);
                 }
                 Event::Scalar { value, .. } => value,
-                _ => return Err(ReadError::at(key_mark, "a key must be one word")),
+                _ => {
+                    return Err(ReadError::at(
+                        key_mark,
+                        phrase!("a key must be one word", "键必须是一个词"),
+                    ));
+                }
             };
             if self.dialect == Dialect::Foreign && key == MERGE_KEY {
                 let (event, span) = self.next()?;
@@ -407,8 +439,9 @@ impl<'a> Builder<'a> {
                 let line = first.key_mark.line;
                 return Err(ReadError::at(
                     key_mark,
-                    format!(
+                    message!(
                         "{:?} is a duplicate key, first in line {line}",
+                        "“{}”在这里出现了两次，第一次在第 {line} 行",
                         truncate_for_message(&key)
                     ),
                 ));
@@ -416,7 +449,10 @@ impl<'a> Builder<'a> {
             if pairs.len() == KEYS_MAX {
                 return Err(ReadError::at(
                     key_mark,
-                    format!("more than {KEYS_MAX} entries in one map"),
+                    message!(
+                        "more than {KEYS_MAX} entries in one map",
+                        "一个映射中超过 {KEYS_MAX} 项"
+                    ),
                 ));
             }
             let (event, span) = self.next()?;
@@ -429,7 +465,7 @@ impl<'a> Builder<'a> {
     fn count(&mut self, added: u32, mark: SourcePosition) -> Result<(), ReadError> {
         self.values = self.values.saturating_add(added);
         if self.values > self.max {
-            Err(ReadError::at(mark, format!("more than {} values", self.max)))
+            Err(ReadError::at(mark, message!("more than {} values", "超过 {} 个值", self.max)))
         } else {
             Ok(())
         }
@@ -452,15 +488,21 @@ fn merge<'a>(pairs: &mut Vec<Pair<'a>>, defaults: Node<'a>) -> Result<(), ReadEr
             if pairs.len() > KEYS_MAX {
                 Err(ReadError::at(
                     defaults.mark,
-                    format!("more than {KEYS_MAX} entries in one map"),
+                    message!(
+                        "more than {KEYS_MAX} entries in one map",
+                        "一个映射中超过 {KEYS_MAX} 项"
+                    ),
                 ))
             } else {
                 Ok(())
             }
         }
         Value::List(maps) => maps.into_iter().try_for_each(|node| merge(pairs, node)),
-        _ => Err(ReadError::at(defaults.mark, "a map was expected here, or a list of maps")
-            .with_parent_key(MERGE_KEY)),
+        _ => Err(ReadError::at(
+            defaults.mark,
+            phrase!("a map was expected here, or a list of maps", "这里应为映射，或者映射的列表"),
+        )
+        .with_parent_key(MERGE_KEY)),
     }
 }
 

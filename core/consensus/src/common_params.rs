@@ -5,6 +5,7 @@ use super::protocol_table::{count_param, duration_param, nodes_param};
 use super::{AnyParams, ControlPlaneConfig, Outbox, Protocol, Reads};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{KeyedValues, Param, ParamKind};
+use switchyard_text::localise;
 
 pub(super) const NODES_PARAM: Param =
     nodes_param("How many control nodes; a majority of them has to work.", 3);
@@ -90,14 +91,18 @@ impl CommonParams {
         if max < min {
             return Err((
                 "election_timeout_max",
-                format!("{max} is below election_timeout_min, {min}"),
+                localise!(
+                    "{max} is below election_timeout_min, {min}",
+                    "{max} 小于 election_timeout_min 的值 {min}"
+                ),
             ));
         }
         if self.heartbeat >= min {
             return Err((
                 "heartbeat",
-                format!(
-                    "expected less than election_timeout_min, {min}: or every leader is deposed"
+                localise!(
+                    "expected less than election_timeout_min, {min}: or every leader is deposed",
+                    "应小于 election_timeout_min 的值 {min}，否则每个领导者都会退位"
                 ),
             ));
         }

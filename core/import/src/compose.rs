@@ -43,6 +43,7 @@ use switchyard_scenario::{
     Condition, Expression, Image, Operator, RestartPolicy, Scenario, ScenarioError, ServiceKind,
     ServiceSpec,
 };
+use switchyard_text::{localise, message, phrase};
 
 /// Top-level keys that are not reported as unused.
 const SILENT_KEYS: [&str; 4] = ["version", "name", "services", "include"];
@@ -111,8 +112,9 @@ fn read_all(name: &str, text: &str, files: &mut Files) -> Result<Imported, Scena
         } else {
             ""
         };
-        return Err(ScenarioError::without_position(format!(
-            "there are no services in this file{missing}"
+        return Err(ScenarioError::without_position(message!(
+            "there are no services in this file{missing}",
+            "这个文件中没有服务{missing}"
         )));
     }
     profiles::apply_profiles(
@@ -219,8 +221,10 @@ fn add_health_checks(
                 let error_node = field(&pair.node, "depends_on")
                     .and_then(|node| node.get(&name))
                     .unwrap_or(&pair.node);
-                let message =
-                    format!("the healthcheck of {name} is disabled, so it never becomes healthy");
+                let message = localise!(
+                    "the healthcheck of {name} is disabled, so it never becomes healthy",
+                    "{name} 的健康检查已禁用，所以它永远不会变为健康"
+                );
                 return Err(ReadError::at(error_node.mark, message)
                     .with_parent_key(&name)
                     .with_parent_key("depends_on")
@@ -231,9 +235,11 @@ fn add_health_checks(
     }
     for index in assumed {
         let spec = &mut services[index].spec;
-        files
-            .ignored
-            .add(format!("{} has no healthcheck, so that of its image is assumed", spec.name));
+        files.ignored.add(message!(
+            "{} has no healthcheck, so that of its image is assumed",
+            "{} 没有写健康检查，假定使用其镜像的健康检查",
+            spec.name
+        ));
         spec.health = Some(health::default_health_check());
     }
     Ok(())
@@ -286,9 +292,10 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
         let kind = read_optional(provider, "type", word)
             .map_err(|error| error.with_parent_key("provider"))?
             .unwrap_or_default();
-        files
-            .ignored
-            .add(format!("{name} comes from a provider ({kind}) and is taken to be there at once"));
+        files.ignored.add(message!(
+            "{name} comes from a provider ({kind}) and is taken to be there at once",
+            "{name} 来自提供者（{kind}），视为立即可用"
+        ));
         return Ok(Image { name: format!("{name} (provided)"), size: 0.0 });
     }
     // The image name may have no letters or digits left if its variables are unset.
@@ -307,9 +314,13 @@ fn image(name: &str, node: &Node, files: &mut Files) -> Result<Image, ReadError>
         {
             Ok(named(name.to_owned()))
         }
-        Value::Map(_) => {
-            Err(ReadError::at(node.mark, "this service has neither an image nor a build"))
-        }
+        Value::Map(_) => Err(ReadError::at(
+            node.mark,
+            phrase!(
+                "this service has neither an image nor a build",
+                "这个服务既没有 image 也没有 build"
+            ),
+        )),
         _ => Err(unexpected_value_error(node, "a map of a service's settings")),
     }
 }

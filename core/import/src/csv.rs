@@ -20,6 +20,7 @@ use switchyard_base::policy::Policy;
 use switchyard_scenario::{
     Additions, NodeSpec, Policies, RunConfig, Scenario, ScenarioError, Source, TaskSpec, VERSION,
 };
+use switchyard_text::localise;
 
 /// The maximum number of task classes. Each class needs a colour and a line in every list.
 const CLASSES_MAX: usize = 100;
@@ -36,8 +37,10 @@ pub(super) fn read(name: &str, text: &str, map: &ColumnMap) -> Result<ImportedCo
     let nodes = nodes(&tasks);
     if kind == TableKind::Log {
         let cpu = nodes[0].cpu;
-        notes.push(format!(
-            "the log does not say how large the machine is: it just holds the largest job, with nodes.0.cpu = {cpu}"
+        notes.push(localise!(
+            "the log does not say how large the machine is: it just holds the largest job, with \
+             nodes.0.cpu = {cpu}",
+            "日志没有说明机器的规模：假定恰好容得下最大的作业，即 nodes.0.cpu = {cpu}"
         ));
     }
     if kind == TableKind::Periodic {
@@ -80,14 +83,17 @@ fn policies(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Policies {
     if without_estimate == total {
         return Policies::default();
     }
-    notes.push(
-        "size-based policies use the time limits or estimates: policies.predict = exact gives them the true \
-         lengths"
-            .to_owned(),
-    );
+    notes.push(localise!(
+        "size-based policies use the time limits or estimates: policies.predict = exact gives \
+         them the true lengths",
+        "按时长调度的策略以时限或估计时长为准：要改用实际时长，请设置 policies.predict = exact"
+    ));
     if without_estimate > 0 {
         let description = "had no time limit or estimate: the true length is used";
-        notes.push(format!("{without_estimate} of {total} jobs {description}"));
+        notes.push(localise!(
+            "{without_estimate} of {total} jobs {description}",
+            "{total} 个作业中有 {without_estimate} 个{description}"
+        ));
     }
     Policies {
         predict: Policy::new("estimate").expect("the table has estimate"),
@@ -109,7 +115,10 @@ fn sources(mut tasks: Vec<TaskSpec>, keeps_indices: bool) -> Result<Vec<Source>,
                 classes.len() - 1
             });
         if class_index == CLASSES_MAX {
-            let message = format!("more than {CLASSES_MAX} classes: expected a few kinds of tasks");
+            let message = localise!(
+                "more than {CLASSES_MAX} classes: expected a few kinds of tasks",
+                "类别超过 {CLASSES_MAX} 个：任务应只有少数几类"
+            );
             return Err(ScenarioError {
                 path: "class".to_owned(),
                 ..ScenarioError::without_position(message)

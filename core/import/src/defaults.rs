@@ -7,6 +7,7 @@ mod machines;
 pub(super) use labels::add_kubelet_labels;
 use labels::is_default_label;
 use switchyard_base::order::CollectOrdered as _;
+use switchyard_text::localise;
 
 use machines::{Machine, eligible_machines, generate_machines};
 use std::collections::{BTreeMap, BTreeSet};
@@ -170,7 +171,12 @@ pub(super) fn generated_nodes_note(nodes: &[NodeSpec]) -> Option<String> {
         }
     };
     let list = shorten(labels.iter().map(format_label).collect(), ", ");
-    (!list.is_empty()).then(|| format!("machines are made up with what the file asks for: {list}"))
+    (!list.is_empty()).then(|| {
+        localise!(
+            "machines are made up with what the file asks for: {list}",
+            "按文件的需求假定机器：{list}"
+        )
+    })
 }
 
 /// Builds a scenario that runs `services`. The caller adds the nodes.

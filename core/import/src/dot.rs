@@ -28,6 +28,7 @@ use switchyard_base::yaml::{ReadError, SourcePosition};
 use switchyard_scenario::{
     Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION,
 };
+use switchyard_text::{message, phrase};
 
 /// The attributes that can give a vertex's amount of work.
 const WORK_ATTRIBUTES: [&str; 6] = ["work", "runtime", "duration", "time", "weight", "cost"];
@@ -70,7 +71,10 @@ pub(super) fn read_file(
 ) -> Result<Imported, ScenarioError> {
     let mut graph = parser::parse(text)?;
     if graph.vertices.is_empty() {
-        return Err(ScenarioError::without_position("there are no vertices in this graph"));
+        return Err(ScenarioError::without_position(phrase!(
+            "there are no vertices in this graph",
+            "这个图中没有顶点"
+        )));
     }
     let mut ignored = ImportNotes::default();
     let (arrows, note) = match arrows {
@@ -88,7 +92,10 @@ pub(super) fn read_file(
     if let Some(first) = loops.first() {
         let count = loops.len();
         let first = truncate_for_message(&names[*first]);
-        ignored.add(format!("self-loops are left out: {count}, the first at {first:?}"));
+        ignored.add(message!(
+            "self-loops are left out: {count}, the first at {first:?}",
+            "已略去 {count} 个指向自身的箭头，第一个在“{first}”"
+        ));
     }
     let mut sources: Vec<Source> = Vec::new();
     for (vertex, name) in graph.vertices.iter().zip(&names) {
@@ -98,7 +105,10 @@ pub(super) fn read_file(
             sources.len() - 1
         });
         if index == CLASSES_MAX {
-            return Err(ScenarioError::without_position("more than 100 classes of vertices"));
+            return Err(ScenarioError::without_position(phrase!(
+                "more than 100 classes of vertices",
+                "顶点的类别超过 100 个"
+            )));
         }
         sources[index].tasks.push(task);
     }
@@ -171,8 +181,11 @@ fn task(
         let used = WORK_ATTRIBUTES.contains(&key.as_str())
             || ["cpu", "memory", "output", "class"].contains(&key.as_str());
         if !used && !STYLE_ATTRIBUTES.contains(&key.as_str()) {
-            ignored
-                .add(format!("not used: the attribute {} of a vertex", truncate_for_message(key)));
+            ignored.add(message!(
+                "not used: the attribute {} of a vertex",
+                "未使用：顶点的属性 {}",
+                truncate_for_message(key)
+            ));
         }
     }
     let task = TaskSpec {
@@ -193,7 +206,11 @@ fn number(text: &str, mark: SourcePosition) -> Result<f64, ReadError> {
     parsed.ok_or_else(|| {
         ReadError::at(
             mark,
-            format!("{:?} where a number from 0 up was expected", truncate_for_message(text)),
+            message!(
+                "{:?} where a number from 0 up was expected",
+                "这里是“{}”，应为不小于 0 的数",
+                truncate_for_message(text)
+            ),
         )
     })
 }

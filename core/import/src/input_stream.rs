@@ -6,6 +6,7 @@
 use super::{Format, decode_text, encoding, format_of, gzip};
 use std::io::{self, BufRead, BufReader, Cursor, Read};
 use switchyard_scenario::{RunConfig, Scenario, ScenarioError, TEXT_LIMIT, VERSION};
+use switchyard_text::{localise, message};
 
 /// The number of bytes read at a time, and examined to detect the format.
 const BLOCK_BYTES: usize = 1 << 16;
@@ -115,8 +116,9 @@ pub(super) fn check_decompressed_size(bytes: &[u8]) -> Result<(), ScenarioError>
     let length = head.len() as u64
         + io::copy(&mut rest.take(UNPACKED_MAX), &mut io::sink()).map_err(scenario_error)?;
     if length > UNPACKED_MAX {
-        Err(ScenarioError::without_position(format!(
+        Err(ScenarioError::without_position(message!(
             "the file unpacks to more than {} MB",
+            "文件解压后超过 {} MB",
             UNPACKED_MAX / 1_000_000
         )))
     } else {
@@ -170,8 +172,11 @@ impl Lines<'_> {
             let bytes_read =
                 self.input.by_ref().take(TEXT_LIMIT as u64).read_until(b'\n', &mut bytes)?;
             if bytes_read == TEXT_LIMIT {
-                let message =
-                    format!("a line of more than {} MB: this is not a log", TEXT_LIMIT / 1_000_000);
+                let message = localise!(
+                    "a line of more than {} MB: this is not a log",
+                    "有一行超过 {} MB：这不是日志",
+                    TEXT_LIMIT / 1_000_000
+                );
                 return Err(io::Error::other(ScenarioError::without_position(message)));
             }
         }

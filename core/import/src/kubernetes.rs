@@ -60,6 +60,7 @@ use switchyard_base::hint::truncate_for_message;
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{self, Node, ReadError, Value};
 use switchyard_scenario::{Detect, NodeSpec, Policies, Scenario, ScenarioError, ServiceSpec};
+use switchyard_text::{localise, message, phrase};
 
 /// The label that holds a namespace's name. If a file has several namespaces, pods get this label
 /// too, so that selectors can distinguish them.
@@ -86,7 +87,11 @@ struct Context {
 impl Context {
     /// Records `error` as a note, for a field or object that the simulation does not need.
     fn note_unreadable(&mut self, error: ReadError) -> Result<(), ReadError> {
-        self.ignored.add(format!("left out, as it cannot be read: {}", ScenarioError::from(error)));
+        self.ignored.add(message!(
+            "left out, as it cannot be read: {}",
+            "无法读取，已略去：{}",
+            ScenarioError::from(error)
+        ));
         Ok(())
     }
 
@@ -122,7 +127,10 @@ pub(super) fn read_file(name: &str, text: &str) -> Result<Imported, ScenarioErro
 
 fn read_documents(name: &str, mut documents: Vec<Node>) -> Result<Imported, ReadError> {
     if documents.is_empty() {
-        return Err(ReadError::unlocated("there is nothing in this file but comments"));
+        return Err(ReadError::unlocated(phrase!(
+            "there is nothing in this file but comments",
+            "这个文件中只有注释"
+        )));
     }
     documents.iter_mut().try_for_each(parameters::substitute)?;
     let objects = object::find_objects(&documents)?;
@@ -174,8 +182,9 @@ fn read_workloads(
     namespaces.extend(cluster.orphans.keys().map(|owner| owner.namespace.clone()));
     cx.namespaces = label_namespaces(namespaces, objects);
     if cluster.finished_count > 0 {
-        cx.ignored.add(format!(
+        cx.ignored.add(message!(
             "pods and jobs that have finished hold no room: {}",
+            "已结束的 Pod 和作业不占用资源：{}",
             cluster.finished_count
         ));
     }
@@ -241,8 +250,9 @@ fn note_unused_and_bare(
     const SHOWN_MAX: usize = 8;
     if !unused_kinds.is_empty() {
         let kinds = if unused_kinds.len() == 1 { "kind" } else { "kinds" };
-        ignored.add(format!(
+        ignored.add(message!(
             "not used: the {kinds} {}",
+            "未使用：{kinds} {}",
             unused_kinds.into_iter().collect::<Vec<_>>().join(", ")
         ));
     }
@@ -251,8 +261,9 @@ fn note_unused_and_bare(
             bare.iter().take(SHOWN_MAX).map(|name| truncate_for_message(name)).collect();
         let ellipsis = if bare.len() > SHOWN_MAX { ", ..." } else { "" };
         let names = names.join(", ");
-        ignored.add(format!(
-            "bare pods, which are not replaced when their nodes are lost: {names}{ellipsis}"
+        ignored.add(message!(
+            "bare pods, which are not replaced when their nodes are lost: {names}{ellipsis}",
+            "没有控制器的 Pod，节点失联后不会重建：{names}{ellipsis}"
         ));
     }
 }
@@ -271,14 +282,16 @@ fn no_workload_error(objects: &[Object]) -> ReadError {
     const LISTED_KINDS_MAX: usize = 8;
     let kinds: Vec<_> = kinds.into_iter().take(LISTED_KINDS_MAX).collect();
     let found = if kinds.iter().any(|kind| kind == "Pod" || kind == "Job") {
-        "; its pods and jobs have finished".to_owned()
+        localise!("; its pods and jobs have finished", "；已有的都已结束")
     } else if kinds.is_empty() {
         String::new()
     } else {
-        format!(", found {}", kinds.join(", "))
+        localise!(", found {}", "，找到的是 {}", kinds.join(", "))
     };
-    ReadError::unlocated(format!(
-        "there is nothing to run in this file: expected a Pod, Deployment, StatefulSet or Job{found}"
+    ReadError::unlocated(message!(
+        "there is nothing to run in this file: expected a Pod, Deployment, StatefulSet or \
+         Job{found}",
+        "这个文件中没有可以运行的内容：应有 Pod、Deployment、StatefulSet 或 Job{found}"
     ))
 }
 
@@ -352,8 +365,9 @@ fn drop_absent_affinity(services: &mut [ServiceSpec], ignored: &mut ImportNotes)
                 .any(|labels| term.labels.iter().all(|expression| expression.holds(labels)))
         });
         if required.len() < before {
-            ignored.add(format!(
+            ignored.add(message!(
                 "{} has an affinity to pods that are not in the file: it may run anywhere",
+                "{} 要靠近的 Pod 不在文件中：它可以放在任何节点",
                 service.name
             ));
         }

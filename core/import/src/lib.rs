@@ -34,6 +34,7 @@ use switchyard_base::yaml;
 use switchyard_scenario::{
     RunConfig, Scenario, ScenarioError, TEXT_LIMIT, repair_yaml, strip_fence,
 };
+use switchyard_text::{localise, message, phrase};
 use table::{ColumnMap, TableError};
 
 pub use input_stream::{Incoming, InputStream, open_long_config, open_long_scenario};
@@ -146,10 +147,12 @@ pub fn open_with_loader(
         incoming.bytes(bytes.len().max(TEXT_LIMIT + 1)).map_err(input_stream::scenario_error)?;
     let text = decode_file(&bytes)?;
     let format = format.or_else(|| format_of(name, &text)).ok_or_else(|| {
-        ScenarioError::without_position(
-            "this is neither a scenario (YAML or JSON), nor a workload in SWF or CSV, a Compose file, a Kubernetes \
-             manifest, a WfCommons workflow or a DOT graph",
-        )
+        ScenarioError::without_position(phrase!(
+            "this is neither a scenario (YAML or JSON), nor a workload in SWF or CSV, a Compose \
+             file, a Kubernetes manifest, a WfCommons workflow or a DOT graph",
+            "这不是场景（YAML 或 JSON），也不是 SWF 或 CSV 工作负载、Compose 文件、Kubernetes \
+             清单、WfCommons 工作流或 DOT 图"
+        ))
     })?;
     import_text(format, name, &text, loader)
 }
@@ -298,8 +301,9 @@ pub fn decode_file(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if bytes.len() > TEXT_LIMIT {
         let size_mb = bytes.len().div_ceil(1_000_000);
         let limit_mb = TEXT_LIMIT / 1_000_000;
-        return Err(ScenarioError::without_position(format!(
-            "the file has {size_mb} MB: expected at most {limit_mb} MB"
+        return Err(ScenarioError::without_position(message!(
+            "the file has {size_mb} MB: expected at most {limit_mb} MB",
+            "文件有 {size_mb} MB：最多 {limit_mb} MB"
         )));
     }
     decode_text(bytes)
@@ -312,22 +316,28 @@ pub use self::decode_file as text;
 #[doc(hidden)]
 pub fn decode_text(bytes: &[u8]) -> Result<Cow<'_, str>, ScenarioError> {
     if let Some(hint) = binary_file_hint(bytes) {
-        return Err(ScenarioError::without_position(format!("the file is {hint}")));
+        return Err(ScenarioError::without_position(message!(
+            "the file is {hint}",
+            "这个文件是{hint}"
+        )));
     }
     // Remove the DOS end-of-file character.
     let bytes = bytes.strip_suffix(b"\x1a").unwrap_or(bytes);
     let Some(text) = encoding::decode(bytes) else {
-        return Err(ScenarioError::without_position(
+        return Err(ScenarioError::without_position(phrase!(
             "expected UTF-8, found another encoding or binary data: save the file as UTF-8",
-        ));
+            "应为 UTF-8 文本：请存为这种编码。这是其他编码，或者二进制数据"
+        )));
     };
     let is_control =
         |byte: u8| byte < 0x20 && !matches!(byte, b'\t' | b'\n' | b'\r' | b'\x0c') || byte == 0x7f;
     match text.bytes().position(is_control) {
         Some(offset) => {
             let byte = text.as_bytes()[offset];
-            let message = format!(
-                "a text was expected, and the byte here is 0x{byte:02x}: this looks like binary data"
+            let message = localise!(
+                "a text was expected, and the byte here is 0x{byte:02x}: this looks like binary \
+                 data",
+                "应为文本，而这里的字节是 0x{byte:02x}：看起来是二进制数据"
             );
             let (line, column) = line_and_column(&text[..offset]);
             Err(ScenarioError { line, column, ..ScenarioError::without_position(message) })

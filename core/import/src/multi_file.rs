@@ -11,6 +11,7 @@ use std::collections::BTreeMap;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node};
 use switchyard_scenario::{ScenarioError, repair_yaml};
+use switchyard_text::localise;
 
 /// One input file.
 struct InputFile<'a> {
@@ -49,8 +50,9 @@ pub fn open_several(
                 && let Some(earlier) = parts.get_mut(file)
             {
                 earlier.remove_document(line);
-                notes.push(format!(
+                notes.push(localise!(
                     "{object} is defined in {} and in {name}: the later counts",
+                    "{object} 同时出现在 {} 和 {name} 中：以后者为准",
                     earlier.name
                 ));
             }

@@ -4,6 +4,7 @@
 use super::tree::unexpected_value_error;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{Node, ReadError, Value};
+use switchyard_text::{localise, message};
 
 /// The number of bytes in a mebibyte, the unit of memory and disk in imported scenarios.
 pub(super) const MEBIBYTE: f64 = 1_048_576.0;
@@ -43,7 +44,11 @@ pub fn read_quantity(node: &Node) -> Result<f64, ReadError> {
         }
         value if value < 0.0 => Err(ReadError::at(
             node.mark,
-            format!("{} is negative: expected 0 or more", format_value(node)),
+            message!(
+                "{} is negative: expected 0 or more",
+                "{} 是负数：应不小于 0",
+                format_value(node)
+            ),
         )),
         value => Ok(value),
     }
@@ -57,12 +62,20 @@ fn format_value(node: &Node) -> String {
 /// Parses `<sign><digits>[.<digits>]<suffix>`, where the suffix is one or two letters, or an
 /// exponent.
 fn parse(text: &str) -> Result<f64, String> {
-    let invalid =
-        |reason: String| format!("{:?} is not a quantity: {reason}", truncate_for_message(text));
+    let invalid = |reason: String| {
+        localise!(
+            "{:?} is not a quantity: {reason}",
+            "“{}”不是数量：{reason}",
+            truncate_for_message(text)
+        )
+    };
     let end = text.find(|c: char| !c.is_ascii_digit() && !"+-.".contains(c)).unwrap_or(text.len());
     let (number, suffix) = text.split_at(end);
     let parsed: f64 = number.parse().map_err(|_| {
-        invalid("expected a number such as 0.5, and a suffix such as m or Gi".to_owned())
+        invalid(localise!(
+            "expected a number such as 0.5, and a suffix such as m or Gi",
+            "应为 0.5 这样的数，加上 m 或 Gi 这样的后缀"
+        ))
     })?;
     if let Some((_, factor)) = SUFFIXES.iter().find(|(candidate, _)| *candidate == suffix) {
         return Ok(parsed * factor);
@@ -70,12 +83,15 @@ fn parse(text: &str) -> Result<f64, String> {
     let exponent = suffix.strip_prefix(['e', 'E']).and_then(|digits| digits.parse::<i32>().ok());
     match exponent {
         // Parse the whole text as a float, which avoids a rounding error from multiplying.
-        Some(-300..=300) => text.parse().map_err(|_| invalid("expected a number".to_owned())),
+        Some(-300..=300) => {
+            text.parse().map_err(|_| invalid(localise!("expected a number", "应为数")))
+        }
         _ => {
             let suffixes: Vec<_> =
                 SUFFIXES.iter().map(|(name, _)| *name).filter(|name| !name.is_empty()).collect();
-            Err(invalid(format!(
+            Err(invalid(localise!(
                 "there is no suffix {:?}: expected one of {}, or an exponent such as e3",
+                "没有后缀“{}”：可用的有 {}，或者 e3 这样的指数",
                 truncate_for_message(suffix),
                 suffixes.join(", ")
             )))
@@ -102,8 +118,9 @@ pub(super) fn parse_memory(node: &Node) -> Result<f64, ReadError> {
         "g" | "gb" | "gi" | "gib" => 1_073_741_824.0,
         "t" | "tb" | "ti" | "tib" => 1_099_511_627_776.0,
         other => {
-            let message = format!(
+            let message = localise!(
                 "there is no unit {:?}: expected one of b, k, m, g, t",
+                "没有单位“{}”：可用的有 b、k、m、g、t",
                 truncate_for_message(other)
             );
             return Err(ReadError::at(node.mark, message));

@@ -27,6 +27,7 @@ use switchyard_base::policy::Policy;
 use switchyard_scenario::{
     Binding, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec, VERSION,
 };
+use switchyard_text::{localise, message, phrase};
 
 /// The maximum number of comment lines that are kept.
 const HEADER_LINES_MAX: usize = 1_000;
@@ -51,16 +52,18 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
         line.clear();
     }
     if jobs.is_empty() {
-        return Err(ScenarioError::without_position(
+        return Err(ScenarioError::without_position(phrase!(
             "there are no jobs in this file: expected lines of 18 numbers",
-        ));
+            "这个文件中没有作业：每行应有 18 个数"
+        )));
     }
     let mut ignored = Vec::new();
     let mut jobs = runnable_jobs(jobs, &mut ignored);
     if jobs.is_empty() {
         let reason = "none of them started, or their submit and run times are unknown";
-        return Err(ScenarioError::without_position(format!(
-            "no job of this file can be run: {reason}"
+        return Err(ScenarioError::without_position(message!(
+            "no job of this file can be run: {reason}",
+            "这个文件中没有可以运行的作业：{reason}"
         )));
     }
     // The format counts from the start of the log, but converters often leave Unix times.
@@ -68,7 +71,10 @@ pub(super) fn read(name: &str, lines: &mut dyn BufRead) -> Result<Imported, Scen
     if UNIX_TIME_RANGE.contains(&first.as_secs_f64()) {
         jobs.iter_mut()
             .for_each(|job| job.submit_time = job.submit_time.map(|submit| submit - first));
-        ignored.push("submit times are Unix times: they count from the first one".to_owned());
+        ignored.push(localise!(
+            "submit times are Unix times: they count from the first one",
+            "提交时间是 Unix 时间戳：从最早的一个算起"
+        ));
     }
     Ok(Imported { scenario: scenario(name, header, jobs, &mut ignored), ignored })
 }
@@ -78,7 +84,10 @@ fn runnable_jobs(mut jobs: Vec<Job>, ignored: &mut Vec<String>) -> Vec<Job> {
     let total = jobs.len();
     let mut note = |count: usize, description: &str| {
         if count > 0 {
-            ignored.push(format!("{count} of {total} jobs {description}"));
+            ignored.push(localise!(
+                "{count} of {total} jobs {description}",
+                "{total} 个作业中有 {count} 个{description}"
+            ));
         }
     };
     if jobs.iter().any(Job::is_partial_execution) {
@@ -151,8 +160,11 @@ fn scenario(
     let larger = jobs.iter_mut().filter(|job| job.processors > Some(processors));
     let larger = larger.map(|job| job.processors = Some(processors)).count();
     if larger > 0 {
-        ignored.push(format!(
-            "the header says {processors} processors, and {larger} jobs hold up to {max_processors}: they hold all {processors}"
+        ignored.push(localise!(
+            "the header says {processors} processors, and {larger} jobs hold up to \
+             {max_processors}: they hold all {processors}",
+            "文件头写明有 {processors} 个处理器，而有 {larger} 个作业占用多达 {max_processors} \
+             个：按占用全部 {processors} 个计算"
         ));
     }
     // Give each processor the most memory that any was seen to use, so that memory never runs out
@@ -167,7 +179,10 @@ fn scenario(
     let memory = f64::from(processors) * per_processor;
     let with_memory = memory <= MEMORY_MAX;
     if !with_memory {
-        ignored.push("memory is left out: the jobs used more than can be counted".to_owned());
+        ignored.push(localise!(
+            "memory is left out: the jobs used more than can be counted",
+            "内存未计入：作业使用的内存超出了可计数的范围"
+        ));
     }
     let title = [header_value(&header, "Computer"), header_value(&header, "Installation")];
     let title = title.into_iter().flatten().collect::<Vec<_>>().join(", ");

@@ -42,6 +42,7 @@ use sheet::{Sheet, is_blank_or_divider};
 use slurm::RowKind;
 use std::collections::BTreeMap;
 use switchyard_scenario::{Additions, LISTED_TASKS_MAX, ScenarioError, TaskSpec};
+use switchyard_text::{localise, message};
 
 pub(super) use conventions::UNIX_TIME_RANGE;
 pub(super) use sheet::{is_table, resembles_table};
@@ -93,8 +94,9 @@ pub fn read(text: &str) -> Result<Table, ScenarioError> {
 /// Returns the note that names the sheet that was chosen from a workbook with several.
 #[doc(hidden)]
 pub fn sheet_note(name: &str) -> String {
-    format!(
+    localise!(
         "only the sheet {:?} of the workbook is read: to read another, hide the rest",
+        "只读取了工作表“{}”：如需读取另一张，请隐藏其余的工作表",
         switchyard_base::hint::truncate_for_message(name)
     )
 }
@@ -163,8 +165,11 @@ pub(super) fn parse_table(text: &str, map: &ColumnMap) -> Result<ParsedTable, Ta
     if tasks.is_empty() {
         let reason = "none of them started, or their submit and run times are unknown";
         return Err(ScenarioError::without_position(match notes.left_out_count() {
-            0 => "there are no tasks below the header row".to_owned(),
-            _ => format!("no job of this file can be run: {reason}"),
+            0 => localise!("there are no tasks below the header row", "表头下面没有任务"),
+            _ => localise!(
+                "no job of this file can be run: {reason}",
+                "这个文件中没有可以运行的作业：{reason}"
+            ),
         })
         .into());
     }
@@ -238,8 +243,9 @@ fn tasks(
             bursts.map(|parsed| parsed.bursts.io).unwrap_or_default(),
         );
         if tasks.len() == LISTED_TASKS_MAX {
-            return Err(ScenarioError::without_position(format!(
-                "more than {LISTED_TASKS_MAX} tasks"
+            return Err(ScenarioError::without_position(message!(
+                "more than {LISTED_TASKS_MAX} tasks",
+                "任务超过 {LISTED_TASKS_MAX} 个"
             )));
         }
         if let (Some(id), Some(name)) =

@@ -5,6 +5,7 @@ use std::collections::BTreeMap;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::order::CollectOrdered as _;
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
+use switchyard_text::{localise, message};
 
 /// Notes on the parts of a file that are unused, approximated or assumed, each with its number of
 /// occurrences.
@@ -21,7 +22,7 @@ impl ImportNotes {
     pub fn into_notes(self) -> Vec<String> {
         let sentence = |(note, times): (String, u32)| match times {
             1 => note,
-            times => format!("{note} ({times} times)"),
+            times => localise!("{note} ({times} times)", "{note}（{times} 次）"),
         };
         self.0.into_iter().map(sentence).collect()
     }
@@ -34,11 +35,14 @@ pub fn unexpected_value_error(node: &Node, expected: &str) -> ReadError {
         Value::Unsigned(value) => value.to_string(),
         Value::Negative(value) => value.to_string(),
         Value::Real(value) => value.to_string(),
-        Value::Text(text) => format!("the text {:?}", truncate_for_message(text)),
-        Value::List(_) => "a list".to_owned(),
-        Value::Map(_) => "a map".to_owned(),
+        Value::Text(text) => localise!("the text {:?}", "文本“{}”", truncate_for_message(text)),
+        Value::List(_) => localise!("a list", "列表"),
+        Value::Map(_) => localise!("a map", "映射"),
     };
-    ReadError::at(node.mark, format!("{found} where {expected} was expected"))
+    ReadError::at(
+        node.mark,
+        message!("{found} where {expected} was expected", "这里是{found}，应为{expected}"),
+    )
 }
 
 /// Returns the entries of a map. Null counts as an empty map.
@@ -84,7 +88,12 @@ pub fn read_string(node: &Node) -> Result<String, ReadError> {
 
 /// Reads an integer from 0 to `max`.
 pub fn read_u32(node: &Node, max: u32) -> Result<u32, ReadError> {
-    let expected = || unexpected_value_error(node, &format!("a whole number from 0 to {max}"));
+    let expected = || {
+        unexpected_value_error(
+            node,
+            &localise!("a whole number from 0 to {max}", "整数，0 到 {max}"),
+        )
+    };
     let value = match &node.value {
         Value::Unsigned(value) => *value,
         Value::Real(value) if *value >= 0.0 && *value == f64::from(*value as u32) => *value as u64,
@@ -122,7 +131,7 @@ pub fn read_required<'a, T>(
     reader: impl FnOnce(&Node<'a>) -> Result<T, ReadError>,
 ) -> Result<T, ReadError> {
     read_optional(node, key, reader)?
-        .ok_or_else(|| ReadError::at(node.mark, format!("{key:?} is missing")))
+        .ok_or_else(|| ReadError::at(node.mark, message!("{key:?} is missing", "缺少“{key}”")))
 }
 
 /// Reads a string that must be one of `choices`, and returns its associated value.
@@ -134,8 +143,9 @@ pub fn read_choice<T: Copy>(node: &Node, choices: &[(&str, T)]) -> Result<T, Rea
         let hint = spelling_hint(&word, &names);
         ReadError::at(
             node.mark,
-            format!(
+            message!(
                 "{:?} is not known: expected one of {}{hint}",
+                "“{}”未知：可用的有 {}{hint}",
                 truncate_for_message(&word),
                 names.join(", ")
             ),
@@ -177,7 +187,11 @@ pub(super) fn note_unused_keys(
 ) -> Result<(), ReadError> {
     for pair in map_entries(node)? {
         if !used.contains(&pair.key.as_ref()) && !pair.key.starts_with("x-") {
-            ignored.add(format!("not used: {} of {context}", truncate_for_message(&pair.key)));
+            ignored.add(message!(
+                "not used: {} of {context}",
+                "未使用：{context}的 {}",
+                truncate_for_message(&pair.key)
+            ));
         }
     }
     Ok(())

@@ -5,6 +5,7 @@ mod detect;
 
 use crate::{InputStream, encoding};
 use std::fmt;
+use switchyard_text::localise;
 
 /// A kind of file that is recognised, but cannot be run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -85,23 +86,39 @@ impl UnsupportedFormat {
         let model = "put the measured rate and percentiles into a scenario, and run that: {version: 1, until: 60s, nodes: [{cpu: 4}], \
             workload: [{arrivals: {poisson: {rate: 50}}, service: {percentiles: {p50: 20ms, p99: 100ms}}}]}";
         let replay = |rows: &str, header: &str| {
-            format!("to replay its requests, run a CSV table with the header {header:?} and {rows}")
+            localise!(
+                "to replay its requests, run a CSV table with the header {header:?} and {rows}",
+                "如需重放其中的请求，请改用 CSV 表格：表头为“{header}”，下面是{rows}"
+            )
         };
         match self {
             Self::Jaeger | Self::Otlp => {
-                "draw it with switchyard draw FILE -o trace.svg, or drop the uncompressed file on the laboratory"
-                    .to_owned()
+                localise!(
+                    "draw it with switchyard draw FILE -o trace.svg, or drop the uncompressed \
+                     file on the laboratory",
+                    "可以用 switchyard draw FILE -o trace.svg 画图，或把未压缩的文件拖到实验室"
+                )
             }
-            Self::Zipkin => replay("the timestamp and duration of each root span", "Arrival,Length (us)"),
-            Self::K6Points => replay("the time and value of each point of http_req_duration", "Arrival,Length (ms)"),
-            Self::K6Table => {
-                replay("the timestamp and metric_value of each row of http_req_duration", "Arrival,Length (ms)")
+            Self::Zipkin => {
+                replay("the timestamp and duration of each root span", "Arrival,Length (us)")
             }
-            Self::AccessLog | Self::NginxErrors => {
-                replay("the lines of nginx's log_format '$msec,$request_time'", "Arrival,Length (s)")
-            }
+            Self::K6Points => replay(
+                "the time and value of each point of http_req_duration",
+                "Arrival,Length (ms)",
+            ),
+            Self::K6Table => replay(
+                "the timestamp and metric_value of each row of http_req_duration",
+                "Arrival,Length (ms)",
+            ),
+            Self::AccessLog | Self::NginxErrors => replay(
+                "the lines of nginx's log_format '$msec,$request_time'",
+                "Arrival,Length (s)",
+            ),
             Self::Haproxy => replay("the lines of log-format '%Ts.%ms,%Tt'", "Arrival,Length (ms)"),
-            Self::LocustFailures => format!("the times are in the file that ends in _stats.csv; {model}"),
+            Self::LocustFailures => localise!(
+                "the times are in the file that ends in _stats.csv; {model}",
+                "耗时记录在以 _stats.csv 结尾的文件中；{model}"
+            ),
             Self::K6Summary | Self::LocustStatistics | Self::Prometheus => model.to_owned(),
         }
     }
@@ -109,7 +126,12 @@ impl UnsupportedFormat {
 
 impl fmt::Display for UnsupportedFormat {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "this is {}, which cannot be used here: {}", self.name(), self.advice())
+        f.write_str(&localise!(
+            "this is {}, which cannot be used here: {}",
+            "这是 {}，不能在这里使用。{}",
+            self.name(),
+            self.advice()
+        ))
     }
 }
 

@@ -22,6 +22,7 @@ use switchyard_scenario::{
     Binding, LISTED_TASKS_MAX, NodeSpec, Policies, Scenario, ScenarioError, Source, TaskSpec,
     VERSION,
 };
+use switchyard_text::{localise, message, phrase};
 
 /// Bytes in a megabyte.
 const MEGABYTE: f64 = 1e6;
@@ -29,7 +30,10 @@ const MEGABYTE: f64 = 1e6;
 pub(super) fn read_file(name: &str, contents: &str) -> Result<Imported, ScenarioError> {
     let mut documents = yaml::parse_documents(contents)?;
     if documents.len() != 1 {
-        return Err(ScenarioError::without_position("one workflow was expected"));
+        return Err(ScenarioError::without_position(phrase!(
+            "one workflow was expected",
+            "应只有一个工作流"
+        )));
     }
     let root = documents.remove(0);
     let mut ignored = ImportNotes::default();
@@ -125,10 +129,16 @@ impl Workflow {
             }
         };
         if described.is_empty() {
-            return Err(ReadError::at(node.mark, "there are no tasks in this workflow"));
+            return Err(ReadError::at(
+                node.mark,
+                phrase!("there are no tasks in this workflow", "这个工作流中没有任务"),
+            ));
         }
         if described.len() > LISTED_TASKS_MAX {
-            return Err(ReadError::at(node.mark, format!("more than {LISTED_TASKS_MAX} tasks")));
+            return Err(ReadError::at(
+                node.mark,
+                message!("more than {LISTED_TASKS_MAX} tasks", "任务超过 {LISTED_TASKS_MAX} 个"),
+            ));
         }
         let sizes = match specification {
             Some(part) => read_optional(part, "files", sizes)?.unwrap_or_default(),
@@ -171,7 +181,11 @@ impl Workflow {
             if indices.insert(task.id.clone(), index).is_some() {
                 return Err(ReadError::at(
                     node.mark,
-                    format!("two tasks are called {:?}", truncate_for_message(&task.id)),
+                    message!(
+                        "two tasks are called {:?}",
+                        "两个任务都叫“{}”",
+                        truncate_for_message(&task.id)
+                    ),
                 ));
             }
         }
@@ -185,8 +199,9 @@ impl Workflow {
         let mut predecessors: Vec<BTreeSet<usize>> = vec![BTreeSet::new(); described.len()];
         let find = |task: &TaskDescription, other: &str| {
             let message = || {
-                format!(
+                localise!(
                     "{:?} names {:?}, which is not a task",
+                    "“{}”引用了“{}”，而它不是任务",
                     truncate_for_message(&task.id),
                     truncate_for_message(other)
                 )
@@ -205,7 +220,10 @@ impl Workflow {
         let task = |(task, predecessors): (&TaskDescription, &BTreeSet<usize>)| {
             let TaskExecution { seconds, cores } = runs.get(&task.id).copied().unwrap_or(task.run);
             if seconds.is_none() {
-                ignored.add("a task without a run time takes 0 s");
+                ignored.add(phrase!(
+                    "a task without a run time takes 0 s",
+                    "没有运行时间的任务不占用时间"
+                ));
             }
             let work = Duration::from_secs_f64(seconds.unwrap_or(0.0));
             let written: f64 = task.output_files.iter().filter_map(|file| sizes.get(file)).sum();
@@ -214,7 +232,11 @@ impl Workflow {
                 work: work.ok_or_else(|| {
                     ReadError::at(
                         node.mark,
-                        format!("{} has no valid run time", truncate_for_message(&task.id)),
+                        message!(
+                            "{} has no valid run time",
+                            "{} 不能是时长",
+                            truncate_for_message(&task.id)
+                        ),
                     )
                 })?,
                 cpu: cores.filter(|cores| *cores > 0.0),
@@ -236,7 +258,9 @@ fn task_description(node: &Node) -> Result<TaskDescription, ReadError> {
     let name = read_optional(node, "name", read_string)?;
     let id = match read_optional(node, "id", read_string)? {
         Some(id) => id,
-        None => name.clone().ok_or_else(|| ReadError::at(node.mark, "\"id\" is missing"))?,
+        None => name
+            .clone()
+            .ok_or_else(|| ReadError::at(node.mark, phrase!("\"id\" is missing", "缺少“id”")))?,
     };
     // Before version 1.5, each task lists its files with their sizes.
     let output = |file: &Node| {
@@ -309,7 +333,11 @@ fn machines(recorded: Vec<NodeSpec>, max_cores: f64, ignored: &mut ImportNotes) 
     if has_unique_names && fits_tasks {
         recorded
     } else {
-        ignored.add("the file lists no machines that hold the tasks: 1 with at least 8 processors is assumed");
+        ignored.add(phrase!(
+            "the file lists no machines that hold the tasks: 1 with at least 8 processors is \
+             assumed",
+            "没有说明能放下任务的机器：假定有一台 8 个或更多处理器的机器"
+        ));
         vec![NodeSpec { cpu: max_cores.max(8.0), ..NodeSpec::default() }]
     }
 }

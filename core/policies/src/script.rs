@@ -48,6 +48,7 @@ pub use unused::unused_definitions;
 use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::policy::{Entry, ScoreUnit};
+use switchyard_text::localise;
 
 /// Factor that converts a script's numbers to the integer scores of a trace, which are in
 /// millionths.
@@ -100,7 +101,13 @@ pub use self::ScriptFailure as Halt;
 
 impl fmt::Display for ScriptFailure {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the {} script stopped the run at {}: {}", self.role.key(), self.at, self.fault)
+        f.write_str(&localise!(
+            "the {} script stopped the run at {}: {}",
+            "{} 脚本出错，运行停在 {}：{}",
+            self.role.key(),
+            self.at,
+            self.fault
+        ))
     }
 }
 

@@ -5,6 +5,7 @@ use serde::de::value::MapAccessDeserializer;
 use serde::de::{Deserialize, Deserializer, Error, MapAccess, Unexpected, Visitor};
 use std::fmt;
 use switchyard_base::quantity;
+use switchyard_text::phrase;
 
 #[derive(serde::Deserialize)]
 #[cfg_attr(feature = "schema", derive(schemars::JsonSchema))]
@@ -45,7 +46,13 @@ impl<'de> Visitor<'de> for BoundsVisitor {
     type Value = Bounds;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a map with min, max or both, a number, true or false")
+        f.write_str(
+            phrase!(
+                "a map with min, max or both, a number, true or false",
+                "含有 min、max 或两者的映射，数，或者 true 或 false"
+            )
+            .localised(),
+        )
     }
 
     fn visit_bool<E>(self, value: bool) -> Result<Bounds, E> {

@@ -5,6 +5,7 @@ use serde::de::{self, value::MapAccessDeserializer};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::collections::BTreeMap;
 use std::fmt;
+use switchyard_text::{localise, phrase};
 
 /// Maximum number of tiers in a call chain.
 const LAYERS_MAX: usize = 32;
@@ -69,7 +70,9 @@ impl<'de> de::Visitor<'de> for CallVisitor {
     type Value = Call;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a class, or a map with class")
+        f.write_str(
+            phrase!("a class, or a map with class", "类别名，或含有 class 的映射").localised(),
+        )
     }
 
     fn visit_str<E>(self, class: &str) -> Result<Call, E> {
@@ -124,9 +127,9 @@ impl CallGraph {
             .map(|(index, source)| (source.class.as_str(), index))
             .collect();
         let resolve = |call: &Call| match sources.get(call.class.as_str()) {
-            None => Err(format!("there is no class {:?}", call.class)),
+            None => Err(localise!("there is no class {:?}", "没有类别“{}”", call.class)),
             Some(&index) if scenario.workload[index].service.is_none() => {
-                Err("a class that is called needs a service".to_owned())
+                Err(localise!("a class that is called needs a service", "被调用的类别需要 service"))
             }
             Some(&index) => Ok((index, call.probability)),
         };
@@ -179,7 +182,10 @@ impl CallGraph {
             .map(|source| scenario.workload[source].class.as_str())
             .collect();
         classes.reverse();
-        Err(problem(start, format!("the calls form a cycle: {}", classes.join(" → "))))
+        Err(problem(
+            start,
+            localise!("the calls form a cycle: {}", "调用形成了环：{}", classes.join(" → ")),
+        ))
     }
 
     fn check_size(&self) -> Result<(), Problem> {
@@ -190,13 +196,20 @@ impl CallGraph {
                 let count = fan_outs[source];
                 return Err(problem(
                     source,
-                    format!(
-                        "one request leads to up to {count} calls: expected at most {FAN_OUT_MAX}"
+                    localise!(
+                        "one request leads to up to {count} calls: expected at most {FAN_OUT_MAX}",
+                        "一个请求最多会引出 {count} 次调用，上限是 {FAN_OUT_MAX} 次"
                     ),
                 ));
             }
             if self.depths[source] + 1 >= LAYERS_MAX && fan_outs[source] > 0 {
-                return Err(problem(source, format!("a chain has at most {LAYERS_MAX} layers")));
+                return Err(problem(
+                    source,
+                    localise!(
+                        "a chain has at most {LAYERS_MAX} layers",
+                        "调用链最多 {LAYERS_MAX} 层"
+                    ),
+                ));
             }
         }
         Ok(())

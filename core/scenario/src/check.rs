@@ -26,6 +26,7 @@ use switchyard_base::clock::{LONGEST_MICROS, Time};
 use switchyard_base::hint::{self, spelling_hint};
 use switchyard_consensus::ControlPlaneConfig;
 use switchyard_policies::place::PlacePolicy;
+use switchyard_text::{localise, message, phrase};
 use switchyard_trace::predicate::ExpectationTarget;
 
 /// Maximum number of workers, including those that the script adds.
@@ -123,11 +124,20 @@ impl Scenario {
         if self.version != VERSION {
             return Err(Problem::new(
                 "version",
-                format!("this program reads format version {VERSION} only"),
+                message!(
+                    "this program reads format version {VERSION} only",
+                    "本程序只读取格式版本 {VERSION}"
+                ),
             ));
         }
         if self.until.is_some_and(|until| until == Time::ZERO || until.0 > LONGEST_MICROS) {
-            return Err(Problem::new("until", "a run ends after its start, and within 285 years"));
+            return Err(Problem::new(
+                "until",
+                phrase!(
+                    "a run ends after its start, and within 285 years",
+                    "运行应在开始之后、285 年之内结束"
+                ),
+            ));
         }
         self.check_sizes()?;
         let names = self.check_nodes()?;
@@ -171,17 +181,23 @@ impl Scenario {
             let fail = |message: String| Err(Problem::new("", message).within(name).within("logs"));
             if !controls.contains(name) {
                 let candidates: Vec<_> = controls.iter().map(String::as_str).collect();
-                return fail(format!(
+                return fail(localise!(
                     "there is no control node {name:?}{}",
+                    "没有控制节点“{name}”{}",
                     spelling_hint(name, &candidates)
                 ));
             } else if terms.len() > LOG_MAX {
-                return fail(format!("{} entries: expected at most {LOG_MAX}", terms.len()));
+                return fail(localise!(
+                    "{} entries: expected at most {LOG_MAX}",
+                    "{} 项：最多 {LOG_MAX} 项",
+                    terms.len()
+                ));
             } else if !terms.iter().all(|term| (1..=1_000_000).contains(term)) || !terms.is_sorted()
             {
-                return fail(
-                    "expected terms from 1 on, none smaller than the one before".to_owned(),
-                );
+                return fail(localise!(
+                    "expected terms from 1 on, none smaller than the one before",
+                    "任期应从 1 开始，后面的不能小于前面的"
+                ));
             }
         }
         Ok(())
@@ -224,7 +240,13 @@ impl Scenario {
         };
         let classes = self.classes().len();
         if classes > max {
-            return Err(Problem::new(path, format!("{classes} classes: expected at most {max}")));
+            return Err(Problem::new(
+                path,
+                message!(
+                    "{classes} classes: expected at most {max}",
+                    "{classes} 个类别：最多 {max} 个"
+                ),
+            ));
         }
         Ok(())
     }
@@ -232,7 +254,10 @@ impl Scenario {
     fn check_sizes(&self) -> CheckResult {
         let check_len = |path: &str, len: usize, max: usize| {
             if len > max {
-                Err(Problem::new(path, format!("{len} entries: expected at most {max}")))
+                Err(Problem::new(
+                    path,
+                    message!("{len} entries: expected at most {max}", "{len} 项：最多 {max} 项"),
+                ))
             } else {
                 Ok(())
             }
@@ -250,7 +275,10 @@ impl Scenario {
         check_len("notes", self.notes.len(), 10_000)?;
         check_len("expect", self.expect.len(), 500)?;
         if self.nodes.is_empty() && !(self.is_replicated() && self.workload.is_empty()) {
-            Err(Problem::new("nodes", "a scenario needs at least one node"))
+            Err(Problem::new(
+                "nodes",
+                phrase!("a scenario needs at least one node", "场景至少要有一个节点"),
+            ))
         } else {
             Ok(())
         }
@@ -265,7 +293,10 @@ impl Scenario {
             if names.len() + usize::from(spec.count) > SCENARIO_NODES_MAX {
                 return Err(add_path(Problem::new(
                     "count",
-                    format!("more than {SCENARIO_NODES_MAX} nodes in all"),
+                    message!(
+                        "more than {SCENARIO_NODES_MAX} nodes in all",
+                        "节点总数超过 {SCENARIO_NODES_MAX}"
+                    ),
                 )));
             }
             let first = names.len();
@@ -274,7 +305,7 @@ impl Scenario {
                 if !seen.insert(name.clone()) {
                     return Err(add_path(Problem::new(
                         "name",
-                        format!("two nodes are called {name:?}"),
+                        message!("two nodes are called {name:?}", "两个节点都叫“{name}”"),
                     )));
                 }
             }
@@ -304,7 +335,10 @@ impl Scenario {
                 if reverse.is_some_and(|reverse| reverse != latency) {
                     return Err(add_path(Problem::new(
                         "",
-                        format!("not the same as from {to} to {from}: write it once"),
+                        message!(
+                            "not the same as from {to} to {from}: write it once",
+                            "与从 {to} 到 {from} 的不同：只写一次即可"
+                        ),
                     )));
                 }
             }
@@ -335,15 +369,30 @@ impl Scenario {
         }) {
             return fail(
                 "nodes",
-                format!("a worker is called {name:?}, as a control node or the gateway is"),
+                localise!(
+                    "a worker is called {name:?}, as a control node or the gateway is",
+                    "有工作节点叫“{name}”，与控制节点或网关重名"
+                ),
             );
         }
         if self.network.control.len() > count {
             let listed = self.network.control.len();
-            return fail("network.control", format!("{listed} regions for {count} control nodes"));
+            return fail(
+                "network.control",
+                localise!(
+                    "{listed} regions for {count} control nodes",
+                    "{count} 个控制节点却有 {listed} 个区域"
+                ),
+            );
         }
         if count > 0 && self.until.is_none() {
-            return fail("until", "control nodes never stop: set until to end the run".to_owned());
+            return fail(
+                "until",
+                localise!(
+                    "control nodes never stop: set until to end the run",
+                    "控制节点不会自行停止：请写明运行何时结束"
+                ),
+            );
         }
         Ok(names)
     }
@@ -385,13 +434,16 @@ impl Scenario {
                 }
             }
             match (bounds.min, bounds.max) {
-                (None, None) => return fail("expected min, max or both".to_owned()),
+                (None, None) => {
+                    return fail(localise!("expected min, max or both", "应有 min、max 或两者"));
+                }
                 (min, max) if min.into_iter().chain(max).any(|bound| !bound.is_finite()) => {
-                    return fail("expected finite bounds".to_owned());
+                    return fail(localise!("expected finite bounds", "上下限必须是有限的数"));
                 }
                 (Some(min), Some(max)) if min > max => {
-                    return fail(format!(
-                        "min {min} is above max {max}: nothing lies between them"
+                    return fail(localise!(
+                        "min {min} is above max {max}: nothing lies between them",
+                        "min 的值 {min} 大于 max 的值 {max}：两者之间没有任何值"
                     ));
                 }
                 _ => {}

@@ -6,6 +6,7 @@
 use super::{NodeSpec, Scenario};
 use switchyard_base::failure::Failure;
 use switchyard_base::hint::spelling_hint;
+use switchyard_text::localise;
 use switchyard_trace::predicate::metric_display_name;
 
 /// Names of the metrics of the whole run.
@@ -325,13 +326,17 @@ fn check_summary(rest: &[&str]) -> Result<(), String> {
         [metric, ..] => {
             check_one_of("metric of tasks", metric, [DISTRIBUTIONS, TASK_METRICS].concat())
                 .and_then(|()| {
-                    Err(format!(
+                    Err(localise!(
                         "{metric} has several statistics: write {metric}.mean, or another of {}",
+                        "{metric} 有多项指标：请写 {metric}.mean，或其他各项：{}",
                         STATISTICS.join(", ")
                     ))
                 })
         }
-        [] => Err("expected a metric after the dot, such as turnaround.mean".to_owned()),
+        [] => Err(localise!(
+            "expected a metric after the dot, such as turnaround.mean",
+            "点号后应为指标，如 turnaround.mean"
+        )),
     }
 }
 
@@ -357,8 +362,9 @@ fn check_metric(group: &str, word: &str, candidates: &[&str]) -> Result<(), Stri
 fn describe_unknown(kind: &str, word: &str, mut listed: Vec<&str>, candidates: &[&str]) -> String {
     listed.dedup();
     listed.truncate(crate::check::LISTED_NAMES_MAX);
-    format!(
+    localise!(
         "there is no {kind} {word:?}: expected one of {}{}",
+        "没有{kind}“{word}”：可用的有 {}{}",
         listed.join(", "),
         spelling_hint(word, candidates)
     )

@@ -17,6 +17,7 @@ use super::{Additions, Input, Policies, RunConfig, Scenario, Step};
 use serde::Serialize;
 use std::fmt;
 use switchyard_base::clock::Time;
+use switchyard_text::localise;
 
 /// Maximum number of notes for one scenario. Further ones are dropped.
 const NOTES_MAX: usize = 50;
@@ -43,7 +44,9 @@ impl Note {
     }
 
     fn no_effect(path: String, cause: &str) -> Self {
-        Self { path, reason: format!("has no effect, because {cause}") }
+        Self {
+            path, reason: localise!("has no effect, because {cause}", "不起作用，因为{cause}")
+        }
     }
 }
 

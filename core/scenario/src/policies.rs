@@ -20,6 +20,7 @@ use switchyard_policies::queue::QueuePolicy;
 use switchyard_policies::retry::RetryPolicy;
 use switchyard_policies::script::autoscaler::AutoscalerFamily;
 use switchyard_policies::standby::StandbyPolicy;
+use switchyard_text::localise;
 
 /// Defines [`Policies`] and its serialised form, `Written`, from one list of their shared fields.
 macro_rules! policies {
@@ -270,7 +271,11 @@ impl<'de> Visitor<'de> for DetectSpecVisitor {
     type Value = DetectSpec;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a {} policy: its key, or a map from its key to its parameters", Detection::NAME)
+        f.write_str(&localise!(
+            "a {} policy: its key, or a map from its key to its parameters",
+            "{} 策略：策略名，或者由策略名到参数的映射",
+            Detection::NAME
+        ))
     }
 
     fn visit_str<E: de::Error>(self, key: &str) -> Result<DetectSpec, E> {

@@ -13,6 +13,7 @@ use std::borrow::Cow;
 use std::fmt;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node, NodeDeserializer, Pair, ReadError, SourcePosition, Value};
+use switchyard_text::{localise, message, phrase};
 
 /// Maximum length of a scenario text, in bytes.
 pub const TEXT_LIMIT: usize = 10_000_000;
@@ -43,10 +44,19 @@ impl fmt::Display for ScenarioError {
         match (self.line, self.path.is_empty()) {
             (0, true) => f.write_str(&self.message),
             (0, false) => write!(f, "{}: {}", self.path, self.message),
-            (line, true) => write!(f, "line {line}, column {}: {}", self.column, self.message),
-            (line, false) => {
-                write!(f, "line {line}, column {}, {}: {}", self.column, self.path, self.message)
-            }
+            (line, true) => f.write_str(&localise!(
+                "line {line}, column {}: {}",
+                "第 {line} 行第 {} 列：{}",
+                self.column,
+                self.message
+            )),
+            (line, false) => f.write_str(&localise!(
+                "line {line}, column {}, {}: {}",
+                "第 {line} 行第 {} 列，{}：{}",
+                self.column,
+                self.path,
+                self.message
+            )),
         }
     }
 }
@@ -269,8 +279,10 @@ fn read_with<'a>(
     if keys == AcceptedKeys::Released {
         let Pair { key, key_mark, .. } =
             ADDED_KEYS.first_added_key(&added).expect("a split takes at least one key");
-        let message =
-            format!("{key} is not supported here in this form: read the scenario as a RunConfig");
+        let message = localise!(
+            "{key} is not supported here in this form: read the scenario as a RunConfig",
+            "这里不支持这种写法的 {key}：请把场景作为 RunConfig 读取"
+        );
         return Err(ReadError::at(*key_mark, message).into());
     }
     let additions = Additions::deserialize(NodeDeserializer(&added))?.without_trailing_defaults();
@@ -311,8 +323,9 @@ fn parse_tree(text: &str) -> Result<Node<'_>, ScenarioError> {
     if text.len() > TEXT_LIMIT {
         let size_mb = text.len() / 1_000_000;
         let limit_mb = TEXT_LIMIT / 1_000_000;
-        return Err(ScenarioError::without_position(format!(
-            "the text has {size_mb} MB: expected at most {limit_mb} MB"
+        return Err(ScenarioError::without_position(message!(
+            "the text has {size_mb} MB: expected at most {limit_mb} MB",
+            "文本有 {size_mb} MB：最多 {limit_mb} MB"
         )));
     }
     Ok(yaml::parse(text)?)
@@ -324,13 +337,19 @@ fn migrate(root: &Node) -> Result<(), ReadError> {
     if !matches!(root.value, Value::Map(_)) {
         return Err(ReadError::at(
             root.mark,
-            "a scenario was expected: a map that begins with version: 1",
+            phrase!(
+                "a scenario was expected: a map that begins with version: 1",
+                "这里应为场景，即以 version: 1 开头的映射"
+            ),
         ));
     }
     let Some(version) = root.get("version") else {
         return Err(ReadError::at(
             root.mark,
-            "\"version\" is missing: a scenario begins with version: 1",
+            phrase!(
+                "\"version\" is missing: a scenario begins with version: 1",
+                "缺少“version”：场景以 version: 1 开头"
+            ),
         ));
     };
     match version.value {
@@ -338,7 +357,10 @@ fn migrate(root: &Node) -> Result<(), ReadError> {
         Value::Text(ref text) if text.trim() == VERSION.to_string() => Ok(()),
         _ => Err(ReadError::at(
             version.mark,
-            format!("this program reads format version {VERSION} only"),
+            message!(
+                "this program reads format version {VERSION} only",
+                "本程序只读取格式版本 {VERSION}"
+            ),
         )
         .with_parent_key("version")),
     }
@@ -361,13 +383,17 @@ fn set_at_path<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<()
         path: truncate_for_message(path),
         ..ScenarioError::without_position(message)
     };
-    let mut value = yaml::parse(value)
-        .map_err(|error| to_error(format!("{:?}: {error}", truncate_for_message(value))))?;
+    let mut value = yaml::parse(value).map_err(|error| {
+        to_error(localise!("{:?}: {error}", "“{}”：{error}", truncate_for_message(value)))
+    })?;
     clear_positions(&mut value);
     let dotted = normalise_path(path);
     let mut rest = dotted.as_str();
     if rest.split('.').any(str::is_empty) {
-        return Err(to_error("an override needs a path, such as policies.queue=sjf".to_owned()));
+        return Err(to_error(localise!(
+            "an override needs a path, such as policies.queue=sjf",
+            "替换值时要写明路径，如 policies.queue=sjf"
+        )));
     }
     let mut current = root;
     while !rest.is_empty() {
@@ -397,8 +423,9 @@ fn set_at_path<'a>(root: &mut Node<'a>, path: &str, value: &'a str) -> Result<()
                 let Some((index, remainder)) = step else {
                     let segment = rest.split('.').next().unwrap_or(rest);
                     let count = items.len();
-                    let message = format!(
+                    let message = localise!(
                         "{:?} is not an index in a list of {count}: indexes start at 0",
+                        "“{}”不是长度为 {count} 的列表中的位置：位置从 0 开始",
                         truncate_for_message(segment)
                     );
                     return Err(to_error(message));

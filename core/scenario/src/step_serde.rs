@@ -18,6 +18,7 @@ use switchyard_policies::predict::PredictPolicy;
 use switchyard_policies::queue::QueuePolicy;
 use switchyard_policies::retry::RetryPolicy;
 use switchyard_policies::standby::StandbyPolicy;
+use switchyard_text::phrase;
 
 /// The deserialised form of a step, with one field for each variant of [`Input`], so that each
 /// error has its exact position.
@@ -204,12 +205,14 @@ impl<'de> Deserialize<'de> for Step {
         .flatten();
         match (inputs.next(), inputs.next()) {
             (Some(input), None) => Ok(Self { at: fields.at, input }),
-            (None, _) => Err(de::Error::custom(
+            (None, _) => Err(de::Error::custom(phrase!(
                 "a step needs something to do beside `at`, such as crash: w1",
-            )),
-            (Some(_), Some(_)) => {
-                Err(de::Error::custom("a step does one thing: write two steps with the same `at`"))
-            }
+                "除了 `at`，还要写明做什么，如 crash: w1"
+            ))),
+            (Some(_), Some(_)) => Err(de::Error::custom(phrase!(
+                "a step does one thing: write two steps with the same `at`",
+                "每一步只做一件事：请用相同的 `at` 写成两步"
+            ))),
         }
     }
 }

@@ -6,6 +6,7 @@ use crate::data::{CALL_DEPTH_MAX, ENTRIES_MAX};
 use rhai::{Dynamic, EvalAltResult, LexError, ParseError, ParseErrorType, Position};
 use switchyard_base::hint::{nearest_word, truncate_chars, truncate_for_message};
 use switchyard_base::interpreter::{RecordKind, ScriptError};
+use switchyard_text::localise;
 
 /// The length at which error text from Rhai or the script is truncated.
 const QUOTED_ERROR_MAX: usize = 200;
@@ -31,7 +32,7 @@ pub const STATE_IS_READ_ONLY: &str =
     "the state cannot be changed here; a queue changes it in fn enqueued(task, now)";
 
 pub fn state_too_large(max: u64) -> ScriptError {
-    ScriptError::new(0, format!("the state has more than {max} entries"))
+    ScriptError::new(0, localise!("the state has more than {max} entries", "状态超过了 {max} 项"))
 }
 
 /// Wraps `fault` in a Rhai error. Rhai adds the source position as the error propagates.
@@ -99,7 +100,7 @@ impl ScriptSource<'_> {
                 return self.missing_semicolon(position);
             }
             (ParseErrorType::MissingToken(token, _), _) => {
-                new_fault(&format!("{token:?} is missing here"))
+                new_fault(&localise!("{token:?} is missing here", "这里缺少“{token}”"))
             }
             (ParseErrorType::UnexpectedEOF, _) => {
                 new_fault("the script ends in the middle of a statement")
@@ -112,9 +113,14 @@ impl ScriptSource<'_> {
                 ParseErrorType::Reserved(word)
                 | ParseErrorType::BadInput(LexError::UnexpectedInput(word)),
                 _,
-            ) => new_fault(&format!("{:?} cannot stand here", truncate_for_message(&word))),
-            (other, _) => new_fault(&format!(
+            ) => new_fault(&localise!(
+                "{:?} cannot stand here",
+                "这里不能出现“{}”",
+                truncate_for_message(&word)
+            )),
+            (other, _) => new_fault(&localise!(
                 "syntax error: {}",
+                "语法错误：{}",
                 truncate_chars(&other.to_string(), QUOTED_ERROR_MAX)
             )),
         };
@@ -126,8 +132,10 @@ impl ScriptSource<'_> {
     /// Reports a missing semicolon on the line that lacks it. Rhai only notices at the next token,
     /// which is usually on a later line.
     fn missing_semicolon(&self, position: Position) -> ScriptError {
-        let mut fault =
-            with_position(position, ScriptError::new(0, format!("{:?} is missing here", ";")));
+        let mut fault = with_position(
+            position,
+            ScriptError::new(0, localise!("{:?} is missing here", "这里缺少“{}”", ";")),
+        );
         let lines: Vec<_> = self.text.lines().take(fault.line as usize).collect();
         if let Some((last, before)) = lines.split_last()
             && last.chars().take((fault.column as usize).saturating_sub(1)).all(char::is_whitespace)
@@ -143,7 +151,10 @@ impl ScriptSource<'_> {
         if self.state_names.iter().any(|state_name| state_name == name) {
             return ScriptError::new(
                 0,
-                format!("{name:?} is not visible in this function: pass it as an argument"),
+                localise!(
+                    "{name:?} is not visible in this function: pass it as an argument",
+                    "这个函数里访问不到“{name}”：请作为参数传入"
+                ),
             );
         }
         let fields = RecordKind::ALL.iter().filter(|record| record.fields().contains(&name));
@@ -161,14 +172,20 @@ impl ScriptSource<'_> {
         {
             return ScriptError::new(
                 0,
-                format!("{name:?} is not visible in a closure: use a for loop"),
+                localise!(
+                    "{name:?} is not visible in a closure: use a for loop",
+                    "闭包里访问不到“{name}”：请改用 for 循环"
+                ),
             );
         }
         let suggestion = (nearest_word(name, &others).map(str::to_owned))
             .or(is_assignment.then(|| format!("let {name}")))
             .or(field.map(|record| format!("{record}.{name}")));
-        ScriptError::new(0, format!("there is no name {:?}", truncate_for_message(name)))
-            .with_suggestion(name, suggestion.as_deref())
+        ScriptError::new(
+            0,
+            localise!("there is no name {:?}", "没有名字“{}”", truncate_for_message(name)),
+        )
+        .with_suggestion(name, suggestion.as_deref())
     }
 
     fn constant_fault(&self, name: &str) -> ScriptError {
@@ -188,20 +205,24 @@ impl ScriptSource<'_> {
         let fault = match error {
             Error::ErrorRuntime(thrown, _) => (thrown.clone().try_cast::<ScriptError>())
                 .unwrap_or_else(|| {
-                    new_fault(format!(
+                    new_fault(localise!(
                         "the script threw {:?}",
+                        "脚本抛出了“{}”",
                         truncate_chars(&thrown.to_string(), QUOTED_ERROR_MAX)
                     ))
                 }),
-            Error::ErrorTerminated(..) => new_fault(format!(
-                "more than {allowed} operations in one call: does a loop never end?"
+            Error::ErrorTerminated(..) => new_fault(localise!(
+                "more than {allowed} operations in one call: does a loop never end?",
+                "一次调用超过了 {allowed} 次运算：是不是死循环？"
             )),
-            Error::ErrorStackOverflow(_) => new_fault(format!(
-                "more than {CALL_DEPTH_MAX} nested calls: does a recursion never end?"
+            Error::ErrorStackOverflow(_) => new_fault(localise!(
+                "more than {CALL_DEPTH_MAX} nested calls: does a recursion never end?",
+                "调用嵌套超过了 {CALL_DEPTH_MAX} 层：是不是无限递归？"
             )),
-            Error::ErrorDataTooLarge(..) => {
-                new_fault(format!("a text, list or map is longer than {ENTRIES_MAX}"))
-            }
+            Error::ErrorDataTooLarge(..) => new_fault(localise!(
+                "a text, list or map is longer than {ENTRIES_MAX}",
+                "字符串、列表或映射的长度超过了 {ENTRIES_MAX}"
+            )),
             Error::ErrorVariableNotFound(name, position) => {
                 self.unknown_variable(name, self.line(*position))
             }
@@ -214,19 +235,23 @@ impl ScriptSource<'_> {
                 )
             }
             Error::ErrorFunctionNotFound(signature, _) => self.unknown_function(signature),
-            Error::ErrorArithmetic(..) => {
-                new_fault("a whole number overflows, or is divided by 0".to_owned())
-            }
-            Error::ErrorArrayBounds(length, index, _) => {
-                new_fault(format!("a list of {length} has no entry {index}"))
-            }
-            Error::ErrorMismatchDataType(expected, found, _) => {
-                new_fault(format!("wrong type: {found} in place of {expected}"))
-            }
+            Error::ErrorArithmetic(..) => new_fault(localise!(
+                "a whole number overflows, or is divided by 0",
+                "整数溢出或除以 0"
+            )),
+            Error::ErrorArrayBounds(length, index, _) => new_fault(localise!(
+                "a list of {length} has no entry {index}",
+                "列表只有 {length} 项，下标 {index} 越界"
+            )),
+            Error::ErrorMismatchDataType(expected, found, _) => new_fault(localise!(
+                "wrong type: {found} in place of {expected}",
+                "类型错误：应为 {expected}，实际是 {found}"
+            )),
             other => {
                 let text = other.to_string();
-                new_fault(format!(
+                new_fault(localise!(
                     "the script failed: {}",
+                    "脚本出错：{}",
                     truncate_chars(
                         text.rsplit_once(" (line").map_or(&*text, |(message, _)| message),
                         QUOTED_ERROR_MAX
@@ -252,10 +277,19 @@ impl ScriptSource<'_> {
         let function_names: Vec<_> =
             defined.map(|(_, name)| name).chain(SUGGESTED_FUNCTIONS.split(',')).collect();
         if function_names.contains(&name) || !name.starts_with(char::is_alphabetic) {
-            ScriptError::new(0, format!("wrong type: {name} does not take {types}"))
+            ScriptError::new(
+                0,
+                localise!(
+                    "wrong type: {name} does not take {types}",
+                    "类型错误：{name} 不接受 {types}"
+                ),
+            )
         } else {
-            ScriptError::new(0, format!("there is no function {:?}", truncate_for_message(name)))
-                .with_suggestion(name, nearest_word(name, &function_names))
+            ScriptError::new(
+                0,
+                localise!("there is no function {:?}", "没有函数“{}”", truncate_for_message(name)),
+            )
+            .with_suggestion(name, nearest_word(name, &function_names))
         }
     }
 }

@@ -12,6 +12,7 @@ use rhai::packages::{
 use rhai::{Array, Dynamic, Engine, EvalAltResult, FnPtr, NativeCallContext};
 use switchyard_base::hint::nearest_word;
 use switchyard_base::interpreter::{RecordKind, ScriptError, Slider};
+use switchyard_text::localise;
 
 /// A bound just under `i64::MAX`, for converting floats to integers.
 const INTEGER_LIMIT: f64 = 9e18;
@@ -57,7 +58,10 @@ fn to_integer(number: f64) -> RhaiResult<i64> {
     if number.abs() < INTEGER_LIMIT {
         Ok(number as i64)
     } else {
-        Err(to_rhai_error(ScriptError::new(0, format!("{number} is no whole number"))))
+        Err(to_rhai_error(ScriptError::new(
+            0,
+            localise!("{number} is no whole number", "{number} 不是整数"),
+        )))
     }
 }
 
@@ -105,7 +109,10 @@ fn field(record: &SharedRecord, name: &str) -> RhaiResult<Dynamic> {
     record.field(name).ok_or_else(|| {
         let kind = record.kind();
         let name = switchyard_base::hint::truncate_for_message(name);
-        let fault = ScriptError::new(0, format!("{} has no field {name:?}", kind.name()));
+        let fault = ScriptError::new(
+            0,
+            localise!("{} has no field {name:?}", "{} 没有字段“{name}”", kind.name()),
+        );
         to_rhai_error(fault.with_suggestion(&name, nearest_word(&name, kind.fields())))
     })
 }
@@ -141,10 +148,16 @@ fn param(default: Dynamic, min: Dynamic, max: Dynamic) -> RhaiResult<f64> {
     });
     let message = match declared {
         Some((_, value)) if (min..=max).contains(&value) => return Ok(value),
-        Some((name, value)) => format!("the parameter {name} is {value}: expected {min} to {max}"),
+        Some((name, value)) => localise!(
+            "the parameter {name} is {value}: expected {min} to {max}",
+            "参数 {name} 的值是 {value}：应为 {min} 到 {max}"
+        ),
         None => {
-            "a parameter is declared outside functions, as const name = param(default, min, max);"
-                .to_owned()
+            localise!(
+                "a parameter is declared outside functions, as const name = param(default, min, \
+                 max);",
+                "参数须在函数之外声明：const 名字 = param(默认值, 最小值, 最大值);"
+            )
         }
     };
     Err(to_rhai_error(ScriptError::new(0, message)))

@@ -15,6 +15,7 @@ use switchyard_base::interpreter::{
     UnusedName,
 };
 use switchyard_base::rng::Rng;
+use switchyard_text::localise;
 
 /// The maximum length of a script in bytes.
 const SOURCE_MAX: usize = 20_000;
@@ -50,7 +51,10 @@ impl Program {
         params: &[(String, f64)],
     ) -> Result<Self, ScriptError> {
         if text.len() > SOURCE_MAX {
-            return Err(ScriptError::new(0, format!("a script has at most {SOURCE_MAX} bytes")));
+            return Err(ScriptError::new(
+                0,
+                localise!("a script has at most {SOURCE_MAX} bytes", "脚本最多 {SOURCE_MAX} 字节"),
+            ));
         }
         let source = ScriptSource { text, state_names: &[] };
         let code = text.trim_start_matches('\u{feff}');
@@ -76,7 +80,11 @@ impl Program {
         {
             let fault = ScriptError::new(
                 0,
-                format!("the script declares no parameter {:?}", truncate_for_message(name)),
+                localise!(
+                    "the script declares no parameter {:?}",
+                    "脚本没有声明参数“{}”",
+                    truncate_for_message(name)
+                ),
             );
             return Err(fault.with_suggestion(name, nearest_word(name, &declared)));
         }

@@ -59,6 +59,7 @@ pub use judge::{GradingState, Judge, Judged, Judging, TestVerdict};
 use crate::builtin;
 use switchyard_base::clock::Time;
 use switchyard_scenario::{Additions, Input, Problem, RunConfig, Scenario, Step};
+use switchyard_text::localise;
 use switchyard_trace::predicate::{EventCategories, Predicate};
 use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard_world::world::World;
@@ -150,8 +151,13 @@ pub enum RuleViolation {
 impl std::fmt::Display for RuleViolation {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Self::TooMany(max) => write!(f, "more than {max} inputs"),
-            Self::MayNot(name) => write!(f, "the exercise is to be solved without {name}"),
+            Self::TooMany(max) => {
+                f.write_str(&localise!("more than {max} inputs", "操作超过 {max} 次"))
+            }
+            Self::MayNot(name) => f.write_str(&localise!(
+                "the exercise is to be solved without {name}",
+                "这个练习不允许使用 {name}"
+            )),
             Self::Wrong(problem) => write!(f, "{problem}"),
         }
     }

@@ -27,6 +27,7 @@ use switchyard_base::ids::Seq;
 use switchyard_scenario::{
     Additions, Policies, Problem, RunConfig, Scenario, Step, TEXT_LIMIT, from_text,
 };
+use switchyard_text::{localise, phrase};
 
 /// The prefix of the current link format.
 const FORMAT: &str = "v2";
@@ -341,7 +342,10 @@ impl LinkPayload {
                 ..self
             }),
             _ if self.inputs.is_empty() => Ok(self),
-            _ => Err(invalid_content("inputs: expected in branches")),
+            _ => Err(invalid_content(phrase!(
+                "inputs: expected in branches",
+                "inputs：应写在 branches 中"
+            ))),
         }
     }
 
@@ -353,15 +357,17 @@ impl LinkPayload {
             let is_too_long =
                 packed.name.as_ref().is_some_and(|name| name.chars().count() > BRANCH_NAME_MAX);
             if is_too_long {
-                return Err(invalid_content(format!(
-                    "{path}.name: a branch's name has at most {BRANCH_NAME_MAX} characters"
+                return Err(invalid_content(localise!(
+                    "{path}.name: a branch's name has at most {BRANCH_NAME_MAX} characters",
+                    "{path}.name：分支名最多 {BRANCH_NAME_MAX} 个字符"
                 )));
             }
             if packed.parent.is_some() != (index > 0)
                 || packed.parent.is_some_and(|parent| parent >= index)
             {
-                return Err(invalid_content(format!(
-                    "{path}.parent: every branch but the first hangs on an earlier one"
+                return Err(invalid_content(localise!(
+                    "{path}.parent: every branch but the first hangs on an earlier one",
+                    "{path}.parent：除第一个以外，每个分支都应源自前面的某个分支"
                 )));
             }
             let parent = packed.parent.map(|parent| (parent, packed.from));
@@ -377,16 +383,18 @@ impl LinkPayload {
         }
         let count = branches.len();
         if count > BRANCHES_MAX {
-            return Err(invalid_content(format!(
-                "branches: there are {count}, and at most {BRANCHES_MAX}"
+            return Err(invalid_content(localise!(
+                "branches: there are {count}, and at most {BRANCHES_MAX}",
+                "branches：有 {count} 个，最多 {BRANCHES_MAX} 个"
             )));
         }
         let compared = self.compared;
         if self.branch >= count
             || compared.is_some_and(|compared| compared >= count || compared == self.branch)
         {
-            return Err(invalid_content(format!(
-                "branch, beside: two of {count} branches were expected, counted from 0"
+            return Err(invalid_content(localise!(
+                "branch, beside: two of {count} branches were expected, counted from 0",
+                "branch、beside：应为 {count} 个分支中的两个，从 0 开始编号"
             )));
         }
         Ok(BranchTree { branches, present: self.branch, beside: compared })
@@ -394,7 +402,7 @@ impl LinkPayload {
 }
 
 fn invalid_content(problem: impl fmt::Display) -> LinkError {
-    LinkError(format!("the link's content is wrong: {problem}"))
+    LinkError(localise!("the link's content is wrong: {problem}", "链接的内容有误：{problem}"))
 }
 
 /// Returns the text of a link to a run with a single branch, without `#`.
@@ -441,25 +449,36 @@ pub fn decode(text: &str) -> Result<Link, LinkError> {
     if additions.is_empty() {
         Ok(link)
     } else {
-        Err(LinkError("the link's scenario has keys that are not supported here".to_owned()))
+        Err(LinkError(localise!(
+            "the link's scenario has keys that are not supported here",
+            "链接中的场景含有这里不支持的字段"
+        )))
     }
 }
 
 fn read(text: &str) -> Result<RunLink, LinkError> {
     let fail = |message: String| Err(LinkError(message));
     if text.len() > LINK_LIMIT {
-        return fail(format!("the link has more than {LINK_LIMIT} characters"));
+        return fail(localise!(
+            "the link has more than {LINK_LIMIT} characters",
+            "链接超过 {LINK_LIMIT} 个字符"
+        ));
     }
     let (format, payload) = payload(text)?;
     let json = match unpack(payload) {
         Ok(json) => json,
         Err(TINFLStatus::HasMoreOutput) => {
-            return fail(format!("the link unpacks to more than {} MB", TEXT_LIMIT / 1_000_000));
+            return fail(localise!(
+                "the link unpacks to more than {} MB",
+                "链接解压后超过 {} MB",
+                TEXT_LIMIT / 1_000_000
+            ));
         }
         Err(_) => {
-            return fail(
-                "characters of the link were changed: its checksum does not match".to_owned(),
-            );
+            return fail(localise!(
+                "characters of the link were changed: its checksum does not match",
+                "链接有字符被改动：校验和不符"
+            ));
         }
     };
     let mut packed = from_text::<LinkPayload>(&json).map_err(invalid_content)?.migrated(format)?;
@@ -470,12 +489,16 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
             Some(scenario) => scenario,
             None => {
                 let key = hint::truncate_for_message(&key);
-                return fail(format!(
-                    "the link names the built-in scenario {key:?}, which this program does not have"
+                return fail(localise!(
+                    "the link names the built-in scenario {key:?}, which this program does not \
+                     have",
+                    "链接使用内置场景“{key}”，而本程序中没有它"
                 ));
             }
         },
-        (None, None) => return fail("there is no scenario in the link".to_owned()),
+        (None, None) => {
+            return fail(localise!("there is no scenario in the link", "链接中没有场景"));
+        }
     };
     let config = RunConfig::new(scenario, packed.additions);
     config.check().map_err(invalid_content)?;
@@ -488,21 +511,30 @@ fn read(text: &str) -> Result<RunLink, LinkError> {
     let fingerprint = match packed.fingerprint.map(|hex| u64::from_str_radix(&hex, 16)) {
         None => None,
         Some(Ok(hash)) => Some(hash),
-        Some(Err(_)) => return fail("the link's fingerprint is not a number".to_owned()),
+        Some(Err(_)) => {
+            return fail(localise!("the link's fingerprint is not a number", "链接的指纹不是数字"));
+        }
     };
     if packed.marks.len() > INTERMEDIATE_HASHES_MAX {
-        return Err(invalid_content(format!("marks: there are at most {INTERMEDIATE_HASHES_MAX}")));
+        return Err(invalid_content(localise!(
+            "marks: there are at most {INTERMEDIATE_HASHES_MAX}",
+            "marks：最多 {INTERMEDIATE_HASHES_MAX} 个"
+        )));
     }
     if packed.lane_sets.iter().any(|overrides| overrides.len() > OVERRIDES_MAX) {
-        return Err(invalid_content(format!("lane_sets: there are at most {OVERRIDES_MAX}")));
+        return Err(invalid_content(localise!(
+            "lane_sets: there are at most {OVERRIDES_MAX}",
+            "lane_sets：最多 {OVERRIDES_MAX} 个"
+        )));
     }
     let is_too_long = packed
         .view
         .iter()
         .any(|(key, value)| key.len() > VIEW_BYTES_MAX || value.len() > VIEW_BYTES_MAX);
     if packed.view.len() > VIEW_ENTRIES_MAX || is_too_long {
-        return Err(invalid_content(format!(
-            "view: there are at most {VIEW_ENTRIES_MAX} words of {VIEW_BYTES_MAX} bytes"
+        return Err(invalid_content(localise!(
+            "view: there are at most {VIEW_ENTRIES_MAX} words of {VIEW_BYTES_MAX} bytes",
+            "view：最多 {VIEW_ENTRIES_MAX} 个词，每个 {VIEW_BYTES_MAX} 字节"
         )));
     }
     let link = Link {
@@ -534,17 +566,22 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
     let fail = |message: String| Err(LinkError(message));
     let fragment = text.trim().rsplit('#').next().unwrap_or_default();
     let Some((version, _)) = fragment.split_once('.') else {
-        return fail(format!("there is no run in this link: expected #{FORMAT}. and what follows"));
+        return fail(localise!(
+            "there is no run in this link: expected #{FORMAT}. and what follows",
+            "这个链接中没有运行：应以 #{FORMAT}. 开头，后面是内容"
+        ));
     };
     let Some((format, rest)) = format_of(fragment) else {
         let version: String = version.chars().take(12).collect();
-        return fail(format!(
-            "the link is of format {version:?}, and this program reads {FORMAT_1} and {FORMAT}"
+        return fail(localise!(
+            "the link is of format {version:?}, and this program reads {FORMAT_1} and {FORMAT}",
+            "链接的格式是“{version}”，而本程序读取 {FORMAT_1} 和 {FORMAT}"
         ));
     };
     let Some((count, rest)) = rest.split_once('.') else {
-        return fail(format!(
+        return fail(localise!(
             "the link ends after {} characters, before its content",
+            "链接到第 {} 个字符就结束，没有内容",
             fragment.len()
         ));
     };
@@ -553,10 +590,14 @@ fn payload(text: &str) -> Result<(&'static str, &str), LinkError> {
     };
     match rest.get(..count) {
         Some(payload) => Ok((format, payload)),
-        None if rest.len() < count => {
-            fail(format!("the link ends after {} of {count} characters: it was cut", rest.len()))
+        None if rest.len() < count => fail(localise!(
+            "the link ends after {} of {count} characters: it was cut",
+            "链接不完整：共 {count} 个字符，只有 {} 个",
+            rest.len()
+        )),
+        None => {
+            fail(localise!("the link has characters that no link has", "链接中有不应出现的字符"))
         }
-        None => fail("the link has characters that no link has".to_owned()),
     }
 }
 

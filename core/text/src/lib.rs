@@ -1,8 +1,14 @@
-//! English and Chinese text: the `Language` type, bilingual strings, and templates with
-//! placeholders.
+//! English and Chinese text: the `Language` type, bilingual strings, templates with placeholders,
+//! and the macros for errors and notes: [`phrase!`], [`message!`] and [`localise!`].
 //!
 //! This crate must not depend on any other crate of the project. Use it through the crates that
 //! re-export it. Its own API has no compatibility guarantee.
+
+mod messages;
+mod selection;
+
+pub use messages::{Message, Phrase, format_selected, suggestion_suffix, with_bilingual_error};
+pub use selection::{HAS_CHINESE, select_language, selected_language, with_language};
 
 use serde::{Deserialize, Serialize};
 use std::fmt::Display;

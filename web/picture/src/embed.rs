@@ -22,6 +22,7 @@ use switchyard::exercise::Assignment;
 use switchyard::link::{self, RunLink};
 use switchyard::scenario::RunConfig;
 use switchyard::{builtin, hint};
+use switchyard_text::localise;
 
 /// The maximum length of a parameter's value, in bytes.
 pub const VALUE_BYTES_MAX: usize = 200_000;
@@ -60,17 +61,19 @@ impl EmbedOptions {
     /// Returns an error that describes the first invalid parameter.
     pub fn read(value: impl Fn(&str) -> Option<String>) -> Result<Self, String> {
         let value = |key: &str| match value(key) {
-            Some(text) if text.len() > VALUE_BYTES_MAX => {
-                Err(format!("{key} has more than {VALUE_BYTES_MAX} bytes"))
-            }
+            Some(text) if text.len() > VALUE_BYTES_MAX => Err(localise!(
+                "{key} has more than {VALUE_BYTES_MAX} bytes",
+                "{key} 超过 {VALUE_BYTES_MAX} 字节"
+            )),
             other => Ok(other),
         };
         let flag = |key: &str, default: bool| match value(key)?.as_deref() {
             None => Ok(default),
             Some("" | "true" | "1" | "yes") => Ok(true),
             Some("false" | "0" | "no" | "none") => Ok(false),
-            Some(other) => Err(format!(
+            Some(other) => Err(localise!(
                 "{key} is {:?}: expected true or false",
+                "{key} 为“{}”：应为 true 或 false",
                 hint::truncate_for_message(other)
             )),
         };
@@ -78,8 +81,9 @@ impl EmbedOptions {
             None => Ok(None),
             Some(text) => match allowed.iter().position(|candidate| *candidate == text) {
                 Some(index) => Ok(Some(index)),
-                None => Err(format!(
+                None => Err(localise!(
                     "{key} is {:?}: expected one of {}",
+                    "{key} 为“{}”：可用的有 {}",
                     hint::truncate_for_message(&text),
                     allowed.join(", ")
                 )),
@@ -102,8 +106,9 @@ impl EmbedOptions {
             match tab {
                 Some(tab) if embed.panel.is_none() => embed.panel = Some(tab),
                 Some(_) => {
-                    return Err(format!(
+                    return Err(localise!(
                         "views has more than one panel: {}",
+                        "views 中有多个面板：{}",
                         hint::truncate_for_message(view)
                     ));
                 }
@@ -115,15 +120,16 @@ impl EmbedOptions {
                 }
                 None => {
                     let tabs = Tab::ALL.map(Tab::key).join(", ");
-                    return Err(format!(
+                    return Err(localise!(
                         "views names {:?}: expected subject, main, stage, {tabs}",
+                        "views 中有“{}”：应为 subject、main、stage、{tabs}",
                         hint::truncate_for_message(view)
                     ));
                 }
             }
         }
         if !embed.stage && embed.panel.is_none() {
-            return Err("views is empty".to_owned());
+            return Err(localise!("views is empty", "views 是空的"));
         }
         let at = match value("at")? {
             None => None,
@@ -254,8 +260,9 @@ impl EmbedOptions {
             let keys: Vec<_> = builtin::TITLES.iter().map(|(key, _)| *key).collect();
             let suggestion = hint::spelling_hint(key, &keys);
             return builtin::scenario(key).map(RunConfig::from).ok_or_else(|| {
-                format!(
+                localise!(
                     "there is no built-in scenario {:?}{suggestion}",
+                    "没有内置场景“{}”{suggestion}",
                     hint::truncate_for_message(key)
                 )
             });

@@ -9,6 +9,7 @@
 use super::cluster::{Cluster, NodeCapacity, NodeId, PreparedTemplate, ResourceUsage};
 use super::demand::{CPU, EPHEMERAL_STORAGE, MEMORY, ResourceId};
 use super::{SCORE_MAX, ValidationError};
+use switchyard_text::localise;
 
 /// The strategy with which `NodeResourcesFit` scores the requested fraction of a resource.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -43,7 +44,12 @@ impl BrokenLinear {
         }
         for (index, pair) in points.windows(2).enumerate() {
             if pair[0].0 >= pair[1].0 {
-                let message = format!("expected more than {}, not {}", pair[0].0, pair[1].0);
+                let message = localise!(
+                    "expected more than {}, not {}",
+                    "应大于 {}，而不是 {}",
+                    pair[0].0,
+                    pair[1].0
+                );
                 return Err(ValidationError::new(format!("points[{}]", index + 1), message));
             }
         }

@@ -21,6 +21,7 @@ use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::{Arc, OnceLock};
 use switchyard_base::order::CollectOrdered as _;
+use switchyard_text::localise;
 
 /// The ID of a node. Nodes are numbered in the order in which they were added to the cluster.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
@@ -198,7 +199,7 @@ impl Cluster {
         if self.by_name.contains_key(&node.name) {
             return Err(ValidationError::new(
                 "name",
-                format!("there is a node {:?} already", node.name),
+                localise!("there is a node {:?} already", "已经有节点“{}”", node.name),
             ));
         }
         let id = NodeId(self.nodes.len() as u32);
@@ -221,12 +222,15 @@ impl Cluster {
     pub(super) fn update_node(&mut self, id: NodeId, node: Node) -> Result<(), ValidationError> {
         node.check()?;
         if self.node(id).is_none() {
-            return Err(ValidationError::new("id", format!("there is no node {}", id.0)));
+            return Err(ValidationError::new(
+                "id",
+                localise!("there is no node {}", "没有节点 {}", id.0),
+            ));
         }
         if self.node_named(&node.name).is_some_and(|other| other != id) {
             return Err(ValidationError::new(
                 "name",
-                format!("there is a node {:?} already", node.name),
+                localise!("there is a node {:?} already", "已经有节点“{}”", node.name),
             ));
         }
         self.set_node(id, Some(node));
@@ -326,7 +330,10 @@ impl Cluster {
     /// Returns an error if the node does not exist, or if its total requests would overflow.
     pub(super) fn bind(&mut self, bound: BoundPod) -> Result<PodId, ValidationError> {
         if self.node(bound.node).is_none() {
-            return Err(ValidationError::new("node", format!("there is no node {}", bound.node.0)));
+            return Err(ValidationError::new(
+                "node",
+                localise!("there is no node {}", "没有节点 {}", bound.node.0),
+            ));
         }
         let template = self.templates[bound.template.0 as usize].clone();
         if !self.can_add(bound.node, &template.demand) {

@@ -7,6 +7,7 @@ use super::ValidationError;
 use std::collections::BTreeMap;
 use std::fmt;
 use switchyard_base::order::Sort as _;
+use switchyard_text::localise;
 
 /// The key-value labels of a pod, node or namespace.
 pub type Labels = BTreeMap<String, String>;
@@ -81,7 +82,7 @@ impl Requirement {
         let count_error = |expected: &str| {
             Err(ValidationError::new(
                 "values",
-                format!("expected {expected}, not {}", values.len()),
+                localise!("expected {expected}, not {}", "应为{expected}，而不是 {}", values.len()),
             ))
         };
         let test = match operator {
@@ -100,7 +101,10 @@ impl Requirement {
                 let bound = value.parse().map_err(|_| {
                     ValidationError::new(
                         "values",
-                        format!("expected a whole number, not {value:?}"),
+                        localise!(
+                            "expected a whole number, not {value:?}",
+                            "应为整数，而不是“{value}”"
+                        ),
                     )
                 })?;
                 if operator == Operator::Gt { Test::Above(bound) } else { Test::Below(bound) }

@@ -5,6 +5,7 @@ use super::allocation::Strategy;
 use super::pod::{Weighted, check_weight};
 use super::{NodeAffinity, ValidationError};
 use serde::Serialize;
+use switchyard_text::localise;
 
 /// The largest allowed sum of all plugin weights.
 const WEIGHTS_MAX: i64 = 1_000_000;
@@ -206,21 +207,26 @@ impl Profile {
         for (index, (_, weight)) in self.weights.iter().enumerate() {
             sum += weight;
             if *weight < 0 || sum > WEIGHTS_MAX {
-                let message = format!(
-                    "expected weights from 0 up, together at most {WEIGHTS_MAX}, not {weight}"
+                let message = localise!(
+                    "expected weights from 0 up, together at most {WEIGHTS_MAX}, not {weight}",
+                    "权重应不小于 0，总和最多为 {WEIGHTS_MAX}，而不是 {weight}"
                 );
                 return Err(ValidationError::new(format!("weights[{index}]"), message));
             }
         }
         for (index, (_, weight)) in self.fit_resources.iter().enumerate() {
             if !(1..=100).contains(weight) {
-                let message = format!("expected a whole number from 1 to 100, not {weight}");
+                let message = localise!(
+                    "expected a whole number from 1 to 100, not {weight}",
+                    "应为 1 到 100 的整数，而不是 {weight}"
+                );
                 return Err(ValidationError::new(format!("fit_resources[{index}]"), message));
             }
         }
         if check_weight(self.hard_pod_affinity_weight).is_err() {
-            let message = format!(
+            let message = localise!(
                 "expected a whole number from 0 to 100, not {}",
+                "应为 0 到 100 的整数，而不是 {}",
                 self.hard_pod_affinity_weight
             );
             return Err(ValidationError::new("hard_pod_affinity_weight", message));

@@ -9,6 +9,7 @@ use super::ziggurat::Ziggurat;
 use super::{Fault, check_not_too_long, check_ordered, check_positive, param_error};
 use crate::clock::{Duration, LONGEST_MICROS, MICROS_PER_SECOND, Time};
 use crate::rng::Rng;
+use switchyard_text::localise;
 
 /// Maximum arrival rate per second: one task per microsecond.
 const RATE_MAX: f64 = 1e6;
@@ -202,8 +203,10 @@ impl Arrivals {
                 } else {
                     param_error(
                         "rate",
-                        format!(
-                            "a mean burst has {burst} tasks (rate × on): expected at least {BURST_MIN}"
+                        localise!(
+                            "a mean burst has {burst} tasks (rate × on): expected at least \
+                             {BURST_MIN}",
+                            "平均每批有 {burst} 个任务（rate × on）：至少应为 {BURST_MIN} 个"
                         ),
                     )
                 }
@@ -214,7 +217,10 @@ impl Arrivals {
                 if !(0.0..=1.0).contains(&swing) {
                     return param_error(
                         "swing",
-                        format!("swing is {swing}: expected a number from 0 to 1"),
+                        localise!(
+                            "swing is {swing}: expected a number from 0 to 1",
+                            "swing 为 {swing}：应为 0 到 1 的数"
+                        ),
                     );
                 }
                 let tasks = rate * period.as_secs_f64();
@@ -223,8 +229,11 @@ impl Arrivals {
                 } else {
                     param_error(
                         "period",
-                        format!(
-                            "a period has {tasks} tasks (rate × period): expected at most {PERIOD_TASKS_MAX}"
+                        localise!(
+                            "a period has {tasks} tasks (rate × period): expected at most \
+                             {PERIOD_TASKS_MAX}",
+                            "每个周期有 {tasks} 个任务（rate × period）：最多为 \
+                             {PERIOD_TASKS_MAX} 个"
                         ),
                     )
                 }
@@ -273,8 +282,10 @@ fn check_rate(rate: f64) -> Result<(), Fault> {
     } else {
         param_error(
             "rate",
-            format!(
-                "rate is {rate}: expected a number of tasks per second above 0 and at most {RATE_MAX}"
+            localise!(
+                "rate is {rate}: expected a number of tasks per second above 0 and at most \
+                 {RATE_MAX}",
+                "rate 为 {rate}：应为每秒任务数，大于 0 且不超过 {RATE_MAX}"
             ),
         )
     }

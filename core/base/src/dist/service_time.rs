@@ -16,6 +16,7 @@ use crate::rng::Rng;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use std::sync::Arc;
+use switchyard_text::localise;
 
 /// Maximum number of measured samples.
 const SAMPLES_MAX: usize = 1_000_000;
@@ -98,7 +99,11 @@ impl ServiceTime {
                 if !(1..=SAMPLES_MAX).contains(&times.len()) {
                     param_error(
                         "",
-                        format!("{} samples: expected 1 to {SAMPLES_MAX}", times.len()),
+                        localise!(
+                            "{} samples: expected 1 to {SAMPLES_MAX}",
+                            "有 {} 个样本：应为 1 到 {SAMPLES_MAX} 个",
+                            times.len()
+                        ),
                     )?;
                 }
                 times.iter().try_for_each(|time| check_not_too_long("", *time))?;
@@ -155,8 +160,9 @@ impl Quantiles {
                 _ => {
                     return Err((
                         "",
-                        format!(
+                        localise!(
                             "{:?} is no percentile: expected one such as p50 or p99.9, min or max",
+                            "“{}”不是分位数：应写成 p50、p99.9 这样的形式，或 min、max",
                             truncate_for_message(key)
                         ),
                     ));
@@ -175,7 +181,10 @@ impl Quantiles {
         {
             return Err((
                 "",
-                "expected 2 percentiles or more, and none below an earlier one".to_owned(),
+                localise!(
+                    "expected 2 percentiles or more, and none below an earlier one",
+                    "至少需要 2 个分位数，且后面的不能小于前面的"
+                ),
             ));
         }
         let bound =

@@ -12,6 +12,7 @@ use serde::de::{
 };
 use std::fmt;
 use std::marker::PhantomData;
+use switchyard_text::{localise, message, phrase};
 
 impl<'de, F: Family> Deserialize<'de> for Policy<F> {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
@@ -25,12 +26,19 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
     type Value = Policy<F>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "a {} policy: its key, or a map from its key to its parameters", F::NAME)
+        f.write_str(&localise!(
+            "a {} policy: its key, or a map from its key to its parameters",
+            "{} 策略：策略名，或者由策略名到参数的映射",
+            F::NAME
+        ))
     }
 
     fn visit_str<E: de::Error>(self, key: &str) -> Result<Policy<F>, E> {
         if key == script::KEY && F::SCRIPTED.is_some() {
-            return Err(E::custom("a script needs its source: {script: {source: ...}}"));
+            return Err(E::custom(phrase!(
+                "a script needs its source: {script: {source: ...}}",
+                "脚本需要源代码：{script: {source: ...}}"
+            )));
         }
         let normalized = || Policy::new(&key.to_lowercase().replace(['-', ' '], "_"));
         let abbreviated = || {
@@ -44,13 +52,15 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
             let did_you_mean = suggestion::<F>(key, &valid_keys);
             let key = truncate_for_message(key);
             if valid_keys.is_empty() {
-                return E::custom(format!(
+                return E::custom(message!(
                     "there is no {} policy {key:?}: expected a script, {{script: {{source: ...}}}}",
+                    "没有 {} 策略“{key}”：这里只接受脚本，{{script: {{source: ...}}}}",
                     F::NAME
                 ));
             }
-            E::custom(format!(
+            E::custom(message!(
                 "there is no {} policy {key:?}: expected one of {}{did_you_mean}",
+                "没有 {} 策略“{key}”：可用的有 {}{did_you_mean}",
                 F::NAME,
                 valid_keys.join(", ")
             ))
@@ -59,11 +69,19 @@ impl<'de, F: Family> Visitor<'de> for PolicyVisitor<F> {
 
     fn visit_map<A: MapAccess<'de>>(self, mut map: A) -> Result<Policy<F>, A::Error> {
         let Some(policy) = map.next_key_seed(PolicyKey(PhantomData))? else {
-            return Err(de::Error::custom(format!("an empty map is not a {} policy", F::NAME)));
+            return Err(de::Error::custom(message!(
+                "an empty map is not a {} policy",
+                "空映射不是 {} 策略",
+                F::NAME
+            )));
         };
         let policy = map.next_value_seed(Params(policy))?;
         if map.next_key::<de::IgnoredAny>()?.is_some() {
-            return Err(de::Error::custom(format!("one {} policy only", F::NAME)));
+            return Err(de::Error::custom(message!(
+                "one {} policy only",
+                "只能有一个 {} 策略",
+                F::NAME
+            )));
         }
         Ok(policy)
     }
@@ -141,7 +159,7 @@ impl<'de, F: Family> Visitor<'de> for Params<F> {
     type Value = Policy<F>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "the parameters of {}", self.0.key())
+        f.write_str(&localise!("the parameters of {}", "{} 的参数", self.0.key()))
     }
 
     fn visit_unit<E: de::Error>(self) -> Result<Policy<F>, E> {
@@ -202,7 +220,11 @@ impl<'de, F: Family> DeserializeSeed<'de> for ParamValue<'_, F> {
         if kind.allows(&value) {
             Ok(value)
         } else {
-            Err(de::Error::custom(format!("{key} of {} takes {kind}", self.policy.key())))
+            Err(de::Error::custom(message!(
+                "{key} of {} takes {kind}",
+                "{} 的 {key} 应为{kind}",
+                self.policy.key()
+            )))
         }
     }
 }
@@ -222,14 +244,17 @@ impl<'de, T: Deserialize<'de>> Visitor<'de> for ListVisitor<T> {
     type Value = Vec<T>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("one value, or a list of them")
+        f.write_str(phrase!("one value, or a list of them", "一个值，或者值的列表").localised())
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut list: A) -> Result<Vec<T>, A::Error> {
         let mut values = Vec::new();
         while let Some(value) = list.next_element()? {
             if values.len() == LIST_MAX {
-                return Err(de::Error::custom(format!("more than {LIST_MAX} entries")));
+                return Err(de::Error::custom(message!(
+                    "more than {LIST_MAX} entries",
+                    "超过 {LIST_MAX} 项"
+                )));
             }
             values.push(value);
         }

@@ -5,6 +5,7 @@ use serde::de::value::{MapAccessDeserializer, StrDeserializer};
 use serde::de::{self, MapAccess, SeqAccess, Visitor};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 use std::fmt;
+use switchyard_text::{message, phrase};
 
 /// Maximum number of policies in a stack.
 pub const STACK_MAX: usize = 16;
@@ -50,7 +51,7 @@ impl<'de, F: Family> Visitor<'de> for StackVisitor<F> {
     type Value = Vec<Policy<F>>;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("one value, or a list of them")
+        f.write_str(phrase!("one value, or a list of them", "一个值，或者值的列表").localised())
     }
 
     fn visit_str<E: de::Error>(self, key: &str) -> Result<Self::Value, E> {
@@ -68,7 +69,10 @@ impl<'de, F: Family> Visitor<'de> for StackVisitor<F> {
     fn visit_seq<A: SeqAccess<'de>>(mut self, mut list: A) -> Result<Self::Value, A::Error> {
         while let Some(policy) = list.next_element()? {
             if self.0.len() == STACK_MAX {
-                return Err(de::Error::custom(format!("more than {STACK_MAX} entries")));
+                return Err(de::Error::custom(message!(
+                    "more than {STACK_MAX} entries",
+                    "超过 {STACK_MAX} 项"
+                )));
             }
             self.0.push(policy);
         }

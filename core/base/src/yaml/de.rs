@@ -8,6 +8,7 @@ use crate::yaml::{self, Node, Pair, ReadError, SourcePosition, Value};
 use serde::de::{self, DeserializeSeed, Deserializer, IntoDeserializer, Unexpected, Visitor};
 use serde::forward_to_deserialize_any;
 use std::fmt::Display;
+use switchyard_text::{localise, message};
 
 /// A serde deserializer for one node of the tree.
 ///
@@ -21,9 +22,10 @@ impl NodeDeserializer<'_, '_> {
     #[cold]
     fn type_error(&self, expected: &dyn de::Expected) -> ReadError {
         let error: ReadError = match self.0.value {
-            Value::Real(value) if !value.is_finite() => {
-                de::Error::custom(format!("{value} where a finite number was expected"))
-            }
+            Value::Real(value) if !value.is_finite() => de::Error::custom(message!(
+                "{value} where a finite number was expected",
+                "这里是 {value}，应为有限的数"
+            )),
             _ => de::Error::invalid_type(unexpected(self.0), expected),
         };
         error.with_fallback_position(self.0.mark)
@@ -237,7 +239,11 @@ impl<'n, 'a> NodeDeserializer<'n, 'a> {
             }
             Value::Map(pairs) => Err(ReadError::at(
                 mark,
-                format!("{} entries where exactly one was expected", pairs.len()),
+                message!(
+                    "{} entries where exactly one was expected",
+                    "有 {} 项，应恰好一项",
+                    pairs.len()
+                ),
             )),
             _ => Err(self.type_error(&"one of its kinds")),
         }
@@ -320,7 +326,12 @@ impl<'n, 'a> Choice<'n, 'a> {
         let missing = || {
             ReadError::at(
                 self.mark,
-                format!("{} needs its parameters: write {{{}: ...}}", self.key, self.key),
+                message!(
+                    "{} needs its parameters: write {{{}: ...}}",
+                    "{} 需要参数：请写成 {{{}: ...}}",
+                    self.key,
+                    self.key
+                ),
             )
         };
         self.node.map(NodeDeserializer).ok_or_else(missing)
@@ -333,9 +344,10 @@ impl<'de> de::VariantAccess<'de> for Choice<'_, '_> {
     fn unit_variant(self) -> Result<(), ReadError> {
         match self.node {
             None => Ok(()),
-            Some(node) => {
-                Err(ReadError::at(node.mark, format!("{} takes no parameters", self.key)))
-            }
+            Some(node) => Err(ReadError::at(
+                node.mark,
+                message!("{} takes no parameters", "{} 没有参数", self.key),
+            )),
         }
     }
 
@@ -366,8 +378,9 @@ impl de::Error for ReadError {
     }
 
     fn invalid_type(found: Unexpected, expected: &dyn de::Expected) -> Self {
-        Self::unlocated(format!(
+        Self::unlocated(localise!(
             "{} where {} was expected",
+            "这里是{}，应为{}",
             describe_found(&found),
             expectation(expected)
         ))
@@ -386,13 +399,14 @@ impl de::Error for ReadError {
     }
 
     fn missing_field(field: &'static str) -> Self {
-        Self::unlocated(format!("{field:?} is missing"))
+        Self::unlocated(localise!("{field:?} is missing", "缺少“{field}”"))
     }
 }
 
 pub(super) fn unknown_message(noun: &str, word: &str, valid_names: &[&str]) -> String {
-    format!(
+    localise!(
         "there is no {noun} {:?}: expected one of {}{}",
+        "没有{noun}“{}”：可用的有 {}{}",
         truncate_for_message(word),
         valid_names.join(", "),
         spelling_hint(word, valid_names)
@@ -418,10 +432,10 @@ fn describe_found(found: &Unexpected) -> String {
         Unexpected::Unsigned(value) => value.to_string(),
         Unexpected::Signed(value) => value.to_string(),
         Unexpected::Float(value) => value.to_string(),
-        Unexpected::Str(text) => format!("the text {:?}", truncate_for_message(text)),
+        Unexpected::Str(text) => localise!("the text {:?}", "文本“{}”", truncate_for_message(text)),
         Unexpected::Unit => "nothing".to_owned(),
-        Unexpected::Seq => "a list".to_owned(),
-        Unexpected::Map => "a map".to_owned(),
+        Unexpected::Seq => localise!("a list", "列表"),
+        Unexpected::Map => localise!("a map", "映射"),
         other => other.to_string(),
     }
 }
@@ -429,16 +443,16 @@ fn describe_found(found: &Unexpected) -> String {
 fn expectation(expected: &dyn de::Expected) -> String {
     let description = expected.to_string();
     match description.as_str() {
-        "f64" => "a number".to_owned(),
-        "u16" => format!("a whole number from 0 to {}", u16::MAX),
-        "u32" => format!("a whole number from 0 to {}", u32::MAX),
-        "u64" => "a whole number from 0 up".to_owned(),
-        "i32" => format!("a whole number from {} to {}", i32::MIN, i32::MAX),
-        "i64" => "a whole number".to_owned(),
+        "f64" => localise!("a number", "数"),
+        "u16" => localise!("a whole number from 0 to {}", "整数，0 到 {}", u16::MAX),
+        "u32" => localise!("a whole number from 0 to {}", "整数，0 到 {}", u32::MAX),
+        "u64" => localise!("a whole number from 0 up", "不小于 0 的整数"),
+        "i32" => localise!("a whole number from {} to {}", "整数，{} 到 {}", i32::MIN, i32::MAX),
+        "i64" => localise!("a whole number", "整数"),
         "a string" | "string" => "text".to_owned(),
-        "a boolean" => "true or false".to_owned(),
-        "a sequence" => "a list".to_owned(),
-        _ if description.starts_with("struct ") => "a map".to_owned(),
+        "a boolean" => localise!("true or false", "true 或 false"),
+        "a sequence" => localise!("a list", "列表"),
+        _ if description.starts_with("struct ") => localise!("a map", "映射"),
         _ => description,
     }
 }

@@ -8,6 +8,7 @@ use crate::protocol_table::{SESSIONS_PARAM, SYNC_PARAM, count_param, duration_pa
 use crate::{AnyParams, Capabilities, CommonParams, ControlPlaneConfig, ProtocolParams};
 use switchyard_base::clock::Duration;
 use switchyard_base::policy::{Entry, Param, ParamKind, ScoreUnit, Values};
+use switchyard_text::localise;
 
 /// The maximum length of a lease, in heartbeat intervals.
 const LEASE_HEARTBEATS_MAX: u64 = 10_000;
@@ -144,8 +145,9 @@ impl ProtocolParams for Params {
         {
             return Err((
                 "lease",
-                format!(
+                localise!(
                     "expected at most {LEASE_HEARTBEATS_MAX} heartbeats, of {} each",
+                    "最多为 {LEASE_HEARTBEATS_MAX} 个心跳间隔，每个 {}",
                     self.heartbeat
                 ),
             ));
@@ -153,8 +155,9 @@ impl ProtocolParams for Params {
         if self.reads == Reads::Lease && self.lease >= min {
             return Err((
                 "lease",
-                format!(
-                    "expected less than election_timeout_min, {min}: or two leaders may answer"
+                localise!(
+                    "expected less than election_timeout_min, {min}: or two leaders may answer",
+                    "应小于 election_timeout_min 的值 {min}，否则可能有两个领导者答复"
                 ),
             ));
         }

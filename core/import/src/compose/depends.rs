@@ -8,6 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::yaml::{Node, Pair, ReadError, SourcePosition, Value};
 use switchyard_scenario::Condition;
+use switchyard_text::{localise, message};
 
 const CONDITIONS: [(&str, Condition); 3] = [
     ("service_started", Condition::Started),
@@ -63,16 +64,18 @@ impl Reader<'_, '_> {
             return Ok(());
         }
         if self.files.has_missing_file || !is_same_file(mark, self.service.key_mark) {
-            self.files.ignored.add(format!(
+            self.files.ignored.add(message!(
                 "{} depends on {}, which is not defined",
+                "{} 等待 {}，而它不存在",
                 self.service.key,
                 truncate_for_message(name)
             ));
             return Ok(());
         }
         let defined: Vec<_> = self.names.iter().copied().collect();
-        let message = format!(
+        let message = localise!(
             "there is no service {name:?}: they are {}{}",
+            "没有服务“{name}”：已有 {}{}",
             defined.join(", "),
             spelling_hint(name, &defined)
         );
@@ -102,7 +105,11 @@ impl Reader<'_, '_> {
             }
             if !required {
                 if !self.names.contains(pair.key.as_ref()) {
-                    self.files.ignored.add(format!("{} is not defined and not required", pair.key));
+                    self.files.ignored.add(message!(
+                        "{} is not defined and not required",
+                        "{} 不存在，也不是必需的",
+                        pair.key
+                    ));
                     continue;
                 }
                 self.dependencies.optional.insert(pair.key.to_string());

@@ -15,6 +15,7 @@ use switchyard_scenario::{
     Amounts, Expression, HOSTNAME, Operator, Portion, SCENARIO_CONTAINERS_MAX, ServiceKind,
     ServiceSpec, Spread, Unsatisfied, UpdateStrategy,
 };
+use switchyard_text::{message, phrase};
 
 /// The value of `deploy.mode`.
 #[derive(Clone, Copy, PartialEq)]
@@ -57,7 +58,10 @@ pub(super) fn read_deploy(
         Mode::GlobalJob => {
             spec.kind = ServiceKind::Job;
             spec.replicas = NODE_COUNT;
-            ignored.add("a global job has 1 container per node at the start");
+            ignored.add(phrase!(
+                "a global job has 1 container per node at the start",
+                "每个节点上的作业，其容器数等于开始时的节点数"
+            ));
         }
     }
     if let Some(resources) = field(node, "resources") {
@@ -200,8 +204,9 @@ fn placement(
     for constraint in constraints {
         match expression(&constraint) {
             Some(expression) => require_node_label(spec, expression),
-            None => ignored.add(format!(
+            None => ignored.add(message!(
                 "the placement constraint {:?} is not used",
+                "放置约束“{}”未使用",
                 truncate_for_message(&constraint)
             )),
         }

@@ -7,6 +7,7 @@ use crate::tree::{field, map_entries, read_required, read_string};
 use std::borrow::Cow;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::yaml::{Node, Pair, ReadError, Value};
+use switchyard_text::message;
 
 /// The maximum length of a chain of `extends`.
 const DEPTH_MAX: usize = 16;
@@ -48,7 +49,10 @@ pub(super) fn resolve(
         values_left = values_left.checked_sub(value_count(&node)).ok_or_else(|| {
             ReadError::at(
                 pair.node.mark,
-                format!("extends expands to more than {VALUES_MAX} values"),
+                message!(
+                    "extends expands to more than {VALUES_MAX} values",
+                    "服务继承的内容超过 {VALUES_MAX} 个值"
+                ),
             )
         })?;
         resolved.push((index, node));
@@ -81,7 +85,10 @@ fn resolve_service<'a>(
     if chain.len() > DEPTH_MAX {
         return Err(ReadError::at(
             extends.mark,
-            format!("more than {DEPTH_MAX} services extend one another"),
+            message!(
+                "more than {DEPTH_MAX} services extend one another",
+                "互相继承的服务超过 {DEPTH_MAX} 个"
+            ),
         ));
     }
     let name = match extends.value {
@@ -104,7 +111,7 @@ fn resolve_service<'a>(
             .collect();
         return Err(ReadError::at(
             extends.mark,
-            format!("services extend each other: {}", names.join(" → ")),
+            message!("services extend each other: {}", "服务互相继承：{}", names.join(" → ")),
         ));
     }
     let mut base = match file {
@@ -125,9 +132,11 @@ fn resolve_service<'a>(
                 )?
             }
             None => {
-                files
-                    .ignored
-                    .add(format!("{} extends {name} of {file}, which is not read", pair.key));
+                files.ignored.add(message!(
+                    "{} extends {name} of {file}, which is not read",
+                    "{} 继承 {file} 中的 {name}，而该文件未读取",
+                    pair.key
+                ));
                 let image = Node {
                     mark: extends.mark,
                     value: Value::Text(Cow::Owned(format!("{name} ({file})"))),
@@ -157,8 +166,9 @@ fn find<'n, 'a>(
         let location = if is_same_file(services.mark, extends.mark) { "" } else { " in that file" };
         ReadError::at(
             extends.mark,
-            format!(
+            message!(
                 "there is no service {:?}{location}{}",
+                "没有服务“{}”{location}{}",
                 truncate_for_message(name),
                 spelling_hint(name, &names)
             ),

@@ -6,6 +6,7 @@ use std::borrow::Cow;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{self, Node, Pair, ReadError, SourcePosition, Value};
 use switchyard_scenario::{ScenarioError, TEXT_LIMIT, repair_yaml};
+use switchyard_text::{localise, message};
 
 /// The maximum number of files parsed for one import.
 const FILES_MAX: usize = 200;
@@ -53,7 +54,11 @@ impl<'b> Files<'b> {
         self.bytes_left = self.bytes_left.checked_sub(bytes.len()).ok_or_else(|| {
             ReadError::at(
                 mark,
-                format!("the files named here have more than {} MB in all", TEXT_LIMIT / 1_000_000),
+                message!(
+                    "the files named here have more than {} MB in all",
+                    "这里列出的文件总共超过 {} MB",
+                    TEXT_LIMIT / 1_000_000
+                ),
             )
         })?;
         Ok(Some(decoded.into_owned()))
@@ -73,8 +78,9 @@ impl<'b> Files<'b> {
     pub fn parse<'t>(&mut self, path: &str, text: &'t str) -> Result<Vec<Node<'t>>, ReadError> {
         let file = self.names.len() as u32;
         if self.names.len() == FILES_MAX {
-            return Err(ReadError::unlocated(format!(
-                "more than {FILES_MAX} files are named here"
+            return Err(ReadError::unlocated(message!(
+                "more than {FILES_MAX} files are named here",
+                "这里列出的文件超过 {FILES_MAX} 个"
             )));
         }
         self.names.push(path.to_owned());
@@ -85,8 +91,11 @@ impl<'b> Files<'b> {
         let mut documents = yaml::parse_documents(text).map_err(|error| {
             let ScenarioError { line, column, path, mut message } = error.into();
             if text.lines().any(is_template_line) {
-                message =
-                    format!("this is a template for a Compose file, with {{{{ }}}} or {{% %}} to fill in: {message}");
+                message = localise!(
+                    "this is a template for a Compose file, with {{{{ }}}} or {{% %}} to fill in: \
+                     {message}",
+                    "这是 Compose 文件的模板，其中的占位符尚未填写"
+                );
             }
             let error = ReadError::at(with_file_index(SourcePosition { line, column }), message);
             if path.is_empty() { error } else { error.with_parent_key(&path) }

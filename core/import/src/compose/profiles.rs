@@ -9,6 +9,7 @@ use super::Service;
 use crate::tree::ImportNotes;
 use std::collections::BTreeSet;
 use switchyard_scenario::ServiceKind;
+use switchyard_text::message;
 
 /// Scales the services of inactive profiles to zero replicas. `active` is a comma-separated list of
 /// profiles.
@@ -25,7 +26,10 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
     if let Some(first) =
         first.as_deref().filter(|_| !services.iter().any(|service| starts(service, &active)))
     {
-        ignored.add(format!("every service belongs to a profile: those of {first:?} are started"));
+        ignored.add(message!(
+            "every service belongs to a profile: those of {first:?} are started",
+            "所有服务都属于某个 profile：启动属于“{first}”的服务"
+        ));
         active.insert(first);
     }
     let mut started: Vec<bool> = services.iter().map(|service| starts(service, &active)).collect();
@@ -38,8 +42,9 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
                 continue;
             };
             if !std::mem::replace(&mut started[other], true) {
-                ignored.add(format!(
+                ignored.add(message!(
                     "{name} belongs to a profile that is not active, and starts as {} needs it",
+                    "{name} 属于未启用的 profile，但 {} 需要它，所以启动",
                     spec.name
                 ));
                 pending.push(other);
@@ -63,8 +68,9 @@ pub(super) fn apply_profiles(services: &mut [Service], active: &str, ignored: &m
             }
             let name = &service.spec.name;
             let profiles = service.profiles.join(", ");
-            ignored.add(format!(
-                "{name} belongs to a profile that is not active ({profiles}), so it is not started"
+            ignored.add(message!(
+                "{name} belongs to a profile that is not active ({profiles}), so it is not started",
+                "{name} 属于未启用的 profile（{profiles}），所以不启动"
             ));
         }
     }

@@ -11,6 +11,7 @@ use std::rc::Rc;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{Node, Pair, ReadError, SourcePosition, Value};
 use switchyard_scenario::SCENARIO_SERVICES_MAX;
+use switchyard_text::{message, phrase};
 
 /// The maximum nesting depth of `include`.
 const DEPTH_MAX: usize = 16;
@@ -58,7 +59,10 @@ impl Project {
         for override_name in OVERRIDES.iter().filter(|_| has_default_name) {
             if let Some(text) = files.load_yaml(override_name, root.mark)? {
                 merge(&mut root, &into_owned_node(self.read(override_name, &text, files)?));
-                files.ignored.add(format!("{override_name} was found too: it overrides {name}"));
+                files.ignored.add(message!(
+                    "{override_name} was found too: it overrides {name}",
+                    "{override_name} 也存在：它的内容优先于 {name}"
+                ));
                 break;
             }
         }
@@ -82,7 +86,8 @@ impl Project {
                 None => merged = Some(document),
             }
         }
-        merged.ok_or_else(|| ReadError::unlocated("there is nothing here"))
+        merged
+            .ok_or_else(|| ReadError::unlocated(phrase!("there is nothing here", "这里什么也没有")))
     }
 
     /// Moves the top-level services of a version 1 file under `services`, and interpolates
@@ -164,7 +169,10 @@ impl Project {
             {
                 return Err(ReadError::at(
                     entry.mark,
-                    format!("more than {SCENARIO_SERVICES_MAX} services in all"),
+                    message!(
+                        "more than {SCENARIO_SERVICES_MAX} services in all",
+                        "服务总数超过 {SCENARIO_SERVICES_MAX}"
+                    ),
                 ));
             }
         }
@@ -196,14 +204,17 @@ impl Project {
                 .collect();
             return Err(ReadError::at(
                 entry.mark,
-                format!("files include each other: {}", names.join(" → ")),
+                message!("files include each other: {}", "文件互相包含：{}", names.join(" → ")),
             ));
         }
         project.chain.push(first.clone());
         if project.chain.len() > DEPTH_MAX {
             return Err(ReadError::at(
                 entry.mark,
-                format!("more than {DEPTH_MAX} files include one another"),
+                message!(
+                    "more than {DEPTH_MAX} files include one another",
+                    "互相包含的文件超过 {DEPTH_MAX} 个"
+                ),
             ));
         }
         if entry.env_files.is_empty() {
@@ -215,9 +226,11 @@ impl Project {
             for path in entry.env_files.iter().rev().filter(|path| *path != "/dev/null") {
                 let path = join_path(&self.folder, path);
                 if !project.load_env_file(&path, entry.mark, files)? {
-                    files
-                        .ignored
-                        .add(format!("the env file {} is missing", truncate_for_message(&path)));
+                    files.ignored.add(message!(
+                        "the env file {} is missing",
+                        "{} 中定义了变量，但文件不存在",
+                        truncate_for_message(&path)
+                    ));
                 }
             }
         }
@@ -225,8 +238,9 @@ impl Project {
         for path in &paths {
             let Some(text) = files.load_yaml(path, entry.mark)? else {
                 files.has_missing_file = true;
-                files.ignored.add(format!(
+                files.ignored.add(message!(
                     "{} is included but missing: its services are left out",
+                    "{} 被包含但不存在：其中的服务略去",
                     truncate_for_message(path)
                 ));
                 continue;
@@ -281,7 +295,7 @@ impl Entry {
             Value::Map(_) => {
                 let paths = part("path")?;
                 if paths.is_empty() {
-                    return Err(ReadError::at(mark, "\"path\" is missing"));
+                    return Err(ReadError::at(mark, phrase!("\"path\" is missing", "缺少“path”")));
                 }
                 Ok(Self {
                     mark,

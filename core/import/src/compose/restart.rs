@@ -8,6 +8,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Restart, RestartPolicy};
+use switchyard_text::localise;
 
 /// Returns Docker's default restart settings: never restart. Once a policy is set, the backoff
 /// starts at 100 ms and doubles up to one minute. It resets after a container has run for 10 s.
@@ -48,8 +49,9 @@ pub(super) fn read_restart(node: &Node, restart: &mut Restart) -> Result<(), Rea
         other => {
             let choices = ["no", "always", "on-failure", "unless-stopped"];
             let (other, hint) = (truncate_for_message(other), spelling_hint(other, &choices));
-            let message = format!(
+            let message = localise!(
                 "there is no restart policy {other:?}: expected one of {}{hint}",
+                "没有重启策略“{other}”：可用的有 {}{hint}",
                 choices.join(", ")
             );
             return Err(ReadError::at(node.mark, message));

@@ -3,12 +3,18 @@
 use crate::tree::{self, unexpected_value_error};
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::yaml::{Node, ReadError, Value};
+use switchyard_text::localise;
 
 /// Parses an integer from 0 to `max`.
 pub(super) fn parse_integer(node: &Node, max: u32) -> Result<u32, ReadError> {
     let Value::Text(text) = &node.value else { return tree::read_u32(node, max) };
     let parsed = text.trim().parse().ok().filter(|number| *number <= max);
-    parsed.ok_or_else(|| unexpected_value_error(node, &format!("a whole number from 0 to {max}")))
+    parsed.ok_or_else(|| {
+        unexpected_value_error(
+            node,
+            &localise!("a whole number from 0 to {max}", "整数，0 到 {max}"),
+        )
+    })
 }
 
 /// Parses a boolean, including strings such as `yes` and `off`.

@@ -13,6 +13,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::TEXT_LIMIT;
+use switchyard_text::message;
 
 /// The maximum nesting depth of variables within defaults.
 const DEPTH_MAX: u32 = 16;
@@ -48,8 +49,11 @@ impl Variables {
         let mut updated = self.clone();
         let (lines, invalid_line) = dotenv::parse_env_file(text);
         if let Some(number) = invalid_line {
-            ignored
-                .add(format!("line {number} of {} is not NAME=value", truncate_for_message(path)));
+            ignored.add(message!(
+                "line {number} of {} is not NAME=value",
+                "{} 的第 {number} 行不是 NAME=value",
+                truncate_for_message(path)
+            ));
         }
         for dotenv::EnvVariable { name, value, literal } in lines {
             let value = if literal { value } else { updated.expand(&value, DEPTH_MAX) };
@@ -76,8 +80,9 @@ impl Variables {
             } else {
                 format!(" ({:?})", truncate_for_message(message))
             };
-            ignored.add(format!(
+            ignored.add(message!(
                 "{} must have a value{message}, and none is known here: it is empty",
+                "{} 必须有值{message}，但这里不知道：设为空",
                 truncate_for_message(name)
             ));
         }
@@ -85,8 +90,9 @@ impl Variables {
             self.unset.iter().take(NAMES_MAX).map(|name| truncate_for_message(name)).collect();
         let ellipsis = if self.unset.len() > NAMES_MAX { ", ..." } else { "" };
         if !names.is_empty() {
-            ignored.add(format!(
+            ignored.add(message!(
                 "variables that are not set, and so empty: {}{ellipsis}",
+                "未设置、因而为空的变量：{}{ellipsis}",
                 names.join(", ")
             ));
         }
@@ -102,7 +108,10 @@ impl Variables {
                     let limit_mb = TEXT_LIMIT / 1_000_000;
                     return Err(ReadError::at(
                         node.mark,
-                        format!("variables expand to more than {limit_mb} MB here"),
+                        message!(
+                            "variables expand to more than {limit_mb} MB here",
+                            "这里的变量展开后超过 {limit_mb} MB"
+                        ),
                     ));
                 }
                 node.value =

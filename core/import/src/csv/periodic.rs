@@ -11,6 +11,7 @@ use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_scenario::{
     Arrivals, Distribution, NodeSpec, ScenarioError, Source, TaskSpec, WORKLOAD_SOURCES_MAX,
 };
+use switchyard_text::{localise, message};
 
 /// The approximate maximum number of jobs in a run of default length. Coprime periods can have a
 /// hyperperiod of years.
@@ -29,17 +30,29 @@ pub(super) fn end_time(tasks: &[TaskSpec], notes: &mut Vec<String>) -> Time {
     let until = Time(full_length.min(limit));
     let hyperperiod = Duration(hyperperiod);
     notes.push(if full_length <= limit {
-format!(
-            "the tasks are periodic, with a hyperperiod of {hyperperiod}: the run ends at {until}, as their next jobs are released"
+        localise!(
+            "the tasks are periodic, with a hyperperiod of {hyperperiod}: the run ends at \
+             {until}, as their next jobs are released",
+            "这是周期任务，超周期为 {hyperperiod}：运行到 {until} 结束，此时下一批作业刚刚释放"
         )
-} else {
-format!("the tasks are periodic, and their hyperperiod is too long to run: the run ends at {until}")
-});
+    } else {
+        localise!(
+            "the tasks are periodic, and their hyperperiod is too long to run: the run ends at \
+             {until}",
+            "这是周期任务，但超周期太长，无法完整运行：运行到 {until} 结束"
+        )
+    });
     if tasks.iter().any(|task| task.period.is_some() && task.deadline.is_none()) {
-        notes.push("a periodic task without a deadline is due at the end of its period".to_owned());
+        notes.push(localise!(
+            "a periodic task without a deadline is due at the end of its period",
+            "没有写截止时间的周期任务，以周期结束为截止时间"
+        ));
     }
     if tasks.iter().any(|task| !task.after.is_empty()) {
-        notes.push("only the first job of a periodic task waits for other tasks".to_owned());
+        notes.push(localise!(
+            "only the first job of a periodic task waits for other tasks",
+            "周期任务只有第一个作业会等待其他任务"
+        ));
     }
     until
 }
@@ -56,9 +69,11 @@ pub(super) fn overload_note(tasks: &[TaskSpec], nodes: &[NodeSpec]) -> Option<St
     // rounding pushes above 1.
     let percent = (utilisation * 1_000.0 + 0.5).floor().max(1_001.0) / 10.0;
     (utilisation > 1.0 + 1e-9).then(|| {
-        format!(
-            "the tasks overload the table's machine, at a utilisation of {percent} %: there every policy misses deadlines, if \
-             only after the run ends"
+        localise!(
+            "the tasks overload the table's machine, at a utilisation of {percent} %: there every \
+             policy misses deadlines, if only after the run ends",
+            "这组任务的利用率为 {percent}%，表格对应的机器已经过载：任何调度算法都会错过截止时间，\
+             只是可能发生在运行结束之后"
         )
     })
 }
@@ -74,7 +89,10 @@ fn gcd(a: u64, b: u64) -> u64 {
 pub(super) fn sources(mut tasks: Vec<TaskSpec>) -> Result<Vec<Source>, ScenarioError> {
     let limit = WORKLOAD_SOURCES_MAX - 1;
     if tasks.iter().filter(|task| task.period.is_some()).count() > limit {
-        return Err(ScenarioError::without_position(format!("more than {limit} periodic tasks")));
+        return Err(ScenarioError::without_position(message!(
+            "more than {limit} periodic tasks",
+            "周期任务超过 {limit} 个"
+        )));
     }
     let can_have_class_per_task = tasks.len() < CLASSES_MAX;
     let mut sources = vec![Source::default()];

@@ -10,6 +10,7 @@
 use super::parser::Graph;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::ReadError;
+use switchyard_text::{localise, message};
 
 /// The meaning of an edge `a -> b`.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -33,8 +34,9 @@ pub(super) fn detect(graph: &Graph) -> Result<(EdgeMeaning, Option<String>), Rea
             "runsbefore" => Ok((EdgeMeaning::RunsBefore, None)),
             _ => Err(ReadError::at(
                 *mark,
-                format!(
+                message!(
                     "{:?} where depends_on or runs_before was expected",
+                    "这里是“{}”，应为 depends_on 或 runs_before",
                     truncate_for_message(value)
                 ),
             )
@@ -42,8 +44,9 @@ pub(super) fn detect(graph: &Graph) -> Result<(EdgeMeaning, Option<String>), Rea
         };
     }
     if let Some(tool) = dependency_tool(graph) {
-        let note = format!(
-            "an arrow means \"depends on\" here, as {tool} draws it: what it leads to runs first"
+        let note = localise!(
+            "an arrow means \"depends on\" here, as {tool} draws it: what it leads to runs first",
+            "这里的箭头表示“依赖于”，与 {tool} 的画法相同：箭头所指的先运行"
         );
         return Ok((EdgeMeaning::DependsOn, Some(note)));
     }

@@ -3,6 +3,7 @@
 use super::label::html_text;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{ReadError, SourcePosition};
+use switchyard_text::{message, phrase};
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) enum Token {
@@ -54,7 +55,12 @@ impl<'a> Lexer<'a> {
                 let text = rest[..end].to_owned();
                 self.take(end, Token::Name { text, is_bare: true })
             }
-            other => return Err(ReadError::at(mark, format!("{other:?} has no meaning here"))),
+            other => {
+                return Err(ReadError::at(
+                    mark,
+                    message!("{other:?} has no meaning here", "“{other}”在这里没有意义"),
+                ));
+            }
         };
         Ok(Some((token, mark)))
     }
@@ -96,7 +102,10 @@ impl<'a> Lexer<'a> {
                 self.advance(rest.find('\n').unwrap_or(rest.len()));
             } else if rest.starts_with("/*") {
                 let Some(end) = rest.find("*/") else {
-                    return Err(ReadError::at(self.mark(), "unterminated comment"));
+                    return Err(ReadError::at(
+                        self.mark(),
+                        phrase!("unterminated comment", "这个注释没有结束"),
+                    ));
                 };
                 self.advance(end + 2);
             } else {
@@ -121,7 +130,7 @@ impl<'a> Lexer<'a> {
                 other => text.push(other),
             }
         }
-        Err(ReadError::at(mark, "unterminated string"))
+        Err(ReadError::at(mark, phrase!("unterminated string", "这个引号中的文本没有结束")))
     }
 
     fn html(&mut self, mark: SourcePosition) -> Result<Token, ReadError> {
@@ -138,7 +147,7 @@ impl<'a> Lexer<'a> {
                 return Ok(self.take(offset + 1, Token::Name { text, is_bare: false }));
             }
         }
-        Err(ReadError::at(mark, "unterminated HTML"))
+        Err(ReadError::at(mark, phrase!("unterminated HTML", "这段 HTML 没有结束")))
     }
 
     fn number(&mut self, mark: SourcePosition) -> Result<Token, ReadError> {
@@ -156,8 +165,9 @@ impl<'a> Lexer<'a> {
                     .unwrap_or(text);
                 Err(ReadError::at(
                     mark,
-                    format!(
+                    message!(
                         "{:?} is neither a name nor a number: put it in quotes",
+                        "“{}”既不是名称也不是数：请加上引号",
                         truncate_for_message(word)
                     ),
                 ))
@@ -168,7 +178,11 @@ impl<'a> Lexer<'a> {
             }
             Err(_) => Err(ReadError::at(
                 mark,
-                format!("{:?} is neither a name nor a number", truncate_for_message(text)),
+                message!(
+                    "{:?} is neither a name nor a number",
+                    "“{}”既不是名称也不是数",
+                    truncate_for_message(text)
+                ),
             )),
         }
     }

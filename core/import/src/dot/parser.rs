@@ -6,6 +6,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{ReadError, SourcePosition};
 use switchyard_scenario::LISTED_TASKS_MAX;
+use switchyard_text::{message, phrase};
 
 /// The maximum nesting depth of subgraphs.
 const DEPTH_MAX: usize = 64;
@@ -128,9 +129,16 @@ impl<'a> Parser<'a> {
         Err(match self.take()? {
             Some((token, mark)) => ReadError::at(
                 mark,
-                format!("{} where {description} was expected", format_token(&token)),
+                message!(
+                    "{} where {description} was expected",
+                    "这里是{}，应为{description}",
+                    format_token(&token)
+                ),
             ),
-            None => ReadError::unlocated(format!("the file ends where {description} was expected")),
+            None => ReadError::unlocated(message!(
+                "the file ends where {description} was expected",
+                "文件到此结束，而这里应为{description}"
+            )),
         })
     }
 
@@ -143,7 +151,12 @@ impl<'a> Parser<'a> {
         while self.eat(&Token::Punctuation('+'))? {
             match self.take()? {
                 Some((Token::Name { text: suffix, .. }, _)) => text.push_str(&suffix),
-                _ => return Err(ReadError::at(mark, "a text was expected after +")),
+                _ => {
+                    return Err(ReadError::at(
+                        mark,
+                        phrase!("a text was expected after +", "+ 后面应为文本"),
+                    ));
+                }
             }
         }
         Ok(Some((text, mark)))
@@ -152,9 +165,10 @@ impl<'a> Parser<'a> {
     fn read(&mut self) -> Result<(), ReadError> {
         self.eat_keyword("strict")?;
         if self.eat_keyword("graph")? {
-            return Err(ReadError::unlocated(
+            return Err(ReadError::unlocated(phrase!(
                 "this graph is undirected: expected digraph, with arrows ->",
-            ));
+                "这个图的边没有方向：应为 digraph，并使用箭头 ->"
+            )));
         }
         if !self.eat_keyword("digraph")? {
             return self.expected("digraph");
@@ -187,9 +201,13 @@ impl<'a> Parser<'a> {
         match self.take()? {
             None => Ok(()),
             // A second graph would be a separate scenario.
-            Some((_, mark)) => {
-                Err(ReadError::at(mark, "something follows the graph: expected one only"))
-            }
+            Some((_, mark)) => Err(ReadError::at(
+                mark,
+                phrase!(
+                    "something follows the graph: expected one only",
+                    "图的后面还有内容：只能有一个图"
+                ),
+            )),
         }
     }
 
@@ -236,8 +254,9 @@ impl<'a> Parser<'a> {
             return if has_keyword { self.expected("{") } else { Ok(false) };
         }
         if blocks.len() > DEPTH_MAX {
-            return Err(ReadError::unlocated(format!(
-                "subgraphs nested more than {DEPTH_MAX} deep"
+            return Err(ReadError::unlocated(message!(
+                "subgraphs nested more than {DEPTH_MAX} deep",
+                "子图嵌套超过 {DEPTH_MAX} 层"
             )));
         }
         let defaults = blocks.last().map(|block| block.defaults.clone()).unwrap_or_default();
@@ -259,8 +278,9 @@ impl<'a> Parser<'a> {
             None => {
                 let index = self.graph.vertices.len();
                 if index == LISTED_TASKS_MAX {
-                    return Err(ReadError::unlocated(format!(
-                        "more than {LISTED_TASKS_MAX} vertices"
+                    return Err(ReadError::unlocated(message!(
+                        "more than {LISTED_TASKS_MAX} vertices",
+                        "顶点超过 {LISTED_TASKS_MAX} 个"
                     )));
                 }
                 self.vertex_indices.insert(name.clone(), index);
@@ -304,7 +324,10 @@ impl<'a> Parser<'a> {
             for to in &pair[1] {
                 self.edge_count += pair[0].len();
                 if self.edge_count > EDGES_MAX {
-                    return Err(ReadError::unlocated(format!("more than {EDGES_MAX} arrows")));
+                    return Err(ReadError::unlocated(message!(
+                        "more than {EDGES_MAX} arrows",
+                        "箭头超过 {EDGES_MAX} 个"
+                    )));
                 }
                 self.graph.vertices[*to].predecessors.extend(&pair[0]);
             }

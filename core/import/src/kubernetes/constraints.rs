@@ -12,6 +12,7 @@ use switchyard_scenario::{
     PodAffinity, PodPreference, PodTerm, ServiceSpec, Spread, Taint, TaintEffect, Toleration,
     TolerationOperator, Unsatisfied,
 };
+use switchyard_text::{message, phrase};
 
 /// Copies the labels and constraints of `pod` to `service`. `pod` is the result of admitting
 /// `spec`.
@@ -81,8 +82,9 @@ fn add_host_ports(service: &mut ServiceSpec, spec: &PodSpec, cx: &mut Context) {
     // that form if there are no nodes.
     if cx.nodes.is_empty() || entries >= ENTRIES_MAX {
         if !cx.nodes.is_empty() {
-            cx.ignored.add(format!(
+            cx.ignored.add(message!(
                 "{} has too many host ports: only its own pods compete for them",
+                "{} 的主机端口太多：只考虑它自己的 Pod 之间的冲突",
                 service.name
             ));
         }
@@ -162,7 +164,10 @@ fn namespaces(term: &kube::PodTerm, cx: &mut Context) -> Match {
         .any(|(key, ..)| key != NAMESPACE_LABEL);
     // The namespaces of a manifest may have labels that it does not show.
     if needs_labels && cx.nodes.is_empty() || selected.len().min(others.len()) > ENTRIES_MAX {
-        cx.ignored.add("the namespaceSelector of a pod affinity is taken to match every namespace");
+        cx.ignored.add(phrase!(
+            "the namespaceSelector of a pod affinity is taken to match every namespace",
+            "按标签选择命名空间的亲和性，视为针对所有命名空间的 Pod"
+        ));
         return Match::new();
     }
     match selected.len() {

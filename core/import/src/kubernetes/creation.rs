@@ -14,13 +14,16 @@ use crate::defaults;
 use switchyard_algorithms::kube::{Effect, Node, PodTemplate, Taint};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{ServiceKind, ServiceSpec};
+use switchyard_text::{localise, message, phrase};
 
 pub fn admit_replicas(services: &mut [NamespacedService], quotas: &mut [Quota], cx: &mut Context) {
     let existing = services.iter().flat_map(|service| &service.converted.existing_pods);
     quota::charge_existing(quotas, existing.map(|(pod, count)| (&pod.charge, *count as i64)));
     if !quotas.is_empty() {
-        cx.ignored
-            .add("quotas limit the pods at the start of a run, and not later scaling or updates");
+        cx.ignored.add(phrase!(
+            "quotas limit the pods at the start of a run, and not later scaling or updates",
+            "配额只约束运行开始时的 Pod，不约束之后的伸缩和更新"
+        ));
     }
     for NamespacedService { converted, .. } in services {
         note_unknown_classes(converted, cx);
@@ -54,14 +57,16 @@ pub fn split_unplaced(converted: &mut ConvertedService, cx: &mut Context) -> Opt
         existing_pods.get(usize::from(placed > 0)).map_or(next_pod, |(pending, _)| pending),
     );
     if *is_held {
-        cx.ignored.add(format!(
+        cx.ignored.add(message!(
             "pods of {} wait for a scheduling gate or a volume: no node matches them",
+            "{} 的 Pod 在等待调度门控或卷：任何节点都不匹配",
             unplaced.name
         ));
         unplaced.affinity.node.required = vec![match_nothing()];
     } else if unplaced.requests != service.requests && service.kind == ServiceKind::Service {
-        cx.ignored.add(format!(
+        cx.ignored.add(message!(
             "the new pods of {} ask for other amounts: they are a service of their own",
+            "{} 的新 Pod 申请的资源与原有的不同：另算作一个服务",
             unplaced.name
         ));
     } else {
@@ -106,13 +111,22 @@ fn admit(converted: &mut ConvertedService, quotas: &mut [Quota], cx: &mut Contex
     let name = &service.name;
     let created = u16::try_from(existing_pods + allowed as usize).unwrap_or(u16::MAX);
     if is_job && created > 0 && denial.is_none() {
-        cx.ignored.add(format!("the parallelism of {name} is {created}, not {wanted}: {cause}"));
+        cx.ignored.add(message!(
+            "the parallelism of {name} is {created}, not {wanted}: {cause}",
+            "{name} 的并行数只能是 {created}，达不到 {wanted}：{cause}"
+        ));
         service.parallelism = Some(created);
         return;
     }
     cx.ignored.add(match created {
-        0 => format!("no pod of {name} is created: {cause}"),
-        _ => format!("{name} gets only {created} of its {wanted} pods: {cause}"),
+        0 => localise!(
+            "no pod of {name} is created: {cause}",
+            "{name} 的 Pod 一个也不会创建：{cause}"
+        ),
+        _ => localise!(
+            "{name} gets only {created} of its {wanted} pods: {cause}",
+            "{name} 应有 {wanted} 个 Pod，只能创建 {created} 个：{cause}"
+        ),
     });
     service.replicas = created;
     // A daemon runs on every eligible node and has no replica count, so limit it as an ordinary
@@ -150,12 +164,14 @@ fn note_unknown_classes(
         let class = truncate_for_message(class);
         let name = &service.name;
         if *kind == PRIORITY_CLASS && service.priority == 0 {
-            cx.ignored.add(format!(
-                "the priority class {class} is not in the file: {name} has priority 0"
+            cx.ignored.add(message!(
+                "the priority class {class} is not in the file: {name} has priority 0",
+                "文件中没有优先级类 {class}：{name} 的优先级为 0"
             ));
         } else if *kind != PRIORITY_CLASS && existing_pods.is_empty() {
-            cx.ignored.add(format!(
-                "the runtime class {class} is not in the file: {name} may lack its overhead"
+            cx.ignored.add(message!(
+                "the runtime class {class} is not in the file: {name} may lack its overhead",
+                "文件中没有 RuntimeClass {class}：{name} 可能少算了它的开销"
             ));
         }
     }
@@ -164,21 +180,33 @@ fn note_unknown_classes(
 fn denial_text(denial: &Denial) -> String {
     match denial {
         Denial::NoSuchClass { kind, name } => {
-            format!("the {kind} {name} is not among those of the cluster")
+            localise!(
+                "the {kind} {name} is not among those of the cluster",
+                "集群中没有名为 {name} 的 {kind}"
+            )
         }
         Denial::AboveLimit { subject, request, limit } => {
-            format!("{subject} asks for {request}, and its limit is {limit}")
+            localise!(
+                "{subject} asks for {request}, and its limit is {limit}",
+                "{subject} 申请 {request}，而上限只有 {limit}"
+            )
         }
         Denial::LimitRange { range, subject, bound, detail } => match bound {
             LimitBound::Min => {
-                format!("the LimitRange {range} requires {subject} to request at least {detail}")
+                localise!(
+                    "the LimitRange {range} requires {subject} to request at least {detail}",
+                    "LimitRange {range} 要求 {subject} 至少申请 {detail}"
+                )
             }
-            LimitBound::Max => format!(
-                "the LimitRange {range} requires {subject} to have a limit of at most {detail}"
+            LimitBound::Max => localise!(
+                "the LimitRange {range} requires {subject} to have a limit of at most {detail}",
+                "LimitRange {range} 要求 {subject} 设置上限，且不超过 {detail}"
             ),
             LimitBound::Ratio => {
-                format!(
-                    "the LimitRange {range} requires {subject} to have a {detail} limit nearer to its request"
+                localise!(
+                    "the LimitRange {range} requires {subject} to have a {detail} limit nearer to \
+                     its request",
+                    "LimitRange {range} 要求 {subject} 的 {detail} 上限更接近申请量"
                 )
             }
         },
@@ -190,10 +218,16 @@ fn quota_text(quota: &Quota, pod: &QuotaCharge) -> String {
     let [hard, used, requested] =
         [quota.hard, quota.used, quota.usage_of(pod)].map(|value| format_amount(resource, value));
     match quota.container_lacking_resource(pod) {
-        Some(_) => format!("the ResourceQuota {name} requires every container to state {resource}"),
+        Some(_) => localise!(
+            "the ResourceQuota {name} requires every container to state {resource}",
+            "ResourceQuota {name} 要求每个容器都写明 {resource}"
+        ),
         None => {
-            format!(
-                "the ResourceQuota {name} limits {resource} to {hard}; {used} is used, and each pod needs {requested}"
+            localise!(
+                "the ResourceQuota {name} limits {resource} to {hard}; {used} is used, and each \
+                 pod needs {requested}",
+                "ResourceQuota {name} 把 {resource} 限制为 {hard}，已用 {used}，而每个 Pod 需要 \
+                 {requested}"
             )
         }
     }

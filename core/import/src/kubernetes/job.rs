@@ -12,6 +12,7 @@ use crate::tree::{
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{RestartPolicy, SCENARIO_CONTAINERS_MAX, ServiceKind};
+use switchyard_text::{message, phrase};
 
 /// The API group of Volcano jobs.
 pub const VOLCANO_GROUP: &str = "batch.volcano.sh";
@@ -58,7 +59,10 @@ fn job(
     if converted.service.restart.policy == Some(RestartPolicy::Always) {
         return Err(ReadError::at(
             spec.mark,
-            "the pods of a Job are restarted OnFailure or Never, not Always",
+            phrase!(
+                "the pods of a Job are restarted OnFailure or Never, not Always",
+                "Job 的 Pod 的重启策略应为 OnFailure 或 Never，不能是 Always"
+            ),
         ));
     }
     let parallelism = read_optional(spec, "parallelism", read_replica_count)?;
@@ -69,8 +73,11 @@ fn job(
         Some(parallelism.unwrap_or(1)).filter(|parallelism| *parallelism > 0);
     if parallelism == Some(0) {
         converted.service.replicas = 0;
-        cx.ignored
-            .add(format!("{} has a parallelism of 0, so it has no pods", converted.service.name));
+        cx.ignored.add(message!(
+            "{} has a parallelism of 0, so it has no pods",
+            "{} 的 parallelism 为 0，所以没有 Pod",
+            converted.service.name
+        ));
     }
     apply_suspend(std::slice::from_mut(&mut converted), spec, cx)?;
     converted.service.backoff_limit = Some(
@@ -103,8 +110,9 @@ fn apply_suspend(
     let is_suspended = read_optional(spec, "suspend", read_bool)?.unwrap_or(false);
     for ConvertedService { service, .. } in parts.iter_mut().filter(|_| is_suspended) {
         service.replicas = 0;
-        cx.ignored.add(format!(
+        cx.ignored.add(message!(
             "{} is suspended, so it has no pods: write suspend: false to see it run",
+            "{} 已挂起，所以没有 Pod：改为 suspend: false 即可运行",
             service.name
         ));
     }
@@ -136,8 +144,10 @@ fn cron(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError
         if !apply_suspend(std::slice::from_mut(&mut converted), spec, cx)?
             && converted.service.replicas > 0
         {
-            cx.ignored.add(format!(
-                "the CronJob {name} runs once, when the run begins, and not by its schedule of {schedule:?}"
+            cx.ignored.add(message!(
+                "the CronJob {name} runs once, when the run begins, and not by its schedule of \
+                 {schedule:?}",
+                "CronJob {name} 在运行开始时执行一次，不按其时间表“{schedule}”执行"
             ));
         }
         Ok(converted)
@@ -147,7 +157,10 @@ fn cron(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadError
 /// Converts a Volcano job to one service per task.
 fn volcano_job(object: &Object, cx: &mut Context) -> Result<Vec<ConvertedService>, ReadError> {
     let name = object.name()?;
-    cx.ignored.add(format!("the pods of the Volcano job {name} start one by one, not as a gang"));
+    cx.ignored.add(message!(
+        "the pods of the Volcano job {name} start one by one, not as a gang",
+        "Volcano 作业 {name} 的 Pod 逐个启动，而不是全部同时启动"
+    ));
     read_required(object.node, "spec", |spec| {
         let class = read_optional(spec, "priorityClassName", read_string)?.unwrap_or_default();
         let mut converted = Vec::new();

@@ -18,6 +18,7 @@ use crate::tree::{field, list_items, read_optional, read_string, read_u32};
 use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{EvictionDelay, HOSTNAME, Match, Portion, ServiceKind, UpdateStrategy};
+use switchyard_text::message;
 
 /// The controller kinds that each become one service. They may own other controllers.
 const CONTROLLER_KINDS: [&str; 10] = [
@@ -288,8 +289,9 @@ fn adopt_pod_demands(
         {
             let name = &converted.service.name;
             let sample_pod = group[0].object.name().unwrap_or_default();
-            cx.ignored.add(format!(
-                "the pods of {name} ask for different amounts: those of {sample_pod} are used"
+            cx.ignored.add(message!(
+                "the pods of {name} ask for different amounts: those of {sample_pod} are used",
+                "{name} 的各个 Pod 申请的资源不同：以 {sample_pod} 为准"
             ));
         }
         if spec.covers(&converted.spec) {
@@ -314,8 +316,9 @@ fn assign_nodes(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context
         let before = placed.len();
         placed.retain(|name| cx.nodes.contains_key(name));
         if placed.len() < before {
-            cx.ignored.add(format!(
+            cx.ignored.add(message!(
                 "pods of {} are on nodes that are not in the file: they wait for others",
+                "{} 的 Pod 所在的节点不在文件中：它们等待其他节点",
                 service.name
             ));
         }
@@ -324,8 +327,9 @@ fn assign_nodes(converted: &mut ConvertedService, pods: &[Pod], cx: &mut Context
         let mut seen = BTreeSet::new();
         placed.retain(|name| seen.insert(name.clone()));
     } else if pods.len() > service.replicas.into() {
-        cx.ignored.add(format!(
+        cx.ignored.add(message!(
             "{} has {} pods, but replicas is {}: the others are left out",
+            "{} 有 {} 个 Pod，而应有 {} 个：其余的略去",
             service.name,
             pods.len(),
             service.replicas

@@ -14,6 +14,7 @@ use crate::tree::{field, read_bool, read_optional, read_string};
 use switchyard_algorithms::kube::{Effect, HOSTNAME_LABEL, Node, Taint};
 use switchyard_base::yaml::ReadError;
 use switchyard_scenario::NodeSpec;
+use switchyard_text::message;
 
 /// The taint of a cordoned node, which accepts no new pods.
 pub const UNSCHEDULABLE_TAINT: &str = "node.kubernetes.io/unschedulable";
@@ -79,8 +80,9 @@ pub(super) fn convert_node(object: &Object, cx: &mut Context) -> Result<NodeSpec
         .iter()
         .all(|key| value_at(object.node, &["status", key]).is_none())
     {
-        cx.ignored.add(format!(
-            "the node {name} states no capacity: 4 processors and 16 GiB are assumed"
+        cx.ignored.add(message!(
+            "the node {name} states no capacity: 4 processors and 16 GiB are assumed",
+            "节点 {name} 没有写明资源：假定有 4 个处理器和 16 GiB 内存"
         ));
     }
     let spec = NodeSpec {

@@ -8,6 +8,7 @@ use crate::tree::{
     unexpected_value_error,
 };
 use switchyard_base::yaml::{Node, ReadError, Value};
+use switchyard_text::phrase;
 
 /// The label that distinguishes the ReplicaSets of a Deployment.
 pub const REVISION_LABEL: &str = "pod-template-hash";
@@ -55,7 +56,8 @@ impl Object<'_, '_> {
         })?;
         let name = name.filter(|name| !name.is_empty());
         name.ok_or_else(|| {
-            ReadError::at(self.node.mark, "\"name\" is missing").with_parent_key("metadata")
+            ReadError::at(self.node.mark, phrase!("\"name\" is missing", "缺少“name”"))
+                .with_parent_key("metadata")
         })
     }
 
@@ -136,7 +138,10 @@ fn add<'n, 'a>(
     found: &mut Vec<Object<'n, 'a>>,
 ) -> Result<(), ReadError> {
     if depth > DEPTH_MAX {
-        return Err(ReadError::at(node.mark, "Lists are nested too deeply"));
+        return Err(ReadError::at(
+            node.mark,
+            phrase!("Lists are nested too deeply", "多层嵌套的列表"),
+        ));
     }
     let mut add_items = |list: &'n Node<'a>, kind: Option<&str>, path: &mut Vec<String>| {
         for (index, item) in list_items(list)?
@@ -193,7 +198,7 @@ fn add_named<'n, 'a>(
         _ => false,
     };
     if pairs.is_empty() || !pairs.iter().all(|pair| has_objects(&pair.node)) {
-        let missing = || ReadError::at(node.mark, "\"kind\" is missing");
+        let missing = || ReadError::at(node.mark, phrase!("\"kind\" is missing", "缺少“kind”"));
         return Err(source::unrendered_source_error(node).unwrap_or_else(missing));
     }
     for pair in pairs {

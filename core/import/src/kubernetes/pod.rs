@@ -13,6 +13,7 @@ use crate::tree::{field, note_unused_keys, read_choice, read_optional, read_requ
 use switchyard_base::clock::Duration;
 use switchyard_base::yaml::{Node, ReadError};
 use switchyard_scenario::{Amounts, EvictionDelay, Image, Restart, RestartPolicy, ServiceSpec};
+use switchyard_text::{message, phrase};
 
 /// A service converted from a workload, with the admission results that decide which of its pods
 /// are created.
@@ -135,7 +136,10 @@ pub fn read_spec(node: &Node, cx: &mut Context) -> Result<PodSpec, ReadError> {
         ["persistentVolumeClaim", "ephemeral"].iter().any(|key| field(volume, key).is_some())
     };
     if list_at(node, &["spec", "volumes"]).iter().any(has_claim) {
-        cx.ignored.add("volumes are assumed to be available on every node");
+        cx.ignored.add(phrase!(
+            "volumes are assumed to be available on every node",
+            "假定每个节点上都有所需的卷"
+        ));
     }
     Ok(spec)
 }
@@ -207,8 +211,11 @@ fn service(
 ) -> Result<ServiceSpec, ReadError> {
     let containers = list_at(node, &["containers"]).len();
     if containers == 0 {
-        return Err(ReadError::at(node.mark, "a pod has at least one container")
-            .with_parent_key("containers"));
+        return Err(ReadError::at(
+            node.mark,
+            phrase!("a pod has at least one container", "一个 Pod 至少有一个容器"),
+        )
+        .with_parent_key("containers"));
     }
     check_limits(node, spec)?;
     note_ignored(&name, node, spec, cx)?;
@@ -261,7 +268,13 @@ fn check_limits(node: &Node, spec: &PodSpec) -> Result<(), ReadError> {
             let limit = format_amount(name, *limit);
             let mark =
                 value_at(container, &["resources", "requests", name]).unwrap_or(container).mark;
-            let error = ReadError::at(mark, format!("{request} is more than its limit of {limit}"));
+            let error = ReadError::at(
+                mark,
+                message!(
+                    "{request} is more than its limit of {limit}",
+                    "{request} 超过了它的上限 {limit}"
+                ),
+            );
             return Err(error
                 .with_parent_key(name)
                 .with_parent_key("requests")
@@ -283,14 +296,22 @@ fn note_ignored(
     let containers = list_at(node, &["containers"]).len();
     let ignored = &mut cx.ignored;
     if containers > 1 {
-        ignored.add(format!("the {containers} containers of a pod of {name} are taken as one"));
+        ignored.add(message!(
+            "the {containers} containers of a pod of {name} are taken as one",
+            "{name} 的 Pod 中的 {containers} 个容器合并为一个"
+        ));
     }
     if spec.amounts.containers.len() > containers {
-        ignored
-            .add(format!("the init containers of {name} take no time, and hold room for the pod"));
+        ignored.add(message!(
+            "the init containers of {name} take no time, and hold room for the pod",
+            "{name} 的 Init 容器不占用时间，但占用 Pod 的资源"
+        ));
     }
     if spec.scheduler.is_some() {
-        ignored.add("every pod is placed by the rules of the default scheduler");
+        ignored.add(phrase!(
+            "every pod is placed by the rules of the default scheduler",
+            "所有 Pod 都按默认调度器的规则放置"
+        ));
     }
     note_unused_keys(node, POD_KEYS, "a pod", ignored)?;
     for (key, description, used) in LIST_KEYS {

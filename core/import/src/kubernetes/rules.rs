@@ -13,6 +13,7 @@ use crate::tree::{
 use switchyard_base::hint::truncate_for_message;
 use switchyard_base::yaml::{Node, ReadError, Value};
 use switchyard_scenario::{Budget, Match, Portion, SCENARIO_CONTAINERS_MAX};
+use switchyard_text::{localise, message, phrase};
 
 /// The paths of an autoscaler's `behavior` in `autoscaling/v2`, in `autoscaling/v1` and in a
 /// ScaledObject.
@@ -108,8 +109,10 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &WorkloadRules, cx:
         if !services.iter().any(|entry| is_target(&entry.key)) {
             let scaler_name = truncate_for_message(&scaler.name);
             let name = truncate_for_message(name);
-            cx.ignored.add(format!(
-                "the autoscaler {scaler_name} is not simulated: {name}, which it scales, is not in the file"
+            cx.ignored.add(message!(
+                "the autoscaler {scaler_name} is not simulated: {name}, which it scales, is not \
+                 in the file",
+                "不模拟自动扩缩器 {scaler_name}：文件中没有它的扩缩对象 {name}"
             ));
         }
         for NamespacedService { converted, .. } in
@@ -122,9 +125,12 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &WorkloadRules, cx:
                     service.replicas.clamp(scaler.min_replicas.max(1), scaler.max_replicas.max(1));
                 service.placed_on.truncate(service.replicas.into());
             }
-            let note = format!(
-                "the autoscaler {} is not simulated, as a manifest has no load: the replicas of {} stay at {}. To \
-                 simulate it, import the file and give the scenario a `workload` and `autoscale`",
+            let note = localise!(
+                "the autoscaler {} is not simulated, as a manifest has no load: the replicas of \
+                 {} stay at {}. To simulate it, import the file and give the scenario a \
+                 `workload` and `autoscale`",
+                "清单中没有请求负载，所以不模拟自动扩缩器 {}：{} 始终有 {} 个 Pod。如需模拟，\
+                 请先导入文件，再在场景中添加 `workload` 和 `autoscale`",
                 truncate_for_message(&scaler.name),
                 service.name,
                 service.replicas
@@ -141,11 +147,15 @@ fn clamp_replicas(services: &mut [NamespacedService], rules: &WorkloadRules, cx:
 /// rule: no policies give max(2n, 4) for every n, and a scenario's scale-up window takes the lowest
 /// recommendation, not the highest.
 fn no_behavior_note(name: &str) -> String {
-    format!(
-        "the autoscaler {name} has no `behavior`, so Kubernetes scales up to at most max(2n, 4) replicas per sync, towards the \
-         highest recommendation of the last 5 minutes. `autoscale` defaults to max(2n, n + 4); with \
-         `up: {{policies: [{{by: 100%, per: 15s}}]}}` it differs only in going from 1 replica to 2, and up only to the latest \
-         recommendation"
+    localise!(
+        "the autoscaler {name} has no `behavior`, so Kubernetes scales up to at most max(2n, 4) \
+         replicas per sync, towards the highest recommendation of the last 5 minutes. `autoscale` \
+         defaults to max(2n, n + 4); with `up: {{policies: [{{by: 100%, per: 15s}}]}}` it differs \
+         only in going from 1 replica to 2, and up only to the latest recommendation",
+        "自动伸缩器 {name} 没有 `behavior`，所以 Kubernetes 每次同步最多扩容到 max(2n, 4) 个副本，\
+         目标是最近 5 分钟内的最高建议值。`autoscale` 默认为 max(2n, n + 4)；写上 `up: \
+         {{policies: [{{by: 100%, per: 15s}}]}}` 后只剩两点不同：1 个副本只扩到 2 个，\
+         且只按最新的建议值扩容"
     )
 }
 
@@ -169,11 +179,18 @@ fn apply_budgets(
             has_match = true;
             match service.budget {
                 None => service.budget = Some(*budget),
-                Some(_) => cx.ignored.add(format!("{} has a second budget: {name}", service.name)),
+                Some(_) => cx.ignored.add(message!(
+                    "{} has a second budget: {name}",
+                    "{} 有第二个干扰预算：{name}",
+                    service.name
+                )),
             }
         }
         if !has_match {
-            cx.ignored.add(format!("the budget {name} selects no pods in the file"));
+            cx.ignored.add(message!(
+                "the budget {name} selects no pods in the file",
+                "干扰预算 {name} 不涉及文件中的任何 Pod"
+            ));
         }
     }
 }
@@ -186,7 +203,10 @@ fn budget(spec: &Node, cx: &mut Context) -> Result<(Option<Match>, Budget), Read
     if min_available.is_some() && max_unavailable.is_some() {
         return Err(ReadError::at(
             spec.mark,
-            "minAvailable and maxUnavailable: expected one of them",
+            phrase!(
+                "minAvailable and maxUnavailable: expected one of them",
+                "minAvailable 和 maxUnavailable 只能写其中之一"
+            ),
         ));
     }
     // If neither field is set, the disruption controller expects no pods, and so allows no
@@ -235,8 +255,10 @@ pub fn read_max_surge(node: &Node, ignored: &mut ImportNotes) -> Result<Portion,
     let Value::Text(value) = &node.value else { return read_count_or_percent(node) };
     match value.strip_suffix('%').and_then(|number| number.parse::<u32>().ok()) {
         Some(percent @ 101..) => {
-            ignored.add(format!(
-                "a maxSurge of {percent}% is taken as 100%: with either, all new pods start at once"
+            ignored.add(message!(
+                "a maxSurge of {percent}% is taken as 100%: with either, all new pods start at \
+                 once",
+                "maxSurge 为 {percent}%，按 100% 处理：两者都是一次启动全部新 Pod"
             ));
             Ok(Portion::Percent(100))
         }

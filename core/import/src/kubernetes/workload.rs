@@ -13,6 +13,7 @@ use switchyard_scenario::{
     EvictionDelay, Portion, SCENARIO_CONTAINERS_MAX, ServiceKind, Spread, Unsatisfied,
     UpdateStrategy,
 };
+use switchyard_text::{message, phrase};
 
 /// Converts a workload object to services. Returns `None` for kinds that create no pods.
 pub fn convert_workload(
@@ -67,8 +68,9 @@ fn deployment(object: &Object, cx: &mut Context) -> Result<Option<ConvertedServi
     let name = object.name()?;
     read_required(object.node, "spec", |spec| {
         if let (None, Some(_)) = (field(spec, "template"), field(spec, "workloadRef")) {
-            cx.ignored.add(format!(
+            cx.ignored.add(message!(
                 "the {} {name} is taken for the workload that it refers to",
+                "{} {name} 视为它所引用的工作负载",
                 object.kind
             ));
             return Ok(None);
@@ -129,7 +131,10 @@ fn strategy(node: &Node, cx: &mut Context) -> Result<UpdateStrategy, ReadError> 
     if update.surge.is_zero() && update.unavailable.is_zero() {
         Err(ReadError::at(
             node.mark,
-            "maxSurge and maxUnavailable are both 0: then no pod could ever be replaced",
+            phrase!(
+                "maxSurge and maxUnavailable are both 0: then no pod could ever be replaced",
+                "maxSurge 和 maxUnavailable 都是 0：这样就无法替换任何 Pod"
+            ),
         ))
     } else {
         Ok(update)
@@ -146,8 +151,10 @@ fn in_place_strategy(
     let default = UpdateStrategy { surge: Portion::Count(0), unavailable: Portion::Count(1) };
     let update = read_optional(spec, "updateStrategy", |node| {
         if read_optional(node, "type", read_string)?.is_some_and(|kind| kind == "OnDelete") {
-            cx.ignored.add(format!(
-                "the pods of a {workload_kind} are replaced when its image changes, not when they are deleted"
+            cx.ignored.add(message!(
+                "the pods of a {workload_kind} are replaced when its image changes, not when they \
+                 are deleted",
+                "{workload_kind} 的 Pod 在镜像改变时替换，而不是在删除时"
             ));
         }
         read_optional(node, "rollingUpdate", |part| {
@@ -184,7 +191,10 @@ fn stateful_set(object: &Object, cx: &mut Context) -> Result<ConvertedService, R
         service.eviction_delay = EvictionDelay::Never;
         add_default_spread(&mut converted);
         if field(spec, "volumeClaimTemplates").is_some() {
-            cx.ignored.add("volumes are assumed to be available on every node");
+            cx.ignored.add(phrase!(
+                "volumes are assumed to be available on every node",
+                "假定每个节点上都有所需的卷"
+            ));
         }
         let used = [
             "ordinals",
@@ -232,7 +242,10 @@ fn knative(object: &Object, cx: &mut Context) -> Result<ConvertedService, ReadEr
             };
             replicas = read_string(scale)?.parse().unwrap_or(replicas).max(replicas);
         }
-        cx.ignored.add(format!("{name} keeps its initial number of pods, whatever its load"));
+        cx.ignored.add(message!(
+            "{name} keeps its initial number of pods, whatever its load",
+            "无论请求多少，{name} 的 Pod 数都保持不变"
+        ));
         let mut converted = convert_pod_template(name, spec, cx)?;
         converted.service.replicas = replicas.min(SCENARIO_CONTAINERS_MAX as u16);
         add_default_spread(&mut converted);

@@ -3,6 +3,7 @@
 use switchyard_base::clock::Duration;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::ScenarioError;
+use switchyard_text::localise;
 
 const COLUMNS: [&str; 18] = [
     "job number",
@@ -80,18 +81,30 @@ impl Job {
                 ScenarioError { line, column, path: name.to_owned(), message }
             };
             let Some(name) = COLUMNS.get(count) else {
-                return Err(error_at("", format!("more than 18 columns: {word:?} is extra")));
+                return Err(error_at(
+                    "",
+                    localise!(
+                        "more than 18 columns: {word:?} is extra",
+                        "超过 18 列：多出了“{word}”"
+                    ),
+                ));
             };
             let number = number(word).ok_or_else(|| {
                 error_at(
                     name,
-                    format!("{:?} where a number was expected", truncate_for_message(word)),
+                    localise!(
+                        "{:?} where a number was expected",
+                        "这里是“{}”，应为数",
+                        truncate_for_message(word)
+                    ),
                 )
             })?;
             // Clock adjustments can produce negative values, which are harmless in unused columns.
             if number < 0.0 && number != -1.0 && USED.contains(&count) {
-                let message =
-                    format!("{number} where a number from 0 up, or -1 for unknown, was expected");
+                let message = localise!(
+                    "{number} where a number from 0 up, or -1 for unknown, was expected",
+                    "这里是 {number}，应为不小于 0 的数，未知则为 -1"
+                );
                 return Err(error_at(name, message));
             }
             numbers[count] = number;
@@ -99,8 +112,9 @@ impl Job {
         }
         if count < 18 {
             let column = text.trim_end().chars().count() as u32 + 1;
-            let message = format!(
+            let message = localise!(
                 "the line ends after {count} of 18 columns: expected the {} here",
+                "这一行只有 18 列中的 {count} 列：这里应为{}",
                 COLUMNS[count]
             );
             return Err(ScenarioError { line, column, path: String::new(), message });

@@ -9,6 +9,7 @@ use super::names::{
 use super::number::{NumberFormat, size_unit, time_unit};
 use csv::StringRecord;
 use switchyard_base::hint::truncate_for_message;
+use switchyard_text::localise;
 
 /// A normalised column heading: its name in lower case without word separators, and its unit.
 pub(super) struct Heading {
@@ -255,11 +256,14 @@ impl Columns {
         let word = truncate_for_message(&word);
         let heading = truncate_for_message(heading);
         if unit.is_none() {
-            self.notes
-                .push(format!("{word:?} is no unit for the column {heading:?}, and is ignored"));
+            self.notes.push(localise!(
+                "{word:?} is no unit for the column {heading:?}, and is ignored",
+                "“{word}”不是“{heading}”列可用的单位，已忽略"
+            ));
         } else if file_unit.is_some() && file_unit != unit {
-            self.notes.push(format!(
-                "the column {heading:?} is read in {word}, although its heading names another unit"
+            self.notes.push(localise!(
+                "the column {heading:?} is read in {word}, although its heading names another unit",
+                "“{heading}”列按 {word} 读取，未采用列名中的单位"
             ));
         }
         unit.or(file_unit)
@@ -292,11 +296,15 @@ impl Columns {
         let first = truncate_for_message(&header[first.index]);
         let last = truncate_for_message(&header[last.index]);
         self.notes.push(match total.map(|total| truncate_for_message(&header[total.index])) {
-            Some(total) => format!(
-                "the columns from {first:?} to {last:?} are read as bursts in turn, and {total:?} as their total"
+            Some(total) => localise!(
+                "the columns from {first:?} to {last:?} are read as bursts in turn, and {total:?} \
+                 as their total",
+                "从“{first}”到“{last}”的各列被当作依次进行的时间段，“{total}”被当作它们的总和"
             ),
-            None => format!(
-                "the columns from {first:?} to {last:?} are read as bursts in turn: if one is a total, remove it"
+            None => localise!(
+                "the columns from {first:?} to {last:?} are read as bursts in turn: if one is a \
+                 total, remove it",
+                "从“{first}”到“{last}”的各列被当作依次进行的时间段：如果其中一列是总和，请删去该列"
             ),
         });
     }
@@ -429,7 +437,11 @@ pub(super) fn find_heading(heading: &str, header: &StringRecord) -> Option<usize
 /// Returns the note for an unused column with the heading `cell`.
 pub(super) fn unused_column_note(cell: &str) -> String {
     let result = if Heading::parse(cell).is_result_column() { ": the run computes it" } else { "" };
-    format!("the column {:?} is not used{result}", truncate_for_message(cell))
+    localise!(
+        "the column {:?} is not used{result}",
+        "列“{}”未使用{result}",
+        truncate_for_message(cell)
+    )
 }
 
 /// Returns a `(did you mean ...?)` hint if an unknown heading looks like a misspelt name of

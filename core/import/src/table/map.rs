@@ -5,6 +5,7 @@ use super::names::KNOWN_COLUMNS;
 use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
+use switchyard_text::localise;
 
 /// Columns that are only fallbacks for others, and cannot be mapped.
 const FALLBACK_COLUMNS: [&str; 2] = ["time", "walltime"];
@@ -32,8 +33,9 @@ impl ColumnMap {
                 .filter(|name| !FALLBACK_COLUMNS.contains(name));
             let names: Vec<_> = ["work"].into_iter().chain(names).collect();
             let hint = spelling_hint(column, &names);
-            return Err(format!(
+            return Err(localise!(
                 "there is no column {:?}: expected one of {}{hint}",
+                "没有列“{}”：可用的有 {}{hint}",
                 truncate_for_message(column),
                 names.join(", ")
             ));

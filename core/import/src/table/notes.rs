@@ -9,6 +9,7 @@ use super::unit_notes::UnitNotes;
 use csv::StringRecord;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::TaskSpec;
+use switchyard_text::localise;
 
 /// A special condition of a logged job, which is counted and reported in a note.
 #[derive(Clone, Copy)]
@@ -81,8 +82,9 @@ impl Notes {
         if !cells.is_empty() && !is_blank_or_divider(row) {
             self.skipped += 1;
             if self.skipped <= Self::SHOWN_MAX {
-                self.add(format!(
+                self.add(localise!(
                     "line {line} is not a task: {:?}",
+                    "第 {line} 行不是任务：“{}”",
                     truncate_for_message(&cells.join(" "))
                 ));
             }
@@ -99,8 +101,12 @@ impl Notes {
         } else {
             let first: Vec<_> =
                 headings.iter().copied().take(UNUSED_MAX).map(truncate_for_message).collect();
-            self.trailing_note =
-                Some(format!("{} columns are not used: {}, ...", headings.len(), first.join(", ")));
+            self.trailing_note = Some(localise!(
+                "{} columns are not used: {}, ...",
+                "有 {} 列未使用：{} 等",
+                headings.len(),
+                first.join(", ")
+            ));
         }
         let heading = |column: &str| {
             columns.position_of(column).map(|(index, _)| truncate_for_message(&header[index]))
@@ -108,12 +114,17 @@ impl Notes {
         if let (None, Some(start), Some(end)) =
             (heading("length"), heading("start"), heading("end"))
         {
-            self.add(format!(
-                "no column says how long tasks run: a length is the time from {start:?} to {end:?}"
+            self.add(localise!(
+                "no column says how long tasks run: a length is the time from {start:?} to {end:?}",
+                "没有运行时间列：时长按“{end}”减去“{start}”计算"
             ));
         }
         if let (None, Some(nodes)) = (heading("cpu"), heading("nodes")) {
-            self.add(format!("no column says how many processors a task holds: it holds as many as {nodes:?} says"));
+            self.add(localise!(
+                "no column says how many processors a task holds: it holds as many as {nodes:?} \
+                 says",
+                "没有处理器数列：以“{nodes}”作为任务占用的处理器数"
+            ));
         }
         if let Some(slurm) = &survey.slurm {
             if slurm.has_cpu_time {
@@ -132,8 +143,11 @@ impl Notes {
             self.add("no column says when jobs were submitted: each arrives when it started");
         }
         if let Some(arrival) = heading("arrival").filter(|_| survey.may_have_serial_dates) {
-            self.add(format!(
-                "the arrivals in {arrival:?} are read as seconds: write (date) behind that name if they are a spreadsheet's dates"
+            self.add(localise!(
+                "the arrivals in {arrival:?} are read as seconds: write (date) behind that name \
+                 if they are a spreadsheet's dates",
+                "“{arrival}”中的到达时间按秒读取：如果是电子表格的日期序号，\
+                 请在列名后面写上（日期）"
             ));
         }
     }
@@ -180,8 +194,9 @@ impl Notes {
             && !self.devices.iter().any(|name| name == device)
         {
             self.devices.push(device.to_owned());
-            self.add(format!(
+            self.add(localise!(
                 "{:?} is read as a device, which serves one I/O burst at a time",
+                "“{}”被当作设备，同一时间只能处理一段 I/O",
                 truncate_for_message(device)
             ));
         }
@@ -190,8 +205,9 @@ impl Notes {
     /// Adds the notes on assumptions about the whole table, and returns all notes.
     pub fn into_notes(mut self, tasks: &[TaskSpec], sheet: &Sheet, epoch: Epoch) -> Vec<String> {
         if self.step_rows > 0 {
-            self.add(format!(
+            self.add(localise!(
                 "job steps left out, as a job includes its steps: {}",
+                "已略去 {} 行作业步：它们已计入所属的作业",
                 self.step_rows
             ));
         }
@@ -199,7 +215,10 @@ impl Notes {
         for (count, description) in
             self.anomaly_counts.into_iter().zip(ANOMALY_NOTES).filter(|(count, _)| *count > 0)
         {
-            self.add(format!("{count} of {total} jobs {description}"));
+            self.add(localise!(
+                "{count} of {total} jobs {description}",
+                "{total} 个作业中有 {count} 个{description}"
+            ));
         }
         self.note_times(sheet, epoch);
         self.messages.extend(self.units.to_notes(sheet));
@@ -221,8 +240,9 @@ impl Notes {
             self.add("a column without a name is not used");
         }
         if self.skipped > Self::SHOWN_MAX {
-            self.add(format!(
+            self.add(localise!(
                 "further lines that are not tasks: {}",
+                "另有 {} 行不是任务",
                 self.skipped - Self::SHOWN_MAX
             ));
         }
@@ -231,8 +251,10 @@ impl Notes {
 
     fn note_times(&mut self, sheet: &Sheet, epoch: Epoch) {
         if let Some(clock) = self.ambiguous_clock.take() {
-            self.add(format!(
-                "{clock:?} is read as hours and minutes: write (mm:ss) behind the column's name for minutes and seconds"
+            self.add(localise!(
+                "{clock:?} is read as hours and minutes: write (mm:ss) behind the column's name \
+                 for minutes and seconds",
+                "“{clock}”按“时:分”读取：如果是“分:秒”，请在列名后面写上 (mm:ss)"
             ));
         }
         match epoch {
@@ -240,8 +262,10 @@ impl Notes {
             Epoch::Calendar | Epoch::SpreadsheetDays => {
                 self.add("arrivals are dates: they count from the first one")
             }
-            Epoch::Unix(unit) => self
-                .add(format!("arrivals are Unix times in {unit}: they count from the first one")),
+            Epoch::Unix(unit) => self.add(localise!(
+                "arrivals are Unix times in {unit}: they count from the first one",
+                "到达时间是 Unix 时间戳，单位为 {unit}：从最早的一个算起"
+            )),
             Epoch::Midnight => self.add("arrivals are times of day: they count from the first one"),
             Epoch::Overnight => self
                 .add("arrivals are times of day and pass midnight: they count from the first one"),
@@ -254,8 +278,10 @@ impl Notes {
             && !sheet.columns.has_unit(index)
         {
             let heading = truncate_for_message(&sheet.header[index]);
-            self.add(format!(
-                "the numbers of {heading:?} are seconds: write another unit behind that name, such as (min) or (ms)"
+            self.add(localise!(
+                "the numbers of {heading:?} are seconds: write another unit behind that name, \
+                 such as (min) or (ms)",
+                "“{heading}”列的数按秒计算：如果是其他单位，请写在列名后面，如（分钟）或 (ms)"
             ));
         }
     }

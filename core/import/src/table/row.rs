@@ -12,6 +12,7 @@ use csv::StringRecord;
 use switchyard_base::clock::{Duration, LONGEST_MICROS, MICROS_PER_SECOND, Time};
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{Io, ScenarioError, TaskSpec};
+use switchyard_text::localise;
 
 pub(super) use bursts::RowBursts;
 
@@ -143,21 +144,32 @@ impl<'r> Row<'r> {
         self.error(
             column,
             match cause {
-                NumberError::NotANumber => format!("{:?} where {expected} was expected", truncate_for_message(cell)),
-                NumberError::TimeTooLarge => format!(
-                    "{:?} is too large: a time is at most {} s, about 285 years. For a smaller unit, write it behind the \
-                     column's name, such as (ms) or (ns)",
+                NumberError::NotANumber => localise!(
+                    "{:?} where {expected} was expected",
+                    "这里是“{}”，应为{expected}",
+                    truncate_for_message(cell)
+                ),
+                NumberError::TimeTooLarge => localise!(
+                    "{:?} is too large: a time is at most {} s, about 285 years. For a smaller \
+                     unit, write it behind the column's name, such as (ms) or (ns)",
+                    "“{}”太大：时间最多为 {} 秒，约 285 年。如果单位比秒小，请写在列名后面，如 \
+                     (ms) 或 (ns)",
                     truncate_for_message(cell),
                     LONGEST_MICROS / MICROS_PER_SECOND
                 ),
                 NumberError::AmbiguousDate => {
-                    format!("{:?} may begin with the day or with the month: write dates as 2026-01-31", truncate_for_message(cell))
+                    localise!(
+                        "{:?} may begin with the day or with the month: write dates as 2026-01-31",
+                        "无法判断“{}”是日在前还是月在前：日期请写成 2026-01-31 的形式",
+                        truncate_for_message(cell)
+                    )
                 }
                 NumberError::Ambiguous => {
                     let as_integer = cell.replace(',', "");
-let as_decimal = cell.replace(',', ".");
-                    format!(
+                    let as_decimal = cell.replace(',', ".");
+                    localise!(
                         "{:?} may be {} or {}: write it without the comma",
+                        "“{}”可能是 {} 或 {}：请去掉逗号",
                         truncate_for_message(cell),
                         truncate_for_message(&as_integer),
                         truncate_for_message(&as_decimal)
@@ -238,9 +250,8 @@ let as_decimal = cell.replace(',', ".");
             return Ok(Some(Duration(length.0 / processors.max(1))));
         }
         match (self.instant("start")?, self.instant("end")?) {
-            (Some(start), Some(end)) if end < start => {
-                Err(self.error("end", "this end is before its start".to_owned()))
-            }
+            (Some(start), Some(end)) if end < start => Err(self
+                .error("end", localise!("this end is before its start", "结束时间早于开始时间"))),
             (Some(start), Some(end)) => Ok(Some(end.since(start))),
             _ => Ok(None),
         }
@@ -251,8 +262,13 @@ let as_decimal = cell.replace(',', ".");
         match self.instant("due")? {
             Some(due) if due > arrival => Ok(Some(due.since(arrival))),
             Some(_) => {
-                let error = self
-                    .error("due", "this deadline is not after the arrival of its task".to_owned());
+                let error = self.error(
+                    "due",
+                    localise!(
+                        "this deadline is not after the arrival of its task",
+                        "截止时间应晚于任务的到达时间"
+                    ),
+                );
                 Err(ScenarioError { path: "deadline".to_owned(), ..error })
             }
             None => self.time("deadline"),
@@ -400,10 +416,17 @@ let as_decimal = cell.replace(',', ".");
     fn missing_error(&self, column: &str) -> ScenarioError {
         let width = self.columns.width;
         if self.record.len() < width {
-            let message = format!("{} columns where the header has {width}", self.record.len());
+            let message = localise!(
+                "{} columns where the header has {width}",
+                "这一行有 {} 列，而表头有 {width} 列",
+                self.record.len()
+            );
             ScenarioError { column: 1, path: String::new(), ..self.error(column, message) }
         } else {
-            self.error(column, "nothing where a time was expected".to_owned())
+            self.error(
+                column,
+                localise!("nothing where a time was expected", "这里应有时间，却是空的"),
+            )
         }
     }
 
@@ -419,8 +442,11 @@ let as_decimal = cell.replace(',', ".");
         if self.record.iter().skip(width).any(|cell| !cell.is_empty()) {
             let advice =
                 "put a cell with a comma in it in quotes, or semicolons between the columns";
-            let message =
-                format!("{} columns where the header has {width}: {advice}", self.record.len());
+            let message = localise!(
+                "{} columns where the header has {width}: {advice}",
+                "这一行有 {} 列，而表头有 {width} 列：{advice}",
+                self.record.len()
+            );
             return Err(ScenarioError {
                 column: width as u32 + 1,
                 path: String::new(),
@@ -448,7 +474,10 @@ let as_decimal = cell.replace(',', ".");
             deadline: self.deadline(arrival)?,
             estimate: self.positive_duration("estimate")?,
             weight: weight.map_err(|_| {
-                self.error("weight", "a whole number from 1 up was expected".to_owned())
+                self.error(
+                    "weight",
+                    localise!("a whole number from 1 up was expected", "应为不小于 1 的整数"),
+                )
             })?,
             period: self.positive_duration("period")?,
             io: self.io()?,

@@ -13,6 +13,7 @@ use super::space_separated;
 use csv::{Reader, ReaderBuilder, StringRecord, Trim};
 use std::borrow::Cow;
 use switchyard_scenario::ScenarioError;
+use switchyard_text::{localise, phrase};
 
 /// The number of lines searched for the header.
 pub(super) const HEAD_LINES_MAX: usize = 60;
@@ -404,9 +405,11 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
         };
     }
     let Some((separator, rows)) = cells(head) else {
-        return ScenarioError::without_position(
-            "there is no table here: expected a row that names its columns, such as name,arrival,length",
-        )
+        return ScenarioError::without_position(phrase!(
+            "there is no table here: expected a row that names its columns, such as \
+             name,arrival,length",
+            "这里没有表格：应有一行列名，如 name,arrival,length"
+        ))
         .into();
     };
     let first = &rows[0];
@@ -429,8 +432,10 @@ fn no_header_error(head: &str, map: &ColumnMap) -> TableError {
     };
     let line = first.position().map_or(1, |position| position.line() as u32);
     let names = guess_columns(&rows).join(delimiter);
-    let message = format!(
-        "the header row is missing: put a line that names the columns above this one, such as\n{names}"
+    let message = localise!(
+        "the header row is missing: put a line that names the columns above this one, such \
+         as\n{names}",
+        "缺少表头：请在这一行上面加一行列名，例如\n{names}"
     );
     ScenarioError { line, column: 1, path: String::new(), message }.into()
 }
@@ -477,7 +482,10 @@ fn missing_error(column: &str, header: &StringRecord, hint: &str) -> ScenarioErr
         .map(switchyard_base::hint::truncate_for_message)
         .collect();
     let line = header.position().map_or(1, |position| position.line() as u32);
-    let message =
-        format!("the column {column:?} is missing: the header names {}{hint}", names.join(", "));
+    let message = localise!(
+        "the column {column:?} is missing: the header names {}{hint}",
+        "缺少列“{column}”：表头中有 {}{hint}",
+        names.join(", ")
+    );
     ScenarioError { line, column: 1, path: String::new(), message }
 }

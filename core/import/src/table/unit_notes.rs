@@ -5,6 +5,7 @@ use super::row::{Row, RowBursts};
 use super::sheet::Sheet;
 use super::units::{split_unit, unit_symbol};
 use switchyard_base::hint::truncate_for_message;
+use switchyard_text::localise;
 
 /// The columns of times whose units are compared.
 const TIMES: [&str; 8] =
@@ -85,8 +86,9 @@ impl UnitNotes {
     pub fn to_notes(&self, sheet: &Sheet) -> Vec<String> {
         let mut notes = Vec::new();
         for unit in self.inherited.iter().copied().filter(|unit| *unit != 1.0).map(unit_symbol) {
-            notes.push(format!(
-                "bursts without a unit are read in {unit}, like the first CPU burst of their job"
+            notes.push(localise!(
+                "bursts without a unit are read in {unit}, like the first CPU burst of their job",
+                "没有写单位的时间段按 {unit} 读取，与该作业的第一段 CPU 时间相同"
             ));
         }
         let length = &self.columns[LENGTH];
@@ -109,9 +111,11 @@ impl UnitNotes {
             columns.filter(|(units, _)| units.has_bare_number && units.written.is_empty())
         {
             if let (Some(bare), Some(other)) = (heading(column), &other) {
-                notes.push(format!(
-                    "the {column} column {bare:?} has no unit and is read as seconds, unlike {other:?}: write its unit behind its \
-                     name, such as (ms)"
+                notes.push(localise!(
+                    "the {column} column {bare:?} has no unit and is read as seconds, unlike \
+                     {other:?}: write its unit behind its name, such as (ms)",
+                    "“{bare}”没有写单位，按秒读取，与“{other}”的单位不同：请在列名后面写上单位，\
+                     如 (ms)"
                 ));
             }
         }

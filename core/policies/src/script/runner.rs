@@ -9,6 +9,7 @@ use switchyard_base::hint::{nearest_word, truncate_for_message};
 use switchyard_base::interpreter::{
     self, Call, CallResult, Function, Reply, Request, ScriptOutline, ScriptValue, State,
 };
+use switchyard_text::localise;
 
 /// Base limit on the operations of one call.
 const OPERATIONS_MAX: u64 = 100_000;
@@ -44,12 +45,19 @@ pub(super) fn compile(role: Role, script: &Script) -> Result<ScriptOutline, Scri
             Some(function) => {
                 return Err(ScriptError::new(
                     function.line,
-                    format!("this function must begin {signature}"),
+                    localise!(
+                        "this function must begin {signature}",
+                        "这个函数的开头应为 {signature}"
+                    ),
                 ));
             }
             None if index == 0 => {
-                let missing =
-                    |line| ScriptError::new(line, format!("the script must define {signature}"));
+                let missing = |line| {
+                    ScriptError::new(
+                        line,
+                        localise!("the script must define {signature}", "脚本必须定义 {signature}"),
+                    )
+                };
                 let misspelt = outline.functions.iter().find(is_similar);
                 return Err(misspelt.map_or_else(
                     || missing(1),
@@ -156,7 +164,10 @@ impl Runner {
             Reply::Aborted(fault, _) | Reply::Failed(fault) => fault,
             _ => ScriptError::new(
                 0,
-                format!("{function} took too many operations at one moment of simulated time"),
+                localise!(
+                    "{function} took too many operations at one moment of simulated time",
+                    "{function} 在同一模拟时刻的运算次数过多"
+                ),
             ),
         };
         self.fail(function, fault)
@@ -192,7 +203,10 @@ impl Runner {
             function,
             ScriptError::new(
                 self.return_line.get(),
-                format!("{function} returned {value}: expected {expected}"),
+                localise!(
+                    "{function} returned {value}: expected {expected}",
+                    "{function} 返回了 {value}：应为{expected}"
+                ),
             ),
         )
     }

@@ -7,16 +7,23 @@ use crate::{
     TaskSpec,
 };
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
+use switchyard_text::{localise, message, phrase};
 
 pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
     check_duration("context_switch", additions.context_switch)?;
     check_duration("warm_up", additions.warm_up)?;
     if scenario.until.is_some_and(|until| additions.warm_up.0 >= until.0) {
-        return Err(Problem::new("warm_up", "the warm-up must end before the run does"));
+        return Err(Problem::new(
+            "warm_up",
+            phrase!("the warm-up must end before the run does", "预热必须在运行结束之前结束"),
+        ));
     }
     additions.autoscale.check(scenario)?;
     if additions.workload.len() > scenario.workload.len() {
-        return Err(Problem::new("workload", "there is no such source"));
+        return Err(Problem::new(
+            "workload",
+            phrase!("there is no such source", "没有这个任务来源"),
+        ));
     }
     for (source, source_additions) in additions.workload.iter().enumerate() {
         check_source(source_additions, &scenario.workload[source])
@@ -29,7 +36,7 @@ pub(crate) fn check(additions: &Additions, scenario: &Scenario) -> CheckResult {
             .filter(|(_, task_additions)| !task_additions.io_bursts.is_empty())
         {
             let task = scenario.workload.get(source).and_then(|source| source.tasks.get(index));
-            task.ok_or_else(|| Problem::new("", "there is no such task"))
+            task.ok_or_else(|| Problem::new("", phrase!("there is no such task", "没有这个任务")))
                 .and_then(|task| {
                     check_bursts(&task_additions.io_bursts, task, scenario.policies.binding)
                 })
@@ -50,7 +57,10 @@ fn check_source(source_additions: &SourceAdditions, source: &Source) -> CheckRes
     {
         return Err(Problem::new(
             "",
-            "calls and patience need clients: join the parts with RunConfig::new",
+            phrase!(
+                "calls and patience need clients: join the parts with RunConfig::new",
+                "calls 和 patience 需要客户端：请用 RunConfig::new 组合这两部分"
+            ),
         ));
     }
     for (index, call) in source_additions.calls.iter().enumerate() {
@@ -74,13 +84,21 @@ fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> 
         .served_classes(scenario)
         .chain(scalers.map(|scaler| (&scaler.service, &scaler.class)));
     let message = match scenario.services.iter().find(|service| service.name == *name) {
-        None => format!("there is no service {name:?}"),
-        Some(service) if service.kind == ServiceKind::Job => "a job serves no requests".to_owned(),
+        None => localise!("there is no service {name:?}", "没有服务“{name}”"),
+        Some(service) if service.kind == ServiceKind::Job => {
+            localise!("a job serves no requests", "作业不处理请求")
+        }
         _ if scenario.until.is_none() => {
-            "a service never stops: set until to end the run".to_owned()
+            localise!(
+                "a service never stops: set until to end the run",
+                "服务不会自行停止：请写明运行何时结束"
+            )
         }
         _ if pairs.any(|(service, other)| (service == name) != (other == class)) => {
-            "a service serves one class, and a class has one service".to_owned()
+            localise!(
+                "a service serves one class, and a class has one service",
+                "一个服务只能服务一个类别，一个类别也只能有一个服务"
+            )
         }
         _ => {
             return super::elastic::check_routable_class(scenario, class)
@@ -92,7 +110,10 @@ fn check_served_by(additions: &Additions, scenario: &Scenario, index: usize) -> 
 
 fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckResult {
     if task.io.is_some() {
-        return Err(Problem::new("io_bursts", "a task has io or io_bursts, not both"));
+        return Err(Problem::new(
+            "io_bursts",
+            phrase!("a task has io or io_bursts, not both", "io 和 io_bursts 只能设置一个"),
+        ));
     }
     let mut previous = None;
     for (index, burst @ &IoBurst { after, length, .. }) in bursts.iter().enumerate() {
@@ -100,19 +121,29 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckR
         if let Some(previous) = previous.replace(after).filter(|previous| after <= *previous) {
             return Err(Problem::new(
                 path,
-                format!("{after} is out of order: expected more than {previous}"),
+                message!(
+                    "{after} is out of order: expected more than {previous}",
+                    "{after} 的位置不对：应大于 {previous}"
+                ),
             ));
         }
         if after > task.work {
             return Err(Problem::new(
                 path,
-                format!("{after} is more than the task's work of {}", task.work),
+                message!(
+                    "{after} is more than the task's work of {}",
+                    "{after} 超过了任务的工作量 {}",
+                    task.work
+                ),
             ));
         }
         if !burst.is_allowed_under(binding, task.work) {
             return Err(Problem::new(
                 path,
-                "a task begins or ends with I/O only under early binding",
+                phrase!(
+                    "a task begins or ends with I/O only under early binding",
+                    "只有在早绑定下，任务才能以 I/O 开始或结束"
+                ),
             ));
         }
         check_duration(&format!("io_bursts.{index}.length"), length)?;
@@ -122,7 +153,7 @@ fn check_bursts(bursts: &[IoBurst], task: &TaskSpec, binding: Binding) -> CheckR
 
 fn check_duration(path: &str, length: Duration) -> CheckResult {
     if length.0 > LONGEST_MICROS {
-        Err(Problem::new(path, "a time beyond 285 years"))
+        Err(Problem::new(path, phrase!("a time beyond 285 years", "时间超过 285 年")))
     } else {
         Ok(())
     }

@@ -7,6 +7,7 @@ use super::{CheckResult, Problem};
 use crate::{Batch, BatchJob, BatchStage, Binding, Scenario};
 use switchyard_base::clock::LONGEST_MICROS;
 use switchyard_base::hint::spelling_hint;
+use switchyard_text::{message, phrase};
 
 pub(super) const JOBS_MAX: f64 = 2_000.0;
 const STAGES_MAX: f64 = 32.0;
@@ -23,13 +24,19 @@ pub(super) fn check(
     if scenario.policies.binding != Binding::Late {
         return Err(Problem::new(
             "policies.binding",
-            "jobs wait until nodes have room: say binding: late",
+            phrase!(
+                "jobs wait until nodes have room: say binding: late",
+                "作业要等节点有空位才分配：请写 binding: late"
+            ),
         ));
     }
     if batch.speculate && scenario.until.is_none() {
         return Err(Problem::new(
             "until",
-            "speculation runs while a job is open: set until to end the run",
+            phrase!(
+                "speculation runs while a job is open: set until to end the run",
+                "只要还有作业未完成，推测执行就不会停：请写明运行何时结束"
+            ),
         ));
     }
     check_rules(batch)
@@ -43,12 +50,18 @@ fn check_rules(batch: &Batch) -> CheckResult {
         let check = || {
             check_name("name", Some(&queue.name))?;
             if batch.queue_index(Some(&queue.name)) != Some(index) {
-                return Err(Problem::new("name", "another queue has this name"));
+                return Err(Problem::new(
+                    "name",
+                    phrase!("another queue has this name", "已有同名的队列"),
+                ));
             }
             if queue.parent.is_some()
                 && batch.queue_index(queue.parent.as_deref()).is_none_or(|parent| parent >= index)
             {
-                return Err(Problem::new("parent", "expected a queue listed before this one"));
+                return Err(Problem::new(
+                    "parent",
+                    phrase!("expected a queue listed before this one", "应为写在它前面的某个队列"),
+                ));
             }
             check_range("weight", queue.weight.into(), 1.0, 1e6)
                 .and(check_range("max", queue.max, 0.0, 1.0))
@@ -91,10 +104,10 @@ fn check_jobs(
 fn check_job(batch: &Batch, job: &BatchJob, earlier_jobs: &[BatchJob]) -> CheckResult {
     check_name("name", Some(&job.name))?;
     if earlier_jobs.iter().any(|other| other.name == job.name) {
-        return Err(Problem::new("name", "another job has this name"));
+        return Err(Problem::new("name", phrase!("another job has this name", "已有同名的作业")));
     }
     if job.arrival.0 > LONGEST_MICROS {
-        return Err(Problem::new("arrival", "a time beyond 285 years"));
+        return Err(Problem::new("arrival", phrase!("a time beyond 285 years", "时间超过 285 年")));
     }
     check_range("priority", job.priority.into(), -1e6, 1e6)?;
     check_range("stages", job.stages.len() as f64, 1.0, STAGES_MAX)?;
@@ -102,18 +115,34 @@ fn check_job(batch: &Batch, job: &BatchJob, earlier_jobs: &[BatchJob]) -> CheckR
         return if batch.queues.is_empty() {
             Ok(())
         } else {
-            Err(Problem::new("", "where there are queues, every job names its queue"))
+            Err(Problem::new(
+                "",
+                phrase!(
+                    "where there are queues, every job names its queue",
+                    "定义了队列之后，每个作业都要写明所属队列"
+                ),
+            ))
         };
     };
     if batch.queue_index(Some(name)).is_none() {
         let candidates: Vec<_> = batch.queues.iter().map(|queue| queue.name.as_str()).collect();
         return Err(Problem::new(
             "queue",
-            format!("there is no queue {name:?}{}", spelling_hint(name, &candidates)),
+            message!(
+                "there is no queue {name:?}{}",
+                "没有队列“{name}”{}",
+                spelling_hint(name, &candidates)
+            ),
         ));
     }
     if batch.queues.iter().any(|queue| queue.parent == job.queue) {
-        Err(Problem::new("queue", "this queue has child queues: name one of them"))
+        Err(Problem::new(
+            "queue",
+            phrase!(
+                "this queue has child queues: name one of them",
+                "这个队列下面还有子队列：请写其中一个"
+            ),
+        ))
     } else {
         Ok(())
     }
@@ -150,7 +179,13 @@ fn check_stage(scenario: &Scenario, stage: &BatchStage) -> CheckResult {
     let max_tasks = counts.sum::<f64>();
     let may_grow = !(scenario.script.is_empty() && scenario.pools().is_empty());
     if f64::from(stage.gang) > max_tasks && !may_grow {
-        Err(Problem::new("gang", format!("all nodes together hold {max_tasks} of these tasks")))
+        Err(Problem::new(
+            "gang",
+            message!(
+                "all nodes together hold {max_tasks} of these tasks",
+                "所有节点加起来只放得下 {max_tasks} 个这样的任务"
+            ),
+        ))
     } else {
         Ok(())
     }

@@ -6,6 +6,7 @@ use std::collections::BTreeSet;
 use switchyard_base::clock::{Duration, LONGEST_MICROS, Time};
 use switchyard_base::dist::Fault;
 use switchyard_base::hint::spelling_hint;
+use switchyard_text::{localise, message, phrase};
 
 /// Maximum capacity or demand of one resource. The simulation stores amounts as 32-bit thousandths.
 pub(super) const AMOUNT_MAX: f64 = 4_000_000.0;
@@ -20,7 +21,13 @@ pub(super) fn check_range(path: &str, value: f64, min: f64, max: f64) -> CheckRe
     if (min..=max).contains(&value) {
         Ok(())
     } else {
-        Err(Problem::new(path, format!("{value} is out of range: expected {min} to {max}")))
+        Err(Problem::new(
+            path,
+            message!(
+                "{value} is out of range: expected {min} to {max}",
+                "{value} 超出范围：应为 {min} 到 {max}"
+            ),
+        ))
     }
 }
 
@@ -30,7 +37,10 @@ pub(super) fn check_positive(path: &str, value: Duration) -> CheckResult {
     } else {
         Err(Problem::new(
             path,
-            format!("{value} is out of range: expected a length of time above 0"),
+            message!(
+                "{value} is out of range: expected a length of time above 0",
+                "{value} 超出范围：应为大于 0 的时长"
+            ),
         ))
     }
 }
@@ -43,8 +53,9 @@ pub(super) fn check_name(path: &str, name: Option<&str>) -> CheckResult {
     {
         Err(Problem::new(
             path,
-            format!(
-                "a name has 1 to {NAME_LENGTH_MAX} characters, none of them a control character"
+            message!(
+                "a name has 1 to {NAME_LENGTH_MAX} characters, none of them a control character",
+                "名称应有 1 到 {NAME_LENGTH_MAX} 个字符，不能含有控制字符"
             ),
         ))
     } else {
@@ -59,7 +70,10 @@ impl NodeSpec {
         if self.count == 0 {
             return Err(Problem::new(
                 "count",
-                "0 nodes: expected at least 1, or leave the entry out",
+                phrase!(
+                    "0 nodes: expected at least 1, or leave the entry out",
+                    "0 个节点：至少 1 个，否则请删去这一项"
+                ),
             ));
         }
         check_range("cpu", self.cpu, 0.001, AMOUNT_MAX)?;
@@ -102,18 +116,27 @@ impl Source {
                 let class = &self.class;
                 Err(Problem::new(
                     "",
-                    format!(
-                        "nothing sends work to {class:?}: give it arrivals, or name it in the calls of another source"
+                    message!(
+                        "nothing sends work to {class:?}: give it arrivals, or name it in the \
+                         calls of another source",
+                        "“{class}”收不到任何任务：请给它加上 arrivals，或把它写进另一个来源的 \
+                         calls"
                     ),
                 ))
             }
             (None, true) => Err(Problem::new(
                 "",
-                "a source has tasks, or arrivals and service: this one has neither",
+                phrase!(
+                    "a source has tasks, or arrivals and service: this one has neither",
+                    "来源应有 tasks，或者 arrivals 和 service：这里都没有"
+                ),
             )),
             (Some(_), false) => Err(Problem::new(
                 "arrivals",
-                "a source has tasks or arrivals, not both: write two sources",
+                phrase!(
+                    "a source has tasks or arrivals, not both: write two sources",
+                    "来源只能有 tasks 或 arrivals 之一：请写成两个来源"
+                ),
             )),
             (None, false) => self.check_listed(&defaults, largest, regions, tasks),
             (Some(arrivals), true) => {
@@ -144,14 +167,20 @@ impl Source {
         if let Some((key, _)) = generator_fields.iter().find(|(_, is_set)| *is_set) {
             return Err(Problem::new(
                 *key,
-                format!("{key} belongs to arrivals, and this source has its tasks written out"),
+                message!(
+                    "{key} belongs to arrivals, and this source has its tasks written out",
+                    "{key} 用于 arrivals，而这个来源的任务是逐个列出的"
+                ),
             ));
         }
         *tasks += self.tasks.len();
         if *tasks > LISTED_TASKS_MAX {
             return Err(Problem::new(
                 "tasks",
-                format!("more than {LISTED_TASKS_MAX} tasks in all"),
+                message!(
+                    "more than {LISTED_TASKS_MAX} tasks in all",
+                    "任务总数超过 {LISTED_TASKS_MAX}"
+                ),
             ));
         }
         let mut last_demand = None;
@@ -160,7 +189,10 @@ impl Source {
             check_name("name", task.name.as_deref()).map_err(add_path)?;
             check_name("class", task.class.as_deref()).map_err(add_path)?;
             if task.arrival.0 > LONGEST_MICROS || task.work.0 > LONGEST_MICROS {
-                return Err(add_path(Problem::new("", "a time beyond 285 years")));
+                return Err(add_path(Problem::new(
+                    "",
+                    phrase!("a time beyond 285 years", "时间超过 285 年"),
+                )));
             }
             check_range("output", task.output, 0.0, 1e12).map_err(add_path)?;
             let attributes = task.declared_attributes();
@@ -180,7 +212,10 @@ impl Source {
         if self.key.is_some() {
             return Err(Problem::new(
                 "keys",
-                "each task draws one of keys, or all have the same key: write one of the two",
+                phrase!(
+                    "each task draws one of keys, or all have the same key: write one of the two",
+                    "任务各从 keys 中取一个键，或者都用同一个 key：只能写其中之一"
+                ),
             ));
         }
         check_range("keys.count", keys.count.into(), 1.0, KEYS_MAX)?;
@@ -191,23 +226,37 @@ impl Source {
         let Some(service) = &self.service else {
             return Err(Problem::new(
                 "",
-                "\"service\" is missing: how much work is a task? such as service: {exponential: {mean: 1s}}",
+                phrase!(
+                    "\"service\" is missing: how much work is a task? such as service: \
+                     {exponential: {mean: 1s}}",
+                    "缺少“service”：每个任务的工作量是多少？例如 service: {exponential: {mean: \
+                     1s}}"
+                ),
             ));
         };
         check_distribution("service", service)?;
         if self.limit == Some(0) {
             return Err(Problem::new(
                 "limit",
-                "0 tasks: expected at least 1, or leave the source out",
+                phrase!(
+                    "0 tasks: expected at least 1, or leave the source out",
+                    "0 个任务：至少 1 个，否则请删去这个来源"
+                ),
             ));
         }
         if self.end.is_some_and(|end| end <= self.start) {
-            return Err(Problem::new("end", "a source ends after it starts"));
+            return Err(Problem::new(
+                "end",
+                phrase!("a source ends after it starts", "来源的结束应晚于开始"),
+            ));
         }
         match (self.limit, self.end, until) {
             (None, None, None) => Err(Problem::new(
                 "",
-                "this source never ends: give it a limit or an end, or the scenario an until",
+                phrase!(
+                    "this source never ends: give it a limit or an end, or the scenario an until",
+                    "这个来源永不结束：请给它 limit 或 end，或者给场景写 until"
+                ),
             )),
             _ => Ok(()),
         }
@@ -241,7 +290,10 @@ pub(super) fn check_attributes(attributes: &DeclaredAttributes, regions: &Region
     if let Some(io) = attributes.io {
         check_positive("io.every", io.every)?;
         if io.length.0 > LONGEST_MICROS {
-            return Err(Problem::new("io.length", "a time beyond 285 years"));
+            return Err(Problem::new(
+                "io.length",
+                phrase!("a time beyond 285 years", "时间超过 285 年"),
+            ));
         }
     }
     check_range("weight", attributes.weight.unwrap_or(1).into(), 1.0, WEIGHT_MAX.into())?;
@@ -281,15 +333,21 @@ impl LargestNodes {
         for (index, resource) in ["cpu", "memory", "disk"].into_iter().enumerate() {
             let max = self.0.iter().map(|size| size[index]).fold(0.0, f64::max);
             if demand[index] > max {
-                let message =
-                    format!("no node can ever hold {}: the largest has {max}", demand[index]);
+                let message = localise!(
+                    "no node can ever hold {}: the largest has {max}",
+                    "没有节点放得下 {}：最大的只有 {max}",
+                    demand[index]
+                );
                 return Err(Problem::new(resource, message));
             }
         }
         let [cpu, memory, disk] = demand;
         Err(Problem::new(
             "",
-            format!("no node has cpu {cpu}, memory {memory} and disk {disk} together"),
+            message!(
+                "no node has cpu {cpu}, memory {memory} and disk {disk} together",
+                "没有一个节点同时有 cpu {cpu}、memory {memory} 和 disk {disk}"
+            ),
         ))
     }
 }
@@ -375,14 +433,15 @@ fn unknown_region(path: &str, region: &str, regions: &BTreeSet<String>) -> Probl
     let candidates: Vec<_> =
         regions.iter().map(String::as_str).take(super::LISTED_NAMES_MAX).collect();
     let listed = if candidates.is_empty() {
-        "none: no node has one".to_owned()
+        localise!("none: no node has one", "没有：所有节点都不属于任何区域")
     } else {
         candidates.join(", ")
     };
     Problem::new(
         path,
-        format!(
+        message!(
             "there is no region {region:?}: the regions are {listed}{}",
+            "没有区域“{region}”：已有的区域是 {listed}{}",
             spelling_hint(region, &candidates)
         ),
     )

@@ -6,6 +6,7 @@ use super::{CheckResult, Problem, common};
 use crate::input::CORRUPTION_UNSUPPORTED;
 use crate::{Compare, Scenario};
 use switchyard_consensus::ControlPolicy;
+use switchyard_text::{message, phrase};
 
 /// Maximum number of protocols besides the scenario's main one. At most six run side by side.
 const OTHERS_MAX: usize = 5;
@@ -15,7 +16,11 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
     if scenario.disks.is_some() && abilities.is_none() {
         return Err(Problem::new(
             "disks",
-            "there are no control nodes: the scenario has no control plane such as control: raft",
+            phrase!(
+                "there are no control nodes: the scenario has no control plane such as control: \
+                 raft",
+                "没有控制节点：场景中没有 control: raft 这样的控制平面"
+            ),
         ));
     }
     if let Some(abilities) = abilities {
@@ -25,7 +30,13 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             return Err(Problem::new("faults.random.corrupt_disk", CORRUPTION_UNSUPPORTED));
         }
         if !scenario.logs.is_empty() && !abilities.logs {
-            return Err(Problem::new("logs", "unsupported: this protocol starts with empty logs"));
+            return Err(Problem::new(
+                "logs",
+                phrase!(
+                    "unsupported: this protocol starts with empty logs",
+                    "不支持：这个协议只能从空日志启动"
+                ),
+            ));
         }
         for (index, step) in scenario.script.iter().enumerate() {
             step.input
@@ -41,13 +52,22 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
 
 fn check_lanes(scenario: &Scenario, compare: &Compare, is_replicated: bool) -> CheckResult {
     if !is_replicated || compare.with.iter().any(|other| other.abilities().is_none()) {
-        return Err(Problem::new("compare", "expected a replicated control plane in every lane"));
+        return Err(Problem::new(
+            "compare",
+            phrase!(
+                "expected a replicated control plane in every lane",
+                "每一栏都需要多副本的控制平面"
+            ),
+        ));
     }
     if compare.with.len() > OTHERS_MAX {
         let len = compare.with.len();
         return Err(Problem::new(
             "compare.with",
-            format!("{len} entries: expected at most {OTHERS_MAX}"),
+            message!(
+                "{len} entries: expected at most {OTHERS_MAX}",
+                "{len} 项：最多 {OTHERS_MAX} 项"
+            ),
         ));
     }
     if !compare.probe.is_zero() {

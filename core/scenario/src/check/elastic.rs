@@ -7,6 +7,7 @@ use crate::{
     Portion, REGION, ScaleMetric, ScalingBehaviour, Scenario, ServiceKind,
 };
 use switchyard_base::clock::Duration;
+use switchyard_text::{message, phrase};
 
 /// Maximum number of nodes that hold sharded data. Nodes that join beyond this limit get none.
 pub const DATA_NODES_MAX: usize = 256;
@@ -24,7 +25,10 @@ pub(super) fn check(scenario: &Scenario, workers: usize) -> CheckResult {
     if scenario.until.is_none() {
         return Err(Problem::new(
             "until",
-            "autoscalers and data never stop: set until to end the run",
+            phrase!(
+                "autoscalers and data never stop: set until to end the run",
+                "自动伸缩和数据迁移不会自行停止：请写明运行何时结束"
+            ),
         ));
     }
     if let Some(autoscale) = &scenario.autoscale {
@@ -38,7 +42,13 @@ pub(super) fn check(scenario: &Scenario, workers: usize) -> CheckResult {
 /// Checks that the list at `path` is not too long, and calls `check` with each of its indices.
 fn check_each(path: &str, length: usize, check: &dyn Fn(usize) -> CheckResult) -> CheckResult {
     if length > LIST_MAX {
-        return Err(Problem::new(path, format!("{length} entries: expected at most {LIST_MAX}")));
+        return Err(Problem::new(
+            path,
+            message!(
+                "{length} entries: expected at most {LIST_MAX}",
+                "{length} 项：最多 {LIST_MAX} 项"
+            ),
+        ));
     }
     (0..length)
         .try_for_each(|index| check(index).map_err(|problem| problem.within(index).within(path)))
@@ -60,21 +70,36 @@ fn check_horizontal(
 ) -> CheckResult {
     let HorizontalScaling { service: name, every, schedule, .. } = scaler;
     let Some(service) = scenario.services.iter().find(|service| service.name == *name) else {
-        return Err(Problem::new("service", format!("there is no service {name:?}")));
+        return Err(Problem::new(
+            "service",
+            message!("there is no service {name:?}", "没有服务“{name}”"),
+        ));
     };
     if service.kind != ServiceKind::Service {
-        return Err(Problem::new("service", "jobs and daemons are not scaled"));
+        return Err(Problem::new(
+            "service",
+            phrase!("jobs and daemons are not scaled", "作业和守护进程不能自动伸缩"),
+        ));
     }
     check_routable_class(scenario, &scaler.class).map_err(|problem| problem.within("class"))?;
     if earlier.iter().any(|other| other.service == *name || other.class == scaler.class) {
-        return Err(Problem::new("", "a service has one autoscaler, and a class one service"));
+        return Err(Problem::new(
+            "",
+            phrase!(
+                "a service has one autoscaler, and a class one service",
+                "一个服务只能有一个伸缩器，一个类别只能由一个服务处理"
+            ),
+        ));
     }
     if scaler.metric == ScaleMetric::Cpu
         && service.requests.cpu.or(service.limits.cpu).is_none_or(|cpu| cpu < 0.001)
     {
         return Err(Problem::new(
             "metric",
-            "the service requests no cpu, so it has no utilisation",
+            phrase!(
+                "the service requests no cpu, so it has no utilisation",
+                "这个服务没有请求 cpu，无法计算利用率"
+            ),
         ));
     }
     let others =
@@ -131,9 +156,15 @@ fn check_window(path: &str, length: Duration, every: Duration) -> CheckResult {
 /// binding.
 pub(super) fn check_routable_class(scenario: &Scenario, class: &str) -> CheckResult {
     if !scenario.classes().contains(&class) {
-        Err(Problem::new("", format!("there is no class {class:?}")))
+        Err(Problem::new("", message!("there is no class {class:?}", "没有类别“{class}”")))
     } else if scenario.policies.binding == Binding::Late {
-        Err(Problem::new("", "tasks are routed to containers and shards only with binding: early"))
+        Err(Problem::new(
+            "",
+            phrase!(
+                "tasks are routed to containers and shards only with binding: early",
+                "只有 binding: early 时，任务才能按容器和分片路由"
+            ),
+        ))
     } else {
         Ok(())
     }
@@ -142,12 +173,18 @@ pub(super) fn check_routable_class(scenario: &Scenario, class: &str) -> CheckRes
 fn check_pool(pool: &Pool, earlier: &[Pool], workers: usize) -> CheckResult {
     check_name("name", Some(&pool.name))?;
     if earlier.iter().any(|other| other.name == pool.name) {
-        return Err(Problem::new("name", "another pool has this name"));
+        return Err(Problem::new(
+            "name",
+            phrase!("another pool has this name", "已有同名的节点池"),
+        ));
     }
     if pool.node.name.is_some() || pool.node.count != 1 {
         return Err(Problem::new(
             "node",
-            "a pool names and counts its nodes: leave name and count out",
+            phrase!(
+                "a pool names and counts its nodes: leave name and count out",
+                "节点的名称和数量由节点池决定：请去掉 name 和 count"
+            ),
         ));
     }
     pool.node.check().map_err(|problem| problem.within("node"))?;
@@ -165,7 +202,10 @@ fn check_nodes(nodes: &NodeScaling) -> CheckResult {
 
 fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> CheckResult {
     if workers > DATA_NODES_MAX {
-        return Err(Problem::new("", format!("more than {DATA_NODES_MAX} nodes")));
+        return Err(Problem::new(
+            "",
+            message!("more than {DATA_NODES_MAX} nodes", "节点超过 {DATA_NODES_MAX} 个"),
+        ));
     }
     check_range("shards", data.shards.into(), 1.0, 100_000.0)?;
     check_range("replicas", data.replicas.into(), 1.0, workers.min(7) as f64)?;
@@ -175,7 +215,10 @@ fn check_data(scenario: &Scenario, data: &Data, workers: usize) -> CheckResult {
         scenario.nodes.iter().any(|node| node.labels.contains_key(label) || is_implied(node))
     };
     if let Some(label) = data.spread_by.as_ref().filter(|label| !has_label(label)) {
-        return Err(Problem::new("spread_by", format!("no node has the label {label:?}")));
+        return Err(Problem::new(
+            "spread_by",
+            message!("no node has the label {label:?}", "没有节点带有标签“{label}”"),
+        ));
     }
     check_range("points", data.points.into(), 1.0, 4_096.0)?;
     check_range("size", data.size, 0.001, 1e12)?;

@@ -7,6 +7,7 @@ use crate::{
     Unsatisfied,
 };
 use std::collections::BTreeMap;
+use switchyard_text::{localise, message, phrase};
 
 /// Maximum number of entries in one list.
 const ENTRIES_MAX: usize = 200;
@@ -27,11 +28,20 @@ pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
     let check = |(name, amount): (&String, &u64)| {
         check_name("", Some(name))?;
         if BUILT_IN_RESOURCES.contains(&name.as_str()) {
-            Err(Problem::new(name, "this is no extended resource: it has a field of its own"))
+            Err(Problem::new(
+                name,
+                phrase!(
+                    "this is no extended resource: it has a field of its own",
+                    "这不是扩展资源：它有自己的字段"
+                ),
+            ))
         } else if *amount > EXTENDED_MAX {
             Err(Problem::new(
                 name,
-                format!("{amount} is out of range: expected 0 to {EXTENDED_MAX}"),
+                message!(
+                    "{amount} is out of range: expected 0 to {EXTENDED_MAX}",
+                    "{amount} 超出范围：应为 0 到 {EXTENDED_MAX}"
+                ),
             ))
         } else {
             Ok(())
@@ -40,7 +50,11 @@ pub(super) fn check_extended(amounts: &BTreeMap<String, u64>) -> CheckResult {
     if amounts.len() > ENTRIES_MAX {
         return Err(Problem::new(
             "extended",
-            format!("{} resources: expected at most {ENTRIES_MAX}", amounts.len()),
+            message!(
+                "{} resources: expected at most {ENTRIES_MAX}",
+                "{} 种资源：最多 {ENTRIES_MAX} 种",
+                amounts.len()
+            ),
         ));
     }
     amounts.iter().try_for_each(check).map_err(|problem| problem.within("extended"))
@@ -65,12 +79,19 @@ pub(super) fn check_service(service: &ServiceSpec) -> CheckResult {
     check_list_at("spread", &service.spread, |spread| {
         check_name("topology", Some(&spread.topology))?;
         match (spread.max_skew, spread.min_domains) {
-            (0, _) => Err(Problem::new("max_skew", "expected at least 1")),
-            (_, Some(0)) => {
-                Err(Problem::new("min_domains", "expected at least 1, or leave it out"))
-            }
+            (0, _) => Err(Problem::new("max_skew", phrase!("expected at least 1", "至少为 1"))),
+            (_, Some(0)) => Err(Problem::new(
+                "min_domains",
+                phrase!("expected at least 1, or leave it out", "至少为 1，否则请删去"),
+            )),
             _ if spread.optional && spread.unsatisfied == Unsatisfied::DoNotSchedule => {
-                Err(Problem::new("optional", "this is for unsatisfied: schedule_anyway alone"))
+                Err(Problem::new(
+                    "optional",
+                    phrase!(
+                        "this is for unsatisfied: schedule_anyway alone",
+                        "这只用于 unsatisfied: schedule_anyway"
+                    ),
+                ))
             }
             _ => {
                 check_keys("match_label_keys", &spread.match_label_keys)?;
@@ -100,11 +121,18 @@ fn check_toleration(toleration: &Toleration) -> CheckResult {
     match (toleration.operator, toleration.key.is_empty(), toleration.value.is_empty()) {
         (TolerationOperator::Equal, true, _) => Err(Problem::new(
             "key",
-            "a toleration without a key tolerates everything: say operator: exists",
+            phrase!(
+                "a toleration without a key tolerates everything: say operator: exists",
+                "没有 key 的容忍度容忍一切：请写 operator: exists"
+            ),
         )),
-        (TolerationOperator::Exists, _, false) => {
-            Err(Problem::new("value", "with the operator exists any value will do: leave it out"))
-        }
+        (TolerationOperator::Exists, _, false) => Err(Problem::new(
+            "value",
+            phrase!(
+                "with the operator exists any value will do: leave it out",
+                "operator 为 exists 时任何值都可以：请删去 value"
+            ),
+        )),
         _ => Ok(()),
     }
 }
@@ -112,7 +140,13 @@ fn check_toleration(toleration: &Toleration) -> CheckResult {
 fn check_weight(weight: u8) -> CheckResult {
     match weight {
         1..=100 => Ok(()),
-        _ => Err(Problem::new("weight", format!("{weight} is out of range: expected 1 to 100"))),
+        _ => Err(Problem::new(
+            "weight",
+            message!(
+                "{weight} is out of range: expected 1 to 100",
+                "{weight} 超出范围：应为 1 到 100"
+            ),
+        )),
     }
 }
 
@@ -128,21 +162,28 @@ fn check_expression(expression: &Expression, allow_numeric: bool) -> CheckResult
     let values = &expression.values;
     match expression.operator {
         Operator::In | Operator::NotIn if values.is_empty() => {
-            fail("expected at least one value".to_owned())
+            fail(localise!("expected at least one value", "至少要有一个值"))
         }
-        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => fail(
-            "whether a label is there has nothing to do with its value: leave them out".to_owned(),
-        ),
+        Operator::Exists | Operator::DoesNotExist if !values.is_empty() => fail(localise!(
+            "whether a label is there has nothing to do with its value: leave them out",
+            "标签是否存在与它的值无关：请删去 values"
+        )),
         Operator::Gt | Operator::Lt if !allow_numeric => Err(Problem::new(
             "operator",
-            "labels of containers are not compared as numbers: expected in, not_in, exists or does_not_exist",
+            phrase!(
+                "labels of containers are not compared as numbers: expected in, not_in, exists or \
+                 does_not_exist",
+                "容器的标签不能按数值比较：应为 in、not_in、exists 或 does_not_exist"
+            ),
         )),
         Operator::Gt | Operator::Lt if values.len() != 1 || values[0].parse::<i64>().is_err() => {
-            fail("expected one whole number, in quotes".to_owned())
+            fail(localise!("expected one whole number, in quotes", "应为一个整数，写在引号中"))
         }
-        _ if values.len() > ENTRIES_MAX => {
-            fail(format!("{} values: expected at most {ENTRIES_MAX}", values.len()))
-        }
+        _ if values.len() > ENTRIES_MAX => fail(localise!(
+            "{} values: expected at most {ENTRIES_MAX}",
+            "{} 个值：最多 {ENTRIES_MAX} 个",
+            values.len()
+        )),
         _ => Ok(()),
     }
 }
@@ -156,7 +197,11 @@ fn check_labels(path: &str, labels: &BTreeMap<String, String>) -> CheckResult {
     if labels.len() > ENTRIES_MAX {
         return Err(Problem::new(
             path,
-            format!("{} labels: expected at most {ENTRIES_MAX}", labels.len()),
+            message!(
+                "{} labels: expected at most {ENTRIES_MAX}",
+                "{} 个标签：最多 {ENTRIES_MAX} 个",
+                labels.len()
+            ),
         ));
     }
     labels
@@ -173,7 +218,11 @@ fn check_list<T>(items: &[T], check: impl Fn(&T) -> CheckResult) -> CheckResult 
     if items.len() > ENTRIES_MAX {
         return Err(Problem::new(
             "",
-            format!("{} entries: expected at most {ENTRIES_MAX}", items.len()),
+            message!(
+                "{} entries: expected at most {ENTRIES_MAX}",
+                "{} 项：最多 {ENTRIES_MAX} 项",
+                items.len()
+            ),
         ));
     }
     items

@@ -8,6 +8,7 @@ use crate::{
 };
 use switchyard_base::clock::Duration;
 use switchyard_policies::detect::{DetectionMethod, PEERS_MAX};
+use switchyard_text::{message, phrase};
 
 /// Maximum total number of clients across all sources.
 const CLIENTS_MAX: f64 = 100_000.0;
@@ -44,11 +45,15 @@ impl ResilienceContext<'_> {
                 if self.workers > PEERS_MAX
                     && matches!(policy.build().method, DetectionMethod::Peers(_)) =>
             {
-                Err(Problem::new("", format!("more than {PEERS_MAX} nodes")))
+                Err(Problem::new(
+                    "",
+                    message!("more than {PEERS_MAX} nodes", "节点超过 {PEERS_MAX} 个"),
+                ))
             }
-            Input::SetStandby(_) if !self.is_redundant => {
-                Err(Problem::new("", "there are no spares without redundancy"))
-            }
+            Input::SetStandby(_) if !self.is_redundant => Err(Problem::new(
+                "",
+                phrase!("there are no spares without redundancy", "没有 redundancy 就没有备机"),
+            )),
             Input::SetClient(Client { timeout, deadline, .. }) => {
                 check_positive_if_set("timeout", *timeout)
                     .and(check_positive_if_set("deadline", *deadline))
@@ -75,7 +80,7 @@ impl ResilienceContext<'_> {
         if (self.is_worker)(name) {
             Ok(())
         } else {
-            Err(Problem::new(path, format!("there is no node {name:?}")))
+            Err(Problem::new(path, message!("there is no node {name:?}", "没有节点“{name}”")))
         }
     }
 }
@@ -146,12 +151,18 @@ fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> Che
     check_positive_if_set("timeout", source.timeout)?;
     check_range("poison", source.poison, 0.0, 1.0)?;
     if let Err(name) = scenario.select_workers(workers, &source.nodes) {
-        return Err(Problem::new("nodes", format!("there is no node {name:?}")));
+        return Err(Problem::new(
+            "nodes",
+            message!("there is no node {name:?}", "没有节点“{name}”"),
+        ));
     }
     if !source.nodes.is_empty() && scenario.policies.binding == Binding::Late {
         return Err(Problem::new(
             "nodes",
-            "a source has workers of its own only with binding: early",
+            phrase!(
+                "a source has workers of its own only with binding: early",
+                "只有 binding: early 时，任务来源才能指定自己的节点"
+            ),
         ));
     }
     if let Some(think) = &source.think {
@@ -159,7 +170,10 @@ fn check_source(scenario: &Scenario, source: &Source, workers: &[String]) -> Che
         if source.arrivals.is_some() || !source.tasks.is_empty() {
             return Err(Problem::new(
                 "think",
-                "clients that think make their own arrivals: leave arrivals and tasks out",
+                phrase!(
+                    "clients that think make their own arrivals: leave arrivals and tasks out",
+                    "有思考时间的客户端自行产生请求：请去掉 arrivals 和 tasks"
+                ),
             ));
         }
     }
@@ -172,21 +186,30 @@ fn check_alarm(alarm: &AlarmRule) -> CheckResult {
     match (alarm.above, alarm.below) {
         (Some(above), None) => check_range("above", above, 0.0, 1e12),
         (None, Some(below)) => check_range("below", below, 0.0, 1e12),
-        _ => Err(Problem::new("", "expected either above or below")),
+        _ => Err(Problem::new(
+            "",
+            phrase!("expected either above or below", "above 与 below 必须且只能写一个"),
+        )),
     }?;
     if alarm.objective.is_some() == (alarm.metric == AlarmMetric::BurnRate) {
         check_range("objective", alarm.objective.unwrap_or(0.0), 0.0, 0.999_999_999)
     } else {
         Err(Problem::new(
             "objective",
-            "burn_rate needs an objective, and no other metric takes one",
+            phrase!(
+                "burn_rate needs an objective, and no other metric takes one",
+                "burn_rate 需要 objective，其他指标不能有"
+            ),
         ))
     }
 }
 
 fn check_redundancy(redundancy: &Redundancy, workers: usize) -> CheckResult {
     if workers as f64 > UNITS_MAX {
-        return Err(Problem::new("", format!("more than {UNITS_MAX} nodes")));
+        return Err(Problem::new(
+            "",
+            message!("more than {UNITS_MAX} nodes", "节点超过 {UNITS_MAX} 个"),
+        ));
     }
     check_range("needed", redundancy.needed.into(), 1.0, workers as f64)?;
     check_range("crews", redundancy.crews.into(), 1.0, UNITS_MAX)?;

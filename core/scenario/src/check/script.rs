@@ -17,6 +17,7 @@ use switchyard_base::order::sort_by_key;
 use switchyard_base::policy::Stack;
 use switchyard_consensus::{CONTROL_NODES_MAX, ControlPolicy};
 use switchyard_policies::heal::Heal;
+use switchyard_text::{localise, message, phrase};
 
 /// Maximum number of acknowledged writes that a `lying_disk` fault may lose in a crash.
 const LOST_WRITES_MAX: f64 = 1e6;
@@ -61,7 +62,10 @@ pub(super) fn check(
     for &(index, step) in &order {
         let add_path = |problem: Problem| problem.within(index);
         if step.at.0 > LONGEST_MICROS {
-            return Err(add_path(Problem::new("at", "a time beyond 285 years")));
+            return Err(add_path(Problem::new(
+                "at",
+                phrase!("a time beyond 285 years", "时间超过 285 年"),
+            )));
         }
         match &step.input {
             Input::SetReplicas { voters, .. } => roster.add_voters(voters),
@@ -110,7 +114,10 @@ pub(super) fn check(
             }
             Input::CorruptResults(_) if scenario.disks.is_none() => Err(Problem::new(
                 "corrupt_results",
-                "workers keep no results: expected disks.results",
+                phrase!(
+                    "workers keep no results: expected disks.results",
+                    "工作节点不保存结果：需要设置 disks.results"
+                ),
             )),
             Input::CorruptResults(name) => roster.check_worker("corrupt_results", name, step.at),
             Input::FillDisk(name) => roster.check_control("fill_disk", name),
@@ -163,9 +170,10 @@ pub(super) fn check(
             | Input::SetQueue(_)
             | Input::SetBalance(_)
             | Input::SetPredict(_) => Ok(()),
-            Input::Cancel(class) if !roster.classes.contains(class) => {
-                Err(Problem::new("cancel", format!("there is no class {class:?}")))
-            }
+            Input::Cancel(class) if !roster.classes.contains(class) => Err(Problem::new(
+                "cancel",
+                message!("there is no class {class:?}", "没有类别“{class}”"),
+            )),
             input @ (Input::Stall(condition) | Input::Warn(condition))
                 if roster.selector(&condition.node).is_some() =>
             {
@@ -290,7 +298,13 @@ impl<'a> KnownNames<'a> {
         let labels: Vec<_> = labels.filter(|other| other != text).collect();
         let suggestion =
             spelling_hint(text, &labels.iter().map(String::as_str).collect::<Vec<_>>());
-        Err(Problem::new(path, format!("at {at} no node has the label {text:?}{suggestion}")))
+        Err(Problem::new(
+            path,
+            message!(
+                "at {at} no node has the label {text:?}{suggestion}",
+                "{at} 时没有节点带有标签“{text}”{suggestion}"
+            ),
+        ))
     }
 
     /// Checks that at most one end of a link is a selector. Two selectors would expand to one step
@@ -300,7 +314,13 @@ impl<'a> KnownNames<'a> {
             .iter()
             .all(|end| self.selector(end).is_some() || self.controls_in(end).next().is_some())
         {
-            Err(Problem::new("to", "expected a label at one end only: a partition takes more"))
+            Err(Problem::new(
+                "to",
+                phrase!(
+                    "expected a label at one end only: a partition takes more",
+                    "只能在一端使用标签；两端都要用标签时请用 partition"
+                ),
+            ))
         } else {
             Ok(())
         }
@@ -320,23 +340,28 @@ impl<'a> KnownNames<'a> {
         let message = match self.lifetimes.get(name) {
             _ if has_prefix(name, &self.prefixes) => return Ok(()),
             Some(NodeLifetime { removed: Some(removed), .. }) => {
-                format!("{name} was taken out of service at {removed}")
+                localise!(
+                    "{name} was taken out of service at {removed}",
+                    "{name} 已在 {removed} 被移除"
+                )
             }
             Some(NodeLifetime { joined, .. }) if *joined > at => {
-                format!("{name} joins only at {joined}")
+                localise!("{name} joins only at {joined}", "{name} 到 {joined} 才加入")
             }
             Some(_) => return Ok(()),
             None => {
                 let candidates: Vec<_> = self.names.iter().map(String::as_str).collect();
                 let listed = match candidates.len() {
                     0..=super::LISTED_NAMES_MAX => candidates.join(", "),
-                    count => format!(
+                    count => localise!(
                         "{}, ... ({count} in all)",
+                        "{} 等，共 {count} 个",
                         candidates[..super::LISTED_NAMES_MAX].join(", ")
                     ),
                 };
-                format!(
+                localise!(
                     "at {at} there is no node {name:?}: the nodes are {listed}{}",
+                    "{at} 时没有节点“{name}”：已有的节点是 {listed}{}",
                     spelling_hint(name, &candidates)
                 )
             }
@@ -363,7 +388,7 @@ impl<'a> KnownNames<'a> {
     fn check_voters(&self, voters: &[String]) -> CheckResult {
         let check_voter = |(index, name): (usize, &String)| {
             if voters[..index].contains(name) {
-                Err(Problem::new("", format!("{name} is listed twice")))
+                Err(Problem::new("", message!("{name} is listed twice", "{name} 列出了两次")))
             } else {
                 self.check_control("", name)
             }
@@ -372,7 +397,10 @@ impl<'a> KnownNames<'a> {
             check_voter((index, name)).map_err(|problem| problem.within(index).within("voters"))?;
         }
         if voters.is_empty() {
-            Err(Problem::new("voters", "expected at least one control node"))
+            Err(Problem::new(
+                "voters",
+                phrase!("expected at least one control node", "至少要有一个控制节点"),
+            ))
         } else {
             Ok(())
         }
@@ -388,12 +416,17 @@ impl<'a> KnownNames<'a> {
             (_, true) => Ok(()),
             (true, _) => Err(Problem::new(
                 path,
-                "there are no control nodes: the scenario has no control plane such as control: raft",
+                phrase!(
+                    "there are no control nodes: the scenario has no control plane such as \
+                     control: raft",
+                    "没有控制节点：场景中没有 control: raft 这样的控制平面"
+                ),
             )),
             (false, _) => {
                 let listed = candidates.join(", ");
-                let message = format!(
+                let message = localise!(
                     "there is no control node {name:?}: they are {listed}{}",
+                    "没有控制节点“{name}”：{listed}{}",
                     spelling_hint(name, &candidates)
                 );
                 Err(Problem::new(path, message))
@@ -472,13 +505,19 @@ impl<'a> KnownNames<'a> {
                     .flat_map(|selector| self.selected(selector, at));
                 for name in selected.chain(self.controls_in(name)).chain([name]) {
                     if seen.insert(name, index).is_some_and(|other| other != index) {
-                        return Err(add_path(Problem::new("", format!("{name} is in two groups"))));
+                        return Err(add_path(Problem::new(
+                            "",
+                            message!("{name} is in two groups", "{name} 出现在两个组中"),
+                        )));
                     }
                 }
             }
         }
         match groups.len() {
-            0 | 1 => Err(Problem::new("partition", "expected two groups or more")),
+            0 | 1 => Err(Problem::new(
+                "partition",
+                phrase!("expected two groups or more", "至少要有两个组"),
+            )),
             _ => Ok(()),
         }
     }
@@ -488,7 +527,10 @@ impl<'a> KnownNames<'a> {
         if self.names.len() + usize::from(spec.count) > SCENARIO_NODES_MAX {
             return Err(Problem::new(
                 "count",
-                format!("more than {SCENARIO_NODES_MAX} nodes in all"),
+                message!(
+                    "more than {SCENARIO_NODES_MAX} nodes in all",
+                    "节点总数超过 {SCENARIO_NODES_MAX}"
+                ),
             ));
         }
         let first = self.names.len();
@@ -502,7 +544,7 @@ impl<'a> KnownNames<'a> {
             {
                 return Err(Problem::new(
                     "name",
-                    format!("there is already a node called {name:?}"),
+                    message!("there is already a node called {name:?}", "已经有节点叫“{name}”"),
                 ));
             }
         }
@@ -529,7 +571,13 @@ fn check_lease(scenario: &Scenario, mode: ControlReadMode) -> CheckResult {
         return Ok(());
     };
     if mode == ControlReadMode::Lease && !abilities.leases {
-        Err(Problem::new("way", "there are no leases: set reads: lease on the control plane"))
+        Err(Problem::new(
+            "way",
+            phrase!(
+                "there are no leases: set reads: lease on the control plane",
+                "没有租约可用：控制平面应设为 reads: lease"
+            ),
+        ))
     } else {
         Ok(())
     }
@@ -539,7 +587,13 @@ fn check_impair(roster: &KnownNames, impair: &Impair, at: Time) -> CheckResult {
     roster.check_link_ends(&impair.from, &impair.to)?;
     match (impair.from == ALL_PEERS, impair.to == ALL_PEERS) {
         (true, true) => {
-            return Err(Problem::new("to", "expected one site at least: not all at both ends"));
+            return Err(Problem::new(
+                "to",
+                phrase!(
+                    "expected one site at least: not all at both ends",
+                    "至少应写明一端，不能两端都是 all"
+                ),
+            ));
         }
         (from_all, to_all) => {
             if !from_all {
@@ -565,14 +619,23 @@ fn check_submit(
     if !classes.contains(&submit.class.as_str()) {
         let listed = if classes.is_empty() { "none".to_owned() } else { classes.join(", ") };
         let hint = spelling_hint(&submit.class, &classes);
-        let message =
-            format!("there is no class {:?}: the classes are {listed}{hint}", submit.class);
+        let message = localise!(
+            "there is no class {:?}: the classes are {listed}{hint}",
+            "没有类别“{}”：已有的类别是 {listed}{hint}",
+            submit.class
+        );
         return Err(Problem::new("class", message));
     }
     check_range("count", submit.count.into(), 1.0, 100_000.0)?;
     *tasks += submit.count as usize;
     if *tasks > LISTED_TASKS_MAX {
-        return Err(Problem::new("count", format!("more than {LISTED_TASKS_MAX} tasks in all")));
+        return Err(Problem::new(
+            "count",
+            message!(
+                "more than {LISTED_TASKS_MAX} tasks in all",
+                "任务总数超过 {LISTED_TASKS_MAX}"
+            ),
+        ));
     }
     let attributes = submit.declared_attributes();
     check_attributes(&attributes, regions)?;

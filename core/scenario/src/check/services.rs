@@ -10,6 +10,7 @@ use std::collections::{BTreeMap, BTreeSet};
 use switchyard_base::clock::{Duration, LONGEST_MICROS};
 use switchyard_base::hint::spelling_hint;
 use switchyard_base::order::CollectOrdered as _;
+use switchyard_text::{localise, message, phrase};
 
 pub(super) fn check(scenario: &Scenario) -> CheckResult {
     let services = &scenario.services;
@@ -17,7 +18,13 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
         return Ok(());
     }
     if scenario.until.is_none() {
-        return Err(Problem::new("until", "containers never stop: set until to end the run"));
+        return Err(Problem::new(
+            "until",
+            phrase!(
+                "containers never stop: set until to end the run",
+                "容器会一直运行：请写明运行何时结束"
+            ),
+        ));
     }
     let mut by_name = BTreeMap::new();
     let mut containers = 0;
@@ -34,13 +41,16 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
         if containers > SCENARIO_CONTAINERS_MAX {
             return Err(add_path(Problem::new(
                 "replicas",
-                format!("more than {SCENARIO_CONTAINERS_MAX} containers in all"),
+                message!(
+                    "more than {SCENARIO_CONTAINERS_MAX} containers in all",
+                    "容器总数超过 {SCENARIO_CONTAINERS_MAX}"
+                ),
             )));
         }
         if by_name.insert(service.name.as_str(), service).is_some() {
             return Err(add_path(Problem::new(
                 "name",
-                format!("two services are called {:?}", service.name),
+                message!("two services are called {:?}", "两个服务都叫“{}”", service.name),
             )));
         }
     }
@@ -58,13 +68,15 @@ pub(super) fn check(scenario: &Scenario) -> CheckResult {
             };
             match condition {
                 Condition::Healthy if !other.has_readiness() => {
-                    return Err(to_problem(format!(
-                        "{name} has no health check, so it never becomes healthy"
+                    return Err(to_problem(localise!(
+                        "{name} has no health check, so it never becomes healthy",
+                        "{name} 没有健康检查，所以永远不会被判定为健康"
                     )));
                 }
                 Condition::Completed if other.kind != ServiceKind::Job => {
-                    return Err(to_problem(format!(
-                        "{name} never completes: it is a service, not a job"
+                    return Err(to_problem(localise!(
+                        "{name} never completes: it is a service, not a job",
+                        "{name} 永远不会完成：它是服务，不是作业"
                     )));
                 }
                 _ => {}
@@ -83,14 +95,19 @@ fn unknown_service_message(scenario: &Scenario, name: &str) -> String {
     let candidates: Vec<_> =
         scenario.services.iter().map(|service| service.name.as_str()).collect();
     let listed = match candidates.len() {
-        0 => "there are none".to_owned(),
-        1..=super::LISTED_NAMES_MAX => format!("they are {}", candidates.join(", ")),
-        count => format!(
+        0 => localise!("there are none", "一个也没有"),
+        1..=super::LISTED_NAMES_MAX => localise!("they are {}", "已有 {}", candidates.join(", ")),
+        count => localise!(
             "they are {}, ... ({count} in all)",
+            "已有 {} 等，共 {count} 个",
             candidates[..super::LISTED_NAMES_MAX].join(", ")
         ),
     };
-    format!("there is no service {name:?}: {listed}{}", spelling_hint(name, &candidates))
+    localise!(
+        "there is no service {name:?}: {listed}{}",
+        "没有服务“{name}”：{listed}{}",
+        spelling_hint(name, &candidates)
+    )
 }
 
 /// Returns the service called `name`, or an error at `path` if there is none.
@@ -117,7 +134,11 @@ pub(super) fn check_scale(service: &ServiceSpec, replicas: u16) -> CheckResult {
     if service.kind == ServiceKind::Daemon {
         return Err(Problem::new(
             "service",
-            format!("{} has one container on each node that takes it", service.name),
+            message!(
+                "{} has one container on each node that takes it",
+                "{} 在每个可用节点上各有一个容器",
+                service.name
+            ),
         ));
     }
     check_range("replicas", replicas.into(), 0.0, SCENARIO_CONTAINERS_MAX as f64)
@@ -136,13 +157,19 @@ impl ServiceSpec {
             if let (Some(request), Some(limit)) = (request, limit)
                 && request > limit
             {
-                let message = format!("{request} is more than its limit of {limit}");
+                let message = localise!(
+                    "{request} is more than its limit of {limit}",
+                    "{request} 超过了它的上限 {limit}"
+                );
                 return Err(Problem::new(resource, message).within("requests"));
             }
         }
         for (path, time) in [("start", self.start), ("stop", self.stop)] {
             if time.0 > LONGEST_MICROS {
-                return Err(Problem::new(path, "a time beyond 285 years"));
+                return Err(Problem::new(
+                    path,
+                    phrase!("a time beyond 285 years", "时间超过 285 年"),
+                ));
             }
         }
         let at_path = |path: &'static str, result: Option<CheckResult>| {
@@ -159,8 +186,9 @@ impl ServiceSpec {
             if ["startup", "liveness"].contains(&path)
                 && check.as_ref().is_some_and(|check| check.unhealthy == Unhealthy::Mark)
             {
-                let message = format!(
-                    "a container that fails its {path} check is started again: expected restart"
+                let message = localise!(
+                    "a container that fails its {path} check is started again: expected restart",
+                    "未通过 {path} 检查的容器会重启：应为 restart"
                 );
                 return Err(Problem::new("unhealthy", message).within(path));
             }
@@ -176,7 +204,10 @@ impl ServiceSpec {
         if self.eviction_delay > EvictionDelay::After(Duration::LONGEST)
             && self.eviction_delay != EvictionDelay::Never
         {
-            return Err(Problem::new("eviction_delay", "a time beyond 285 years: say never"));
+            return Err(Problem::new(
+                "eviction_delay",
+                phrase!("a time beyond 285 years: say never", "时间超过 285 年：请写 never"),
+            ));
         }
         placement::check_service(self)
     }
@@ -187,8 +218,12 @@ impl ServiceSpec {
             Err(Problem::new("", message).within(index).within("placed_on"))
         };
         if self.kind != ServiceKind::Daemon && self.placed_on.len() > usize::from(self.replicas) {
-            let message =
-                format!("{} places for {} containers", self.placed_on.len(), self.replicas);
+            let message = localise!(
+                "{} places for {} containers",
+                "{1} 个容器却有 {0} 个位置",
+                self.placed_on.len(),
+                self.replicas
+            );
             return Err(Problem::new("placed_on", message));
         }
         let mut used_nodes = BTreeSet::new();
@@ -198,13 +233,20 @@ impl ServiceSpec {
                 let candidates: Vec<_> = nodes.iter().copied().collect();
                 return fail(
                     index,
-                    format!("there is no node {name:?}{}", spelling_hint(name, &candidates)),
+                    localise!(
+                        "there is no node {name:?}{}",
+                        "没有节点“{name}”{}",
+                        spelling_hint(name, &candidates)
+                    ),
                 );
             }
             if !used_nodes.insert(name) && self.kind == ServiceKind::Daemon {
                 return fail(
                     index,
-                    format!("a daemon has one container on each node, and {name} has one already"),
+                    localise!(
+                        "a daemon has one container on each node, and {name} has one already",
+                        "守护服务在每个节点上各有一个容器，而 {name} 已经有了"
+                    ),
                 );
             }
         }
@@ -280,7 +322,10 @@ impl Health {
             [("start_period", self.start_period), ("delay", self.delay.unwrap_or_default())]
         {
             if time.0 > LONGEST_MICROS {
-                return Err(Problem::new(path, "a time beyond 285 years"));
+                return Err(Problem::new(
+                    path,
+                    phrase!("a time beyond 285 years", "时间超过 285 年"),
+                ));
             }
         }
         check_range("successes", self.successes.into(), 1.0, 1_000_000.0)?;
@@ -299,12 +344,20 @@ impl Restart {
         check_positive("backoff", self.backoff)?;
         check_positive("reset", self.reset)?;
         if self.first.is_some_and(|first| first.0 > LONGEST_MICROS) {
-            return Err(Problem::new("first", "a time beyond 285 years"));
+            return Err(Problem::new(
+                "first",
+                phrase!("a time beyond 285 years", "时间超过 285 年"),
+            ));
         }
         if self.max < self.backoff {
             Err(Problem::new(
                 "max",
-                format!("{} is less than the backoff of {}", self.max, self.backoff),
+                message!(
+                    "{} is less than the backoff of {}",
+                    "{} 小于初始退避时间 {}",
+                    self.max,
+                    self.backoff
+                ),
             ))
         } else {
             check_positive("max", self.max)
@@ -315,10 +368,20 @@ impl Restart {
 impl Budget {
     fn check(&self) -> CheckResult {
         match (self.min_available, self.max_unavailable) {
-            (None, None) => Err(Problem::new("", "expected min_available or max_unavailable")),
-            (Some(_), Some(_)) => {
-                Err(Problem::new("", "min_available and max_unavailable: expected one of them"))
-            }
+            (None, None) => Err(Problem::new(
+                "",
+                phrase!(
+                    "expected min_available or max_unavailable",
+                    "应有 min_available 或 max_unavailable"
+                ),
+            )),
+            (Some(_), Some(_)) => Err(Problem::new(
+                "",
+                phrase!(
+                    "min_available and max_unavailable: expected one of them",
+                    "min_available 和 max_unavailable 只能写其中之一"
+                ),
+            )),
             _ => Ok(()),
         }
     }

@@ -5,6 +5,7 @@
 
 use crate::{Additions, Portion, Problem, Scenario, is_default};
 use serde::{Deserialize, Serialize};
+use switchyard_text::phrase;
 
 /// The largest percentage of a scale-up policy. It takes 1 replica to more than a run can have.
 pub(crate) const PERCENT_MAX: u32 = 1_000_000;
@@ -68,7 +69,10 @@ impl AutoscaleAdditions {
                     let path = format!("autoscale.services.{scaler_index}.up.policies.{index}");
                     return Err(Problem::new(
                         path,
-                        "the scenario and its additions disagree about this policy",
+                        phrase!(
+                            "the scenario and its additions disagree about this policy",
+                            "场景与其附加设置中的这条策略不一致"
+                        ),
                     ));
                 }
             }

@@ -5,6 +5,7 @@ use crate::steps::StepPath;
 use crate::{Binding, Input, Policies, Scenario};
 use switchyard_base::policy::{Family, Param, ParamKind, Policy, Stack, Value};
 use switchyard_policies::queue::LevelDiscipline;
+use switchyard_text::localise;
 
 /// Returns the reason why `policy` has no effect, or `None` if it may have one.
 fn no_effect_reason(cx: &Context, policy: &PolicyUse) -> Option<&'static str> {
@@ -59,7 +60,10 @@ pub(super) fn unread_params<'a>(
 fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String> {
     let (controlling_param, disabling_values): (_, &[_]) = match (policy.key, param) {
         ("max_min" | "drf", "reclaim") if cx.policies.binding == Binding::Early => {
-            return Some("only the central queue of late binding reclaims".to_owned());
+            return Some(localise!(
+                "only the central queue of late binding reclaims",
+                "只有晚绑定的中央队列才会回收资源"
+            ));
         }
         ("round_robin", "quantum" | "arrival_first") | ("canary", "percent" | "tolerance")
             if !cx.has_tasks =>
@@ -69,7 +73,9 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
         ("first_fit" | "next_fit" | "best_fit" | "worst_fit", "window") => {
             ("decreasing", &["false"])
         }
-        ("sjf" | "srtf", "next_burst") if !cx.has_io => return Some("no task does I/O".to_owned()),
+        ("sjf" | "srtf", "next_burst") if !cx.has_io => {
+            return Some(localise!("no task does I/O", "没有任务做 I/O"));
+        }
         ("mlfq", _) => return mlfq_unread_reason(policy, param).map(str::to_owned),
         ("priority", "preempted_to_back") => ("preemptive", &["false"]),
         ("priority", "aging_step") => ("aging_interval", &["0"]),
@@ -79,7 +85,10 @@ fn unread_reason(cx: &Context, policy: &PolicyUse, param: &str) -> Option<String
     };
     let value =
         policy.param_text(controlling_param).filter(|value| disabling_values.contains(value))?;
-    Some(format!("it is not read while {controlling_param} is {value}"))
+    Some(localise!(
+        "it is not read while {controlling_param} is {value}",
+        "当 {controlling_param} 为 {value} 时用不到它"
+    ))
 }
 
 /// Returns the reason why a multilevel feedback queue never reads `param`, if it does not. Tasks

@@ -4,6 +4,7 @@
 use super::{Context, Note};
 use switchyard_base::clock::{Duration, MICROS_PER_SECOND};
 use switchyard_base::policy::Value;
+use switchyard_text::localise;
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let queue = &cx.policies.queue;
@@ -25,8 +26,10 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     {
         let path = format!("policies.queue.{}.quantum", queue.key());
         let number = quantum.0 / MICROS_PER_SECOND;
-        let reason = format!(
-            "{quantum} is longer than every task: a bare number is seconds, so write {number}ms for milliseconds"
+        let reason = localise!(
+            "{quantum} is longer than every task: a bare number is seconds, so write {number}ms \
+             for milliseconds",
+            "时间片 {quantum} 比所有任务都长：不带单位的数字按秒计，毫秒请写成 {number}ms"
         );
         notes.push(Note::new(path, reason));
     }

@@ -6,6 +6,7 @@ use crate::Input;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_policies::script::{Role, Script, unused_definitions, xor_line};
+use switchyard_text::localise;
 
 pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     for role in Role::ALL.into_iter().filter(|role| cx.policies.script(*role).is_some()) {
@@ -26,8 +27,10 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
     let entries = scripts(cx);
     for (path, role, script) in &entries {
         if let Some(line) = xor_line(*role, script) {
-            let reason = format!(
-                "the operator ^ is not a power: line {line} of the script computes an exclusive or; use pow(x, y)"
+            let reason = localise!(
+                "the operator ^ is not a power: line {line} of the script computes an exclusive \
+                 or; use pow(x, y)",
+                "运算符 ^ 不是乘方：脚本第 {line} 行计算的是异或，乘方请用 pow(x, y)"
             );
             // A path would mark the script as a setting without effect.
             notes.push(Note::new("", reason));
@@ -45,15 +48,22 @@ pub(super) fn notes(cx: &Context, notes: &mut Vec<Note>) {
             let name = truncate_for_message(&unused.name);
             let line = unused.line;
             let reason = match (intended, unused.is_function) {
-                (None, _) => format!("the function {name:?} in line {line} is never called"),
+                (None, _) => localise!(
+                    "the function {name:?} in line {line} is never called",
+                    "第 {line} 行的函数“{name}”从未被调用"
+                ),
                 (Some(intended), true) => {
-                    format!(
-                        "the function {name:?} in line {line} is never called; the simulation calls {intended}"
+                    localise!(
+                        "the function {name:?} in line {line} is never called; the simulation \
+                         calls {intended}",
+                        "第 {line} 行的函数“{name}”从未被调用；模拟器调用的是 {intended}"
                     )
                 }
                 (Some(intended), false) => {
-                    format!(
-                        "the value {name:?} in line {line} is never read; the simulation calls {intended}"
+                    localise!(
+                        "the value {name:?} in line {line} is never read; the simulation calls \
+                         {intended}",
+                        "第 {line} 行的“{name}”从未被读取；模拟器调用的是 {intended}"
                     )
                 }
             };

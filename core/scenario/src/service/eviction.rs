@@ -4,6 +4,7 @@ use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
 use switchyard_base::clock::Duration;
+use switchyard_text::{message, phrase};
 
 /// Eviction delay: the time for which containers stay bound to a node that was declared dead before
 /// they are replaced.
@@ -38,15 +39,17 @@ impl<'de> Deserialize<'de> for EvictionDelay {
         impl Visitor<'_> for DelayVisitor {
             type Value = EvictionDelay;
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("a length of time such as 300s, or never")
+                f.write_str(
+                    phrase!("a length of time such as 300s, or never", "时长，如 300s，或者 never")
+                        .localised(),
+                )
             }
             fn visit_str<E: de::Error>(self, text: &str) -> Result<EvictionDelay, E> {
                 match text {
                     NEVER => Ok(EvictionDelay::Never),
-                    _ => text
-                        .parse()
-                        .map(EvictionDelay::After)
-                        .map_err(|error| E::custom(format!("{error}, or never"))),
+                    _ => text.parse().map(EvictionDelay::After).map_err(|error| {
+                        E::custom(message!("{error}, or never", "{error}，或者 never"))
+                    }),
                 }
             }
             fn visit_f64<E: de::Error>(self, seconds: f64) -> Result<EvictionDelay, E> {

@@ -3,6 +3,7 @@
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
+use switchyard_text::phrase;
 
 /// Container image.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -38,7 +39,13 @@ impl<'de> Deserialize<'de> for Image {
         impl<'de> Visitor<'de> for ImageVisitor {
             type Value = Image;
             fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.write_str("the name of an image, or its name and size")
+                f.write_str(
+                    phrase!(
+                        "the name of an image, or its name and size",
+                        "镜像名，或者镜像名及其大小"
+                    )
+                    .localised(),
+                )
             }
             fn visit_str<E: de::Error>(self, name: &str) -> Result<Image, E> {
                 Ok(Image { name: name.to_owned(), size: 0.0 })

@@ -3,6 +3,7 @@
 use crate::Scenario;
 use std::collections::BTreeMap;
 use switchyard_base::order::CollectOrdered as _;
+use switchyard_text::localise;
 
 impl Scenario {
     /// Returns the start wave of each service: 0 if it has no dependencies, and otherwise one more
@@ -54,7 +55,10 @@ impl Scenario {
         let names =
             cycle.iter().chain(cycle.first()).map(|index| self.services[*index].name.as_str());
         let cycle_text = names.collect::<Vec<_>>().join(" → ");
-        Err((cycle[0], format!("services wait for each other: {cycle_text}")))
+        Err((
+            cycle[0],
+            localise!("services wait for each other: {cycle_text}", "服务互相等待：{cycle_text}"),
+        ))
     }
 
     /// The older name of [`Self::start_waves`].

@@ -4,6 +4,7 @@ use crate::config::scale_up::PERCENT_MAX;
 use serde::de::{self, Deserialize, Deserializer, Visitor};
 use serde::ser::{Serialize, Serializer};
 use std::fmt;
+use switchyard_text::{localise, message, phrase};
 
 /// Number of containers, or a percentage of a service's replicas.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -153,13 +154,19 @@ impl Visitor<'_> for PortionVisitor {
     type Value = Portion;
 
     fn expecting(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.write_str("a number of containers such as 2, or a percentage such as 25%")
+        f.write_str(
+            phrase!(
+                "a number of containers such as 2, or a percentage such as 25%",
+                "容器数，如 2，或者百分比，如 25%"
+            )
+            .localised(),
+        )
     }
 
     fn visit_u64<E: de::Error>(self, count: u64) -> Result<Portion, E> {
         u16::try_from(count)
             .map(Portion::Count)
-            .map_err(|_| E::custom(format!("{count} containers")))
+            .map_err(|_| E::custom(message!("{count} containers", "{count} 个容器")))
     }
 
     fn visit_str<E: de::Error>(self, text: &str) -> Result<Portion, E> {
@@ -169,11 +176,17 @@ impl Visitor<'_> for PortionVisitor {
             // Valid scale-up percentages above 255 never reach this visitor, because they are read
             // into `Additions`.
             E::custom(if max == u8::MAX {
-                format!(
-                    "{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% up and 100% down"
+                localise!(
+                    "{text:?} is not a valid change: expected a number, or at most {PERCENT_MAX}% \
+                     up and 100% down",
+                    "“{text}”不是有效的变化量：应为个数或百分比，扩容最多 {PERCENT_MAX}%，\
+                     缩容最多 100%"
                 )
             } else {
-                format!("{text:?} is not a percentage: expected 0% to {max}%, or a number")
+                localise!(
+                    "{text:?} is not a percentage: expected 0% to {max}%, or a number",
+                    "“{text}”不是比例：应为 0% 到 {max}%，或者数"
+                )
             })
         };
         percent.filter(|percent| *percent <= max).map(Portion::Percent).ok_or_else(error)

@@ -16,6 +16,7 @@ use serde_json::Value;
 use switchyard_base::clock::Time;
 use switchyard_base::hint;
 use switchyard_scenario::{Additions, RunConfig, Scenario, Step};
+use switchyard_text::{localise, phrase};
 use switchyard_trace::predicate::Predicate;
 use xxhash_rust::xxh64::xxh64;
 
@@ -101,18 +102,23 @@ impl Assignment {
     pub fn parse(text: &str) -> Result<Self, String> {
         let trimmed = text.trim();
         if text.len() > TEXT_MAX {
-            return Err(format!("an exercise has at most {TEXT_MAX} bytes"));
+            return Err(localise!(
+                "an exercise has at most {TEXT_MAX} bytes",
+                "练习至多 {TEXT_MAX} 字节"
+            ));
         }
         if Self::is_key(trimmed) {
             let key = hint::truncate_for_message(trimmed);
-            return Self::builtin(trimmed).ok_or_else(|| format!("there is no exercise {key:?}"));
+            return Self::builtin(trimmed)
+                .ok_or_else(|| localise!("there is no exercise {key:?}", "没有练习“{key}”"));
         }
         match Self::link_payload(trimmed) {
             Some(packed) => {
                 let json = link::unpack(packed).ok().filter(|json| json.len() <= TEXT_MAX);
-                Self::new(ExerciseFile::parse(
-                    &json.ok_or("the link of the exercise was cut or changed")?,
-                )?)
+                Self::new(ExerciseFile::parse(&json.ok_or(phrase!(
+                    "the link of the exercise was cut or changed",
+                    "练习的链接被截断或改动过"
+                ))?)?)
             }
             None => Self::new(ExerciseFile::parse(text)?),
         }
@@ -150,12 +156,17 @@ impl Assignment {
         let choice_count = file.choices.len();
         let counts = [goal_count, choice_count, file.hints.len(), file.set.len(), file.inputs_max];
         if counts.iter().any(|count| *count > PARTS_MAX) {
-            return Err(format!(
-                "an exercise has at most {PARTS_MAX} goals, choices, hints, replaced values and inputs"
+            return Err(localise!(
+                "an exercise has at most {PARTS_MAX} goals, choices, hints, replaced values and \
+                 inputs",
+                "练习的目标、选项、提示、替换值和操作次数均不能超过 {PARTS_MAX}"
             ));
         }
         if file.tests.len() > PARTS_MAX {
-            return Err(format!("an exercise has at most {PARTS_MAX} tests"));
+            return Err(localise!(
+                "an exercise has at most {PARTS_MAX} tests",
+                "一个练习最多有 {PARTS_MAX} 项测试"
+            ));
         }
         if file.write.is_none()
             && (!file.tests.is_empty()
@@ -163,24 +174,27 @@ impl Assignment {
                 || file.seeds > 0
                 || !file.variants.is_empty())
         {
-            return Err(
-                "start, seeds and tests need write: queue, balance, place, retry or autoscaler"
-                    .to_owned(),
-            );
+            return Err(localise!(
+                "start, seeds and tests need write: queue, balance, place, retry or autoscaler",
+                "start、seeds 和 tests 需要 write：queue、balance、place、retry 或 autoscaler"
+            ));
         }
         if let Some(name) = file.may.iter().find(|name| !SUPPORTED_INPUTS.contains(&name.as_str()))
         {
             let name = hint::truncate_for_message(name);
             let allowed = SUPPORTED_INPUTS.join(", ");
-            return Err(format!("may names {name:?}: expected {allowed}"));
+            return Err(localise!(
+                "may names {name:?}: expected {allowed}",
+                "may 中有“{name}”：可用的有 {allowed}"
+            ));
         }
         let is_exercise =
             goal_count > 0 && choice_count == 0 && !file.may.is_empty() && file.inputs_max > 0;
         if !is_exercise && file.write.is_none() && (goal_count > 0 || choice_count < 2) {
-            return Err(
-                "expected a goal with may and inputs_max, or 2 or more choices and no goal"
-                    .to_owned(),
-            );
+            return Err(localise!(
+                "expected a goal with may and inputs_max, or 2 or more choices and no goal",
+                "应有目标以及 may 和 inputs_max；或者有至少 2 个选项而没有目标"
+            ));
         }
         let (exercise, additions) = file.to_rules(CUSTOM_KEY, builtin::SCENARIOS)?;
         let config = RunConfig::new(exercise.scenario.clone(), additions);
@@ -189,8 +203,9 @@ impl Assignment {
         let mut world =
             crate::start::create_world(&config).map_err(|problem| problem.to_string())?;
         if !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
-            return Err(format!(
-                "the run of an exercise has at most {STEPS_MAX} steps: let it end earlier"
+            return Err(localise!(
+                "the run of an exercise has at most {STEPS_MAX} steps: let it end earlier",
+                "练习的运行至多 {STEPS_MAX} 步：请让它早些结束"
             ));
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;
@@ -230,7 +245,10 @@ impl Assignment {
         if is_exercise || assignment.coding.is_some() || assignment.correct_choice().is_some() {
             Ok(assignment)
         } else {
-            Err("no choice becomes true after the moment of the question".to_owned())
+            Err(localise!(
+                "no choice becomes true after the moment of the question",
+                "提问时刻之后没有任何选项成立"
+            ))
         }
     }
 

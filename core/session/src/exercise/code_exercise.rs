@@ -10,6 +10,7 @@ use super::turn_waits;
 use serde_json::Value;
 use switchyard_policies::script::{Role, Script};
 use switchyard_scenario::{Bounds, Note, RunConfig, Scenario};
+use switchyard_text::{localise, phrase};
 
 /// The number of seeds for an exercise that does not specify one.
 const DEFAULT_SEEDS: u32 = 5;
@@ -69,29 +70,39 @@ impl CodeExerciseRules {
         let has_non_coding_fields =
             file.goals().count() + file.choices.len() + file.may.len() + file.inputs_max > 0;
         if has_non_coding_fields || file.tests.is_empty() || file.start.trim().is_empty() {
-            return Err(
-                "a code exercise has write, start and tests, and no goals, choices or inputs"
-                    .to_owned(),
-            );
+            return Err(localise!(
+                "a code exercise has write, start and tests, and no goals, choices or inputs",
+                "编程练习须有 write、start 和 tests，且不能有目标、选项或输入"
+            ));
         }
         if file.seeds > SEEDS_MAX {
-            return Err(format!("an exercise has at most {SEEDS_MAX} seeds"));
+            return Err(localise!(
+                "an exercise has at most {SEEDS_MAX} seeds",
+                "一个练习最多有 {SEEDS_MAX} 个随机种子"
+            ));
         }
         if !config.scenario.has_decisions_for(role) {
             let role = role.key();
-            return Err(format!("the scenario of the exercise never calls a {role} script"));
+            return Err(localise!(
+                "the scenario of the exercise never calls a {role} script",
+                "练习的场景不会调用 {role} 脚本"
+            ));
         }
         if file.tests.iter().all(|test| test.guard) {
-            return Err("a code exercise has a test that is no guard".to_owned());
+            return Err(localise!(
+                "a code exercise has a test that is no guard",
+                "编程练习至少要有一项不是 guard 的测试"
+            ));
         }
         let variant = |overrides: &[String]| {
             let overrides = overrides
                 .iter()
                 .map(|assignment| assignment.split_once('='))
                 .collect::<Option<Vec<_>>>();
-            let baseline = match overrides
-                .ok_or("an exercise ends, and replaces values by path=value")?
-            {
+            let baseline = match overrides.ok_or(phrase!(
+                "an exercise ends, and replaces values by path=value",
+                "练习要有结束时间，并以 path=value 的形式替换值"
+            ))? {
                 overrides if overrides.is_empty() => config.clone(),
                 overrides => {
                     config.clone().into_overridden(&overrides).map_err(|error| error.to_string())?
@@ -108,9 +119,10 @@ impl CodeExerciseRules {
         let variants: Vec<_> = variants.map(variant).collect::<Result<_, String>>()?;
         let seeds = if file.seeds == 0 { DEFAULT_SEEDS } else { file.seeds };
         if variants.len() > seeds as usize {
-            return Err(
-                "a code exercise has more seeds than variants, so that each is run".to_owned()
-            );
+            return Err(localise!(
+                "a code exercise has more seeds than variants, so that each is run",
+                "编程练习的种子数必须多于 variants 的数量，才能每种都运行到"
+            ));
         }
         Ok(Self {
             role,
@@ -207,7 +219,10 @@ fn check_test(test: &Test, role: Role, config: &RunConfig) -> Result<Option<RunC
     let is_finite = min.iter().chain(max).all(|bound| bound.is_finite());
     if min.or(*max).is_none() || !is_finite || min.zip(*max).is_some_and(|(min, max)| min > max) {
         let metric = switchyard_base::hint::truncate_for_message(metric);
-        return Err(format!("the test of {metric:?} needs min or max, and min may not exceed max"));
+        return Err(localise!(
+            "the test of {metric:?} needs min or max, and min may not exceed max",
+            "对“{metric}”的测试需要 min 或 max，且 min 不能大于 max"
+        ));
     }
     if metric != turn_waits::METRIC {
         let expect = [(metric.clone(), Bounds::exactly(1.0))].into();

@@ -10,6 +10,7 @@ use std::fmt;
 use switchyard_base::clock::Time;
 use switchyard_base::hint::truncate_for_message;
 use switchyard_scenario::{Additions, Step, from_text};
+use switchyard_text::{localise, phrase};
 use switchyard_world::world::World;
 use xxhash_rust::xxh64::xxh64;
 
@@ -82,16 +83,39 @@ pub use self::CodeError as Refused;
 impl fmt::Display for CodeError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Self::NoCode(text) => write!(f, "{text:?} is no code: expected {CODE_PREFIX}.EXERCISE.CONTENT"),
-            Self::Unknown(key) => write!(f, "there is no exercise {key:?}"),
-            Self::Changed => {
-                f.write_str("characters of the code were changed or are missing: its check does not match")
+            Self::NoCode(text) => f.write_str(&localise!(
+                "{text:?} is no code: expected {CODE_PREFIX}.EXERCISE.CONTENT",
+                "“{text}”不是完成码：应为 {CODE_PREFIX}.练习名.内容"
+            )),
+            Self::Unknown(key) => {
+                f.write_str(&localise!("there is no exercise {key:?}", "没有练习“{key}”"))
             }
-            Self::Foul(violation) => write!(f, "the code's inputs do not count: {violation}"),
-            Self::OtherRun => {
-                f.write_str("the code's inputs do not solve the exercise, and the run that it names is another one")
-            }
-            Self::Unsolved(_) => f.write_str("the code's inputs do not solve the exercise"),
+            Self::Changed => f.write_str(
+                phrase!(
+                    "characters of the code were changed or are missing: its check does not match",
+                    "完成码有字符被改动或缺失：校验不符"
+                )
+                .localised(),
+            ),
+            Self::Foul(violation) => f.write_str(&localise!(
+                "the code's inputs do not count: {violation}",
+                "完成码中的操作不算数：{violation}"
+            )),
+            Self::OtherRun => f.write_str(
+                phrase!(
+                    "the code's inputs do not solve the exercise, and the run that it names is \
+                     another one",
+                    "完成码中的操作没有完成练习，而且它所指的是另一次运行"
+                )
+                .localised(),
+            ),
+            Self::Unsolved(_) => f.write_str(
+                phrase!(
+                    "the code's inputs do not solve the exercise",
+                    "完成码中的操作没有完成练习"
+                )
+                .localised(),
+            ),
         }
     }
 }

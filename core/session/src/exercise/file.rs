@@ -9,6 +9,7 @@ use switchyard_base::hint;
 use switchyard_policies::script::Role;
 use switchyard_scenario::is_default;
 use switchyard_scenario::{Additions, RunConfig, Scenario, from_text};
+use switchyard_text::{localise, phrase};
 use switchyard_trace::predicate::Predicate;
 
 /// The inputs that an exercise may allow, which are those that the web page has a control for.
@@ -186,7 +187,11 @@ impl TryFrom<Value> for LocalisedText {
             {
                 Ok(Self { english: text("en"), chinese: text("zh") })
             }
-            _ => Err("expected a text, or texts under en and zh"),
+            _ => Err(phrase!(
+                "expected a text, or texts under en and zh",
+                "应为一段文字，或分别写在 en 和 zh 下的文字"
+            )
+            .localised()),
         }
     }
 }
@@ -241,7 +246,13 @@ impl TryFrom<Value> for Goal {
             .is_none_or(|fields| fields.keys().all(|key| key == "when" || key == "say"));
         let when = value.as_str().or(value["when"].as_str()).filter(|_| has_valid_keys);
         let when = when
-            .ok_or("expected a sentence, or one under when with its words under say")?
+            .ok_or(
+                phrase!(
+                    "expected a sentence, or one under when with its words under say",
+                    "应为一个条件，或写在 when 下的条件和写在 say 下的说明"
+                )
+                .localised(),
+            )?
             .to_owned();
         Ok(Self {
             when,
@@ -276,10 +287,9 @@ impl ExerciseFile {
         scenarios: &[(&str, &str)],
     ) -> Result<Exercise, String> {
         let (exercise, additions) = self.to_rules(key, scenarios)?;
-        additions
-            .is_empty()
-            .then_some(exercise)
-            .ok_or_else(|| "this scenario needs an Assignment".to_owned())
+        additions.is_empty().then_some(exercise).ok_or_else(|| {
+            localise!("this scenario needs an Assignment", "这个场景需要用 Assignment 读取")
+        })
     }
 
     /// Builds the exercise's rules like `to_exercise`, and also returns the scenario keys added
@@ -293,8 +303,9 @@ impl ExerciseFile {
             Some(name) => match scenarios.iter().find(|(entry_name, _)| *entry_name == name) {
                 Some((_, text)) => (*text).to_owned(),
                 None => {
-                    return Err(format!(
+                    return Err(localise!(
                         "there is no built-in scenario {:?}",
+                        "没有内置场景“{}”",
                         hint::truncate_for_message(name)
                     ));
                 }
@@ -305,7 +316,10 @@ impl ExerciseFile {
         let RunConfig { scenario, additions, .. } =
             RunConfig::parse_with(&text, &overrides).map_err(|error| error.to_string())?;
         if scenario.until.is_none() || overrides.len() < self.set.len() {
-            return Err("an exercise ends, and replaces values by path=value".to_owned());
+            return Err(localise!(
+                "an exercise ends, and replaces values by path=value",
+                "练习要有结束时间，并以 path=value 的形式替换值"
+            ));
         }
         let [reach, never, end] =
             [&self.reach, &self.never, &self.end].map(|goals| parse_goals(goals, &scenario));
@@ -334,7 +348,7 @@ pub(super) fn parse_goals(goals: &[Goal], scenario: &Scenario) -> Result<Vec<Pre
         let predicate = Predicate::parse(text).and_then(|predicate| {
             predicate.check_names(&scenario.condition_names()).map(|()| predicate)
         });
-        predicate.map_err(|error| format!("{text:?}: {error}"))
+        predicate.map_err(|error| localise!("{text:?}: {error}", "“{text}”：{error}"))
     };
     goals.iter().map(parse_goal).collect()
 }

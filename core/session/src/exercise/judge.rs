@@ -10,6 +10,7 @@ use super::turn_waits::{self, TurnWaits};
 use switchyard_base::clock::Time;
 use switchyard_policies::script::{self, Script, ScriptError};
 use switchyard_scenario::{Bounds, RunConfig, Scenario};
+use switchyard_text::localise;
 use switchyard_world::expect::{self, ExpectationResult};
 use switchyard_world::world::World;
 
@@ -242,7 +243,10 @@ impl Trial {
         if done < needed {
             return Err(ScriptError::new(
                 0,
-                format!("only {done} tasks were completed: expected at least {needed}"),
+                localise!(
+                    "only {done} tasks were completed: expected at least {needed}",
+                    "只完成了 {done} 个任务：至少应完成 {needed} 个"
+                ),
             ));
         }
         Ok(Some(values))
@@ -278,7 +282,10 @@ fn measure(
     if world.steps() >= STEPS_MAX {
         return Err(ScriptError::new(
             0,
-            format!("the run took more than {STEPS_MAX} steps: the script is too slow"),
+            localise!(
+                "the run took more than {STEPS_MAX} steps: the script is too slow",
+                "运行超过了 {STEPS_MAX} 步：脚本太慢"
+            ),
         ));
     }
     if !has_ended {

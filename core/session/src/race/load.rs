@@ -7,6 +7,7 @@
 //! affect every run but not ρ. Memory and disk are ignored.
 
 use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
+use switchyard_text::{Phrase, phrase};
 
 /// Returns the offered load ρ of `scenario`.
 ///
@@ -14,25 +15,35 @@ use switchyard_scenario::{NodeSpec, Problem, Scenario, Source};
 /// Returns an error if a source lacks `arrivals` or `service` (a list of tasks has no rate), if a
 /// service time has no mean, if there are no sources or no nodes, or if the tasks need no CPU.
 pub fn offered_load(scenario: &Scenario) -> Result<f64, Problem> {
-    let problem = |path: String, message: &str| Problem { path, message: message.to_owned() };
+    let problem = |path: String, message: Phrase| Problem { path, message: message.into() };
     if scenario.workload.is_empty() {
         return Err(problem(
             "workload".to_owned(),
-            "there are no tasks, so there is no load to change",
+            phrase!(
+                "there are no tasks, so there is no load to change",
+                "没有任务，所以没有负载可以改变"
+            ),
         ));
     }
     let source_demand = |(index, source): (usize, &Source)| {
         let source_problem =
-            |path: &str, message: &str| problem(format!("workload.{index}{path}"), message);
+            |path: &str, message: Phrase| problem(format!("workload.{index}{path}"), message);
         let (Some(arrivals), Some(service)) = (&source.arrivals, &source.service) else {
             return Err(source_problem(
                 "",
-                "the tasks of this source are written out, and only drawn arrivals have a rate to change",
+                phrase!(
+                    "the tasks of this source are written out, and only drawn arrivals have a \
+                     rate to change",
+                    "这个来源的任务是逐个列出的，只有随机到达才有可以改变的速率"
+                ),
             ));
         };
-        let work = service
-            .mean_micros()
-            .ok_or_else(|| source_problem(".service", "work has no mean, so there is no load"))?;
+        let work = service.mean_micros().ok_or_else(|| {
+            source_problem(
+                ".service",
+                phrase!("work has no mean, so there is no load", "工作量没有平均值，所以没有负载"),
+            )
+        })?;
         Ok(arrivals.mean_rate() * work / 1e6 * source.cpu.unwrap_or(1.0))
     };
     let demand: f64 =
@@ -40,10 +51,16 @@ pub fn offered_load(scenario: &Scenario) -> Result<f64, Problem> {
     let node_capacity = |node: &NodeSpec| f64::from(node.count) * node.cpu * node.speed;
     let capacity: f64 = scenario.nodes.iter().map(node_capacity).sum();
     match (capacity > 0.0, demand > 0.0) {
-        (false, _) => Err(problem("nodes".to_owned(), "there are no nodes to be loaded")),
+        (false, _) => Err(problem(
+            "nodes".to_owned(),
+            phrase!("there are no nodes to be loaded", "没有可以承担负载的节点"),
+        )),
         (_, false) => Err(problem(
             "workload".to_owned(),
-            "the tasks need no processor, so there is no load to change",
+            phrase!(
+                "the tasks need no processor, so there is no load to change",
+                "任务不需要处理器，所以没有负载可以改变"
+            ),
         )),
         _ => Ok(demand / capacity),
     }

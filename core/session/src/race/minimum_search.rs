@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use std::collections::BTreeMap;
 use switchyard_base::clock::Time;
 use switchyard_scenario::RunConfig;
+use switchyard_text::localise;
 use switchyard_world::expect;
 use switchyard_world::world::World;
 
@@ -74,8 +75,9 @@ impl MinimumSearchPlan {
     fn measure(&self, config: &RunConfig) -> Result<MinimumSearchOutcome, String> {
         let mut world = World::from_config(config).map_err(|problem| problem.to_string())?;
         if !world.run_with_step_limit(Time::NEVER, STEPS_MAX, &mut ()) {
-            return Err(format!(
-                "a run of the search has at most {STEPS_MAX} steps: let it end earlier"
+            return Err(localise!(
+                "a run of the search has at most {STEPS_MAX} steps: let it end earlier",
+                "搜索中的每次运行最多 {STEPS_MAX} 步：请让它早些结束"
             ));
         }
         world.check_scripts().map_err(|problem| problem.to_string())?;

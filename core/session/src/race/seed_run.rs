@@ -10,6 +10,7 @@ use super::setting::{LaneConfig, RaceError};
 use super::work::WorkCounts;
 use switchyard_base::clock::Time;
 use switchyard_scenario::Scenario;
+use switchyard_text::localise;
 use switchyard_trace::trace::{DecisionCandidate, Event, Fingerprint, Sink};
 use switchyard_world::world::World;
 
@@ -84,8 +85,10 @@ impl SeedRun {
             None => Ok(all_finished),
             Some((lane, task)) => {
                 let name = self.runners[lane].world.task_name(task);
-                let message = format!(
-                    "{name} is not the same task as in the other lanes, or is missing in one of them"
+                let message = localise!(
+                    "{name} is not the same task as in the other lanes, or is missing in one of \
+                     them",
+                    "{name} 与其他赛道中的任务不同，或者某条赛道中没有它"
                 );
                 Err(RaceError::for_lane(
                     &lanes[lane],

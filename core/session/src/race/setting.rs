@@ -12,6 +12,7 @@ use std::fmt;
 use std::ops::RangeInclusive;
 use switchyard_consensus::ControlPolicy;
 use switchyard_scenario::{BatchJob, Input, Policies, Problem, RunConfig, Scenario, Step};
+use switchyard_text::{localise, phrase};
 
 /// The allowed number of lanes in a race.
 pub const LANE_COUNT_RANGE: RangeInclusive<usize> = 2..=6;
@@ -106,7 +107,7 @@ impl fmt::Display for RaceError {
         if self.lane.is_empty() {
             self.problem.fmt(f)
         } else {
-            write!(f, "lane {}: {}", self.lane, self.problem)
+            f.write_str(&localise!("lane {}: {}", "赛道 {}：{}", self.lane, self.problem))
         }
     }
 }
@@ -125,7 +126,10 @@ pub fn lanes(base: &Scenario, settings: &[Setting]) -> Result<Vec<Lane>, RaceErr
         if config.additions.is_empty() {
             Ok(Lane { setting, scenario: config.scenario })
         } else {
-            Err(RaceError::for_race("a lane sets a key that is not supported here"))
+            Err(RaceError::for_race(phrase!(
+                "a lane sets a key that is not supported here",
+                "有一条赛道设置了这里不支持的字段"
+            )))
         }
     };
     lane_configs(&base.clone().into(), settings)?.into_iter().map(lane).collect()
@@ -140,8 +144,9 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
     if !LANE_COUNT_RANGE.contains(&settings.len()) {
         let min = LANE_COUNT_RANGE.start();
         let max = LANE_COUNT_RANGE.end();
-        return Err(RaceError::for_race(format!(
+        return Err(RaceError::for_race(localise!(
             "a race has {min} to {max} lanes, not {}",
+            "一次竞赛有 {min} 到 {max} 条赛道，而不是 {} 条",
             settings.len()
         )));
     }
@@ -172,8 +177,12 @@ pub fn lane_configs(base: &RunConfig, settings: &[Setting]) -> Result<Vec<LaneCo
         match checks.iter().find(|(_, is_equal)| !is_equal) {
             None => Ok(LaneConfig { setting: setting.clone(), config }),
             Some((path, _)) => {
-                let message = "the lanes of a race have the same tasks for the same time: set this for all of them";
-                Err(problem(Problem { path: (*path).to_owned(), message: message.to_owned() }))
+                let message = phrase!(
+                    "the lanes of a race have the same tasks for the same time: set this for all \
+                     of them",
+                    "各赛道的任务和时间必须相同：请对所有赛道一起设置"
+                );
+                Err(problem(Problem { path: (*path).to_owned(), message: message.into() }))
             }
         }
     };
@@ -286,7 +295,10 @@ pub(super) fn check_seeds(seeds: u32) -> Result<(), RaceError> {
     if SEED_COUNT_RANGE.contains(&seeds) {
         Ok(())
     } else {
-        Err(RaceError::for_race(format!("a race has {min} to {max} seeds, not {seeds}")))
+        Err(RaceError::for_race(localise!(
+            "a race has {min} to {max} seeds, not {seeds}",
+            "一次竞赛有 {min} 到 {max} 个种子，而不是 {seeds} 个"
+        )))
     }
 }
 
@@ -303,7 +315,12 @@ pub struct Axis {
 /// # Errors
 /// Returns an error if the path or a value is missing. The message describes the expected form.
 pub fn parse_axis(text: &str) -> Result<Axis, String> {
-    let syntax_error = || "expected a path and its values, such as queue=fcfs,sjf".to_owned();
+    let syntax_error = || {
+        localise!(
+            "expected a path and its values, such as queue=fcfs,sjf",
+            "应为路径及其取值，如 queue=fcfs,sjf"
+        )
+    };
     let (path, values) = text.split_once('=').ok_or_else(syntax_error)?;
     let values: Vec<_> = split_commas(values)
         .into_iter()
@@ -344,8 +361,9 @@ pub fn combine_axes(axes: &[Axis]) -> Result<Vec<Setting>, String> {
         };
         combinations = combinations.iter().flat_map(extend).collect();
         if combinations.len() > *LANE_COUNT_RANGE.end() {
-            return Err(format!(
+            return Err(localise!(
                 "that gives more than {} lanes: leave some out, or compare them in a sweep",
+                "这样会超过 {} 条赛道：请去掉一些，或改用参数扫描来比较",
                 LANE_COUNT_RANGE.end()
             ));
         }
@@ -369,7 +387,10 @@ pub fn parse_setting(text: &str) -> Result<Setting, String> {
         Some((path, value)) if !path.trim().is_empty() && !value.trim().is_empty() => {
             Ok((path.trim().to_owned(), value.trim().to_owned()))
         }
-        _ => Err(format!("expected paths and values, such as queue=sjf,balance=geo, or {AS_IS}")),
+        _ => Err(localise!(
+            "expected paths and values, such as queue=sjf,balance=geo, or {AS_IS}",
+            "应为路径和取值，如 queue=sjf,balance=geo，或者 {AS_IS}"
+        )),
     };
     Ok(named_setting(split_commas(text).into_iter().map(pair).collect::<Result<_, _>>()?))
 }

@@ -15,6 +15,7 @@ use serde::{Deserialize, Serialize};
 use std::ops::RangeInclusive;
 use switchyard_base::clock::Time;
 use switchyard_scenario::{Problem, RunConfig, Scenario};
+use switchyard_text::{localise, phrase};
 use switchyard_world::world::World;
 
 /// The default number of loads in a sweep.
@@ -137,8 +138,9 @@ type Outcome = (u64, [Option<f64>; 2], WorkCounts);
 /// expected.
 pub fn parse_loads(text: &str) -> Result<Vec<f64>, String> {
     let syntax_error = || {
-        format!(
+        localise!(
             "{:?}: expected loads such as 0.1..0.95, 0.1..0.95/10 or 0.5,0.8,0.9",
+            "“{}”：应为负载，如 0.1..0.95、0.1..0.95/10 或 0.5,0.8,0.9",
             switchyard_base::hint::truncate_for_message(text)
         )
     };
@@ -164,8 +166,9 @@ pub use self::parse_loads as loads;
 /// describes what was expected.
 pub fn loads_between(low: f64, high: f64, count: usize) -> Result<Vec<f64>, String> {
     if low >= high || !(2..=POINTS_MAX).contains(&count) {
-        return Err(format!(
-            "expected a smaller load before a larger one, and 2 to {POINTS_MAX} of them"
+        return Err(localise!(
+            "expected a smaller load before a larger one, and 2 to {POINTS_MAX} of them",
+            "较小的负载应在前，共 2 到 {POINTS_MAX} 个"
         ));
     }
     let load_at = |index: usize| low + (high - low) * index as f64 / (count - 1) as f64;
@@ -179,13 +182,18 @@ fn check_loads(rhos: Vec<f64>) -> Result<Vec<f64>, RaceError> {
     let low = LOADS.start();
     let high = LOADS.end();
     if rhos.is_empty() || rhos.len() > POINTS_MAX {
-        Err(RaceError::for_race(format!("a sweep has 1 to {POINTS_MAX} loads, not {}", rhos.len())))
+        Err(RaceError::for_race(localise!(
+            "a sweep has 1 to {POINTS_MAX} loads, not {}",
+            "一次扫描有 1 到 {POINTS_MAX} 个负载，而不是 {} 个",
+            rhos.len()
+        )))
     } else if !rhos.iter().all(|rho| LOADS.contains(rho)) {
-        Err(RaceError::for_race(format!(
-            "loads lie between {low} and {high}, and are best below 1"
+        Err(RaceError::for_race(localise!(
+            "loads lie between {low} and {high}, and are best below 1",
+            "负载应在 {low} 到 {high} 之间，最好小于 1"
         )))
     } else if !rhos.is_sorted_by(|a, b| a < b) {
-        Err(RaceError::for_race("loads go up, each once"))
+        Err(RaceError::for_race(phrase!("loads go up, each once", "负载应从小到大，不能重复")))
     } else {
         Ok(rhos)
     }
@@ -330,7 +338,10 @@ fn create_world(
     let at_rho = |problem: Problem| {
         RaceError::for_lane(
             lane,
-            Problem { message: format!("at load {rho}: {}", problem.message), ..problem },
+            Problem {
+                message: localise!("at load {rho}: {}", "负载为 {rho} 时：{}", problem.message),
+                ..problem
+            },
         )
     };
     let mut scenario = scale_arrivals(&lane.config.scenario, rho / base_load).map_err(at_rho)?;

@@ -9,6 +9,7 @@ use std::rc::Rc;
 use switchyard_base::clock::Time;
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{Problem, RunConfig, Scenario, Step};
+use switchyard_text::localise;
 use switchyard_trace::trace::Fingerprint;
 
 /// The maximum number of intermediate hashes kept per branch.
@@ -195,7 +196,10 @@ impl Session {
             .iter()
             .position(|branch| branch.inputs.iter().any(|step| step.at == Time::ZERO))
         {
-            let message = "at 0s: nothing is done by hand before the run begins".to_owned();
+            let message = localise!(
+                "at 0s: nothing is done by hand before the run begins",
+                "在 0s：运行开始之前不能手动操作"
+            );
             return Err(Problem { path: format!("branches.{position}.inputs"), message });
         }
         let id = |position: usize| BranchId(u32::try_from(position).unwrap_or(u32::MAX));
@@ -221,8 +225,9 @@ impl Session {
             position,
         });
         if !session.advance(at.min(session.until()), OPENING_STEPS_MAX) {
-            let message = format!(
+            let message = localise!(
                 "{at} takes more than {} million steps to reach",
+                "{at} 需要超过 {} 百万步才能到达",
                 OPENING_STEPS_MAX / 1_000_000
             );
             return Err(Problem { path: "at".to_owned(), message });

@@ -9,6 +9,7 @@ use switchyard_base::clock::{Duration, Time};
 use switchyard_base::hint;
 use switchyard_base::ids::Seq;
 use switchyard_scenario::{Input, Problem, RunConfig, Scenario, Step};
+use switchyard_text::localise;
 
 /// The maximum number of branches in a session. The oldest that is not the root, current or
 /// compared branch is evicted first.
@@ -60,7 +61,7 @@ impl Session {
             .map_err(|reason| ActionRejected(hint::truncate_chars(&reason, REASON_MAX)))?;
         let at = now + Duration(1);
         if at > ahead.world.end_time() {
-            return Err(ActionRejected("the run is over".to_owned()));
+            return Err(ActionRejected(localise!("the run is over", "运行已经结束")));
         }
         self.push_undo(UserAction::Acted(Box::new(input.clone())));
         self.snapshot = ahead;
@@ -137,8 +138,9 @@ impl Session {
         let index = self.index_of(branch).ok_or_else(|| unknown_branch_error(branch))?;
         let name = name.trim();
         if name.chars().count() > BRANCH_NAME_MAX {
-            return Err(ActionRejected(format!(
-                "a branch's name has at most {BRANCH_NAME_MAX} characters"
+            return Err(ActionRejected(localise!(
+                "a branch's name has at most {BRANCH_NAME_MAX} characters",
+                "分支名最多 {BRANCH_NAME_MAX} 个字符"
             )));
         }
         let name = (!name.is_empty()).then(|| Rc::from(name));
@@ -162,7 +164,10 @@ impl Session {
     pub fn delete_branch(&mut self, branch: BranchId) -> Result<(), ActionRejected> {
         let index = self.index_of(branch).ok_or_else(|| unknown_branch_error(branch))?;
         let Some((parent, _)) = self.branches[index].parent else {
-            return Err(ActionRejected("all other branches hang on the first one".to_owned()));
+            return Err(ActionRejected(localise!(
+                "all other branches hang on the first one",
+                "其他分支都源自第一个分支"
+            )));
         };
         self.push_undo(UserAction::Deleted);
         if index == self.current {
@@ -277,5 +282,5 @@ impl Session {
 }
 
 fn unknown_branch_error(branch: BranchId) -> ActionRejected {
-    ActionRejected(format!("there is no branch {}", branch.0))
+    ActionRejected(localise!("there is no branch {}", "没有分支 {}", branch.0))
 }

@@ -3,6 +3,7 @@
 use super::facts::NodeGroup;
 use super::{Condition, Name, ParseError, Quantity};
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
+use switchyard_text::localise;
 
 /// The maximum number of valid names that an error message lists or picks a suggestion from.
 const SUGGESTIONS_MAX: usize = 24;
@@ -98,18 +99,20 @@ impl ValidNames<'_> {
         let valid_names: Vec<_> =
             valid_names.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
         let alternatives = if valid_names.is_empty() {
-            "there is none".to_owned()
+            localise!("there is none", "一个也没有")
         } else {
-            format!(
+            localise!(
                 "expected one of {}{}",
+                "可用的有 {}{}",
                 valid_names.join(", "),
                 spelling_hint(&name.text, &valid_names)
             )
         };
         Err(error_at(
             name,
-            format!(
+            localise!(
                 "there is no {node_kind} {:?}: {alternatives}",
+                "没有{node_kind}“{}”：{alternatives}",
                 truncate_for_message(&name.text)
             ),
         ))
@@ -126,8 +129,9 @@ impl ValidNames<'_> {
         let valid_names: Vec<_> =
             self.tasks.iter().map(String::as_str).take(SUGGESTIONS_MAX).collect();
         let suggestion = spelling_hint(&name.text, &valid_names);
-        let message = format!(
+        let message = localise!(
             "there is no task {:?}: expected a name such as T7{suggestion}",
+            "没有任务“{}”：应为任务名，如 T7{suggestion}",
             truncate_for_message(&name.text)
         );
         Err(error_at(name, message))

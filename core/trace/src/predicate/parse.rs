@@ -19,6 +19,7 @@ use super::facts::{NodeGauge, NodeGroup, NodeState, TaskState};
 use super::token::{Token, TokenKind, UNITS, tokenize};
 use super::{Comparison, Condition, Name, ParseError, Quantity, canonical_metric_key};
 use switchyard_base::hint::{spelling_hint, truncate_for_message};
+use switchyard_text::localise;
 
 /// The maximum nesting depth of conditions.
 const DEPTH_MAX: usize = 64;
@@ -62,7 +63,10 @@ impl Parser {
     fn disjunction(&mut self) -> ParseResult<Condition> {
         self.depth += 1;
         if self.depth > DEPTH_MAX {
-            return Err(self.error(format!("conditions are nested at most {DEPTH_MAX} deep")));
+            return Err(self.error(localise!(
+                "conditions are nested at most {DEPTH_MAX} deep",
+                "条件最多嵌套 {DEPTH_MAX} 层"
+            )));
         }
         let mut conditions = vec![self.conjunction()?];
         while self.take("or") {
@@ -112,7 +116,7 @@ impl Parser {
             self.next = start;
         }
         let names = EventCategory::ALL.map(EventCategory::name);
-        Err(self.unexpected(&format!("one of {}", names.join(", "))))
+        Err(self.unexpected(&localise!("one of {}", "下列之一：{}", names.join(", "))))
     }
 
     /// Parses a count of nodes, such as `at least 2 leaders`. Returns `None` if the input does not
@@ -274,7 +278,11 @@ impl Parser {
                 Some(TokenKind::Word(word)) => spelling_hint(word, &alternatives),
                 _ => String::new(),
             };
-            self.unexpected(&format!("{expected}, one of {}{suggestion}", alternatives.join(", ")))
+            self.unexpected(&localise!(
+                "{expected}, one of {}{suggestion}",
+                "{expected}，可用的有 {}{suggestion}",
+                alternatives.join(", ")
+            ))
         })
     }
 
@@ -312,13 +320,16 @@ impl Parser {
     fn unexpected(&self, expected: &str) -> ParseError {
         let found = self.tokens.get(self.next).map(|token| match &token.kind {
             TokenKind::Word(text) | TokenKind::Name(text) => {
-                format!("{:?} was found", truncate_for_message(text))
+                localise!("{:?} was found", "“{}”", truncate_for_message(text))
             }
-            TokenKind::Number(value) => format!("the number {value} was found"),
-            TokenKind::Symbol(symbol) => format!("{symbol:?} was found"),
+            TokenKind::Number(value) => localise!("the number {value} was found", "数 {value}"),
+            TokenKind::Symbol(symbol) => localise!("{symbol:?} was found", "“{symbol}”"),
         });
-        let found = found.unwrap_or_else(|| "the text ends".to_owned());
-        self.error(format!("{found} where {expected} was expected"))
+        let found = found.unwrap_or_else(|| localise!("the text ends", "结尾"));
+        self.error(localise!(
+            "{found} where {expected} was expected",
+            "这里是{found}，应为{expected}"
+        ))
     }
 
     fn error(&self, message: String) -> ParseError {

@@ -2,6 +2,7 @@
 
 use super::ParseError;
 use switchyard_base::hint::truncate_for_message;
+use switchyard_text::localise;
 
 #[derive(Clone, Debug, PartialEq)]
 pub(super) struct Token {
@@ -74,7 +75,10 @@ fn read_token(rest: &[char]) -> Result<(TokenKind, usize), String> {
     let first = rest[0];
     if first == '"' || first == '\'' {
         let Some(end) = rest[1..].iter().position(|c| *c == first) else {
-            return Err(format!("the quotation mark {first} is never closed"));
+            return Err(localise!(
+                "the quotation mark {first} is never closed",
+                "引号 {first} 没有配对"
+            ));
         };
         return Ok((TokenKind::Name(rest[1..=end].iter().collect()), end + 2));
     }
@@ -85,7 +89,7 @@ fn read_token(rest: &[char]) -> Result<(TokenKind, usize), String> {
     }
     let is_word_char = |c: &char| c.is_alphanumeric() || "._-%/:".contains(*c);
     if !(first.is_alphanumeric() || first == '.' || first == '-' || first == '_') {
-        return Err(format!("there is no meaning to {first:?} here"));
+        return Err(localise!("there is no meaning to {first:?} here", "这里的“{first}”没有意义"));
     }
     let length = rest.iter().take_while(|c| is_word_char(c)).count();
     let word: String = rest[..length].iter().collect();
@@ -96,8 +100,9 @@ fn read_token(rest: &[char]) -> Result<(TokenKind, usize), String> {
     }
     match parse_number(&word) {
         Some(value) => Ok((TokenKind::Number(value), length)),
-        None => Err(format!(
+        None => Err(localise!(
             "{:?} is no number: expected one such as 10, 0.5, 250ms or 90%",
+            "“{}”不是数：应为 10、0.5、250ms 或 90% 这样的数",
             truncate_for_message(&word)
         )),
     }

@@ -18,6 +18,7 @@ use switchyard_policies::predict::TaskFeatures;
 use switchyard_scenario::{
     Additions, Arrivals, Batch, DeclaredAttributes, IoBurst, Policies, Scenario, Source, TaskSpec,
 };
+use switchyard_text::localise;
 
 pub(in crate::world) struct Setup {
     pub until: Time,
@@ -326,7 +327,7 @@ impl Setup {
         {
             if !self.tenant_ids.contains_key(tenant) {
                 let id = u16::try_from(self.tenants.len())
-                    .map_err(|_| "more than 65535 tenants".to_owned())?;
+                    .map_err(|_| localise!("more than 65535 tenants", "租户超过 65535 个"))?;
                 self.tenant_ids.insert(tenant.clone(), TenantId(id));
                 self.tenants.push(tenant.clone());
             }
@@ -358,8 +359,9 @@ impl Setup {
                 end: source.end.unwrap_or(Time::NEVER),
             }),
             (Some(_), None) => {
-                return Err(format!(
+                return Err(localise!(
                     "class {}: arrivals need a service distribution",
+                    "类别 {}：有 arrivals 就要有 service 分布",
                     source.class
                 ));
             }

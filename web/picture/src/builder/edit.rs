@@ -7,6 +7,7 @@ use super::tiers;
 use crate::library::OpenError;
 use switchyard::policy::{Policy, Value};
 use switchyard::scenario::{Call, Input, RunConfig, Scenario};
+use switchyard_text::localise;
 
 /// A change to a scenario. A `usize` is the index of a workload source, unless the variant
 /// documents otherwise.
@@ -62,7 +63,12 @@ impl Edit {
             Self::Remove(source) => tiers::remove(&mut config, system, *source),
             Self::Rename(source, name) => {
                 if config.scenario.workload.iter().any(|other| other.class == name.trim()) {
-                    return Err(format!("there is a class {:?} already", name.trim()).into());
+                    return Err(localise!(
+                        "there is a class {:?} already",
+                        "已有名为“{}”的类别",
+                        name.trim()
+                    )
+                    .into());
                 }
                 tiers::rename(&mut config, *source, name.trim());
             }

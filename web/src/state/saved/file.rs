@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use switchyard::import;
 use switchyard::link::RunLink;
 use switchyard_picture::library::{self, OpenError, OpenResult};
+use switchyard_text::localise;
 
 /// The file extension of both formats.
 const EXTENSION: &str = ".switchyard";
@@ -121,8 +122,9 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
     let text = import::decode_file(bytes).map_err(|error| error.to_string())?;
     let list: RunListFile = serde_json::from_str(&text).map_err(|error| error.to_string())?;
     if list.version != VERSION {
-        return Err(format!(
+        return Err(localise!(
             "{FORMAT_KEY}: {} was written by another version: expected {VERSION}",
+            "{FORMAT_KEY}：{} 由其他版本写成：应为 {VERSION}",
             list.version
         ));
     }
@@ -132,14 +134,19 @@ fn read_list(bytes: &[u8]) -> Result<ImportResult, String> {
     for run in runs {
         match decode_run(&run.name, Some(run.saved_ms), &run.link) {
             Ok(run) => imported.push(run),
-            Err(problem) => problems.push(format!(
+            Err(problem) => problems.push(localise!(
                 "{:?}: {problem}",
+                "“{}”：{problem}",
                 switchyard::hint::truncate_for_message(&run.name)
             )),
         }
     }
     if !excess.is_empty() {
-        problems.push(format!("{} more than {RUNS_MAX} runs", excess.len()));
+        problems.push(localise!(
+            "{} more than {RUNS_MAX} runs",
+            "{} 超过 {RUNS_MAX} 个运行",
+            excess.len()
+        ));
     }
     Ok((imported, problems))
 }

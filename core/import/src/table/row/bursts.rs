@@ -5,6 +5,7 @@ use crate::table::devices::parse_burst_list;
 use crate::table::number::NumberError;
 use crate::table::units::{attach_units, split_unit};
 use switchyard_scenario::{Bursts, ScenarioError};
+use switchyard_text::localise;
 
 /// The unit, in seconds, of the first number in a burst such as `1:30`.
 const MINUTE: f64 = 60.0;
@@ -93,9 +94,13 @@ impl Row<'_> {
                 None => bursts.push_cpu(length),
             }
             if !bursts.is_alternating() {
-                return Err(in_column(
-                    self.error("length", "expected a CPU burst between two of I/O".to_owned()),
-                ));
+                return Err(in_column(self.error(
+                    "length",
+                    localise!(
+                        "expected a CPU burst between two of I/O",
+                        "两段 I/O 之间应有一段 CPU 时间"
+                    ),
+                )));
             }
         }
         Ok((bursts != Bursts::default()).then_some(RowBursts { bursts, units }))

@@ -5,6 +5,7 @@ use crate::jobs::Job;
 use switchyard_import::table::{
     ColumnMap, MappedTable, TableError, attach_units, read_with_columns, split_unit, unit_symbol,
 };
+use switchyard_text::localise;
 
 /// The smallest unit, in seconds, whose fractions survive the importer, which counts microseconds.
 const UNIT_MIN: f64 = 1e-3;
@@ -120,8 +121,9 @@ impl PastedTable {
 }
 
 fn unit_note(seconds: f64) -> String {
-    format!(
+    localise!(
         "all times are shown in the unit {}, which also applies to the quantum",
+        "所有时间都以 {} 为单位显示，时间片也用这个单位",
         unit_symbol(seconds)
     )
 }

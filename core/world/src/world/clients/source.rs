@@ -16,6 +16,7 @@ use switchyard_base::event_queue::EventRank;
 use switchyard_base::ids::{ClassId, ContainerId, Resources, Seq, TaskId};
 use switchyard_base::rng::Rng;
 use switchyard_policies::queue::{Item, RemainingWork};
+use switchyard_text::localise;
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// A task as its client created it, with its runtime state and measurements.
@@ -199,7 +200,8 @@ impl SourceState {
                 cursor: 0,
             }
         };
-        u16::try_from(setup.sources.len()).map_err(|_| "more than 65535 sources".to_owned())?;
+        u16::try_from(setup.sources.len())
+            .map_err(|_| localise!("more than 65535 sources", "来源超过 65535 个"))?;
         Ok(setup.sources.iter().enumerate().map(source).collect())
     }
 

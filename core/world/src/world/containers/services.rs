@@ -21,6 +21,7 @@ use switchyard_scenario::{
     Condition, EvictionDelay, Fails, Failure, Image, Input, RestartPolicy, Rollout,
     SCENARIO_CONTAINERS_MAX, SCENARIO_STEPS_MAX, Scenario, ServiceKind, ServiceSpec,
 };
+use switchyard_text::localise;
 use switchyard_trace::trace::AnySink;
 
 /// The maximum total number of versions across all services.
@@ -72,8 +73,9 @@ impl ServiceSetup {
                 spec: spec.clone(),
                 wave,
                 demand,
-                pod: pod::template(spec, &demand)
-                    .map_err(|invalid| format!("service {}: {invalid}", spec.name))?,
+                pod: pod::template(spec, &demand).map_err(|invalid| {
+                    localise!("service {}: {invalid}", "服务 {}：{invalid}", spec.name)
+                })?,
                 depends_on: depends_on
                     .filter_map(|(name, condition)| {
                         Some((ServiceId(index_of(name)? as u16), *condition))
@@ -235,7 +237,7 @@ impl World {
         let index = self.setup.services.iter().position(|service| service.spec.name == name);
         index
             .map(|index| ServiceId(index as u16))
-            .ok_or_else(|| format!("there is no service {name:?}"))
+            .ok_or_else(|| localise!("there is no service {name:?}", "没有服务“{name}”"))
     }
 
     /// Checks whether a container-related `input` would be accepted. Returns `None` for any other
@@ -255,12 +257,21 @@ impl World {
                     let others = others.filter(|(index, _)| *index != service.index());
                     let others: usize = others.map(|(_, other)| usize::from(other.replicas)).sum();
                     if self.setup.services[service.index()].is_daemon() {
-                        Err("it has one container on each node that takes it".to_owned())
+                        Err(localise!(
+                            "it has one container on each node that takes it",
+                            "它在每个可用节点上各有一个容器"
+                        ))
                     } else if ledger.containers().services()[service.index()].replicas == *replicas
                     {
-                        Err(format!("it has {replicas} containers already"))
+                        Err(localise!(
+                            "it has {replicas} containers already",
+                            "它已经有 {replicas} 个容器"
+                        ))
                     } else if others + usize::from(*replicas) > SCENARIO_CONTAINERS_MAX {
-                        Err(format!("more than {SCENARIO_CONTAINERS_MAX} containers in all"))
+                        Err(localise!(
+                            "more than {SCENARIO_CONTAINERS_MAX} containers in all",
+                            "容器总数超过 {SCENARIO_CONTAINERS_MAX}"
+                        ))
                     } else {
                         Ok(())
                     }
@@ -270,26 +281,26 @@ impl World {
                 self.node_by_name(name).and_then(|node| {
                     let drain = matches!(input, Input::Drain(_));
                     if self.workers[node.index()].removed {
-                        Err(format!("{name} was taken out of service"))
+                        Err(localise!("{name} was taken out of service", "{name} 已被移除"))
                     } else if ledger.node(node).cordoned != drain {
                         Ok(())
                     } else if drain {
-                        Err(format!("{name} is being drained already"))
+                        Err(localise!("{name} is being drained already", "{name} 已经在排空"))
                     } else {
-                        Err(format!("{name} is not drained"))
+                        Err(localise!("{name} is not drained", "{name} 没有在排空"))
                     }
                 })
             }
             Input::Down(_) | Input::Up(_) => {
                 let up = matches!(input, Input::Up(_));
                 if self.services.is_empty() {
-                    Err("there are no services".to_owned())
+                    Err(localise!("there are no services", "没有服务"))
                 } else if ledger.containers().is_down() == up {
                     Ok(())
                 } else if up {
-                    Err("services run already".to_owned())
+                    Err(localise!("services run already", "服务已经在运行"))
                 } else {
-                    Err("services are stopped already".to_owned())
+                    Err(localise!("services are stopped already", "服务已经停止"))
                 }
             }
             _ => return None,
@@ -406,9 +417,13 @@ impl World {
     fn check_update(&self, service: ServiceId) -> Result<(), String> {
         let setup = &self.setup.services[service.index()];
         if setup.is_job() {
-            Err(format!("{} is a job: its containers run once", setup.spec.name))
+            Err(localise!(
+                "{} is a job: its containers run once",
+                "{} 是作业：它的容器只运行一次",
+                setup.spec.name
+            ))
         } else if self.services.versions.iter().map(Vec::len).sum::<usize>() >= MAX_VERSIONS {
-            Err(format!("more than {MAX_VERSIONS} versions"))
+            Err(localise!("more than {MAX_VERSIONS} versions", "版本超过 {MAX_VERSIONS} 个"))
         } else {
             Ok(())
         }

@@ -11,6 +11,7 @@ use switchyard_consensus::{
     CONTROL_NODES_MAX, Change, Membership, Protocol as _, ReplicaSet, Request, RequestId,
 };
 use switchyard_scenario::{Input, MembershipMethod};
+use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The interval at which the operator checks the progress of a membership change and requests the
@@ -23,14 +24,15 @@ impl World {
         &self,
         input: &Input,
     ) -> Option<Result<(), String>> {
-        let require = |name: &str, condition: fn(&Membership, ReplicaId) -> bool, error: &str| {
+        let require = |name: &str, condition: fn(&Membership, ReplicaId) -> bool, error: Phrase| {
             let id = self.member_id_by_name(name)?;
-            let members = self.leader_membership().ok_or("there is no leader")?;
+            let members =
+                self.leader_membership().ok_or(phrase!("there is no leader", "没有领导者"))?;
             if condition(&members, id) { Ok(()) } else { Err(format!("{name} {error}")) }
         };
         let require_exists = |name: &str| match self.control_by_name(name) {
             Some(_) => Ok(()),
-            None => Err(format!("there is no control node {name:?}")),
+            None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
         };
         Some(match input {
             Input::SetReplicas { .. }
@@ -39,10 +41,10 @@ impl World {
             | Input::RemoveMember(_)
                 if self.replicated_plane.is_none() =>
             {
-                Err("there are no control nodes".to_owned())
+                Err(localise!("there are no control nodes", "没有控制节点"))
             }
             Input::SetReplicas { voters, .. } if voters.is_empty() => {
-                Err("no voting member would be left".to_owned())
+                Err(localise!("no voting member would be left", "这样就没有投票成员了"))
             }
             Input::SetReplicas { voters, .. } => {
                 voters.iter().try_for_each(|name| control_index(name).map(drop))
@@ -50,13 +52,21 @@ impl World {
             Input::AddLearner(name) => require(
                 name,
                 |members, id| !members.all_members().contains(id),
-                "is a member already",
+                phrase!("is a member already", "已经是成员"),
             ),
             Input::Promote(name) => require_exists(name).and_then(|()| {
-                require(name, |members, id| !members.voters.contains(id), "votes already")
+                require(
+                    name,
+                    |members, id| !members.voters.contains(id),
+                    phrase!("votes already", "已经有投票权"),
+                )
             }),
             Input::RemoveMember(name) => require_exists(name).and_then(|()| {
-                require(name, |members, id| members.all_members().contains(id), "is no member")
+                require(
+                    name,
+                    |members, id| members.all_members().contains(id),
+                    phrase!("is no member", "不是成员"),
+                )
             }),
             _ => return None,
         })
@@ -173,9 +183,12 @@ impl World {
 fn control_index(name: &str) -> Result<u8, String> {
     let number = name.strip_prefix('n').and_then(|number| number.parse::<u8>().ok());
     let number = number.filter(|number| (1..=CONTROL_NODES_MAX as u8).contains(number));
-    number
-        .map(|number| number - 1)
-        .ok_or_else(|| format!("{name:?} is no control node: expected n1 to n{CONTROL_NODES_MAX}"))
+    number.map(|number| number - 1).ok_or_else(|| {
+        localise!(
+            "{name:?} is no control node: expected n1 to n{CONTROL_NODES_MAX}",
+            "“{name}”不是控制节点：应为 n1 到 n{CONTROL_NODES_MAX}"
+        )
+    })
 }
 
 /// Returns the next membership change towards `goal`. New voters join as learners first and are

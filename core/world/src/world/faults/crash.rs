@@ -7,6 +7,7 @@ use switchyard_base::event_queue::TimerId;
 use switchyard_base::ids::{ReplicaId, Seq};
 use switchyard_consensus::{Request, RequestId};
 use switchyard_scenario::{DirectedLink, FOLLOWER, Input, LEADER, OTHER_CONTROL_NODES, Slow};
+use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 impl World {
@@ -17,35 +18,50 @@ impl World {
             self.control_by_name(name)
                 .and_then(|id| Some((id, self.control_nodes[id.index()].replica.as_deref()?)))
         };
-        let require = |name: &str, condition: fn(&Replica) -> bool, error: &str| {
+        let require = |name: &str, condition: fn(&Replica) -> bool, error: Phrase| {
             let (_, replica) = replica(name)?;
             Some(if condition(replica) { Ok(()) } else { Err(format!("{name} {error}")) })
         };
         let or_unknown_node = |found: Option<Result<(), String>>, name: &str| {
-            Some(found.unwrap_or_else(|| Err(format!("there is no control node {name:?}"))))
+            Some(found.unwrap_or_else(|| {
+                Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”"))
+            }))
         };
         match input {
             Input::Crash(name) => require(
                 name,
                 |replica| replica.is_up() || replica.repairing.is_some(),
-                "is down already",
+                phrase!("is down already", "已经宕机"),
             ),
-            Input::Restart(name) => require(name, |replica| !replica.is_up(), "is not down"),
-            Input::Pause(name) => require(name, Replica::is_healthy, "is down or paused already"),
-            Input::Resume(name) => require(name, |replica| replica.paused, "is not paused"),
+            Input::Restart(name) => {
+                require(name, |replica| !replica.is_up(), phrase!("is not down", "没有宕机"))
+            }
+            Input::Pause(name) => require(
+                name,
+                Replica::is_healthy,
+                phrase!("is down or paused already", "已经宕机或暂停"),
+            ),
+            Input::Resume(name) => {
+                require(name, |replica| replica.paused, phrase!("is not paused", "没有暂停"))
+            }
             Input::Slow(slow) => {
-                let is_up = require(&slow.node, Replica::is_up, "is down")?;
+                let is_up = require(&slow.node, Replica::is_up, phrase!("is down", "已宕机"))?;
                 Some(is_up.and_then(|()| self.check_delay(slow)))
             }
-            Input::Timeout(name) => {
-                or_unknown_node(require(name, Replica::is_healthy, "is down or paused"), name)
-            }
+            Input::Timeout(name) => or_unknown_node(
+                require(name, Replica::is_healthy, phrase!("is down or paused", "已宕机或暂停")),
+                name,
+            ),
             Input::Transfer(name) => {
                 let target = self.control_by_name(name);
                 Some(match (target, self.leader()) {
-                    (None, _) => Err(format!("there is no control node {name:?}")),
-                    (_, None) => Err("there is no leader".to_owned()),
-                    (target, leader) if target == leader => Err(format!("{name} leads already")),
+                    (None, _) => {
+                        Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”"))
+                    }
+                    (_, None) => Err(localise!("there is no leader", "没有领导者")),
+                    (target, leader) if target == leader => {
+                        Err(localise!("{name} leads already", "{name} 已经是领导者"))
+                    }
                     _ => Ok(()),
                 })
             }
@@ -60,7 +76,7 @@ impl World {
                 Some(self.site_by_name(from).and_then(|_| self.site_by_name(to)).map(drop))
             }
             Input::Heal(_) => Some(if self.network.is_fault_free() {
-                Err("nothing is cut".to_owned())
+                Err(localise!("nothing is cut", "网络没有切断"))
             } else {
                 Ok(())
             }),
@@ -128,10 +144,14 @@ impl World {
         let current_delay = replica.map_or(Duration::ZERO, |replica| replica.delay);
         match (slow.factor, slow.delay) {
             (None, Some(delay)) if delay != current_delay => Ok(()),
-            (None, Some(_)) => Err(format!("{} is as slow as that already", slow.node)),
-            _ => {
-                Err(format!("{} is a control node: expected a delay, and nothing else", slow.node))
+            (None, Some(_)) => {
+                Err(localise!("{} is as slow as that already", "{} 已经是这个速度", slow.node))
             }
+            _ => Err(localise!(
+                "{} is a control node: expected a delay, and nothing else",
+                "{} 是控制节点：只需写 delay",
+                slow.node
+            )),
         }
     }
 

@@ -13,6 +13,7 @@ use switchyard_consensus::{
     ProtocolParams as _, ProtocolTimer as _, Reads, Request, RequestId, TimerPurpose,
 };
 use switchyard_scenario::{ControlReadMode, Impair, Input};
+use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The request ID of the first read. Proposals have smaller IDs.
@@ -22,23 +23,23 @@ impl World {
     pub(in crate::world) fn check_injection(&self, input: &Input) -> Option<Result<(), String>> {
         let require_exists = |name: &str| match self.control_by_name(name) {
             Some(_) => Ok(()),
-            None => Err(format!("there is no control node {name:?}")),
+            None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
         };
         let require_healthy = |name: &str| match self
             .control_by_name(name)
             .and_then(|id| self.control_nodes[id.index()].replica.as_ref())
         {
             Some(replica) if replica.is_healthy() => Ok(()),
-            Some(_) => Err(format!("{name} is down or paused")),
+            Some(_) => Err(localise!("{name} is down or paused", "{name} 已宕机或暂停")),
             None => require_exists(name),
         };
-        let require_disk = |name: &str, full: bool, error: &str| {
+        let require_disk = |name: &str, full: bool, error: Phrase| {
             let replica = self
                 .control_by_name(name)
                 .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
             match replica {
                 Some(replica) if replica.disk.full == full => Ok(()),
-                Some(_) => Err(format!("the disk of {name} {error}")),
+                Some(_) => Err(localise!("the disk of {name} {error}", "{name} 的磁盘{error}")),
                 None => require_exists(name),
             }
         };
@@ -46,28 +47,34 @@ impl World {
             if self.replicated_plane.is_some() {
                 Ok(())
             } else {
-                Err("there are no control nodes".to_owned())
+                Err(localise!("there are no control nodes", "没有控制节点"))
             }
         };
         match input {
             Input::Isolate(name) => Some(self.site_by_name(name).map(drop)),
             Input::Impair(Impair { from, to, .. }) => Some(self.links_between(from, to).map(drop)),
-            Input::Drift { node, rate } if !(0.1..=10.0).contains(rate) => {
-                Some(Err(format!("a rate of {rate} for {node}: expected 0.1 to 10")))
-            }
+            Input::Drift { node, rate } if !(0.1..=10.0).contains(rate) => Some(Err(localise!(
+                "a rate of {rate} for {node}: expected 0.1 to 10",
+                "{node} 的时钟速率 {rate}：应为 0.1 到 10"
+            ))),
             Input::LyingDisk { node, writes } => Some(self.check_lying_disk(node, *writes)),
             Input::CorruptDisk { node, back: from_end } => {
                 Some(self.check_corruption(node, *from_end))
             }
             Input::CorruptResults(name) => Some(self.check_has_intact_result(name)),
             Input::Drift { node, .. } | Input::SlowDisk { node, .. } => Some(require_exists(node)),
-            Input::FillDisk(name) => Some(require_disk(name, false, "is full already")),
-            Input::FreeDisk(name) => Some(require_disk(name, true, "is not full")),
+            Input::FillDisk(name) => {
+                Some(require_disk(name, false, phrase!("is full already", "已经写满")))
+            }
+            Input::FreeDisk(name) => {
+                Some(require_disk(name, true, phrase!("is not full", "没有写满")))
+            }
             Input::Snapshot(name) | Input::Read(name) => Some(require_healthy(name)),
             Input::ReadAs { node, way: ControlReadMode::Lease } if !self.protocol_has_leases() => {
-                Some(require_healthy(node).and(Err(
-                    "there are no leases: set reads: lease on the control plane".to_owned(),
-                )))
+                Some(require_healthy(node).and(Err(localise!(
+                    "there are no leases: set reads: lease on the control plane",
+                    "没有租约可用：控制平面应设为 reads: lease"
+                ))))
             }
             Input::ReadAs { node, .. } => Some(require_healthy(node)),
             Input::SplitVote(_)
@@ -78,7 +85,10 @@ impl World {
                 Some(if self.is_in_flight(Seq(*message)) {
                     Ok(())
                 } else {
-                    Err(format!("no message that was sent as #{message} is on its way"))
+                    Err(localise!(
+                        "no message that was sent as #{message} is on its way",
+                        "没有编号为 #{message} 的在途消息"
+                    ))
                 })
             }
             _ => None,
@@ -213,12 +223,13 @@ impl World {
             .control_by_name(name)
             .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.unsynced_max()) {
-            None => Err(format!("there is no control node {name:?}")),
-            Some(unsynced_max) if unsynced_max == writes && writes == 0 => {
-                Err(format!("the disk of {name} tells the truth already"))
-            }
+            None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
+            Some(unsynced_max) if unsynced_max == writes && writes == 0 => Err(localise!(
+                "the disk of {name} tells the truth already",
+                "{name} 的磁盘本来就如实报告"
+            )),
             Some(unsynced_max) if unsynced_max == writes => {
-                Err(format!("the disk of {name} lies already"))
+                Err(localise!("the disk of {name} lies already", "{name} 的磁盘已经在谎报写入"))
             }
             Some(_) => Ok(()),
         }
@@ -229,8 +240,11 @@ impl World {
             .control_by_name(name)
             .and_then(|id| self.control_nodes[id.index()].replica.as_ref());
         match replica.map(|replica| replica.disk.corruptible_entry(from_end)) {
-            None => Err(format!("there is no control node {name:?}")),
-            Some(None) => Err(format!("the disk of {name} has no entry to corrupt there")),
+            None => Err(localise!("there is no control node {name:?}", "没有控制节点“{name}”")),
+            Some(None) => Err(localise!(
+                "the disk of {name} has no entry to corrupt there",
+                "{name} 的磁盘在该位置没有可损坏的条目"
+            )),
             Some(Some(_)) => Ok(()),
         }
     }

@@ -12,6 +12,7 @@ use switchyard_base::clock::Duration;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId, Resources, Seq, Speed};
 use switchyard_consensus::ProtocolParams as _;
 use switchyard_scenario::{Input, NodeSpec, Slow, Submit};
+use switchyard_text::{Phrase, localise, phrase};
 use switchyard_trace::trace::{AnySink, EventKind, Site};
 
 /// The maximum number of workers in a world.
@@ -150,11 +151,11 @@ impl World {
         if let Some(verdict) = verdict {
             return verdict;
         }
-        let require = |name: &str, condition: fn(&Worker) -> bool, error: &str| {
+        let require = |name: &str, condition: fn(&Worker) -> bool, error: Phrase| {
             let node = self.node_by_name(name)?;
             let worker = &self.workers[node.index()];
             if worker.removed {
-                Err(format!("{name} was taken out of service"))
+                Err(localise!("{name} was taken out of service", "{name} 已被移除"))
             } else if condition(worker) {
                 Ok(())
             } else {
@@ -162,43 +163,59 @@ impl World {
             }
         };
         match input {
-            Input::Crash(name) => require(name, |worker| worker.up, "is down already"),
-            Input::Restart(name) => require(name, |worker| !worker.up, "is not down"),
-            Input::Pause(name) => {
-                require(name, |worker| worker.up && !worker.paused, "is down or paused already")
+            Input::Crash(name) => {
+                require(name, |worker| worker.up, phrase!("is down already", "已经宕机"))
             }
-            Input::Resume(name) => require(name, |worker| worker.paused, "is not paused"),
-            Input::RemoveNode(name) => require(name, |_| true, ""),
+            Input::Restart(name) => {
+                require(name, |worker| !worker.up, phrase!("is not down", "没有宕机"))
+            }
+            Input::Pause(name) => require(
+                name,
+                |worker| worker.up && !worker.paused,
+                phrase!("is down or paused already", "已经宕机或暂停"),
+            ),
+            Input::Resume(name) => {
+                require(name, |worker| worker.paused, phrase!("is not paused", "没有暂停"))
+            }
+            Input::RemoveNode(name) => require(name, |_| true, Phrase::EMPTY),
             Input::Slow(Slow { node, factor: Some(factor), delay: None }) => {
                 if !(*factor > 0.0 && *factor <= 100.0) {
-                    return Err(format!("a factor of {factor}: expected more than 0, at most 100"));
+                    return Err(localise!(
+                        "a factor of {factor}: expected more than 0, at most 100",
+                        "倍数 {factor}：应大于 0，不超过 100"
+                    ));
                 }
-                require(node, |worker| worker.up, "is down")
+                require(node, |worker| worker.up, phrase!("is down", "已宕机"))
             }
             Input::Slow(Slow { node, .. }) => self.node_by_name(node).and_then(|_| {
-                Err(format!("{node} is a worker: expected a factor, and nothing else"))
+                Err(localise!(
+                    "{node} is a worker: expected a factor, and nothing else",
+                    "{node} 是工作节点：只需写 factor"
+                ))
             }),
             Input::AddNode(spec) => {
                 let duplicate_name = (0..spec.count)
                     .filter_map(|copy| node_name(spec, copy))
                     .find(|name| self.node_by_name(name).is_ok());
                 match duplicate_name {
-                    Some(name) => Err(format!("there is a node {name} already")),
+                    Some(name) => {
+                        Err(localise!("there is a node {name} already", "已经有节点 {name}"))
+                    }
                     None if self.workers.len() + spec.count as usize > NODES_MAX => {
-                        Err(format!("more than {NODES_MAX} nodes"))
+                        Err(localise!("more than {NODES_MAX} nodes", "节点超过 {NODES_MAX} 个"))
                     }
                     None => Ok(()),
                 }
             }
             Input::Submit(submit) => self.check_submit(submit),
             Input::SetQueue(policy) if *policy == self.active_policies.policies.queue => {
-                Err("this queue discipline is in force already".to_owned())
+                Err(localise!("this queue discipline is in force already", "这个排队规则已在使用"))
             }
             Input::SetBalance(policy) if *policy == self.active_policies.policies.balance => {
-                Err("this balancer is in force already".to_owned())
+                Err(localise!("this balancer is in force already", "这个负载均衡算法已在使用"))
             }
             Input::SetPlace(policy) if *policy == self.active_policies.policies.place => {
-                Err("this placement rule is in force already".to_owned())
+                Err(localise!("this placement rule is in force already", "这个放置规则已在使用"))
             }
             Input::SetPlace(policy) => self
                 .active_policies
@@ -206,7 +223,7 @@ impl World {
                 .check_place_policy(policy)
                 .map_err(|problem| problem.message),
             Input::SetPredict(policy) if *policy == self.active_policies.policies.predict => {
-                Err("this predictor is in force already".to_owned())
+                Err(localise!("this predictor is in force already", "这个预测算法已在使用"))
             }
             _ => Ok(()),
         }
@@ -215,9 +232,13 @@ impl World {
     fn check_submit(&self, submit: &Submit) -> Result<(), String> {
         let class = self
             .class_by_name(&submit.class)
-            .ok_or_else(|| format!("there is no class {:?}", submit.class))?;
+            .ok_or_else(|| localise!("there is no class {:?}", "没有类别“{}”", submit.class))?;
         if submit.count == 0 || submit.count > SUBMIT_MAX {
-            return Err(format!("{} tasks: expected 1 to {SUBMIT_MAX}", submit.count));
+            return Err(localise!(
+                "{} tasks: expected 1 to {SUBMIT_MAX}",
+                "{} 个任务：应为 1 到 {SUBMIT_MAX} 个",
+                submit.count
+            ));
         }
         let attributes = self
             .setup
@@ -226,7 +247,10 @@ impl World {
             !worker.removed && worker.host_server.capacity.fits(&attributes.demand)
         };
         if !self.workers.iter().any(fits) {
-            return Err("no node is large enough for such a task".to_owned());
+            return Err(localise!(
+                "no node is large enough for such a task",
+                "没有节点放得下这样的任务"
+            ));
         }
         Ok(())
     }
@@ -239,7 +263,7 @@ impl World {
     pub(in crate::world) fn node_by_name(&self, name: &str) -> Result<NodeId, String> {
         self.index_by_name(name)
             .map(|index| self.workers_by_name[index])
-            .map_err(|_| format!("there is no node {name:?}"))
+            .map_err(|_| localise!("there is no node {name:?}", "没有节点“{name}”"))
     }
 
     /// Returns the index of `name` in `workers_by_name`, or else the index at which it would be
@@ -263,12 +287,12 @@ impl World {
         copy: u16,
     ) -> Result<NodeId, String> {
         if self.workers.len() >= NODES_MAX {
-            return Err(format!("more than {NODES_MAX} nodes"));
+            return Err(localise!("more than {NODES_MAX} nodes", "节点超过 {NODES_MAX} 个"));
         }
         let node = NodeId(self.workers.len() as u16);
         let name: Arc<str> = node_name(spec, copy).unwrap_or_else(|| node.to_string()).into();
         let Err(index) = self.index_by_name(&name) else {
-            return Err(format!("there are two nodes named {name:?}"));
+            return Err(localise!("there are two nodes named {name:?}", "有两个节点都叫“{name}”"));
         };
         self.workers_by_name.insert(index, node);
         let region = self.setup.region(spec.region.as_deref());

@@ -4,6 +4,7 @@
 use crate::world::World;
 use crate::world::control::node::Replica;
 use switchyard_scenario::{Input, Selector};
+use switchyard_text::localise;
 
 impl World {
     /// Returns whether `input` names nodes by a selector.
@@ -101,8 +102,12 @@ impl World {
         let names: Vec<_> = self.selected_workers(text).chain(controls).collect();
         match (names.is_empty(), selector) {
             (false, _) => Ok(names),
-            (true, Selector::Label(..)) => Err(format!("no node has the label {text:?}")),
-            (true, Selector::Name(_)) => Err(format!("there is no node {text:?}")),
+            (true, Selector::Label(..)) => {
+                Err(localise!("no node has the label {text:?}", "没有节点带有标签“{text}”"))
+            }
+            (true, Selector::Name(_)) => {
+                Err(localise!("there is no node {text:?}", "没有节点“{text}”"))
+            }
         }
     }
 }

@@ -3,6 +3,7 @@
 
 use crate::world::World;
 use switchyard_scenario::Note;
+use switchyard_text::localise;
 use switchyard_trace::trace::AnySink;
 
 /// The maximum number of skipped steps that get a note.
@@ -43,7 +44,11 @@ impl World {
             && index < self.skipped_steps.steps
             && self.skipped_steps.notes.len() < NOTES_MAX
         {
-            let reason = format!("was skipped at {}, because {cause}", self.now);
+            let reason = localise!(
+                "was skipped at {}, because {cause}",
+                "在 {} 被跳过，因为{cause}",
+                self.now
+            );
             self.skipped_steps.notes.push(Note::new(format!("script.{index}"), reason));
         }
     }

@@ -3,6 +3,7 @@
 use crate::world::World;
 use switchyard_base::ids::{ClassId, NodeId, ReplicaId};
 use switchyard_scenario::{ALL_PEERS, CLIENT_PREFIX, GATEWAY, SINGLE_CONTROL_NODE};
+use switchyard_text::localise;
 use switchyard_trace::trace::Site;
 
 impl World {
@@ -23,8 +24,10 @@ impl World {
             None if name == SINGLE_CONTROL_NODE && self.replicated_plane.is_none() => {
                 Ok(Site::Control(ReplicaId(0)))
             }
-            None => Err(format!(
-                "there is neither a control node nor a worker nor a client {name:?}, and it is not the gateway"
+            None => Err(localise!(
+                "there is neither a control node nor a worker nor a client {name:?}, and it is \
+                 not the gateway",
+                "没有名为“{name}”的控制节点、工作节点或客户端，它也不是网关"
             )),
         }
     }
@@ -37,9 +40,10 @@ impl World {
         to: &str,
     ) -> Result<Vec<(Site, Site)>, String> {
         match (from, to) {
-            (ALL_PEERS, ALL_PEERS) => {
-                Err("expected one site at least: not all at both ends".to_owned())
-            }
+            (ALL_PEERS, ALL_PEERS) => Err(localise!(
+                "expected one site at least: not all at both ends",
+                "至少应写明一端，不能两端都是 all"
+            )),
             (ALL_PEERS, to) => self
                 .site_by_name(to)
                 .map(|to| self.peers_of(to).into_iter().map(|from| (from, to)).collect()),

@@ -8,6 +8,7 @@ use switchyard_base::failure::Failure;
 use switchyard_base::ids::{NodeId, Seq};
 use switchyard_policies::heal::{Remedy, Signal};
 use switchyard_scenario::{Errors, Input, ResilienceContext, TimedCondition};
+use switchyard_text::localise;
 use switchyard_trace::trace::{AnySink, ReconfiguredPart, ResilienceEvent, Site};
 
 /// A deferred action that is not part of the scenario's script.
@@ -77,10 +78,10 @@ impl World {
             Input::Cancel(class) => self
                 .class_by_name(class)
                 .map(drop)
-                .ok_or_else(|| format!("there is no class {class:?}")),
+                .ok_or_else(|| localise!("there is no class {class:?}", "没有类别“{class}”")),
             Input::SetErrors(_) => Ok(()),
             _ if self.active_policies.policies.is_changed_by(input) => Ok(()),
-            _ => Err("this policy is in force already".to_owned()),
+            _ => Err(localise!("this policy is in force already", "这个策略已经生效")),
         }
     }
 

@@ -9,6 +9,7 @@ use crate::world::World;
 use crate::world::network::message::MessageBody;
 use switchyard_base::ids::{NodeId, Seq, TaskId};
 use switchyard_scenario::ChecksumPolicy;
+use switchyard_text::localise;
 use switchyard_trace::trace::{AnySink, DiskEvent, Site};
 
 /// The result of one attempt.
@@ -26,7 +27,10 @@ impl World {
 
     pub(in crate::world) fn check_has_intact_result(&self, name: &str) -> Result<(), String> {
         if self.stored_results(self.node_by_name(name)?).iter().all(|result| result.corrupted) {
-            Err(format!("the disk of {name} has no intact result"))
+            Err(localise!(
+                "the disk of {name} has no intact result",
+                "{name} 的磁盘上没有完好的结果"
+            ))
         } else {
             Ok(())
         }

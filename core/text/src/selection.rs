@@ -1,0 +1,51 @@
+//! The language in which the current thread formats errors and notes. The default is English.
+
+use crate::Language;
+use std::cell::Cell;
+
+/// Whether this program contains the Chinese texts of errors and notes. The ES module reports only
+/// in English, and is the only program that is compiled with `fast_wasm`.
+pub const HAS_CHINESE: bool = !cfg!(fast_wasm);
+
+thread_local! {
+    static SELECTED: Cell<Language> = const { Cell::new(Language::En) };
+}
+
+/// Returns the language of errors and notes on this thread.
+pub fn selected_language() -> Language {
+    if HAS_CHINESE { SELECTED.get() } else { Language::En }
+}
+
+/// Selects the language of all later errors and notes on this thread.
+pub fn select_language(language: Language) {
+    SELECTED.set(language);
+}
+
+/// Runs `action` with `language` selected, and then restores the previous selection.
+pub fn with_language<T>(language: Language, action: impl FnOnce() -> T) -> T {
+    let _restore = RestoreOnDrop(SELECTED.replace(language));
+    action()
+}
+
+/// A guard that restores a selection, even after a panic.
+struct RestoreOnDrop(Language);
+
+impl Drop for RestoreOnDrop {
+    fn drop(&mut self) {
+        select_language(self.0);
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_nested_selection_restores_the_outer_one() {
+        with_language(Language::Zh, || {
+            assert_eq!(with_language(Language::En, selected_language), Language::En);
+            assert_eq!(selected_language(), Language::Zh);
+        });
+        assert_eq!(selected_language(), Language::En);
+    }
+}
