@@ -229,6 +229,12 @@ pub trait Balancer: Send {
     fn boxed_clone(&self) -> Box<dyn Balancer>;
 }
 
+impl Clone for Box<dyn Balancer> {
+    fn clone(&self) -> Self {
+        self.boxed_clone()
+    }
+}
+
 /// The family of balancers.
 pub struct Balance;
 

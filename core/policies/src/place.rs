@@ -105,6 +105,12 @@ pub trait Placer: Send {
     fn boxed_clone(&self) -> Box<dyn Placer>;
 }
 
+impl Clone for Box<dyn Placer> {
+    fn clone(&self) -> Self {
+        self.boxed_clone()
+    }
+}
+
 /// The family of placement rules.
 pub struct Place;
 

@@ -52,6 +52,12 @@ pub trait Predictor: Send {
     fn boxed_clone(&self) -> Box<dyn Predictor>;
 }
 
+impl Clone for Box<dyn Predictor> {
+    fn clone(&self) -> Self {
+        self.boxed_clone()
+    }
+}
+
 /// The family of predictors.
 pub struct Predict;
 

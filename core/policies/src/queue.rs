@@ -350,6 +350,12 @@ pub trait QueueDiscipline: Send {
     fn boxed_clone(&self) -> Box<dyn QueueDiscipline>;
 }
 
+impl Clone for Box<dyn QueueDiscipline> {
+    fn clone(&self) -> Self {
+        self.boxed_clone()
+    }
+}
+
 /// The family of queue disciplines.
 pub struct Queue;
 
