@@ -34,6 +34,7 @@ use switchyard_trace::trace::{
     RECORDED_CANDIDATES_MAX, RejectReason, RequeueReason, Rule, Site,
 };
 
+#[derive(Clone)]
 pub(in crate::world) struct Dispatcher {
     pub is_late_binding: bool,
     /// Maximum number of tasks in a queue.
@@ -86,34 +87,6 @@ pub(in crate::world) struct NodeLiveness {
     pub lost_containers: Vec<(ContainerId, u32)>,
     /// The state that the failure detector policy has built from the node's heartbeats.
     pub monitor: Option<Box<dyn Monitor>>,
-}
-
-impl Clone for Dispatcher {
-    fn clone(&self) -> Self {
-        Self {
-            is_late_binding: self.is_late_binding,
-            queue_limit: self.queue_limit,
-            central_queue: self.central_queue.boxed_clone(),
-            balancer: self.balancer.clone(),
-            placer: self.placer.boxed_clone(),
-            predictor: self.predictor.boxed_clone(),
-            rng: self.rng.clone(),
-            nodes: self.nodes.clone(),
-            min_capacity: self.min_capacity,
-            routed: self.routed.clone(),
-            liveness: self.liveness.clone(),
-            parked: self.parked.clone(),
-            dispatched: self.dispatched.clone(),
-            recalled: self.recalled.clone(),
-            has_preempted: self.has_preempted,
-            recall_awaits_assignment: self.recall_awaits_assignment,
-            needs_decision: self.needs_decision,
-            blocked: self.blocked.clone(),
-            boost_timer: self.boost_timer,
-            no_capacity_for: self.no_capacity_for,
-            orchestrator: self.orchestrator.clone(),
-        }
-    }
 }
 
 impl Dispatcher {

@@ -18,6 +18,7 @@ use switchyard_policies::queue::{QueueDiscipline, QueuePolicy};
 use switchyard_scenario::{Binding, Detect, Policies};
 use switchyard_trace::trace::{AnySink, EventKind, PolicyFamily, Rule, Site};
 
+#[derive(Clone)]
 pub(in crate::world) struct ActivePolicies {
     pub policies: Policies,
     /// The interval between a worker's heartbeats, if workers send any.
@@ -28,12 +29,6 @@ pub(in crate::world) struct ActivePolicies {
     pub uses_cpu_bursts: bool,
     /// The scenario's cost of a context switch.
     default_switch_cost: Duration,
-}
-
-impl Clone for ActivePolicies {
-    fn clone(&self) -> Self {
-        Self { policies: self.policies.clone(), discipline: self.discipline.boxed_clone(), ..*self }
-    }
 }
 
 impl ActivePolicies {

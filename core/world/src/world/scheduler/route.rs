@@ -73,18 +73,10 @@ fn tier_indices(tier: &[NodeId], count: usize) -> impl Iterator<Item = usize> {
 }
 
 /// One balancer for each set of candidates.
+#[derive(Clone)]
 pub(in crate::world) struct Balancers {
     pub policy: BalancePolicy,
     by_set: Vec<Box<dyn Balancer>>,
-}
-
-impl Clone for Balancers {
-    fn clone(&self) -> Self {
-        Self {
-            policy: self.policy.clone(),
-            by_set: self.by_set.iter().map(|balancer| balancer.boxed_clone()).collect(),
-        }
-    }
 }
 
 impl Balancers {

@@ -58,6 +58,7 @@ impl IndexMut<ServerId> for Vec<Worker> {
     }
 }
 
+#[derive(Clone)]
 pub(in crate::world) struct Server {
     pub capacity: Resources,
     pub free: Resources,
@@ -125,19 +126,6 @@ impl RunningTask {
     /// Returns whether the task takes part in processor sharing.
     pub fn is_sharing(&self) -> bool {
         self.item.demand.cpu > 0
-    }
-}
-
-impl Clone for Server {
-    fn clone(&self) -> Self {
-        Self {
-            queue: self.queue.boxed_clone(),
-            running: self.running.clone(),
-            switches: self.switches.clone(),
-            blocked: self.blocked.clone(),
-            processor_share: self.processor_share.clone(),
-            ..*self
-        }
     }
 }
 
